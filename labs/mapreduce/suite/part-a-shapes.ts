@@ -85,7 +85,7 @@ const emptyPartitions = defineTest<Cluster, Input[]>({
   title: 'More reduce tasks than keys',
   about:
     'Most of the thirty reduce tasks have no keys, and most map tasks have nothing for most of them: there are still ' +
-    'thirty output files, the others empty (paper §2.2: R output files). Then a job without any input.',
+    'thirty output files, the others empty (paper §3.1: R output files). Then a job without any input.',
   points: 3,
   servers: 3,
   network: reliable,

@@ -143,7 +143,7 @@ const progressReport = defineTest<Cluster, Input[]>({
   title: 'Progress is told',
   about:
     'While the job runs, the coordinator says how many tasks there are, run and are done, how much of the input that ' +
-    'is, and how many workers it knows; a worker that is gone is no longer counted (paper §4.7, status information).',
+    'is, and how many workers it knows; a worker that is gone is no longer counted (paper §4.8, status information).',
   points: 2,
   servers: 4,
   network: reliable,

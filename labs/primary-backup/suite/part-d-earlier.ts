@@ -112,7 +112,7 @@ const liveAgain = defineTest<Cluster>({
   about:
     'The primary is cut off from the other server, and its guest has to stand still. As many packets as may wait for ' +
     'it do, and then the server is live no more. Later it is the backup, and goes live again: nothing is left of the ' +
-    'first time, and the guest gets its packets (§3.2).',
+    'first time, and the guest gets its packets (§3.5).',
   points: 1,
   servers: 2,
   network: () => labrpc(),
