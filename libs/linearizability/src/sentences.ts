@@ -29,9 +29,9 @@ export type ValuesFor<Text extends Words> = Readonly<
   Record<PlacesOf<Text extends readonly string[] ? Text[number] : Text>, Value>
 >;
 
-/** A table of sentences in another language: a missing one is a type error. */
+/** A table of sentences in another language. It may lag behind: missing sentences are shown in English. */
 export type Translation<Table extends { readonly english: object }> = Readonly<
-  Record<keyof Table['english'], Words>
+  Partial<Record<keyof Table['english'], Words>> & Record<string, Words>
 >;
 
 /** A phrase that knows its English words; as JSON, it is the phrase alone. */

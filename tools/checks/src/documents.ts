@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { checkTranslations } from './translations.ts';
+import { languageOf } from './translations.ts';
 
 /** Folders that hold nothing of ours. */
 const FOREIGN = new Set([
@@ -18,15 +18,17 @@ const FOREIGN = new Set([
 const UNFINISHED = new RegExp(`\\b(${['TO' + 'DO', 'FIX' + 'ME', 'X' + 'XX', 'HA' + 'CK'].join('|')})\\b`);
 
 /**
- * Relative links that lead nowhere, marks of unfinished work, and translations that say something else, in the
- * documents below `root`, as `file:line  …`.
+ * Lists broken relative links and marks of unfinished work in the English documents below `root`, as `file:line  …`.
+ * Translations may lag behind, so `npm run translations` checks those.
  */
 export function checkDocuments(root: string): string[] {
-  const documents = documentsIn(root);
-  return [...documents.flatMap((path) => checkText(root, path)), ...checkTranslations(root, documents)];
+  return documentsIn(root)
+    .filter((path) => languageOf(path) === undefined)
+    .flatMap((path) => checkText(root, path));
 }
 
-function checkText(root: string, path: string): string[] {
+/** Lists the problems of one document. */
+export function checkText(root: string, path: string): string[] {
   const name = relative(root, path);
   let isFenced = false;
   let isShell = false;

@@ -44,7 +44,8 @@ function originalOf(path: string): string | undefined {
   return beside === path ? join(dirname(dirname(path)), basename(path)) : beside;
 }
 
-function languageOf(path: string): string | undefined {
+/** The language of a translated document; `undefined` for an English one. */
+export function languageOf(path: string): string | undefined {
   return LANGUAGES.find((tag) => path.includes(`.${tag}.`) || basename(dirname(path)) === tag);
 }
 

@@ -37,7 +37,9 @@ function tell({ id, values }: Phrase, language: Exclude<Language, 'en'>): string
   // A text of a suite's, or a name of ours.
   if (id === 'world/text' && typeof values['text'] === 'string') return translate(values['text'], language);
   const words = wordsOf(id, TRANSLATIONS[language]);
-  if (words === undefined) return undefined;
+  // An outdated translation may have a placeholder that the English sentence has dropped.
+  if (words === undefined || !placeholdersIn(words).every((name) => Object.hasOwn(values, name)))
+    return undefined;
   let isWhole = true;
   const text = fill(words, values, (value) => {
     const part = typeof value === 'object' ? tell(value, language) : String(value);
@@ -45,6 +47,16 @@ function tell({ id, values }: Phrase, language: Exclude<Language, 'en'>): string
     return `${SEAM}${part ?? ''}${SEAM}`;
   });
   return isWhole ? text.replace(SEAMS, '') : undefined;
+}
+
+/** The names of a sentence's placeholders. */
+export function placeholdersIn(words: Words): string[] {
+  return [
+    ...[words]
+      .flat()
+      .join('')
+      .matchAll(/\{(\w+)/g),
+  ].map(([, name = '']) => name);
 }
 
 /** Files may name any id: only what a table has itself counts. */

@@ -1,6 +1,5 @@
 import type { ClusterEvents, Ending, Leader } from '@lockstep/cluster';
 import { describeEnding } from '@lockstep/mr';
-import type { Untranslated } from '../language/english.ts';
 import { said, type Io } from '../shared/io.ts';
 
 /** Time between two looks at how many commands there were. */
@@ -81,8 +80,8 @@ export class ClusterView implements ClusterEvents {
     this.#clear();
   }
 
-  #say<Text extends string>(text: Text, ...none: Untranslated<Text>): void {
-    this.#line(said(this.#io, text, ...none));
+  #say(text: string): void {
+    this.#line(said(this.#io, text));
   }
 
   #line(text: string): void {

@@ -1,5 +1,4 @@
 import { visibleText } from '@lockstep/test-harness/text';
-import type { Untranslated } from '../language/english.ts';
 
 /** The exit statuses of every command. */
 export const EXIT = {
@@ -36,14 +35,13 @@ export function exitHelp(say: (text: string) => string): string {
  * An error that the person at the keyboard can put right: its message is one sentence, safe to show, though it may
  * quote other people's code or files. Ends with status 2.
  */
-export class UsageError<Text extends string = string> extends Error {
+export class UsageError extends Error {
   override readonly name = 'UsageError';
 
-  constructor(message: Text, ...none: Untranslated<Text>);
-  constructor(message: Text) {
+  constructor(message: string) {
     super(visibleText(message));
   }
 }
 
 /** Code that cannot be built, while the command itself is right. */
-export class BrokenWork<Text extends string = string> extends UsageError<Text> {}
+export class BrokenWork extends UsageError {}

@@ -1,7 +1,6 @@
 import { worded, type Sentence } from '@lockstep/linearizability/sentences';
 import type { Told } from '@lockstep/test-harness/trace';
 import type { PageLanguage } from '@lockstep/viewer';
-import type { Untranslated } from '../language/english.ts';
 import { createColors } from 'picocolors';
 
 type Colors = ReturnType<typeof createColors>;
@@ -31,12 +30,7 @@ export interface Io {
   readonly isLive: boolean;
 }
 
-/** A title, a property or a sentence in the language of the people who read it. */
-export function said<Text extends string>(
-  io: Pick<Io, 'say'>,
-  text: Text | Sentence,
-  ...none: Untranslated<Text>
-): string;
+/** Translates a text into the user's language. A text without a translation stays English. */
 export function said({ say }: Pick<Io, 'say'>, text: string | Sentence): string {
   return say === undefined ? String(text) : say(text);
 }

@@ -16,7 +16,7 @@ import { loadImplementation } from '../src/shared/load.ts';
 import { inLanguage } from '../src/shared/page-language.ts';
 import { quietIo, ROOT } from './run-cli.ts';
 
-/** A run that fails soon, of each lab that has words of its own. A quick run looks at one: types ask for the others. */
+/** A bug that fails early, for each lab that has its own sentences. */
 const BUGS = {
   raft: 'vote-before-fsync',
   dynamo: 'removals-lost-at-boot',
@@ -59,9 +59,7 @@ function englishIn(text: string, own: readonly string[]): string | undefined {
   return WORDS.exec(rest)?.[0];
 }
 
-const isFull = process.env['LOCKSTEP_FULL'] === '1';
-
-describe.each(Object.entries(BUGS).slice(0, isFull ? undefined : 1))('of a failed run of %s', (id, bug) => {
+describe.each(Object.entries(BUGS))('of a failed run of %s', (id, bug) => {
   let row: Row;
   let failure: Failure;
   let own: readonly string[];
