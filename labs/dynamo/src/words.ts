@@ -1,7 +1,7 @@
 import { violations } from '@lockstep/test-harness/suite';
+import { HASHED_WORDS } from './hashed-words.ts';
 
-/** All that this lab says of a run. */
-export const DYNAMO = violations('dynamo', {
+const ENGLISH = {
   'integrity/foreign': '{node} gives "{value}" for {key}, which no client has written there.',
   'causality/twice': '{node} gives {value} twice for {key}: one write is one version.',
   'causality/seen':
@@ -31,6 +31,9 @@ export const DYNAMO = violations('dynamo', {
   confirmed: '{operation}: confirmed',
   nothing: 'nothing',
   lacks: 'what the factory in dynamo.ts gave lacks {method}()',
-});
+} as const;
+
+/** All that this lab says of a run. */
+export const DYNAMO = violations('dynamo', ENGLISH, HASHED_WORDS);
 
 export const { broken, say } = DYNAMO;

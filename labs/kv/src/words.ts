@@ -1,7 +1,7 @@
 import { violations } from '@lockstep/test-harness/suite';
+import { HASHED_WORDS } from './hashed-words.ts';
 
-/** All that this lab says of a run. */
-export const KV = violations('kv', {
+const ENGLISH = {
   'answers need a majority/cut off':
     '{servers and } have answered {client}, though they could reach no majority of the 5 servers',
   'answers need a majority/not asked':
@@ -21,6 +21,9 @@ export const KV = violations('kv', {
   value: '{value} at version {version}',
   acquired: '{holder} has acquired the lock {lock}',
   releasing: '{holder} releases the lock {lock}',
-});
+} as const;
+
+/** All that this lab says of a run. */
+export const KV = violations('kv', ENGLISH, HASHED_WORDS);
 
 export const { broken, say } = KV;

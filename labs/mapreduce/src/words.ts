@@ -1,7 +1,7 @@
 import { violations } from '@lockstep/test-harness/suite';
+import { HASHED_WORDS } from './hashed-words.ts';
 
-/** All that this lab says of a run. */
-export const MAPREDUCE = violations('mapreduce', {
+const ENGLISH = {
   'atomic commit/append': '{path} was committed by {first}, and now {node} writes into it',
   'atomic commit/remove': '{path} was committed by {first}, and now {node} removes it',
   'atomic commit/rename': '{path} was committed by {first}, and now {node} replaces it',
@@ -71,6 +71,9 @@ export const MAPREDUCE = violations('mapreduce', {
   'no function': 'the default export of mapreduce.ts has no function {role}',
   'no method': 'what {role} in mapreduce.ts gave has no method {method}()',
   'shape of progress': 'progress(): {what}',
-});
+} as const;
+
+/** All that this lab says of a run. */
+export const MAPREDUCE = violations('mapreduce', ENGLISH, HASHED_WORDS);
 
 export const { broken, say } = MAPREDUCE;

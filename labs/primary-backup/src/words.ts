@@ -1,7 +1,7 @@
 import { violations } from '@lockstep/test-harness/suite';
+import { HASHED_WORDS } from './hashed-words.ts';
 
-/** All that this lab says of a run. */
-export const PRIMARY_BACKUP = violations('primary-backup', {
+const ENGLISH = {
   'one primary/address': "{node} took the service's address for epoch {epoch}, which it has not won",
   'one primary/never live': '{node} sent packet {number}, and has never been live',
   'one primary/live no more': '{node} sent packet {number}, and is live no more',
@@ -121,6 +121,9 @@ export const PRIMARY_BACKUP = violations('primary-backup', {
   connected: '{server} is connected',
   'answered late': 'client {client} is answered after {waited} ms',
   'no replica': 'the factory in primary-backup.ts gave {given} instead of a replica',
-});
+} as const;
+
+/** All that this lab says of a run. */
+export const PRIMARY_BACKUP = violations('primary-backup', ENGLISH, HASHED_WORDS);
 
 export const { broken, say } = PRIMARY_BACKUP;

@@ -1,7 +1,7 @@
 import { violations } from '@lockstep/test-harness/suite';
+import { HASHED_WORDS } from './hashed-words.ts';
 
-/** All that this lab says of a run. Other languages have a table of their own, by the same ids. */
-export const RAFT = violations('raft', {
+const ENGLISH = {
   // What the judges say.
   'contract/onLeader twice': '{node} calls onLeader({term}) twice; it comes once for each term won',
   'contract/accepts in another term':
@@ -180,6 +180,9 @@ export const RAFT = violations('raft', {
   ],
   'snapshot kept/gone':
     'a server that was handed a snapshot has next to nothing on its disk, where Raft is to keep it',
-});
+} as const;
+
+/** All that this lab says of a run. Other languages have a table of their own, by the same ids. */
+export const RAFT = violations('raft', ENGLISH, HASHED_WORDS);
 
 export const { broken, say } = RAFT;

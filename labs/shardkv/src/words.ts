@@ -1,7 +1,7 @@
 import { violations } from '@lockstep/test-harness/suite';
+import { HASHED_WORDS } from './hashed-words.ts';
 
-/** All that this lab says of a run. */
-export const SHARDKV = violations('shardkv', {
+const ENGLISH = {
   'leader election/none': 'None of {servers, } came to lead within {limit} s',
   'only the owner serves/others': 'Shard {shards, } was served, which nobody could: {why}',
   'answers need a majority/cut off':
@@ -45,6 +45,9 @@ export const SHARDKV = violations('shardkv', {
   'changed since': 'since {client} {span} found the right sum, they went {changes, }',
   change: '{account} from {before} to {now}',
   nothing: 'nothing',
-});
+} as const;
+
+/** All that this lab says of a run. */
+export const SHARDKV = violations('shardkv', ENGLISH, HASHED_WORDS);
 
 export const { broken, say } = SHARDKV;

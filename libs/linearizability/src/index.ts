@@ -23,7 +23,16 @@ export type { Limit, LimitReached } from './limit.ts';
 export { describeOperation } from './model.ts';
 export { fill, Sentence, sentences, worded } from './sentences.ts';
 export { HISTORY } from './words.ts';
-export type { Phrase, Say, Sentences, Translation, Value, ValuesFor, Words } from './sentences.ts';
+export type {
+  HashedWords,
+  Phrase,
+  Say,
+  Sentences,
+  Translation,
+  Value,
+  ValuesFor,
+  Words,
+} from './sentences.ts';
 export type { Decision, Model, Operation, SomeModel, Versions } from './model.ts';
 export { formatNamed, formats, modelNames } from './models/index.ts';
 export type { SomeFormat } from './models/index.ts';

@@ -38,13 +38,14 @@ export type Translation<Table extends { readonly english: object }> = Readonly<
 export class Sentence implements Phrase {
   readonly id: string;
   readonly values: Phrase['values'];
-  #english: string | (() => string);
+  readonly #render: string | ((isForHash: boolean) => string);
+  #english: string | undefined = undefined;
 
-  /** @param english its words, or what makes them: most sentences are never read. */
-  constructor({ id, values }: Phrase, english: string | (() => string)) {
+  /** @param english the text, or a function that renders it on demand. Most sentences are never shown. */
+  constructor({ id, values }: Phrase, english: string | ((isForHash: boolean) => string)) {
     this.id = id;
     this.values = values;
-    this.#english = english;
+    this.#render = english;
     Object.freeze(this);
   }
 
@@ -53,9 +54,13 @@ export class Sentence implements Phrase {
     return #english in value;
   }
 
+  /** The text that a trace hash covers. It stays the same when the English is reworded. */
+  get hashedText(): string {
+    return typeof this.#render === 'string' ? this.#render : this.#render(true);
+  }
+
   toString(): string {
-    if (typeof this.#english === 'function') this.#english = this.#english();
-    return this.#english;
+    return (this.#english ??= typeof this.#render === 'string' ? this.#render : this.#render(false));
   }
 }
 Object.freeze(Sentence.prototype);
@@ -97,6 +102,9 @@ function isSeveral(value: Value): value is readonly Value[] {
   return Array.isArray(value);
 }
 
+/** The frozen wording of some of a table's sentences, for trace hashes. */
+export type HashedWords<English> = { readonly [Id in keyof English]?: Words };
+
 /** Says a sentence of a table, with a value in each of its places. */
 export type Say<English extends Readonly<Record<string, Words>>> = <Id extends keyof English & string>(
   id: Id,
@@ -109,14 +117,27 @@ export interface Sentences<English extends Readonly<Record<string, Words>>> {
   readonly say: Say<English>;
 }
 
-/** Makes a table of English sentences. */
+/**
+ * Makes a table of English sentences.
+ *
+ * @param hashed the wording that trace hashes use. A sentence that is missing here is hashed with its English wording.
+ */
 export function sentences<const English extends Readonly<Record<string, Words>>>(
   table: string,
   english: English,
+  hashed: NoInfer<HashedWords<English>> = {},
 ): Sentences<English> {
   return {
     english,
     say: (id, values) =>
-      new Sentence({ id: `${table}/${id}`, values }, () => fill(english[id] ?? '', values, String)),
+      new Sentence({ id: `${table}/${id}`, values }, (isForHash) =>
+        isForHash
+          ? fill(hashed[id] ?? english[id] ?? '', values, hashedTextOf)
+          : fill(english[id] ?? '', values, String),
+      ),
   };
+}
+
+function hashedTextOf(value: unknown): string {
+  return value instanceof Sentence ? value.hashedText : String(value);
 }

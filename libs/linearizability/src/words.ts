@@ -1,7 +1,7 @@
 import { sentences } from './sentences.ts';
+import { HASHED_WORDS } from './hashed-words.ts';
 
-/** All that is said of operations and their order. */
-export const HISTORY = sentences('history', {
+const ENGLISH = {
   // Operations.
   'with a version': '{operation} = {value} at version {version}',
   'made a version': '{operation} made version {version}',
@@ -55,7 +55,10 @@ export const HISTORY = sentences('history', {
   'or a refused one': ', or a refused one took effect after all',
   'the writes': 'The writes are {writes}',
   'the last writes': 'The last {count} of them are {writes}',
-});
+} as const;
+
+/** All that is said of operations and their order. */
+export const HISTORY = sentences('history', ENGLISH, HASHED_WORDS);
 
 /** Says something of operations. */
 export const { say } = HISTORY;

@@ -1,4 +1,4 @@
-import { worded, type Sentence } from '@lockstep/linearizability';
+import { Sentence } from '@lockstep/linearizability';
 import type { HistoryEvent } from '../judges/history.ts';
 import type { BootContext, Observation } from '../suite/types.ts';
 import { say } from '../trace/words.ts';
@@ -83,10 +83,10 @@ export function historyEventOf<Input, Output>(
 const LINE = 160;
 
 function brief(said: string | Sentence): string | Sentence {
-  const text = String(said);
-  if (text.length <= LINE) return said;
-  return worded(
-    `${text.slice(0, LINE / 2)}…${text.slice(-LINE / 2)}`,
-    typeof said === 'string' ? undefined : said,
-  );
+  if (typeof said === 'string') return shorten(said);
+  return new Sentence(said, (isForHash) => shorten(isForHash ? said.hashedText : String(said)));
+}
+
+function shorten(text: string): string {
+  return text.length <= LINE ? text : `${text.slice(0, LINE / 2)}…${text.slice(-LINE / 2)}`;
 }

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Phrase } from '@lockstep/linearizability';
+import { Sentence, type Phrase } from '@lockstep/linearizability';
 import { cut, cutPhrase, MAX_NAME } from '../trace/bounded.ts';
 
 /**
@@ -76,7 +76,9 @@ export class ViolationError extends Error {
   readonly #violation: Violation;
 
   constructor(violation: Violation) {
-    super(violation.message);
+    const { message, phrase } = violation;
+    // Code under test may log or send the message, which puts it into the trace hash.
+    super(phrase instanceof Sentence && String(phrase) === message ? phrase.hashedText : message);
     this.#violation = violation;
   }
 

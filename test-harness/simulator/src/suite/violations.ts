@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import { sentences } from '@lockstep/linearizability';
-import type { Sentences, Value, ValuesFor, Words } from '@lockstep/linearizability';
+import type { HashedWords, Sentences, Value, ValuesFor, Words } from '@lockstep/linearizability';
 import type { Violation } from './verdict.ts';
 
 /**
@@ -23,13 +23,15 @@ export interface Violations<English extends Readonly<Record<string, Words>>> ext
 /**
  * Makes violations of a table of English sentences. Other languages have tables of their own, with the same ids.
  *
+ * @param hashed the wording that trace hashes use; see `sentences`.
  * @example const { broken } = violations('counter', { 'durability/lost': '{node} lost {count} of its counts' });
  */
 export function violations<const English extends Readonly<Record<string, Words>>>(
   table: string,
   english: English,
+  hashed: NoInfer<HashedWords<English>> = {},
 ): Violations<English> {
-  const { say } = sentences(table, english);
+  const { say } = sentences(table, english, hashed);
   return {
     english,
     say,

@@ -2,9 +2,9 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Violation } from './verdict.ts';
 import { violations } from './violations.ts';
+import { HASHED_WORDS } from './hashed-words.ts';
 
-/** All that the harness says of a run, whatever the lab. */
-export const WORLD = violations('world', {
+const ENGLISH = {
   text: '{text}',
   // What a reader is told of a failure.
   'failed at': 'at {at}: {what}',
@@ -76,7 +76,10 @@ export const WORLD = violations('world', {
   ],
   none: 'none of {count} servers',
   only: 'of {count} servers only {servers, }',
-});
+} as const;
+
+/** All that the harness says of a run, whatever the lab. */
+export const WORLD = violations('world', ENGLISH, HASHED_WORDS);
 
 export const { broken, say } = WORLD;
 

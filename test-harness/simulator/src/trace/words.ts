@@ -1,7 +1,7 @@
 import { sentences } from '@lockstep/linearizability';
+import { HASHED_WORDS } from './hashed-words.ts';
 
-/** All that the harness records of what happens in a run, and how a listing tells it. */
-export const TRACE = sentences('trace', {
+const ENGLISH = {
   // Servers.
   boot: 'boot',
   'boot again': 'boot {number}',
@@ -119,6 +119,9 @@ export const TRACE = sentences('trace', {
   'more of them': '{count} more times with other numbers',
   'the last': '{again}; the last: {row}',
   'lines above': 'the {count} lines above, {again}',
-});
+} as const;
+
+/** All that the harness records of what happens in a run, and how a listing tells it. */
+export const TRACE = sentences('trace', ENGLISH, HASHED_WORDS);
 
 export const { say } = TRACE;

@@ -190,10 +190,10 @@ function walkObject(value: object, depth: number): unknown {
   return copy;
 }
 
-/** A lab's phrase for an observation counts as its English text. */
+/** A sentence is hashed by its frozen wording, so rewording a message changes no hash. */
 function walkSentence(value: object): Sentence {
   if (!Sentence.isOne(value)) throw REFUSED;
-  walk(String(value), 0);
+  walk(value.hashedText, 0);
   return value;
 }
 
