@@ -1,36 +1,60 @@
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { readResults } from '@lockstep/grader';
+import { expect, test } from 'vitest';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 
-/** A class as the first release graded it, with its `grading.yaml`, its lists, its results and its stored runs. */
-const RELEASED = join(ROOT, 'tools/grader/test/fixtures/released-class');
-/** What its students had handed in: the stored runs are of these very sources. */
-const HANDED_IN = { okhan: 'async-loops', jdoe: 'throws-on-start' };
+/**
+ * Each `released-class*` folder holds the configuration, results and stored runs of a class that a release graded.
+ * `handed-in` holds the students' code. Don't edit it: runs are stored under its hash.
+ */
+const FIXTURES = join(ROOT, 'tools/grader/test/fixtures');
 
-describe('a class that an earlier release has graded', () => {
-  test('gets the same scores, and no run is made again', async () => {
+/** Fields that a later version may change without changing a grade. */
+const NOT_PART_OF_A_GRADE = new Set([
+  'nodeMajor',
+  'title',
+  'about',
+  'reason',
+  'notes',
+  'laterTests',
+  'secretCheck',
+]);
+
+function grades(folder: string): unknown {
+  const results = readResults(join(folder, 'out/results.json'));
+  if (results === undefined) throw new Error(`${folder} has no readable results`);
+  for (const { tests } of [...results.labs, ...results.submissions.flatMap(({ labs }) => labs)])
+    tests.sort((a, b) => (a.id < b.id ? -1 : 1));
+  return JSON.parse(
+    JSON.stringify(results, (key, value: unknown) => (NOT_PART_OF_A_GRADE.has(key) ? undefined : value)),
+  );
+}
+
+function storedRuns(folder: string): Record<string, string> {
+  const names = readdirSync(join(folder, 'out/runs')).filter((name) => name !== 'builds.ndjson');
+  return Object.fromEntries(
+    names.map((name) => [name, readFileSync(join(folder, 'out/runs', name), 'utf8')]),
+  );
+}
+
+test.each([
+  { release: 'de04aba', fixture: 'released-class', students: ['jdoe', 'okhan'] },
+  { release: 'cd46579', fixture: 'released-class-cd46579', students: ['ali', 'jdoe', 'okhan'] },
+  { release: 'eecf59b6', fixture: 'released-class-eecf59b6', students: ['ali', 'jdoe', 'okhan'] },
+])(
+  'a class graded by $release keeps its tests and points, and no run is repeated',
+  async ({ fixture, students }) => {
+    const released = join(FIXTURES, fixture);
     const cwd = makeFolder();
-    cpSync(RELEASED, cwd, { recursive: true });
-    for (const [student, example] of Object.entries(HANDED_IN))
-      cpSync(join(ROOT, 'examples/submissions/raft', example), join(cwd, 'class', student), {
-        recursive: true,
-      });
-    const runs = (folder: string): Record<string, string> =>
-      Object.fromEntries(
-        readdirSync(join(RELEASED, 'out/runs')).map((name) => [
-          name,
-          readFileSync(join(folder, 'out/runs', name), 'utf8'),
-        ]),
-      );
-    const args = ['grade', 'class', '--config', 'grading.yaml', '--out', 'out'];
-    const { status, err } = await lockstep(args, { cwd });
+    cpSync(released, cwd, { recursive: true });
+    for (const name of students)
+      cpSync(join(FIXTURES, 'handed-in', name), join(cwd, 'class', name), { recursive: true });
+    const { status, err } = await lockstep(['grade', 'class', '--config', 'grading.yaml', '--out', 'out'], {
+      cwd,
+    });
     expect([status, err]).toEqual([0, expect.any(String)]);
-    const results = (folder: string): unknown => {
-      const text = readFileSync(join(folder, 'out/results.json'), 'utf8');
-      return { ...(JSON.parse(text) as object), nodeMajor: 0 };
-    };
-    expect(results(cwd)).toEqual(results(RELEASED));
-    expect(runs(cwd)).toEqual(runs(RELEASED));
-  });
-});
+    expect(grades(cwd)).toEqual(grades(released));
+    expect(storedRuns(cwd)).toEqual(storedRuns(released));
+  },
+);

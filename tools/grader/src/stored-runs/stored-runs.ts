@@ -1,6 +1,7 @@
-import type { Job, Row } from '@lockstep/test-harness/runner';
+import type { Job, Row, Searched } from '@lockstep/test-harness/runner';
 import { searchOf } from '../config/search-plan.ts';
 import type { Engine, EngineOutcome } from '../runs/engine.ts';
+import { isCorrected } from './corrected-verdicts.ts';
 import { RELEASED_EDITIONS, type ReleasedEdition } from './released-editions.ts';
 import { digest, Shelf } from './shelf.ts';
 import { StoredBuilds } from './stored-builds.ts';
@@ -53,6 +54,17 @@ export function isOfRelease(row: Row): row is ReleasedRow {
   return 'isOfRelease' in row;
 }
 
+/** A run that a release stored, unless this version may judge it differently. */
+function stillValid(row: Row, job: Job): ReleasedRow | undefined {
+  return isCorrected(row, job) ? undefined : { ...row, isOfRelease: true };
+}
+
+function stillValidSearch(search: Searched, job: Job): Searched | undefined {
+  if (search.found === undefined) return search;
+  const row = stillValid(search.found.row, job);
+  return row && { ...search, found: { ...search.found, row } };
+}
+
 /** True if the job's rows are a function of code, test and seed alone, and nothing but their verdicts is wanted. */
 function isPlain({ record, recordChoices, explore, inspect, debug, untilFailure, runs }: Job): boolean {
   const isSpecial = [record, recordChoices, explore, inspect, untilFailure].includes(true);
@@ -90,7 +102,7 @@ class StoredRuns {
       const [current, ...released] = await shelvesOf(run.test);
       if (current !== undefined) own.set(run.test, current);
       const kept = released.map((shelf) => shelf.get(run, valid)).find((one) => one !== undefined);
-      const row = current?.get(run, valid) ?? (kept && { ...kept, isOfRelease: true });
+      const row = current?.get(run, valid) ?? (kept && stillValid(kept, job));
       if (row === undefined) missing.push(run);
       else known.push(row);
     }
@@ -118,8 +130,9 @@ class StoredRuns {
     how: RunOptions,
   ): Promise<EngineOutcome> {
     const { isReadOnly, onMade } = this.#options;
-    const [shelf] = await this.#shelvesFor(job)(searchOf(job.lab.id));
-    const known = shelf?.getSearch(search);
+    const [shelf, ...released] = await this.#shelvesFor(job)(searchOf(job.lab.id));
+    const kept = released.map((one) => one.getSearch(search)).find((one) => one !== undefined);
+    const known = shelf?.getSearch(search) ?? (kept && stillValidSearch(kept, job));
     if (known !== undefined) return { rows: [], search: known };
     const take = (row: Row): void => {
       onMade?.();
@@ -163,7 +176,8 @@ class StoredRuns {
     const current = { lab, identity, implementation, below: belowOf(job) };
     const { released = RELEASED_EDITIONS } = this.#options;
     const isReference = await this.#isReference(job);
-    const earlier = released.flatMap((labs) => {
+    // Newest first: if several releases made a run, the class's current points come from the last one.
+    const earlier = released.toReversed().flatMap((labs) => {
       const own = suites.length === 0 ? labs[lab]?.runs : undefined;
       if (own === undefined) return [];
       const below = belowOf(job, (id) => labs[id]?.runs?.reference);
