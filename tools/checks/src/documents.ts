@@ -1,19 +1,8 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { languageOf } from './translations.ts';
+import { filesIn } from './files.ts';
+import { languageOf } from './translations/pages.ts';
 
-/** Folders that hold nothing of ours. */
-const FOREIGN = new Set([
-  'node_modules',
-  '.git',
-  '.nx',
-  '.lockstep',
-  'dist',
-  'coverage',
-  'fixtures',
-  'work',
-  'tmp',
-]);
 /** Spelt in halves, so that this file passes its own rule. */
 const UNFINISHED = new RegExp(`\\b(${['TO' + 'DO', 'FIX' + 'ME', 'X' + 'XX', 'HA' + 'CK'].join('|')})\\b`);
 
@@ -54,11 +43,7 @@ export function checkText(root: string, path: string): string[] {
 
 /** All documents below a folder. */
 export function documentsIn(folder: string): string[] {
-  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    const path = join(folder, entry.name);
-    if (entry.isDirectory()) return FOREIGN.has(entry.name) ? [] : documentsIn(path);
-    return entry.name.endsWith('.md') ? [path] : [];
-  });
+  return filesIn(folder).filter((path) => path.endsWith('.md'));
 }
 
 function leadsInside(root: string, document: string, target: string): boolean {

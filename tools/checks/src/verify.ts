@@ -42,7 +42,7 @@ function main(): number {
   const targets = new Set(
     (positionals.length === 0 ? all : positionals).flatMap((name) => STEPS[name] ?? []),
   );
-  if (values.full) targets.add('test:full');
+  if (values.full) targets.add('translations').add('test:full');
   const status = runNx([...targets], values.full);
   const { passed, failed } = addUp(read('.nx/cache/run.json'), status, (path) => read(path));
   process.stdout.write(`\n${passed} passed, ${failed} failed\n`);

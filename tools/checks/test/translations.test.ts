@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { checkTranslations } from '../src/translations.ts';
+import { checkTranslations } from '../src/translations/pages.ts';
 
 const ORIGINAL = `# Raft
 

@@ -6,7 +6,7 @@ import { DEMOS } from '../../../cli/src/demo/demos.ts';
 import { makeProgram } from '../../../cli/src/program.ts';
 import { chooseTests, findLab, labFor } from '../../../cli/src/shared/choose.ts';
 import { documentsIn } from '../../src/documents.ts';
-import { languageOf } from '../../src/translations.ts';
+import { languageOf } from '../../src/translations/pages.ts';
 import { commandsIn, handoutPoints, printedIn, shownPart, type Sample } from './documents.ts';
 import { lockstep, makeFolder, quietIo, ROOT } from '../../../cli/test/run-cli.ts';
 

@@ -15,3 +15,9 @@ export function withComments(source: string, say: (text: string) => string): str
     return [`${indent}${start}`, ...lines, `${indent} */`].join('\n');
   });
 }
+
+/** Reports whether two source files differ only in comments and white space. */
+export function hasSameCode(one: string, other: string): boolean {
+  const codeOf = (source: string): string => source.replace(COMMENT, '').replace(/\s+/g, '');
+  return codeOf(one) === codeOf(other);
+}

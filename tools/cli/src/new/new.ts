@@ -16,7 +16,7 @@ import { EXIT, UsageError } from '../shared/exit.ts';
 import { engine, isInside, nextCommand, REPO_ROOT, shortPath, shellWord } from '../shared/harness.ts';
 import { said, type Io } from '../shared/io.ts';
 import { submissionCompilerOptions } from '../shared/submission-types.ts';
-import { withComments } from './comments.ts';
+import { hasSameCode, withComments } from './comments.ts';
 import { sampleSuite, suiteSettings } from './suite-sample.ts';
 
 /** The folder in a work folder with the types of all that may be imported. Ours, and made anew each time. */
@@ -107,10 +107,13 @@ function filesIn(folder: string): string[] {
     .sort();
 }
 
-/** The file with its comments in the language of the user, where there is one. */
+/** The path of the file's translation, or of the file itself if the translation is missing or has older code. */
 function spoken({ page }: Io, folder: string, path: string): string {
-  const translated = join(folder, page?.tag ?? '', path);
-  return existsSync(translated) ? translated : join(folder, path);
+  const [original, translated] = [join(folder, path), join(folder, page?.tag ?? '', path)];
+  if (page === undefined || !existsSync(translated)) return original;
+  return hasSameCode(readFileSync(original, 'utf8'), readFileSync(translated, 'utf8'))
+    ? translated
+    : original;
 }
 
 /** Copies the sources of `@lockstep/api` into a work folder: an editor then finds them wherever it lies. */

@@ -34,7 +34,7 @@ import { TRACE } from './trace.ts';
 import { WORLD } from './world.ts';
 
 /** The sentences about runs: by the name of each table of sentences, and their ids. */
-export const TABLES = {
+const TABLES = {
   dynamo: DYNAMO,
   history: HISTORY,
   kv: KV,

@@ -37,7 +37,7 @@ export function checkTranslations(root: string, documents: readonly string[]): s
 }
 
 /** `README.zh-CN.md` translates `README.md`, and `docs/zh-CN/course.md` translates `docs/course.md`. */
-function originalOf(path: string): string | undefined {
+export function originalOf(path: string): string | undefined {
   const language = languageOf(path);
   if (language === undefined) return undefined;
   const beside = path.replace(`.${language}.`, '.');

@@ -1,0 +1,56 @@
+import { readdirSync, existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { placeholdersIn } from '../../../cli/src/language/translate.ts';
+import type { Translations } from '../../../cli/src/language/translations.ts';
+
+/** Tables of sentences, by their names and then by the ids of the sentences. */
+export type Tables = Translations['tables'];
+
+/** The files with English tables, apart from those of the labs. */
+const FILES = {
+  history: 'libs/linearizability/src/words.ts',
+  runner: 'test-harness/runner/src/run/words.ts',
+  trace: 'test-harness/simulator/src/trace/words.ts',
+  world: 'test-harness/simulator/src/suite/words.ts',
+};
+
+/** Loads the English table of every `words.ts`. */
+export async function englishTables(root: string): Promise<Tables> {
+  const labs = readdirSync(join(root, 'labs')).map((id) => [id, `labs/${id}/src/words.ts`] as const);
+  const tables: Record<string, Tables[string]> = {};
+  for (const [name, path] of [...Object.entries(FILES), ...labs]) {
+    if (!existsSync(join(root, path))) continue;
+    const exported = (await import(pathToFileURL(join(root, path)).href)) as Record<
+      string,
+      { readonly english?: Tables[string] }
+    >;
+    const table = Object.values(exported).find(({ english }) => english !== undefined)?.english;
+    if (table !== undefined) tables[name] = table;
+  }
+  return tables;
+}
+
+/** The sentences of all tables, by their full ids, such as `raft/restarted`. */
+export function sentencesOf(tables: Tables): Map<string, string> {
+  return new Map(
+    Object.entries(tables).flatMap(([name, table]) =>
+      Object.entries(table).map(([id, words]) => [`${name}/${id}`, [words].flat().join('')] as const),
+    ),
+  );
+}
+
+/** Lists sentences that have no translation, translations that have no sentence, and unknown placeholders. */
+export function checkTables(english: Tables, translated: Tables): string[] {
+  const [wanted, found] = [sentencesOf(english), sentencesOf(translated)];
+  const missing = [...wanted].filter(([id]) => !found.has(id));
+  return [
+    ...missing.map(([id, text]) => `missing    ${id}  ${JSON.stringify(text)}`),
+    ...[...found].flatMap(([id, text]) => {
+      const original = wanted.get(id);
+      if (original === undefined) return [`left over  ${id}`];
+      const unknown = placeholdersIn(text).filter((name) => !placeholdersIn(original).includes(name));
+      return unknown.map((name) => `outdated   ${id}  The English sentence has no {${name}}.`);
+    }),
+  ];
+}

@@ -1,0 +1,97 @@
+import { discoverLabs } from '@lockstep/test-harness/runner';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { DEMOS } from '../../../cli/src/demo/demos.ts';
+import { withComments } from '../../../cli/src/new/comments.ts';
+import { makeProgram } from '../../../cli/src/program.ts';
+import { processIo } from '../../../cli/src/shared/io.ts';
+import { filesIn } from '../files.ts';
+import { literalsIn } from './literals.ts';
+
+/** An English text, which is also its own key in the dictionaries. */
+export interface Text {
+  readonly text: string;
+  /** Where to find it: `file:line`, a test id or a command. */
+  readonly place: string;
+  /** `program` and `page` name the dictionary that must have it. For `none`, a translation is optional. */
+  readonly dictionary: 'program' | 'page' | 'none';
+}
+
+/** Where suites put fixed texts that end up in a verdict. */
+const IN_SUITES = [
+  /(?:message:|what:|why:|why =)\s+'([^'\n]+)'/g,
+  /(?:refused|misused|\.when)\(\s*'([^'\n]+)'/g,
+  /(?:notLive|liveness)\(\s*'[^']*',\s*'([^'\n]+)'/g,
+  /\.ended\([^;']*, '([^'\n]+)'/g,
+];
+
+/** Collects the English texts of the sources, the labs, the demos and the help. */
+export async function englishTexts(root: string): Promise<Text[]> {
+  const demos = DEMOS.flatMap(({ name, title, story, moral }) =>
+    required(`demo ${name}`, [title, story, moral]),
+  );
+  const help = helpTexts(makeProgram(processIo(), () => undefined));
+  return [...sourceTexts(root), ...(await labTexts(root)), ...demos, ...help];
+}
+
+function required(place: string, texts: readonly string[]): Text[] {
+  return texts.map((text) => ({ text, place, dictionary: 'program' }));
+}
+
+function sourceTexts(root: string): Text[] {
+  return ['labs', 'libs', 'test-harness', 'tools']
+    .flatMap((folder) => filesIn(join(root, folder)))
+    .map((path) => relative(root, path).replaceAll('\\', '/'))
+    .filter((path) => /\.tsx?$/.test(path) && !/(?<!src)\/test\/|\/zh-cn\/|^tools\/checks\//i.test(path))
+    .flatMap((path) => {
+      const source = readFileSync(join(root, path), 'utf8');
+      const dictionary = path.startsWith('tools/viewer/src/page/')
+        ? 'page'
+        : /^tools\/(?:cli|grader)\//.test(path)
+          ? 'program'
+          : 'none';
+      const literals = literalsIn(path, source).map(({ text, line, isTranslated }): Text => ({
+        text,
+        place: `${path}:${line}`,
+        dictionary: isTranslated ? dictionary : 'none',
+      }));
+      const isSuite = /^labs\/(?!.*(?:\/starter\/|words\.ts))|simulator\/src\/services\//.test(path);
+      const matches = isSuite ? IN_SUITES.flatMap((pattern) => [...source.matchAll(pattern)]) : [];
+      return [
+        ...literals,
+        ...required(
+          path,
+          matches.map(([, text = '']) => text),
+        ),
+      ];
+    });
+}
+
+async function labTexts(root: string): Promise<Text[]> {
+  return (await discoverLabs()).flatMap(({ id, folder, parts, firstSteps }) => [
+    ...[...parts, ...(firstSteps === undefined ? [] : [firstSteps])].flatMap(({ title, tests }) => [
+      ...required(id, [title]),
+      ...tests.flatMap((test) =>
+        required(test.id, [test.title, test.about, ...Object.keys(test.situations)]),
+      ),
+    ]),
+    ...starterTexts(root, join(folder, 'starter')),
+  ]);
+}
+
+function starterTexts(root: string, folder: string): Text[] {
+  return (existsSync(folder) ? readdirSync(folder) : []).flatMap((name) => {
+    const comments: string[] = [];
+    withComments(readFileSync(join(folder, name), 'utf8'), (text) => {
+      comments.push(text);
+      return text;
+    });
+    return required(relative(root, join(folder, name)), comments);
+  });
+}
+
+function helpTexts(command: ReturnType<typeof makeProgram>): Text[] {
+  const parameters = [...command.registeredArguments, ...command.options].map((one) => one.description);
+  const own = [command.description(), command.summary(), command.helpGroup(), ...parameters];
+  return [...required(`${command.name()} --help`, own), ...command.commands.flatMap(helpTexts)];
+}
