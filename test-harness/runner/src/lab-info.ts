@@ -40,6 +40,8 @@ export interface TestInfo {
   readonly servers: number;
   /** See `Test.general`. */
   readonly general?: true;
+  /** See `Test.replacedBy`. */
+  readonly replacedBy?: string;
   readonly course: readonly string[];
   readonly situations: Readonly<Record<string, 'always' | { readonly atLeast: number; readonly of: number }>>;
 }

@@ -48,6 +48,7 @@ describe('choosing tests', () => {
       { id: 'A', title: '', tests: ['raft/A/election', 'raft/A/re-election'].map(make) },
       { id: 'B', title: '', tests: ['raft/B/figure-8', 'raft/B/figure-8-unreliable'].map(make) },
     ],
+    replaced: ['raft/A/old-re-election', 'raft/B/duplicates'].map(make),
   };
   const chosen = (pattern?: string, part?: string): string[] =>
     chooseTests(lab, {
@@ -62,6 +63,13 @@ describe('choosing tests', () => {
   test('takes a part of an id for all that contain it, and * for anything', () => {
     expect(chosen('figure')).toEqual(['raft/B/figure-8', 'raft/B/figure-8-unreliable']);
     expect(chosen('raft/*/*election')).toEqual(['raft/A/election', 'raft/A/re-election']);
+  });
+
+  test('finds a replaced test by id, name or pattern, but not as a member of a whole part', () => {
+    for (const pattern of ['raft/B/duplicates', 'duplicates', 'raft/*/dup*'])
+      expect(chosen(pattern)).toEqual(['raft/B/duplicates']);
+    expect(chosen('re-election', 'A')).toEqual(['raft/A/re-election', 'raft/A/old-re-election']);
+    expect(chosen('raft/A/*')).toEqual(['raft/A/election', 'raft/A/re-election']);
   });
 
   test('knows parts by their letters, in either case', () => {

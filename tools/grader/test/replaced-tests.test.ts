@@ -1,40 +1,86 @@
-import type { LabInfo } from '@lockstep/test-harness/runner';
-import { expect, test } from 'vitest';
-import { planLab } from '../src/config/plan.ts';
-import type { LabPlan, PlanInput } from '../src/config/plan.ts';
-import { makeLab, makeTest } from './helpers.ts';
+import { discoverLabs, type LabInfo } from '@lockstep/test-harness/runner';
+import { describe, expect, test } from 'vitest';
+import { planLab, type PlanInput } from '../src/config/plan.ts';
+import { compareWithExpected, EXPECTED_VERSION, testsOf, type Expected } from '../src/index.ts';
+import { RELEASED_EDITIONS } from '../src/stored-runs/released-editions.ts';
+import { makeLab, makeTest, rowOf, ToyClass } from './helpers.ts';
 
-const GENERAL = 'raft/E/one-for-many';
-/** In the lab since its second release. */
-const SPECIAL = 'raft/E/own-vote';
+const GENERAL = 'raft/E/worlds';
+/** Graded by the first two releases. The third replaced it. */
+const OLD = 'raft/E/duplicates';
 
-const lab: LabInfo = {
+const raft: LabInfo = {
   ...makeLab([], 'raft'),
-  parts: [{ id: 'E', title: 'Fifth', tests: [makeTest('raft/E/swarm', 4), makeTest(GENERAL, 1)] }],
-  replaced: [makeTest(SPECIAL, 1)],
+  parts: [{ id: 'E', title: 'Fifth', tests: [makeTest('raft/E/swarm', 4), makeTest(GENERAL, 3)] }],
+  replaced: [{ ...makeTest(OLD, 1), replacedBy: GENERAL }],
 };
 
-function graded(config: PlanInput['config'], edition?: number): string[] {
-  const plan: LabPlan = planLab({
-    lab,
-    whole: lab,
-    suites: [],
-    testsBySuite: new Map(),
-    config,
-    seeds: 10,
-    ...(edition === undefined ? {} : { edition }),
-  });
-  return plan.lab.parts.flatMap(({ tests }) => tests.map(({ id, points }) => `${id} ${points}`));
+function pointsOf(config: PlanInput['config'], edition?: number, lab = raft): Record<string, number> {
+  const plan = planLab({ lab, whole: lab, suites: [], testsBySuite: new Map(), config, seeds: 10, edition });
+  return Object.fromEntries(testsOf(plan.lab).map(({ id, points }) => [id, points]));
 }
 
-test('a class of today is graded by the general test', () => {
-  expect(graded({})).toEqual(['raft/E/swarm 4', `${GENERAL} 1`]);
+const TODAY = { 'raft/E/swarm': 4, [GENERAL]: 3 };
+const RESTORED = { 'raft/E/swarm': 4, [GENERAL]: 2, [OLD]: 1 };
+
+test('a new class is graded on the general test', () => {
+  expect(pointsOf({})).toEqual(TODAY);
 });
 
-test('a class that was graded by an earlier release keeps the test that it had, and its points', () => {
-  expect(graded({}, 2)).toEqual(['raft/E/swarm 4', `${SPECIAL} 1`]);
+test('a class keeps the tests of the release that first graded it', () => {
+  expect(pointsOf({}, 2)).toEqual({ 'raft/E/swarm': 4, [OLD]: 1 });
+  expect(pointsOf({}, 3)).toEqual(TODAY);
 });
 
-test('a class that names a replaced test gets it', () => {
-  expect(graded({ tests: [SPECIAL, 'raft/E/swarm'] })).toEqual(['raft/E/swarm 4', `${SPECIAL} 1`]);
+describe('a replaced test', () => {
+  test.each([OLD, 'raft/*/dup*'])('is graded if "tests" lists %s', (pattern) => {
+    expect(pointsOf({ tests: [pattern, 'raft/E/swarm'] })).toEqual({ 'raft/E/swarm': 4, [OLD]: 1 });
+  });
+
+  test('takes its points back from its replacement if "seeds" or "points" names it', () => {
+    expect(pointsOf({ seeds: { [OLD]: 50 } })).toEqual(RESTORED);
+    expect(pointsOf({ points: { '*/duplicates': 5 } })).toEqual({ ...RESTORED, [OLD]: 5 });
+    expect(pointsOf({ seeds: { [OLD]: 50 } }, 3)).toEqual(RESTORED);
+  });
+
+  test('is matched by a pattern along with current tests, except in a class that was graded without it', () => {
+    expect(pointsOf({ seeds: { 'raft/E/*s': 50 } })).toEqual(RESTORED);
+    expect(pointsOf({ seeds: { 'raft/E/*s': 50 } }, 3)).toEqual(TODAY);
+  });
+
+  test.each(['*', 'raft/*', 'raft/E/*'])('is left out by %s, which means the whole part', (pattern) => {
+    expect(pointsOf({ tests: [pattern], seeds: { [pattern]: 2 } })).toEqual(TODAY);
+  });
+
+  test('may have points even if "tests" leaves it out', () => {
+    expect(pointsOf({ tests: [GENERAL], points: { [OLD]: 5 } })).toEqual({ [GENERAL]: 3 });
+  });
+
+  test('can be overridden, and can be expected to pass', async () => {
+    const toy = new ToyClass();
+    for (const name of ['ann', 'bob']) toy.write(`class/${name}/raft.ts`);
+    toy.write('overrides.csv', 'student,test,points,reason\nann,raft/e/duplicates,0.25,partly copied\n');
+    const graded = await toy.grade({ labs: [raft], config: { overrides: 'overrides.csv' } });
+    expect(rowOf(graded, 'ann')).toMatchObject({ points: 6.25, possible: 7 });
+    const passes = { raft: { points: 7, passes: [OLD] } };
+    const expected: Expected = { version: EXPECTED_VERSION, submissions: { ann: passes, bob: passes } };
+    const { results } = await toy.grade({ labs: [raft], out: 'other', more: { expected } });
+    expect(compareWithExpected(results, expected)).toEqual([]);
+  });
+});
+
+test('every lab is worth 100 points, also for older classes and with replaced tests restored', async () => {
+  const total = (points: Record<string, number>): number => Object.values(points).reduce((a, b) => a + b);
+  for (const lab of await discoverLabs()) {
+    const ids = (lab.replaced ?? []).map(({ id }) => id);
+    for (const named of [ids, ...ids.map((id) => [id])]) {
+      const points = pointsOf({ seeds: Object.fromEntries(named.map((id) => [id, 2])) }, undefined, lab);
+      expect(Object.keys(points)).toEqual(expect.arrayContaining(named));
+      expect(total(points), named.join()).toBeCloseTo(100);
+    }
+    const released = RELEASED_EDITIONS[2]?.[lab.id]?.tests;
+    if (released === undefined) continue;
+    expect(Object.keys(pointsOf({}, 3, lab)).sort()).toEqual(released.toSorted());
+    for (const edition of [2, 3]) expect(total(pointsOf({}, edition, lab)), lab.id).toBeCloseTo(100);
+  }
 });

@@ -40,6 +40,7 @@ function describeTest(test: Test<unknown>): TestInfo {
     points: test.points,
     servers: test.servers,
     ...(test.general === true ? { general: true as const } : {}),
+    ...(test.replacedBy === undefined ? {} : { replacedBy: test.replacedBy }),
     course: test.course ?? [],
     situations: test.situations ?? {},
   };

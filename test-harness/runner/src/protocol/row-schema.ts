@@ -135,6 +135,7 @@ const testInfoSchema = z.strictObject({
   points: count,
   servers: count,
   general: z.literal(true).exactOptional(),
+  replacedBy: z.string().exactOptional(),
   course: z.array(name),
   situations: z.record(name, situationSchema),
 });

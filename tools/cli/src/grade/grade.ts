@@ -76,7 +76,7 @@ export async function grade(io: Io, paths: readonly string[], options: GradeOpti
   // Read before anything is written: it may be the very file that this grading replaces.
   const before = options.compare === undefined ? undefined : earlierResults(options.compare);
   const folder = new ResultsFolder(options.out, speechOf(io).speech);
-  const [list, grading] = await sayWhatIsWrong(() => prepare(paths, labs, folder, options));
+  const [list, grading] = await sayWhatIsWrong(() => prepare(paths, labs, folder, options, expected));
   if (options.sources !== undefined) {
     const graded = grading.plans.map(({ lab }) => lab);
     const written = await copySources(engine, list.submissions, graded, resolve(options.sources));
@@ -124,6 +124,7 @@ async function prepare(
   labs: readonly LabInfo[],
   folder: ResultsFolder,
   options: GradeOptions,
+  expected: Expected | undefined,
 ): Promise<[ClassList, Grading]> {
   const read: ReadConfig = options.config === undefined ? NO_CONFIG : readGradingConfig(options.config);
   const { config } = read;
@@ -146,6 +147,7 @@ async function prepare(
     ...(options.below === undefined ? {} : { below: options.below }),
     env: process.env,
     before: classBefore(folder, list.submissions),
+    expected,
     withSuites: loadSuites,
   });
   const isClass = list.submissions.some(({ isNamedAlone }) => isNamedAlone !== true);

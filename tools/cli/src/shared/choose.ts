@@ -1,3 +1,4 @@
+import { replacedTestsMatching, restoreTests } from '@lockstep/grader/config/replaced-tests';
 import { testsOf } from '@lockstep/grader/runs/implementation';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { UsageError } from './exit.ts';
@@ -25,6 +26,12 @@ export function labFor(lab: LabInfo, { part, pattern }: TestChoice): LabInfo {
   return { ...lab, parts: [firstSteps, ...(areFirst.includes(false) ? lab.parts : [])] };
 }
 
+/** The lab with the replaced tests that `--test` names, each back in its part. */
+export function withNamedTests(lab: LabInfo, { pattern }: TestChoice): LabInfo {
+  const named = pattern?.split(',').flatMap((one) => replacedTestsMatching(lab, (id) => matches(id, one)));
+  return restoreTests(lab, named ?? []);
+}
+
 /** The ids of all that a lab itself can run. */
 export function testIds({ parts, firstSteps, scenarios, searched = [], replaced = [] }: LabInfo): string[] {
   const tests = [...(firstSteps === undefined ? [] : [firstSteps]), ...parts].flatMap((part) => part.tests);
@@ -39,15 +46,17 @@ export interface TestChoice {
 }
 
 /** The tests of a lab that are meant, in the lab's order. */
-export function chooseTests(lab: LabInfo, { part, pattern }: TestChoice): TestInfo[] {
+export function chooseTests(given: LabInfo, choice: TestChoice): TestInfo[] {
+  const { part, pattern } = choice;
+  const lab = withNamedTests(given, choice);
   const wanted = part?.split(',').map((id) => partOf(lab, id));
   const inParts = testsOf(
     wanted === undefined ? lab : { ...lab, parts: lab.parts.filter((one) => wanted.includes(one)) },
   );
   if (pattern === undefined) return inParts;
   const chosen = new Set(pattern.split(',').flatMap((one) => matching(lab, inParts, one)));
-  const { scenarios, searched = [], replaced = [] } = lab;
-  return [...inParts, ...scenarios, ...searched, ...replaced].filter((test) => chosen.has(test));
+  const { scenarios, searched = [] } = lab;
+  return [...inParts, ...scenarios, ...searched].filter((test) => chosen.has(test));
 }
 
 /** Those of these tests that were written for no fault in particular. */
@@ -66,8 +75,8 @@ function partOf({ title, parts }: LabInfo, id: string): LabInfo['parts'][number]
 }
 
 function matching(lab: LabInfo, tests: readonly TestInfo[], pattern: string): TestInfo[] {
-  const { scenarios, searched = [], replaced = [] } = lab;
-  const named = [...scenarios, ...searched, ...replaced].find(({ id }) => id === pattern);
+  const { scenarios, searched = [] } = lab;
+  const named = [...scenarios, ...searched].find(({ id }) => id === pattern);
   if (named !== undefined) return [named];
   const chosen = tests.filter(({ id }) => matches(id, pattern));
   if (chosen.length > 0) return chosen;

@@ -13,7 +13,15 @@ import {
 import { visibleText } from '@lockstep/test-harness/text';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { chooseTests, findLab, FIRST_STEPS, labFor, testIds, type TestChoice } from '../shared/choose.ts';
+import {
+  chooseTests,
+  findLab,
+  FIRST_STEPS,
+  labFor,
+  testIds,
+  withNamedTests,
+  type TestChoice,
+} from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { showFailure } from '../shared/failure-view.ts';
 import { engine, nextCommand, ownCommand, shortPath, shellWord } from '../shared/harness.ts';
@@ -120,7 +128,8 @@ export async function testOnce(
   signal: AbortSignal,
 ): Promise<OnceOutcome> {
   const choice = choiceOf(options);
-  const loaded = await loadImplementation(labs, labFor(lab, choice), options);
+  const implementation = await loadImplementation(labs, labFor(lab, choice), options);
+  const loaded = { ...implementation, lab: withNamedTests(implementation.lab, choice) };
   const tests = chooseTests(loaded.lab, choice);
   const seeds = options.seed === undefined ? seedsOf(range) : [options.seed];
   const checking = options.impl === undefined ? [] : typeErrors(options.impl, lab, signal);

@@ -1,6 +1,7 @@
 import type { LabInfo, Limits } from '@lockstep/test-harness/runner';
 import { resolve } from 'node:path';
 import type { Credit } from '../points/credit.ts';
+import { testsNamedIn, type Expected } from '../points/expected.ts';
 import { testsOf } from '../runs/implementation.ts';
 import { latePolicy, type LatePolicy } from '../points/late.ts';
 import type { ResultsHeader } from '../output/merge-rows.ts';
@@ -50,6 +51,8 @@ export interface GradingInput {
   readonly env?: Readonly<Record<string, string | undefined>>;
   /** The results in which the class was graded before: it keeps its tests. */
   readonly before?: ResultsHeader | undefined;
+  /** The scores that will be checked. Replaced tests that they name are graded too. */
+  readonly expected?: Expected | undefined;
   /** The lab with further suite files beside its own. */
   readonly withSuites: (lab: LabInfo, suites: readonly string[]) => Promise<LabInfo>;
 }
@@ -67,6 +70,9 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
   const credit = config.credit ?? 'all-seeds';
   const untilDecided = input.untilDecided === true && credit === 'all-seeds';
   const earlier = untilDecided ? input.hardestFirst : undefined;
+  const overrides =
+    config.overrides === undefined ? [] : readOverrides(resolve(folder, config.overrides), config.encoding);
+  const namedTests = [...overrides.map(({ target }) => target), ...testsNamedIn(input.expected)];
   const plans: LabPlan[] = [];
   for (const lab of labs) {
     const own = config.labs?.[lab.id] ?? {};
@@ -80,14 +86,13 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
       config: { layers: below, ...own },
       seeds,
       secret,
+      namedTests,
       edition: editionOf(lab.id, before),
     });
     plans.push(earlier === undefined ? plan : hardestFirst(plan, earlier));
   }
   const late = latePolicy(config.late);
   const { roster, notes } = readClassList(config, folder);
-  const overrides =
-    config.overrides === undefined ? [] : readOverrides(resolve(folder, config.overrides), config.encoding);
   return {
     plans,
     credit,
@@ -100,6 +105,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     notes: [
       ...notes,
       ...plans.flatMap(noteOnLater),
+      ...plans.flatMap(noteOnRestored),
       ...plans.flatMap(noteOnLeftOut),
       ...(input.untilDecided === true && !untilDecided
         ? [`With "credit: ${credit}", every seed counts, so all of them are run.`]
@@ -127,6 +133,14 @@ function noteOnLater({ lab, laterTests }: LabPlan): string[] {
   return [
     `${lab.title} has tests that came after this class was first graded, and do not count for it: ` +
       `${laterTests.join(', ')}. To count them, name them in grading.yaml, under labs: ${lab.id}: tests.`,
+  ];
+}
+
+function noteOnRestored({ lab, restoredTests = [] }: LabPlan): string[] {
+  if (restoredTests.length === 0) return [];
+  return [
+    `${lab.title}: the whole class is also graded on these older tests, because your settings name them: ` +
+      `${restoredTests.join(', ')}. The general tests that replaced them are worth that much less.`,
   ];
 }
 

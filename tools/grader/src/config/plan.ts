@@ -2,6 +2,8 @@ import type { LabInfo, PartInfo, TestInfo } from '@lockstep/test-harness/runner'
 import { latePolicy, type LatePolicy } from '../points/late.ts';
 import { graderSeed, secretSeed } from '../runs/seeds.ts';
 import { CURRENT_EDITION, RELEASED_EDITIONS } from '../stored-runs/released-editions.ts';
+import { reclaimPoints, replacedTestsMatching, restoreTests } from './replaced-tests.ts';
+import { testsOf } from '../runs/implementation.ts';
 import type { LabConfig } from './schema.ts';
 import { planSearch, searchPart, type SearchPlan } from './search-plan.ts';
 import { BadGrading } from './bad-grading.ts';
@@ -23,6 +25,8 @@ export interface LabPlan {
   readonly edition: number;
   /** Those that came after the class was first graded, and count once the teacher says so. */
   readonly laterTests: readonly string[];
+  /** Replaced tests that are graded because something names them, and that took their points back. */
+  readonly restoredTests?: readonly string[];
   /** The suite files beside the lab's own that a test is in. */
   suitesOf(test: string): readonly string[];
   /** Seeds of a test, at least. */
@@ -43,6 +47,8 @@ export interface PlanInput {
   readonly config: LabConfig;
   /** The release whose tests the class has. Default: the current one. */
   readonly edition?: number | undefined;
+  /** Test ids that other files name: overrides and expected scores. */
+  readonly namedTests?: readonly string[];
   /** Seeds of each test, unless the lab's own part says otherwise. */
   readonly seeds: number;
   readonly secret?: string | undefined;
@@ -53,15 +59,23 @@ export function planLab(input: PlanInput): LabPlan {
   const { suites, testsBySuite, config, seeds, secret, edition = CURRENT_EDITION } = input;
   const patterns = config.tests ?? ['*'];
   const knownThen = RELEASED_EDITIONS[edition - 1]?.[input.lab.id]?.tests;
-  const isBack = ({ id }: TestInfo): boolean => patterns.includes(id) || knownThen?.includes(id) === true;
-  const [lab, whole] = [withReplaced(input.lab, isBack), withReplaced(input.whole, isBack)];
-  const all = whole.parts.flatMap(({ tests }) => tests);
-  checkNames(whole, all, config);
+  const isListed = (id: string): boolean => patterns.some((pattern) => fitsPattern(id, pattern));
+  const kept = (input.lab.replaced ?? []).filter(
+    ({ id }) => patterns.includes(id) || knownThen?.includes(id) === true,
+  );
+  const restored = namedReplacedTests(input, edition).filter(
+    (test) => !kept.includes(test) && isListed(test.id),
+  );
+  const withOldTests = (one: LabInfo): LabInfo =>
+    restoreTests(reclaimPoints(one, restored), [...kept, ...restored]);
+  const [lab, whole] = [withOldTests(input.lab), withOldTests(input.whole)];
+  const all = testsOf(whole);
+  checkNames(whole, [...all, ...(whole.replaced ?? [])], config);
   const late = latePolicy(config.late);
-  const known = new Set(lab.parts.flatMap(({ tests }) => tests.map(({ id }) => id)));
-  const later = laterTests(known, patterns, knownThen);
-  const isGraded = ({ id }: TestInfo): boolean =>
-    !later.includes(id) && patterns.some((pattern) => fitsPattern(id, pattern));
+  const known = new Set(testsOf(lab).map(({ id }) => id));
+  const restoredTests = restored.map(({ id }) => id);
+  const later = laterTests(known, patterns, knownThen).filter((id) => !restoredTests.includes(id));
+  const isGraded = ({ id }: TestInfo): boolean => !later.includes(id) && isListed(id);
   const graded = whole.parts
     .map((part) => planPart(part, isGraded, config))
     .filter(({ tests }) => tests.length > 0);
@@ -77,20 +91,29 @@ export function planLab(input: PlanInput): LabPlan {
     hidden: new Set(all.map(({ id }) => id).filter((id) => !known.has(id))),
     edition,
     laterTests: later,
+    restoredTests,
     suitesOf: (test) => suites.filter((file) => testsBySuite.get(file)?.has(test) === true),
     seedsOf: (test) => (search?.test.id === test ? search.runs : (lastFitting(test, config.seeds) ?? seeds)),
     seedAt: (test, index) => (secret === undefined ? graderSeed(index) : secretSeed(secret, test, index)),
   };
 }
 
-/** The lab with those of its replaced tests that are wanted, each in its part. */
-function withReplaced(lab: LabInfo, isWanted: (test: TestInfo) => boolean): LabInfo {
-  const wanted = (lab.replaced ?? []).filter(isWanted);
-  const inPart = (part: string): TestInfo[] => wanted.filter(({ id }) => id.startsWith(`${lab.id}/${part}/`));
-  return {
-    ...lab,
-    parts: lab.parts.map((part) => ({ ...part, tests: [...part.tests, ...inPart(part.id)] })),
-  };
+/** Up to this release, a pattern that matched any current test left the replaced tests out. */
+const LAST_EDITION_WITH_NARROW_PATTERNS = 3;
+
+/** The replaced tests that the configuration, the overrides or the expected scores name. */
+function namedReplacedTests({ lab, config, namedTests = [] }: PlanInput, edition: number): TestInfo[] {
+  const matchesCurrent = (pattern: string): boolean =>
+    testsOf(lab).some(({ id }) => fitsPattern(id, pattern));
+  const byPattern = patternsOf(config)
+    .filter((pattern) => edition > LAST_EDITION_WITH_NARROW_PATTERNS || !matchesCurrent(pattern))
+    .flatMap((pattern) => replacedTestsMatching(lab, (id) => fitsPattern(id, pattern)));
+  const ids = new Set(namedTests.map((id) => id.toLowerCase()));
+  return (lab.replaced ?? []).filter((test) => byPattern.includes(test) || ids.has(test.id.toLowerCase()));
+}
+
+function patternsOf({ tests = [], points = {}, seeds = {} }: LabConfig): string[] {
+  return [...tests, ...Object.keys(points), ...Object.keys(seeds)];
 }
 
 /** All that an override may be for. */
@@ -136,12 +159,7 @@ function scaled(parts: readonly PartInfo[], worth: number): PartInfo[] {
 
 /** A misspelt name would be without effect, and without a word. */
 function checkNames(lab: LabInfo, tests: readonly TestInfo[], config: LabConfig): void {
-  const patterns = [
-    ...(config.tests ?? []),
-    ...Object.keys(config.points ?? {}),
-    ...Object.keys(config.seeds ?? {}),
-  ];
-  for (const pattern of patterns) {
+  for (const pattern of patternsOf(config)) {
     if (!tests.some(({ id }) => fitsPattern(id, pattern)))
       throw new BadGrading(`${lab.title} has no test "${pattern}"; \`lockstep labs\` lists them.`);
   }
