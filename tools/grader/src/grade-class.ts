@@ -163,7 +163,8 @@ class SubmissionGrader {
   /** Reads the submission once, for all labs. */
   async #read(): Promise<ReadOutcome | Error> {
     const { engine, submission } = this.#task;
-    const { problem, handin } = submission;
+    const { problem, handin, sources } = submission;
+    if (sources !== undefined) return { ok: true, sources };
     if (problem !== undefined) return { ok: false, code: 'refused-file', message: problem };
     try {
       return await engine.readSubmission(handin);

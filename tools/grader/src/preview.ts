@@ -56,7 +56,8 @@ export async function previewClass(
     ran: () => undefined,
     finished: () => undefined,
   };
-  const { results } = await gradeClass(stored, labs, regrade.submissions, unseen, {
+  const graded = (await regrade.replacement(engine))?.graded ?? regrade.submissions;
+  const { results } = await gradeClass(stored, labs, graded, unseen, {
     ...rest,
     select: (everybody) => regrade.select(everybody),
     hasUnknownOthers: regrade.hasUnknownOthers,

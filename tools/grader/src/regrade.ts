@@ -1,6 +1,6 @@
-import { basename, relative } from 'node:path';
+import { relative } from 'node:path';
 import { matchClass, type MatchedClass } from './class/match.ts';
-import { noteOn, placeOf, Replacements } from './class/replacements.ts';
+import { placeOf, Replacements } from './class/replacements.ts';
 import { meantBy, selectStudents } from './class/select-students.ts';
 import type { Submission } from './class/submissions.ts';
 import { BadGrading } from './config/bad-grading.ts';
@@ -48,8 +48,7 @@ export class Regrade {
     this.#found = found;
     const { plans, roster } = grading;
     const rows = folder.results?.submissions ?? [];
-    const labs = plans.map(({ lab }) => lab.id);
-    this.#replacements = new Replacements(folder.replacements, labs);
+    this.#replacements = new Replacements(folder.replacements, plans);
     const meant = meantBy(found, students, roster, rows);
     const areFew = found.length === 1 || found.length * 2 < rows.length;
     this.#isOfFew = meant !== found || (areFew && areNamedAlone(found));
@@ -79,6 +78,10 @@ export class Regrade {
 
   /** The work that is graded in place of the class's own, and from now on counts; `undefined` where there is none. */
   async replacement(engine: Engine): Promise<Replacing | undefined> {
+    if (!this.#isOfFew && !this.isOfOthers) {
+      const graded = await this.#replacements.preferNewer(engine, this.submissions, this.#found);
+      return { graded, keep: () => undefined };
+    }
     if (!this.#isOfFew || this.kept.length === 0) return undefined;
     const all = await Promise.all(
       this.submissions.map((one, i) => this.#replace(one, this.#found[i], engine)),
@@ -90,8 +93,9 @@ export class Regrade {
     const place = placeOf(own.handin);
     const { results, times } = this.#folder;
     const row = results?.submissions.find(({ name }) => name === own.name);
+    const last = times?.submissions.find(({ name }) => name === own.name);
     const isOfClass =
-      times?.submissions.some((one) => one.name === own.name && one.place === place) === true ||
+      (last?.place === place && !this.#replacements.isFrom(own.name, place)) ||
       (row?.exportName !== undefined && row.exportName === found?.exportName);
     // Once it is named itself, the class's own work counts again.
     if (isOfClass) return { graded: [own], keep: () => this.#replacements.drop(own.name) };
@@ -99,10 +103,8 @@ export class Regrade {
     const person = { name: own.name, students: [...(identity?.students ?? [])] };
     // Work of a student who is not in the class takes no place there.
     if (!this.kept.some((one) => isSameRow(one, person))) return { graded: [own], keep: () => undefined };
-    const read = await engine.readSubmission(own.handin);
-    if (!read.ok || read.sources.files.size === 0) return { graded: [own], keep: () => undefined };
-    const notes = [...(own.notes ?? []), noteOn(own.name, basename(place))];
-    return { graded: [{ ...own, notes }], keep: () => this.#replacements.keep(own, read.sources) };
+    const { submission, keep } = await this.#replacements.correct(engine, own, row, last);
+    return { graded: [submission], keep };
   }
 
   /** The students of the class for whom this grading makes rows. */

@@ -173,6 +173,8 @@ export interface How extends Partial<FolderOptions> {
   readonly more?: Partial<GradingInput>;
   /** The lab that is graded, and those that it stands on. */
   readonly labs?: readonly [LabInfo, ...LabInfo[]];
+  /** Grades all of `labs`, not just the first. */
+  readonly gradesAll?: true;
   readonly script?: Script;
   readonly engine?: ScriptedEngine;
 }
@@ -244,13 +246,15 @@ export class ToyClass {
     config,
     more,
     labs = [TOY],
+    gradesAll,
     script = () => 'pass',
     engine = new ScriptedEngine(labs, script),
     ...options
   }: How) {
     const named = paths.map((path) => this.in(path));
-    const { submissions } = await findSubmissions(engine, named, labs, [labs[0]]);
-    const grading = await makeToyGrading([labs[0]], config, this.folder, more);
+    const graded = gradesAll === true ? labs : [labs[0]];
+    const { submissions } = await findSubmissions(engine, named, labs, graded);
+    const grading = await makeToyGrading(graded, config, this.folder, more);
     const folder = new ResultsFolder(this.in(out));
     return {
       arguments: [engine, labs, submissions, grading, folder] as const,

@@ -24,18 +24,33 @@ export function plainCode(text: string): string {
 
 const IMPORT = /\b(?:from|import)\s*(['"])(\.{1,2}\/[^'"\n]+)\1/g;
 
-/** A hash of the plain code of an entry file and all that it imports: copies have the same. */
-export function hashOfCode(entry: string, files: ReadonlyMap<string, string>): string {
+/** The files that an entry file leads to. */
+interface Imports {
+  /** The entry file and everything that it imports, directly or not. */
+  readonly reached: readonly string[];
+  /** Imported files that don't exist. */
+  readonly missing: readonly string[];
+}
+
+/** Follows the relative imports of an entry file. */
+export function followImports(entry: string, files: ReadonlyMap<string, string>): Imports {
   const reached = new Set([entry]);
-  // Files that are found on the way are looked at, too.
+  const missing = new Set<string>();
+  // The loop also visits the files that it adds.
   for (const path of reached) {
     for (const [, , name = ''] of (files.get(path) ?? '').matchAll(IMPORT)) {
       const own = posix.join(posix.dirname(path), name);
       const found = [own, `${own}.ts`, own.replace(/\.js$/, '.ts')].find((one) => files.has(one));
       if (found !== undefined) reached.add(found);
+      else missing.add(/\.(m?ts|json)$/.test(own) ? own : `${own.replace(/\.js$/, '')}.ts`);
     }
   }
-  const code = [...reached].map((path) => plainCode(files.get(path) ?? ''));
+  return { reached: [...reached], missing: [...missing] };
+}
+
+/** Hashes the plain code of an entry file and its imports. Copies have the same hash. */
+export function hashOfCode(entry: string, files: ReadonlyMap<string, string>): string {
+  const code = followImports(entry, files).reached.map((path) => plainCode(files.get(path) ?? ''));
   return createHash('sha256').update(code.join('\n')).digest('hex').slice(0, 32);
 }
 

@@ -1,19 +1,27 @@
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { basename, dirname, join, posix } from 'node:path';
 import { ARCHIVE_NAME, show, type Sources } from '@lockstep/test-harness/load';
-import type { Handin } from '@lockstep/test-harness/runner';
+import type { Handin, LabInfo } from '@lockstep/test-harness/runner';
 import * as z from 'zod';
+import { BadGrading } from '../config/bad-grading.ts';
+import type { LabPlan } from '../config/plan.ts';
 import { safeFolderName, toJson, writeWhole } from '../files.ts';
+import type { SubmissionResult, Times } from '../results.ts';
+import type { Engine } from '../runs/engine.ts';
+import { ClassFolder } from './class-folder.ts';
+import { locateEntry } from './entry.ts';
+import { hasEntry, mergeCorrection, withHelperNames } from './merge-correction.ts';
+import { followImports, hashOfCode } from './plain-code.ts';
 import type { Submission } from './submission.ts';
 
 /*
- * A corrected file that was graded for one student stays in force when the class is graded again. Its sources lie in
- * the folder of the results, as the file itself may be gone by then.
+ * A correction keeps counting when the class is graded again, until the student hands in new code. Its sources are
+ * copied into the results folder, because the original file may be gone by then.
  */
 
 const recordSchema = z.strictObject({
   version: z.literal('lockstep-replacement/1'),
-  /** The row that it is for. */
+  /** The name of the student's row. */
   name: z.string(),
   students: z.array(
     z.strictObject({
@@ -22,106 +30,277 @@ const recordSchema = z.strictObject({
       email: z.string().exactOptional(),
     }),
   ),
-  /** The name of the file, and the place where it lay. */
+  /** The correction's file name and original path. */
   file: z.string(),
   place: z.string(),
-  /** The labs that were graded: the results of others may come into the same folder. */
+  /** The graded labs. Other labs may later be graded into the same folder. */
   labs: z.array(z.string()),
+  /** Hashes of the code that the correction replaced, by lab. Earlier releases didn't record them. */
+  replaces: z.record(z.string(), z.string()).exactOptional(),
 });
 
 type Replacement = z.infer<typeof recordSchema>;
+type Reader = Pick<Engine, 'readSubmission'>;
+type CodeHashes = Readonly<Record<string, string>>;
 
 const RECORD = 'replacement.json';
 
-/** The files that were graded in place of work in the class's folder. */
+/** A correction that is ready to be graded. */
+export interface Correction {
+  readonly submission: Submission;
+  /** Stores the correction for later gradings. Call it once the correction has been graded. */
+  readonly keep: () => void;
+}
+
+/** The corrections that are stored in a results folder. */
 export class Replacements {
   readonly #folder: string;
-  readonly #labs: readonly string[];
+  readonly #plans: readonly LabPlan[];
+  readonly #labs: readonly LabInfo[];
+  readonly #records: ReadonlyMap<string, Replacement>;
 
-  /** @param labs those that are graded now. */
-  constructor(folder: string, labs: readonly string[]) {
+  /** @param plans the labs being graded. */
+  constructor(folder: string, plans: readonly LabPlan[]) {
     this.#folder = folder;
-    this.#labs = labs;
+    this.#plans = plans;
+    this.#labs = plans.map(({ lab }) => lab);
+    const ids = this.#labs.map(({ id }) => id).join();
+    const records = readRecords(folder).filter(({ labs }) => labs.join() === ids);
+    this.#records = new Map(records.map((record) => [record.name, record]));
   }
 
   /**
-   * The class with what counts in place of some of its work.
+   * Returns the class with the stored corrections in place of the students' submissions.
    *
-   * @param rows names in the results of before: of these, also those are in it who had handed in nothing.
+   * @param rows the names in the earlier results. Students who only ever sent a correction are added if they're here.
    */
   applyTo(submissions: readonly Submission[], rows: ReadonlySet<string>): readonly Submission[] {
     const places = new Set(submissions.map(({ handin }) => placeOf(handin)));
-    const own = new Map(
-      this.#read()
-        .filter(({ labs, place }) => labs.join() === this.#labs.join() && !places.has(place))
-        .map((one) => [one.name, one]),
-    );
+    const records = [...this.#records.values()].filter(({ place }) => !places.has(place));
     const names = new Set(submissions.map(({ name }) => name));
-    const further = [...own.values()].filter(({ name }) => !names.has(name) && rows.has(name));
+    const further = records.filter(({ name }) => !names.has(name) && rows.has(name));
     return [
       ...submissions.map((submission) => {
-        const replacement = own.get(submission.name);
-        return replacement === undefined ? submission : this.#replace(submission, replacement);
+        const record = records.find(({ name }) => name === submission.name);
+        return record === undefined ? submission : this.#replace(submission, record);
       }),
       ...further.map((one) => this.#replace({ name: one.name, students: one.students }, one)),
     ];
   }
 
-  /** Keeps a submission's sources for the next gradings of the class. */
-  keep({ name, students, handin }: Submission, { files }: Sources): void {
-    const folder = join(this.#folder, safeFolderName(name));
-    rmSync(folder, { recursive: true, force: true });
-    const place = placeOf(handin);
-    for (const [path, text] of files) writeWhole(join(this.#sourcesOf(name, basename(place)), path), text);
-    const record: Replacement = {
-      version: 'lockstep-replacement/1',
-      name,
-      students: [...students],
-      file: basename(place),
-      place,
-      labs: [...this.#labs],
-    };
-    writeWhole(join(folder, RECORD), toJson(record));
+  /**
+   * Lets new code in the class folder win over a stored correction, and adds a note that says so.
+   *
+   * @param applied the result of {@link applyTo} for `found`.
+   */
+  async preferNewer(
+    engine: Reader,
+    applied: readonly Submission[],
+    found: readonly Submission[],
+  ): Promise<Submission[]> {
+    const all: Submission[] = [];
+    for (const submission of applied) {
+      const record = this.#records.get(submission.name);
+      const own = record && found.find(({ name }) => name === submission.name);
+      const isReplaced = record !== undefined && own !== undefined && own !== submission;
+      all.push(isReplaced ? await this.#newerOf(engine, own, record) : submission);
+    }
+    return all;
   }
 
-  /** Has the student's own work count again. */
+  /** True if the student's stored correction came from this path. */
+  isFrom(name: string, place: string): boolean {
+    const record = this.#records.get(name);
+    return record !== undefined && (record.place === place || this.#sourcesOf(record) === place);
+  }
+
+  /**
+   * Combines a correction with the work that was last graded for the student.
+   *
+   * @throws {@link BadGrading} if the correction can't be used and would wipe out the student's points.
+   */
+  async correct(
+    engine: Reader,
+    sent: Submission,
+    row: SubmissionResult | undefined,
+    last: Times['submissions'][number] | undefined,
+  ): Promise<Correction> {
+    const graded = this.#labs.filter(({ id }) =>
+      row?.labs.some(({ lab, status }) => lab === id && status === 'graded'),
+    );
+    const unusable = (problem: string, submission = sent): Correction => {
+      if (graded.length > 0) throw new BadGrading(`The results of ${sent.name} are unchanged. ${problem}`);
+      return { submission, keep: () => undefined };
+    };
+    if (sent.problem !== undefined) return unusable(sent.problem);
+    const read = await engine.readSubmission(sent.handin);
+    if (!read.ok) return unusable(read.message);
+    const place = placeOf(sent.handin);
+    const file = basename(place);
+    if (read.sources.files.size === 0) return unusable(`${show(file)} contains no TypeScript file.`);
+    const { earlier, replaces } = await this.#lastGraded(engine, sent.name, last);
+    const correction = withHelperNames(sent.handin, read.sources, earlier, this.#labs);
+    const merged = mergeCorrection(earlier, correction, this.#plans);
+    if ('problem' in merged) return unusable(merged.problem, { ...sent, sources: correction });
+    const lost = graded.find((lab) => !hasEntry(lab, merged.sources));
+    if (lost !== undefined) {
+      return unusable(
+        `There is no ${lost.entry} in ${show(file)}, and the earlier submission can no longer be read. ` +
+          'Ask for the whole submission.',
+      );
+    }
+    const record: Replacement = {
+      version: 'lockstep-replacement/1',
+      name: sent.name,
+      students: [...sent.students],
+      file,
+      place,
+      labs: this.#labs.map(({ id }) => id),
+      ...(replaces === undefined ? {} : { replaces }),
+    };
+    const path = this.#sourcesOf(record);
+    const sources = { ...merged.sources, name: basename(path), root: path };
+    const whole = merged.sources === correction ? {} : { sources, handin: { name: sent.name, path } };
+    const notes = [...(sent.notes ?? []), noteOn(record)];
+    return { submission: { ...sent, ...whole, notes }, keep: () => this.#keep(record, sources) };
+  }
+
+  /** Deletes a student's correction, so their own submission counts again. */
   drop(name: string): void {
     rmSync(join(this.#folder, safeFolderName(name)), { recursive: true, force: true });
   }
 
-  #replace(own: Omit<Submission, 'handin'>, { name, file }: Replacement): Submission {
+  /** The sources that were last graded for a student, and the code that the class folder had at that time. */
+  async #lastGraded(
+    engine: Reader,
+    name: string,
+    last: Times['submissions'][number] | undefined,
+  ): Promise<{ readonly earlier: Sources | undefined; readonly replaces: CodeHashes | undefined }> {
+    if (last === undefined) return { earlier: undefined, replaces: {} };
+    const { place, code } = last;
+    const record = this.#records.get(name);
+    if (record !== undefined && (place === undefined || this.isFrom(name, place)))
+      return { earlier: await this.#stored(engine, record), replaces: record.replaces };
+    const handin = place === undefined ? undefined : handinAt(name, place, this.#labs);
+    const own = handin && (await sourcesIn(engine, handin));
+    // Part of an earlier correction may still apply to the newer submission.
+    const stored = record && (await this.#stored(engine, record));
+    if (own === undefined || stored === undefined) return { earlier: own, replaces: code };
+    return { earlier: this.#withUntouchedLabs(own, stored, record?.replaces), replaces: this.#hashes(own) };
+  }
+
+  async #newerOf(engine: Reader, own: Submission, record: Replacement): Promise<Submission> {
+    const { name, file, replaces } = record;
+    const corrected = this.#replace(own, record);
+    const sources = own.problem === undefined ? await sourcesIn(engine, own.handin) : undefined;
+    const hashes = sources === undefined ? {} : this.#hashes(sources);
+    if (sources === undefined || replaces === undefined || Object.keys(hashes).length === 0) {
+      // There is no code to compare, so only the file times can hint at a newer submission.
+      const storedAt = modifiedAt(join(this.#folder, safeFolderName(name), RECORD));
+      const paths = [...(own.handin.files?.values() ?? [own.handin.path])];
+      if (paths.every((path) => modifiedAt(path) <= storedAt)) return corrected;
+      const hint = `The submission in the class folder is newer than ${show(file)}. Check which should count.`;
+      return { ...corrected, notes: [...(corrected.notes ?? []), hint] };
+    }
+    const changed = this.#labs.filter(({ id }) => hashes[id] !== undefined && hashes[id] !== replaces[id]);
+    if (changed.length === 0) return corrected;
+    const entries = changed.map(({ entry }) => entry).join(', ');
+    const note =
+      `The code of ${entries} in the class folder has changed since the correction ${show(file)} was graded, so ` +
+      'the newer submission counts. To use the correction instead, grade it again with --student.';
+    const stored = await this.#stored(engine, record);
+    const merged = stored === undefined ? sources : this.#withUntouchedLabs(sources, stored, replaces);
+    return { ...own, sources: merged, notes: [...(own.notes ?? []), note] };
+  }
+
+  /** Adds the corrected code of each lab that the newer submission didn't change. */
+  #withUntouchedLabs(newer: Sources, stored: Sources, replaces: CodeHashes = {}): Sources {
+    const hashes = this.#hashes(newer);
+    const isChanged = ({ id }: LabInfo): boolean => hashes[id] !== undefined && hashes[id] !== replaces[id];
+    const codeIn = (sources: Sources, lab: LabInfo): [path: string, text: string][] => {
+      const { sources: own, folder = '' } = locateEntry(lab, sources);
+      const target = hasEntry(lab, newer) ? (locateEntry(lab, newer).folder ?? '') : folder;
+      const reached = own === undefined ? [] : followImports(lab.entry, own.files).reached;
+      return reached.map((path) => [posix.join(target, path), own?.files.get(path) ?? '']);
+    };
+    const corrected = this.#labs.filter((lab) => !isChanged(lab)).flatMap((lab) => codeIn(stored, lab));
+    // Where two labs share a file, the newer version wins.
+    const changed = this.#labs.filter(isChanged).flatMap((lab) => codeIn(newer, lab));
+    return corrected.length === 0
+      ? newer
+      : { ...newer, files: new Map([...newer.files, ...corrected, ...changed]) };
+  }
+
+  #hashes(sources: Sources): CodeHashes {
+    return Object.fromEntries(
+      this.#labs.flatMap((lab) => {
+        const files = locateEntry(lab, sources).sources?.files;
+        return files === undefined ? [] : [[lab.id, hashOfCode(lab.entry, files)]];
+      }),
+    );
+  }
+
+  #keep(record: Replacement, { files }: Sources): void {
+    this.drop(record.name);
+    for (const [path, text] of files) writeWhole(join(this.#sourcesOf(record), path), text);
+    writeWhole(join(this.#folder, safeFolderName(record.name), RECORD), toJson(record));
+  }
+
+  #stored(engine: Reader, record: Replacement): Promise<Sources | undefined> {
+    return sourcesIn(engine, { name: record.name, path: this.#sourcesOf(record) });
+  }
+
+  #replace(own: Omit<Submission, 'handin'>, record: Replacement): Submission {
     const { problem: _, notes: __, ...submission } = own;
-    const handin = { name, path: this.#sourcesOf(name, file) };
-    return { ...submission, handin, notes: [noteOn(name, file)] };
+    const handin = { name: record.name, path: this.#sourcesOf(record) };
+    return { ...submission, handin, notes: [noteOn(record)] };
   }
 
-  /** Runs go by the name of the folder that they are of. */
-  #sourcesOf(name: string, file: string): string {
+  /** The folder is named after the correction, because stored runs are looked up by folder name. */
+  #sourcesOf({ name, file }: Replacement): string {
     return join(this.#folder, safeFolderName(name), safeFolderName(file.replace(ARCHIVE_NAME, '')));
-  }
-
-  #read(): Replacement[] {
-    if (!existsSync(this.#folder)) return [];
-    return readdirSync(this.#folder).flatMap((name) => {
-      try {
-        const text = readFileSync(join(this.#folder, name, RECORD), 'utf8');
-        return [recordSchema.parse(JSON.parse(text))];
-      } catch {
-        return [];
-      }
-    });
   }
 }
 
-/** The note in the results on a row whose work is not that in the class's folder. */
-export function noteOn(name: string, file: string): string {
+function readRecords(folder: string): Replacement[] {
+  if (!existsSync(folder)) return [];
+  return readdirSync(folder).flatMap((name) => {
+    try {
+      return [recordSchema.parse(JSON.parse(readFileSync(join(folder, name, RECORD), 'utf8')))];
+    } catch {
+      return [];
+    }
+  });
+}
+
+/** Finds a submission again from its {@link placeOf}. A single file leads to the student's other files. */
+function handinAt(name: string, place: string, labs: readonly LabInfo[]): Handin | undefined {
+  const stats = statSync(place, { throwIfNoEntry: false });
+  if (stats === undefined) return undefined;
+  if (stats.isDirectory() || ARCHIVE_NAME.test(place)) return { name, path: place };
+  const folder = dirname(place);
+  const all = new ClassFolder(folder, labs).submissions();
+  const own = all.find(({ handin }) => placeOf(handin) === place);
+  return own?.problem === undefined ? own?.handin : undefined;
+}
+
+async function sourcesIn(engine: Reader, handin: Handin): Promise<Sources | undefined> {
+  const read = await engine.readSubmission(handin);
+  return read.ok ? read.sources : undefined;
+}
+
+function modifiedAt(path: string): number {
+  return statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+}
+
+function noteOn({ name, file }: Replacement): string {
   return (
-    `${show(file)} was graded in place of what the class's folder has, and counts until ` +
-    `replacements/${safeFolderName(name)} is deleted from the folder of the results.`
+    `${show(file)} was graded in place of the student's submission. To undo this, delete ` +
+    `replacements/${safeFolderName(name)} from the results folder.`
   );
 }
 
-/** The place of a submission, or of its first file. */
+/** The path of a submission, or of its first file. */
 export function placeOf({ path, files }: Handin): string {
   const [first = path] = [...(files?.values() ?? [])].sort();
   return first;

@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import { BadGrading } from '../config/bad-grading.ts';
 import { plainKey } from '../config/tables.ts';
 import { findInRoster, type Roster } from '../config/roster.ts';
@@ -53,10 +54,17 @@ export function meantBy(
 ): readonly Submission[] {
   const [only, ...others] = submissions;
   const [student, ...more] = wanted ?? [];
-  if (only === undefined || others.length > 0 || student === undefined || more.length > 0) return submissions;
-  return only.isNamedAlone === true || isNobodys(only, roster, rows)
-    ? [assignTo(only, student, roster, rows)]
-    : submissions;
+  if (only === undefined || student === undefined || more.length > 0) return submissions;
+  if (others.length === 0) {
+    const isMeant = only.isNamedAlone === true || isNobodys(only, roster, rows);
+    return isMeant ? [assignTo(only, student, roster, rows)] : submissions;
+  }
+  // Several loose files that match no student are the parts of one correction.
+  const isPart = (one: Submission): boolean => one.handin.files !== undefined && isNobodys(one, roster, rows);
+  if (rows.length === 0 || !submissions.every(isPart)) return submissions;
+  const paths = submissions.flatMap(({ handin }) => [...(handin.files?.values() ?? [])]);
+  const files = new Map(paths.map((path) => [basename(path), path]));
+  return [assignTo({ ...only, handin: { ...only.handin, files } }, student, roster, rows)];
 }
 
 /** True if neither a platform nor its name says whose the one thing in a folder is. */

@@ -1,3 +1,4 @@
+import type { Sources } from '@lockstep/test-harness/load';
 import type { Handin } from '@lockstep/test-harness/runner';
 import type { ExportName } from './export-names.ts';
 
@@ -14,6 +15,8 @@ export interface Submission {
   /** Unique in the class: the student's id, the folder's name, or its path where two have the same name. */
   readonly name: string;
   readonly handin: Handin;
+  /** Sources to grade instead of reading `handin`: a correction merged with the student's other files. */
+  readonly sources?: Sources;
   /** The students whose it is; empty when only the name says it, several for a group. */
   readonly students: readonly Person[];
   /** When it was handed in, ISO 8601, if the export says so. */
