@@ -8,6 +8,8 @@ export interface HostLimits {
   readonly maxCallsPerPeer: number;
   /** Calls of one peer that may be handled at the same time; further ones are turned away. */
   readonly maxHandledPerPeer: number;
+  /** How long an unanswered call counts against `maxHandledPerPeer`, unless its connection ends first. */
+  readonly handlerCountsForMs: number;
   /** How long a connection may take to be made, the exchange of ids included. */
   readonly handshakeTimeoutMs: number;
   /** A peer that owes replies and has been silent for so long is asked for a sign of life. */
@@ -32,6 +34,7 @@ export const DEFAULT_LIMITS: HostLimits = {
   maxQueuedBytes: 64 * 1_048_576,
   maxCallsPerPeer: 10_000,
   maxHandledPerPeer: 10_000,
+  handlerCountsForMs: 10_000,
   handshakeTimeoutMs: 2_000,
   probeAfterMs: 1_000,
   cutOffAfterMs: 3_000,

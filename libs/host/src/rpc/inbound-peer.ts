@@ -18,8 +18,8 @@ export class InboundPeer {
   readonly #parts: LinkParts;
   readonly #handle: Handle;
   #wire: Wire | undefined;
-  /** Requests being handled, those of earlier connections included. */
-  #handled = 0;
+  /** The unanswered requests of the current connection, oldest first. */
+  readonly #running = new Set<{ readonly startedAtMs: number }>();
   #isCutOff = false;
 
   constructor(id: NodeId, parts: LinkParts, handle: Handle) {
@@ -32,6 +32,7 @@ export class InboundPeer {
   enter(wire: Wire): void {
     const earlier = this.#wire;
     this.#wire = wire;
+    this.#running.clear();
     if (this.#isCutOff) wire.mute();
     earlier?.destroy('the caller has made another connection');
   }
@@ -64,16 +65,22 @@ export class InboundPeer {
   }
 
   #begin(wire: Wire, id: number, request: Request): void {
-    const { limits, self } = this.#parts;
-    if (this.#handled >= limits.maxHandledPerPeer) {
-      const reason = `${self} is handling ${this.#handled} calls of ${this.id} already`;
+    const { clock, limits, self } = this.#parts;
+    const call = { startedAtMs: clock.now() };
+    // A handler may never answer. If it counted forever, the peer would be locked out in the end.
+    for (const old of this.#running) {
+      if (call.startedAtMs - old.startedAtMs < limits.handlerCountsForMs) break;
+      this.#running.delete(old);
+    }
+    if (this.#running.size >= limits.maxHandledPerPeer) {
+      const reason = `${self} is handling ${this.#running.size} calls of ${this.id} already`;
       return this.#answer(wire, id, unavailable(reason));
     }
-    this.#handled++;
+    this.#running.add(call);
     // An event of its own: what one handler has left to microtasks is done before the next one begins.
     setImmediate(() =>
       this.#handle(this.id, request, (outcome) => {
-        this.#handled--;
+        this.#running.delete(call);
         this.#answer(wire, id, outcome);
       }),
     );

@@ -155,6 +155,26 @@ describe('a node that anybody can connect to', () => {
     });
   });
 
+  it.each(['reconnects', 'waits'])(
+    'serves a peer that %s after its calls were never answered',
+    async (how) => {
+      const handlerCountsForMs = how === 'waits' ? 20 : 60_000;
+      const { host } = await nodes.start('n1', { maxHandledPerPeer: 2, handlerCountsForMs });
+      let hung = 0;
+      host.serve({ hang: () => new Promise(() => hung++), echo: (value: number) => value });
+      let caller = call();
+      caller.hello('n2', 'n1');
+      for (const id of [1, 2])
+        caller.say({ kind: 'request', id, scope: '', method: 'hang', args: encode(0) });
+      await until(() => hung === 2);
+      if (how === 'waits') await host.clock.sleep(handlerCountsForMs);
+      else (caller = call()).hello('n2', 'n1');
+      caller.say({ kind: 'request', id: 3, scope: '', method: 'echo', args: encode(7) });
+      await until(() => caller.heard.length === 2);
+      expect(caller.heard[1]).toEqual({ kind: 'reply', id: 3, result: encode(7) });
+    },
+  );
+
   it('does not pile up replies for a caller that does not take them', async () => {
     const { host } = await nodes.start('n1', { maxQueuedBytes: 500_000 });
     let handled = 0;
