@@ -48,8 +48,11 @@ test('a standby can be ended while the cluster does not answer', async () => {
 test('a recording is kept while it is read, however often others are made', async () => {
   let service: Partial<BackupRpc> = {};
   const scope = { serve: (given: object) => void (service = given) };
-  const host = { clock: { now: () => 0 }, scope: () => scope } as unknown as Host;
-  const recorder = { position: {}, record: () => ({ bytes: new Uint8Array([1, 2]) }) } as unknown as Recorder;
+  const host = { clock: { now: () => 0, after: () => undefined }, scope: () => scope } as unknown as Host;
+  const recorder = {
+    position: {},
+    record: () => ({ pieces: [new Uint8Array([1, 2])] }),
+  } as unknown as Recorder;
   serveBackups(host, recorder);
   const pins = Array.from({ length: 20 }, () => service.pin?.({ hold: undefined, after: undefined }));
   expect(service.read?.({ id: pins[0]?.id ?? 0, offset: 1 })).toEqual(new Uint8Array([2]));

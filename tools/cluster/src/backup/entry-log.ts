@@ -20,31 +20,34 @@ export class EntryLog {
   /** @param index follows that of the entry before, if there is one. */
   push(index: number, entry: Uint8Array): void {
     if (this.#recent.length === 0) this.#firstRecent = index;
-    this.#recent.push(entry);
+    this.#recent.push(joinEntries([entry]));
     if (this.#recent.length >= BLOCK_ENTRIES) this.#close();
   }
 
   /** The entry at `index`, if it is there. */
   at(index: number): Uint8Array | undefined {
-    if (index >= this.#firstRecent) return this.#recent[index - this.#firstRecent];
+    if (index >= this.#firstRecent) {
+      const recent = this.#recent[index - this.#firstRecent];
+      return recent && splitEntries(recent)[0];
+    }
     const block = this.#blocks.findLast(({ first }) => first <= index);
     return block && splitEntries(block.bytes)[index - block.first];
   }
 
   /** All that follow `index`, as one piece; all that there are if it is not given. */
-  after(index = 0): Uint8Array {
+  after(index = 0): Uint8Array[] {
     const pieces = this.#blocks
       .filter(({ first, count }) => first + count > index + 1)
       .map(({ first, bytes }) =>
         first > index ? bytes : joinEntries(splitEntries(bytes).slice(index + 1 - first)),
       );
     const recent = this.#recent.slice(Math.max(0, index + 1 - this.#firstRecent));
-    return concatenate([...pieces, joinEntries(recent)]);
+    return [...pieces, ...recent];
   }
 
   /** Puts one entry in the place of all up to its own. */
   replace(index: number, entry: Uint8Array): void {
-    const behind = splitEntries(this.after(index));
+    const behind = this.after(index).flatMap(splitEntries);
     this.#blocks = [{ first: index, count: 1, bytes: joinEntries([entry]) }];
     this.#recent = [];
     this.#firstRecent = index + 1;
@@ -53,7 +56,7 @@ export class EntryLog {
 
   #close(): void {
     const { length: count } = this.#recent;
-    this.#blocks.push({ first: this.#firstRecent, count, bytes: joinEntries(this.#recent) });
+    this.#blocks.push({ first: this.#firstRecent, count, bytes: concatenate(this.#recent) });
     this.#firstRecent += count;
     this.#recent = [];
   }

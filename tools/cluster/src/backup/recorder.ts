@@ -13,7 +13,7 @@ export interface Recording extends Position {
   /** The last command that is left out; 0 when nothing is. */
   readonly from: number;
   /** The last snapshot, if there is one, and all commands behind it; or the commands behind `from`. */
-  readonly bytes: Uint8Array;
+  readonly pieces: readonly Uint8Array[];
 }
 
 const START: Position = { index: 0, term: 0 };
@@ -63,7 +63,7 @@ export class Recorder {
    */
   record(after: Position = START): Recording {
     const from = after.index > 0 && this.#termAt(after.index) === after.term ? after.index : 0;
-    return { ...this.#last, from, bytes: this.#log.after(from) };
+    return { ...this.#last, from, pieces: this.#log.after(from) };
   }
 
   /** Brings the service nothing more until {@link release}. */

@@ -1,5 +1,6 @@
 import type { Host } from '@lockstep/api';
 import { randomUUID } from 'node:crypto';
+import { Pins } from './pins.ts';
 import type { Position, Recorder } from './recorder.ts';
 
 /** The position of a server, and the boot that has told it: another boot may have forgotten it. */
@@ -48,17 +49,18 @@ export const PIECE_BYTES = 1_048_576;
 /** A backup may stop a server for so long, whatever becomes of the program that takes it. */
 const HOLD_MS = 3_000;
 
-/**
- * A recording is kept until it was read to its end, or so long: a standby has one made at each of its questions, and of
- * a backup of several groups they are read one after the other.
- */
-const KEEP_MS = 600_000;
+/** How often the server looks for abandoned recordings. */
+const EXPIRE_EVERY_MS = 60_000;
 
 /** Lets front ends of the cluster take backups from this server. */
 export function serveBackups(host: Host, recorder: Recorder): void {
   const boot = randomUUID();
-  const pins = new Map<number, { readonly bytes: Uint8Array; readonly madeAtMs: number }>();
-  let pinned = 0;
+  const pins = new Pins(() => host.clock.now());
+  const expire = (): void => {
+    pins.expire();
+    host.clock.after(EXPIRE_EVERY_MS, expire);
+  };
+  expire();
   let held: string | undefined;
   const look = (): Sighting => ({ ...recorder.position, boot });
   const release = (hold: string): void => {
@@ -78,18 +80,10 @@ export function serveBackups(host: Host, recorder: Recorder): void {
     release,
     pin: ({ hold, after }) => {
       if (hold !== undefined && hold !== held) return undefined;
-      const { bytes, from, index, term } = recorder.record(after);
-      const id = ++pinned;
-      const nowMs = host.clock.now();
-      for (const [old, { madeAtMs }] of pins) if (nowMs - madeAtMs > KEEP_MS) pins.delete(old);
-      if (bytes.length > 0) pins.set(id, { bytes, madeAtMs: nowMs });
-      return { id, from, index, term, bytes: bytes.length };
+      const { pieces, ...range } = recorder.record(after);
+      return { ...pins.add(pieces), ...range };
     },
-    read: ({ id, offset }) => {
-      const bytes = pins.get(id)?.bytes;
-      if (bytes !== undefined && offset + PIECE_BYTES >= bytes.length) pins.delete(id);
-      return bytes?.slice(offset, offset + PIECE_BYTES);
-    },
+    read: ({ id, offset }) => pins.read(id, offset, PIECE_BYTES),
   };
   host.scope(BACKUP).serve(service);
 }

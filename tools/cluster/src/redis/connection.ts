@@ -227,7 +227,7 @@ function isSame(given: string, password: string): boolean {
 /** Name, arity, flags, first key, last key, and the words from one key to the next. */
 function describeCommand(name: string, command: Arity | StoreCommand | undefined): Reply {
   if (command === undefined) return null;
-  const flags = (...texts: string[]): Reply => texts.map((text) => new Status(text));
+  const flags = (...texts: string[]): Reply => new Set(texts.map((text) => new Status(text)));
   if (!('keyStep' in command)) return [name, command.arity, flags('fast'), 0, 0, 0];
   const { arity, isWrite, keyStep } = command;
   return [name, arity, flags(isWrite ? 'write' : 'readonly'), 1, keyStep === 0 ? 1 : -1, keyStep || 1];

@@ -96,6 +96,7 @@ export class FrontEnd {
         if (connection.isOver || socket.destroyed) return;
         together = bytes > SHORT_ANSWERS_BYTES ? 1 : Math.min(2 * together, MAX_TOGETHER);
       }
+      if (reader.isEmpty && socket.readableLength === 0) session.caughtUp();
     }
   }
 

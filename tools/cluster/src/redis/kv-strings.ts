@@ -1,11 +1,12 @@
 import type { KvClerk } from '@lockstep/api';
 import type { Clerks } from './clerks.ts';
+import { KeyQueues } from './key-queues.ts';
 import { carryOut, carryOutBlindly, fromStored, toStored } from './keyspace.ts';
 import type { Result } from './keyspace.ts';
 import { RedisError } from './reply.ts';
 import type { Reply } from './reply.ts';
 import { eachOf, inSteps, partition } from './steps.ts';
-import { toError } from './store.ts';
+import { NotExecuted, OutcomeUnknown, toError } from './store.ts';
 import type { SentCommand, Store } from './store.ts';
 import { keysOf, STRING_COMMANDS } from './string-commands.ts';
 import type { StringCommand } from './string-commands.ts';
@@ -32,7 +33,7 @@ export class KvStrings implements Store<StringCommand> {
   readonly commands = STRING_COMMANDS;
   readonly #clerks: Clerks<KvClerk>;
   /** By key: the last of the tasks that replace what they have read. At once, they would be in each other's way. */
-  readonly #queues = new Map<string, Promise<unknown>>();
+  readonly #queues = new KeyQueues();
 
   constructor(clerks: Clerks<KvClerk>) {
     this.#clerks = clerks;
@@ -53,9 +54,9 @@ export class KvStrings implements Store<StringCommand> {
     const answers = inSteps(steps, (step) =>
       step.tasks.flatMap((task) => eachOf(task.commands, this.#answer(task))),
     );
-    return commands.map(({ name }, place) => {
+    return commands.map(({ name, command }, place) => {
       const own = answers.splice(0, parts[place]?.length);
-      if (own.length > 1) return sumOf(own);
+      if (own.length > 1) return sumOf(own, command.isWrite);
       return own[0] ?? Promise.resolve(new RedisError(`ERR ${name.toUpperCase()} is refused: ${REASON}`));
     });
   }
@@ -76,7 +77,7 @@ export class KvStrings implements Store<StringCommand> {
   }
 
   async #carryOut({ key, commands, blind, isReplacing }: KeyTask): Promise<readonly Reply[]> {
-    if (isReplacing) return this.#inTurn(key, () => this.#replace(key, commands));
+    if (isReplacing) return this.#queues.run(key, () => this.#replace(key, commands));
     if (blind === undefined) {
       const { value } = await this.#clerks.ask((clerk) => clerk.get(key));
       return carryOut(commands, new Map([[key, fromStored(value)]])).replies;
@@ -94,18 +95,6 @@ export class KvStrings implements Store<StringCommand> {
       const next = toStored(written.get(key));
       if ((await this.#clerks.ask((clerk) => clerk.putIf(key, next, version))) !== undefined) return replies;
     }
-  }
-
-  #inTurn<T>(key: string, action: () => Promise<T>): Promise<T> {
-    const before = this.#queues.get(key) ?? Promise.resolve();
-    const result = before.then(action);
-    const done = result
-      .catch(() => undefined)
-      .then(() => {
-        if (this.#queues.get(key) === done) this.#queues.delete(key);
-      });
-    this.#queues.set(key, done);
-    return result;
   }
 }
 
@@ -126,10 +115,10 @@ function toTask(commands: readonly OnOneKey[]): KeyTask {
   return { key: commands[0]?.key ?? '', commands, blind, isReplacing };
 }
 
-async function sumOf(answers: readonly Promise<Reply>[]): Promise<Reply> {
+async function sumOf(answers: readonly Promise<Reply>[], isWrite: boolean): Promise<Reply> {
   const counts = await Promise.all(answers);
-  return (
-    counts.find((count) => count instanceof RedisError) ??
-    counts.reduce<number>((sum, n) => sum + Number(n), 0)
-  );
+  const error = counts.find((count) => count instanceof RedisError);
+  if (error === undefined) return counts.reduce<number>((sum, n) => sum + Number(n), 0);
+  const isPartlyDone = isWrite && error instanceof NotExecuted && counts[0] !== error;
+  return isPartlyDone ? new OutcomeUnknown() : error;
 }

@@ -1,63 +1,58 @@
-import type { Dynamo, DynamoData, DynamoUpdate, NodeId } from '@lockstep/api';
+import type { Dynamo, NodeId } from '@lockstep/api';
 import type { RunningHost } from '@lockstep/host';
-import { OK, RedisError } from './reply.ts';
+import { KeyQueues } from './key-queues.ts';
+import { MergedKey, type MergingStore } from './merged-key.ts';
+import { OK, RedisError, Status } from './reply.ts';
 import type { Reply } from './reply.ts';
 import type { Request } from './request-reader.ts';
 import { toError } from './store.ts';
 import type { SentCommand, Store, StoreCommand } from './store.ts';
 import { readInteger } from './string-commands.ts';
 
-type Kind = 'counter' | 'set' | 'register';
-
-/** A command on a key that merges by itself. */
+/** A command on a mergeable key. If it takes several keys, it runs on each, and the replies are added up. */
 interface MergedCommand extends StoreCommand {
-  /** The kinds that the key may be of, if it is there. */
-  readonly on: readonly Kind[];
-  readonly run: (key: MergedKey, args: Request) => Promise<Reply>;
-}
-
-/** One key of the store, as its server knows it. */
-interface MergedKey {
-  readonly data: DynamoData;
-  update(change: DynamoUpdate): Promise<void>;
-  /** The data of the key after an update. */
-  read(): Promise<DynamoData>;
+  /** The type that the key must have if it exists. */
+  readonly on?: 'string' | 'set';
+  readonly run: (key: MergedKey, args: Request) => Reply | Promise<Reply>;
 }
 
 const write = { keyStep: 0, isWrite: true } as const;
 const read = { keyStep: 0, isWrite: false } as const;
+const count = { ...write, on: 'string' } as const;
 
 const COMMANDS: Readonly<Record<string, MergedCommand>> = {
-  get: { arity: 2, ...read, on: ['register', 'counter'], run: async ({ data }) => textOf(data) },
-  set: { arity: 3, ...write, on: ['register'], run: assign },
-  incr: { arity: 2, ...write, on: ['counter'], run: (key) => add(key, 1n) },
-  decr: { arity: 2, ...write, on: ['counter'], run: (key) => add(key, -1n) },
-  incrby: { arity: 3, ...write, on: ['counter'], run: (key, [amount = '']) => add(key, readInteger(amount)) },
-  decrby: {
-    arity: 3,
-    ...write,
-    on: ['counter'],
-    run: (key, [amount = '']) => add(key, -readInteger(amount)),
-  },
-  sadd: { arity: -3, ...write, on: ['set'], run: (key, members) => change(key, 'insert', members) },
-  srem: { arity: -3, ...write, on: ['set'], run: (key, members) => change(key, 'erase', members) },
-  smembers: { arity: 2, ...read, on: ['set'], run: async ({ data }) => data.members },
-  scard: { arity: 2, ...read, on: ['set'], run: async ({ data }) => data.members.length },
+  del: { arity: -2, ...write, keyStep: 1, run: remove },
+  unlink: { arity: -2, ...write, keyStep: 1, run: remove },
+  exists: { arity: -2, ...read, keyStep: 1, run: ({ type }) => Number(type !== 'none') },
+  type: { arity: 2, ...read, run: ({ type }) => new Status(type) },
+  get: { arity: 2, ...read, on: 'string', run: ({ text }) => text ?? null },
+  set: { arity: 3, ...write, run: (key, [value = '']) => key.set(value).then(() => OK) },
+  incr: { arity: 2, ...count, run: (key) => key.add(1n) },
+  decr: { arity: 2, ...count, run: (key) => key.add(-1n) },
+  incrby: { arity: 3, ...count, run: (key, [amount = '']) => key.add(readInteger(amount)) },
+  decrby: { arity: 3, ...count, run: (key, [amount = '']) => key.add(-readInteger(amount)) },
+  sadd: { arity: -3, ...write, on: 'set', run: (key, members) => change(key, 'insert', members) },
+  srem: { arity: -3, ...write, on: 'set', run: (key, members) => change(key, 'erase', members) },
+  smembers: { arity: 2, ...read, on: 'set', run: ({ members }) => new Set(members) },
+  scard: { arity: 2, ...read, on: 'set', run: ({ members }) => members.length },
   sismember: {
     arity: 3,
     ...read,
-    on: ['set'],
-    run: async ({ data }, [member = '']) => Number(data.members.includes(member)),
+    on: 'set',
+    run: ({ members }, [member = '']) => Number(members.includes(member)),
   },
 };
 
-/** Commands on counters, sets and registers that every server takes, and that are merged later. */
+/** Redis commands on strings, counters and sets. Every server accepts writes, and the replicas merge them later. */
 export class MergedData implements Store<MergedCommand> {
   readonly commands = COMMANDS;
-  readonly #store: Dynamo;
+  readonly #store: MergingStore | undefined;
+  /** A command takes several steps, so the commands of one server on one key must not interleave. */
+  readonly #queues = new KeyQueues();
 
   constructor(store: Dynamo) {
-    this.#store = store;
+    this.#store = store.read &&
+      store.update && { read: store.read.bind(store), update: store.update.bind(store) };
   }
 
   run(commands: readonly SentCommand<MergedCommand>[]): Promise<Reply>[] {
@@ -69,58 +64,40 @@ export class MergedData implements Store<MergedCommand> {
     });
   }
 
-  async #answer({ command, args: [name = '', ...args] }: SentCommand<MergedCommand>): Promise<Reply> {
+  async #answer({ command, args }: SentCommand<MergedCommand>): Promise<Reply> {
     try {
-      const readKey = async (): Promise<DynamoData> => {
-        if (this.#store.read === undefined)
-          throw new RedisError('ERR this store has no data that merges by itself');
-        return this.#store.read(name);
-      };
-      const data = await readKey();
-      const kind = kindOf(data);
-      if (kind !== undefined && !command.on.includes(kind))
-        throw new RedisError(
-          `WRONGTYPE Operation against a key holding the wrong kind of value: it is a ${kind}`,
-        );
-      return await command.run(
-        { data, read: readKey, update: async (one) => this.#store.update?.(name, one) },
-        args,
-      );
+      if (command.keyStep === 0) return await this.#runOn(args[0] ?? '', command, args.slice(1));
+      let sum = 0;
+      for (const name of args) sum += Number(await this.#runOn(name, command, []));
+      return sum;
     } catch (error) {
       return toError(error, command.isWrite);
     }
   }
+
+  #runOn(name: string, { on, run }: MergedCommand, args: Request): Promise<Reply> {
+    return this.#queues.run(name, async () => {
+      if (this.#store === undefined)
+        throw new RedisError('ERR this store has no read() and update() yet (part D)');
+      const key = await MergedKey.read(this.#store, name);
+      if (on !== undefined && key.type !== 'none' && key.type !== on)
+        throw new RedisError('WRONGTYPE Operation against a key holding the wrong kind of value');
+      return run(key, args);
+    });
+  }
 }
 
-/** A counter at 0 is like a key that was never used. */
-function kindOf({ count, members, value }: DynamoData): Kind | undefined {
-  if (value !== undefined) return 'register';
-  if (members.length > 0) return 'set';
-  return count === 0 ? undefined : 'counter';
+async function remove(key: MergedKey): Promise<Reply> {
+  if (key.type === 'none') return 0;
+  await key.delete();
+  return 1;
 }
 
-function textOf(data: DynamoData): Reply {
-  return data.value ?? (data.count === 0 ? null : String(data.count));
-}
-
-async function assign(key: MergedKey, [value = '']: Request): Promise<Reply> {
-  await key.update({ kind: 'assign', value });
-  return OK;
-}
-
-async function add(key: MergedKey, amount: bigint): Promise<Reply> {
-  const sum = Number(amount) + key.data.count;
-  if (!Number.isSafeInteger(Number(amount)) || !Number.isSafeInteger(sum))
-    throw new RedisError('ERR increment or decrement would overflow');
-  await key.update({ kind: 'add', amount: Number(amount) });
-  return (await key.read()).count;
-}
-
-/** Gives how many members were new, or were there. */
+/** Returns how many members were added or removed. */
 async function change(key: MergedKey, kind: 'insert' | 'erase', given: Request): Promise<Reply> {
   const members = [...new Set(given)];
-  for (const member of members) await key.update({ kind, member });
-  return members.filter((member) => key.data.members.includes(member) === (kind === 'erase')).length;
+  await key.change(kind, members);
+  return members.filter((member) => key.members.includes(member) === (kind === 'erase')).length;
 }
 
 /** `LOCKSTEP CUT n2 n3` cuts a server off from others, as if a cable had been cut; `LOCKSTEP HEAL` mends it. */
@@ -134,7 +111,7 @@ export function cutCommand(
       throw new RedisError('ERR there is LOCKSTEP CUT server ..., and LOCKSTEP HEAL');
     const unknown = servers.find((server) => !peers.includes(server));
     if (unknown !== undefined)
-      throw new RedisError(`ERR ${unknown} is none of the others: ${peers.join(', ')}`);
+      throw new RedisError(`ERR ${unknown} is not one of the other servers: ${peers.join(', ')}`);
     running.cutOff(new Set(servers));
     return OK;
   };

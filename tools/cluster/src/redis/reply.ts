@@ -29,6 +29,7 @@ export type Reply =
   | Status
   | RedisError
   | readonly Reply[]
+  | ReadonlySet<Reply>
   | ReadonlyMap<string, Reply>;
 
 /** The protocol that a connection speaks: RESP2 until its client asks for RESP3. */
@@ -46,8 +47,9 @@ export function encodeReply(reply: Reply, protocol: Protocol): string {
   // A line ends the answer, so none may be inside.
   if (reply instanceof RedisError) return `-${reply.message.replace(/[\r\n]/g, ' ')}\r\n`;
   if (reply instanceof Map) return encodeMap(reply as ReadonlyMap<string, Reply>, protocol);
-  const items = reply as readonly Reply[];
-  return `*${items.length}\r\n${items.map((item) => encodeReply(item, protocol)).join('')}`;
+  const items = [...(reply as Iterable<Reply>)];
+  const type = protocol === 3 && reply instanceof Set ? '~' : '*';
+  return `${type}${items.length}\r\n${items.map((item) => encodeReply(item, protocol)).join('')}`;
 }
 
 /** RESP2 has no maps: names and values follow each other there. */

@@ -40,6 +40,11 @@ export class RequestReader {
   /** The client may use the full bounds. */
   isTrusted = true;
 
+  /** True if no part of a command is waiting to be parsed. */
+  get isEmpty(): boolean {
+    return this.#missing <= 0 && this.#position === this.#text.length;
+  }
+
   push(chunk: Uint8Array): void {
     const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength).toString('latin1');
     this.#text = this.#position === this.#text.length ? bytes : this.#text.slice(this.#position) + bytes;

@@ -1,10 +1,11 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { checkArity, Connection, hasArity } from './connection.ts';
 import type { ConnectionParts, OwnCommand } from './connection.ts';
 import { encodeReply, OK, RedisError, Status } from './reply.ts';
 import type { Reply } from './reply.ts';
 import { MAX_REQUEST_BYTES } from './request-reader.ts';
 import type { Request } from './request-reader.ts';
-import { ClusterDown, toError } from './store.ts';
+import { NotExecuted, toError } from './store.ts';
 import type { SentCommand, Store } from './store.ts';
 
 /** The parts that the sessions of all clients share. */
@@ -16,6 +17,9 @@ export interface SessionParts extends Omit<ConnectionParts, 'others'> {
 
 /** How long a command of a backup may take; the program that asks waits a little longer. */
 const BACKUP_WITHIN_MS = 55_000;
+
+/** WATCH fails after this delay, so that a transaction sent right after it arrives first and is aborted. */
+const WATCH_DELAY_MS = 50;
 
 /** The commands that a client may send before it has given the password. */
 const BEFORE_PASSWORD = new Set(['auth', 'hello', 'quit']);
@@ -40,7 +44,7 @@ export class Session {
   #queue: Found[] | undefined;
   #queuedBytes = 0;
   /** Something was refused on which the transaction relies, so that EXEC has to be, too. */
-  #isSpoilt = false;
+  #mustAbort = false;
   readonly #own: Readonly<Record<string, OwnCommand>> = {
     multi: { arity: 1, run: () => this.#multi() },
     exec: { arity: 1, run: () => this.#exec() },
@@ -59,17 +63,31 @@ export class Session {
   /** The bytes of the answers, in the order of the requests. What the store can do together, it is given together. */
   async *answers(requests: readonly Request[]): AsyncGenerator<string> {
     const { connection } = this;
+    // go-redis resends a whole pipeline, writes included, if the first reply is an error that it can retry.
+    const hasWrite = requests.some(
+      ([word = '']) => this.#findOnData(word.toLowerCase(), [])?.command.isWrite,
+    );
+    const encode = (reply: Reply): string =>
+      encodeReply(
+        hasWrite && reply instanceof NotExecuted ? reply.withoutRetry() : reply,
+        connection.protocol,
+      );
     for (let place = 0; place < requests.length && !connection.isOver;) {
       const sent = this.#forStore(requests.slice(place));
       place += sent.length;
       if (sent.length > 0) {
-        for (const reply of this.#parts.store.run(sent)) yield encodeReply(await reply, connection.protocol);
+        for (const reply of this.#parts.store.run(sent)) yield encode(await reply);
         continue;
       }
       const [word = '', ...args] = requests[place++] ?? [];
       if (SIGNS_OF_A_BROWSER.has(word.toLowerCase())) connection.isOver = true;
-      else yield encodeReply(await this.#answer(word, args), connection.protocol);
+      else yield encode(await this.#answer(word, args));
     }
+  }
+
+  /** Call this when every request has been answered. A later MULTI comes from a client that saw its WATCH fail. */
+  caughtUp(): void {
+    if (this.#queue === undefined) this.#mustAbort = false;
   }
 
   /** The requests up to the first one that the store can't be given, or not now. */
@@ -99,7 +117,7 @@ export class Session {
         throw new RedisError('NOAUTH Authentication required.');
       if (this.#queue !== undefined && !UNQUEUED.has(name)) return this.#enqueue(found, args);
     } catch (error) {
-      this.#isSpoilt ||= this.#queue !== undefined;
+      this.#mustAbort ||= this.#queue !== undefined;
       return toError(error, false);
     }
     return this.#run(found);
@@ -168,7 +186,7 @@ export class Session {
   }
 
   #discard(): Reply {
-    this.#isSpoilt = false;
+    this.#mustAbort = false;
     this.#endTransaction('DISCARD');
     return OK;
   }
@@ -177,24 +195,23 @@ export class Session {
   #endTransaction(name: string): readonly Found[] {
     const queue = this.#queue;
     if (queue === undefined) throw new RedisError(`ERR ${name} without MULTI`);
-    const isSpoilt = this.#isSpoilt;
+    const mustAbort = this.#mustAbort;
     this.#queue = undefined;
-    this.#isSpoilt = false;
-    if (isSpoilt) throw new RedisError('EXECABORT Transaction discarded because of previous errors.');
+    this.#mustAbort = false;
+    if (mustAbort) throw new RedisError('EXECABORT Transaction discarded because of previous errors.');
     return queue;
   }
 
   /** The transaction that follows relies on it, and the client may have sent that already. */
-  #watch(): Reply {
+  async #watch(): Promise<Reply> {
     if (this.#queue !== undefined) throw new RedisError('ERR WATCH inside MULTI is not allowed');
-    this.#isSpoilt = true;
-    throw new RedisError(
-      'ERR WATCH is refused, and so is the transaction behind it: this store watches no keys',
-    );
+    this.#mustAbort = true;
+    await sleep(WATCH_DELAY_MS);
+    throw new RedisError('ERR WATCH is not supported by this store');
   }
 
   #unwatch(): Reply {
-    this.#isSpoilt = false;
+    this.#mustAbort = false;
     return OK;
   }
 
@@ -202,7 +219,7 @@ export class Session {
   async #lockstep(args: Request): Promise<Reply> {
     let timer: NodeJS.Timeout | undefined;
     const late = new Promise<never>((_, reject) => {
-      timer = setTimeout(() => reject(new ClusterDown('nothing was read')), BACKUP_WITHIN_MS);
+      timer = setTimeout(() => reject(new NotExecuted('nothing was read')), BACKUP_WITHIN_MS);
     });
     try {
       return await Promise.race([this.#parts.lockstep?.(args) ?? null, late]);

@@ -1,5 +1,5 @@
 import type { Reply } from './reply.ts';
-import { ClusterDown } from './store.ts';
+import { NotExecuted, Unavailable } from './store.ts';
 
 /** Commands that are begun together. */
 export interface Step {
@@ -19,8 +19,8 @@ export function inSteps<S extends Step>(
   let before: Promise<readonly Reply[]> = Promise.resolve([]);
   return steps.flatMap((step) => {
     const begun = before.then((replies) =>
-      replies.some((reply) => reply instanceof ClusterDown)
-        ? step.commands.map(() => Promise.resolve(new ClusterDown('this command was not begun')))
+      replies.some((reply) => reply instanceof Unavailable)
+        ? step.commands.map(() => Promise.resolve(new NotExecuted('this command was not started')))
         : begin(step),
     );
     before = begun.then((answers) => Promise.all(answers));

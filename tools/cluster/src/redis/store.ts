@@ -38,18 +38,37 @@ export interface Store<Command extends StoreCommand = StoreCommand> {
   transact?(commands: readonly SentCommand<Command>[]): Promise<readonly Reply[]>;
 }
 
-/** The error of a command that no server has answered in time. */
-export class ClusterDown extends RedisError {
-  /** @param fate what is known of the command. */
+const NO_ANSWER = 'The servers did not respond (no majority, or no leader)';
+
+/** The reply to a command when no server responded in time. */
+export class Unavailable extends RedisError {}
+
+/** The command had no effect. Clients retry `CLUSTERDOWN`, because Redis sends it only before it runs a command. */
+export class NotExecuted extends Unavailable {
+  readonly #fate: string;
+
   constructor(fate: string) {
-    super(`CLUSTERDOWN The servers do not answer: there is no majority, or no leader; ${fate}`);
+    super(`CLUSTERDOWN ${NO_ANSWER}; ${fate}`);
+    this.#fate = fate;
+  }
+
+  /** The same error with a code that clients don't retry. */
+  withoutRetry(): RedisError {
+    return new RedisError(`ERR ${NO_ANSWER}; ${this.#fate}`);
   }
 }
 
-/** The answer to a command that has failed. */
+/** A write may or may not take effect. The code is a plain `ERR`, since a client that retried could write twice. */
+export class OutcomeUnknown extends Unavailable {
+  constructor() {
+    super(`ERR ${NO_ANSWER}; the write may take effect later, or never`);
+  }
+}
+
+/** Turns an exception into the reply to a command. */
 export function toError(error: unknown, isWrite: boolean): RedisError {
   if (error instanceof RedisError) return error;
   if (error instanceof Unanswered)
-    return new ClusterDown(isWrite ? 'the write may take effect later, or never' : 'nothing was read');
+    return isWrite ? new OutcomeUnknown() : new NotExecuted('nothing was read');
   return new RedisError(`ERR ${error instanceof Error ? error.message : String(error)}`);
 }

@@ -165,11 +165,20 @@ test('a client gets an error when no server answers, and is told that its write 
   const clerk = new MemoryClerk();
   clerk.get = clerk.put = () => new Promise<never>(() => undefined);
   const redis = client((await start(clerk, 1)).port);
-  await expect(redis.set('k', 1)).rejects.toThrow(
-    /^CLUSTERDOWN .* the write may take effect later, or never$/,
-  );
+  await expect(redis.set('k', 1)).rejects.toThrow(/^ERR .* the write may take effect later, or never$/);
   await expect(redis.get('k')).rejects.toThrow(/^CLUSTERDOWN .* nothing was read$/);
   expect(await redis.ping()).toBe('PONG');
+});
+
+test('a rejected WATCH aborts a transaction that was already sent, but not a later one', async () => {
+  const redis = client((await start()).port);
+  await expect(redis.watch('k')).rejects.toThrow('WATCH is not supported');
+  expect(await redis.multi().set('k', 'later').exec()).toEqual([[null, 'OK']]);
+
+  const watching = redis.watch('k').catch(String);
+  await expect(redis.multi().set('k', 'unguarded').exec()).rejects.toThrow('EXECABORT');
+  expect(await watching).toContain('WATCH is not supported');
+  expect(await redis.get('k')).toBe('later');
 });
 
 test('a store with a password answers nothing before it, in the words of Redis', async () => {

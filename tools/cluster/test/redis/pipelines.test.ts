@@ -92,11 +92,22 @@ test('what was given up ends, and what comes later goes through another clerk', 
   };
   const store = new KvStrings(new Clerks(open, 1));
   const [first, second] = await type({ store }, 'SET k 1', 'INCR l');
-  expect(first).toMatch(/^-CLUSTERDOWN .* the write may take effect later, or never$/);
-  expect(second).toMatch(/^-CLUSTERDOWN .* this command was not begun$/);
+  expect(first).toMatch(/^-ERR .* the write may take effect later, or never$/);
+  expect(second).toMatch(/^-ERR .* this command was not started$/);
   expect(ended).toEqual([silent]);
   expect(await type({ store }, 'GET k')).toEqual(['$-1']);
   expect(ended).toEqual([silent]);
+});
+
+test('no reply invites a client to resend a pipeline or transaction that has a write', async () => {
+  const silent = new MemoryClerk();
+  silent.get = silent.put = () => new Promise<never>(() => undefined);
+  const codes = async (...lines: string[]): Promise<unknown[]> =>
+    (await type({ store: new KvStrings(through(silent, 1)) }, ...lines)).map((reply) => reply.split(' ')[0]);
+  expect(await codes('GET a', 'SET b 1')).toEqual(['-ERR', '-ERR']);
+  expect(await codes('MULTI', 'INCR a', 'EXEC')).toEqual(['+OK', '+QUEUED', '-ERR']);
+  expect(await codes('DEL a b')).toEqual(['-ERR']);
+  expect(await codes('GET a', 'GET b')).toEqual(['-CLUSTERDOWN', '-CLUSTERDOWN']);
 });
 
 test('a long value comes back as it was, and is ASCII to the servers', async () => {
