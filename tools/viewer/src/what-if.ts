@@ -18,3 +18,10 @@ export interface SavedAnswer {
   readonly file: string;
   readonly command: string;
 }
+
+/** Repeats a page's run with other choices. A server does this for the command line, and a worker for the site. */
+export interface Rerunner {
+  run(overrides: Overrides): Promise<WhatIfAnswer>;
+  /** Absent if the page can't write files. */
+  readonly save?: (overrides: Overrides) => Promise<SavedAnswer>;
+}

@@ -21,6 +21,8 @@ export interface Program {
   readonly external?: readonly string[];
   /** It runs in a page, not in Node. */
   readonly isForBrowsers?: true;
+  /** Further options for the bundler. */
+  readonly options?: Pick<BuildOptions, 'format' | 'supported'>;
 }
 
 /**
@@ -112,6 +114,7 @@ export function optionsFor(program: Program): BuildOptions & { write: false; met
     alias: { ses: join(dependencyFolder('ses'), 'dist/ses.umd.min.js') },
     plugins: [fromThisRepository],
     ...(program.isForBrowsers === true ? FOR_BROWSERS : {}),
+    ...program.options,
   };
 }
 

@@ -3,6 +3,8 @@ import { API_GLOBAL, EXPORTS_NAME, type Bundle } from '../bundle/build-request.t
 import type { Implementation } from '@lockstep/simulator/suite';
 import { say } from '../run/words.ts';
 import { makeGlobals, type OwnGlobal, type SharedIntrinsics } from './globals/index.ts';
+import { AbortController, AbortSignal } from './globals/abort.ts';
+import { TextDecoder, TextEncoder } from './globals/text.ts';
 import { missingName } from './missing-name.ts';
 import { StackReader } from './stack.ts';
 
@@ -54,7 +56,7 @@ export function makeImplementation(bundle: Bundle, options: LoadOptions): Implem
   const globals = makeGlobals(intrinsics, (error) => stacks.place(error));
   const compartment = new Compartment({
     __options__: true,
-    globals: { ...globals.shared, [API_GLOBAL]: api },
+    globals: { ...hardenGlobals(globals.shared), [API_GLOBAL]: api },
   });
   // Frozen globals are bound once as constants; look-ups of others go through a proxy, at many times the cost.
   Object.freeze(compartment.globalThis);
@@ -146,6 +148,14 @@ function hardenApi(namespace: object, sharedError: object): object {
     if (prototype !== undefined) enableMethods(prototype);
   }
   return harden(api);
+}
+
+function hardenGlobals(shared: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
+  for (const { prototype } of [AbortController, AbortSignal, TextEncoder, TextDecoder])
+    enableMethods(prototype);
+  // Only a getter returns it, and hardening doesn't call getters.
+  harden(AbortSignal);
+  return harden(shared);
 }
 
 function sharedIntrinsics(): SharedIntrinsics & { readonly Error: object } {

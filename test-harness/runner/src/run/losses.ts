@@ -1,7 +1,7 @@
 import { worded } from '@lockstep/simulator/trace';
 import type { Job, Row } from '../protocol/job.ts';
 import { MEMORY_PROPERTY } from './lost-run.ts';
-import type { Death } from './lost-run.ts';
+import type { Death } from './failed-row.ts';
 import { broken } from './words.ts';
 
 /** Tests of a submission in which a loss was confirmed, after which a loss is believed at once. */

@@ -1,5 +1,6 @@
 import { attempt, DEFAULT_SLICE_MS, type Attempt, type RunJobOptions } from './attempt.ts';
-import { describeDeath, describeOverflow, failedRow, type Death } from './lost-run.ts';
+import { failedRow, type Death } from './failed-row.ts';
+import { describeDeath, describeOverflow } from './lost-run.ts';
 import { isLikely, isProven } from './hang-evidence.ts';
 import type { Job, JobOutcome, Row } from '../protocol/job.ts';
 import { describeDefects } from './describe-defect.ts';

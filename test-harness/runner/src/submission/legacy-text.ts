@@ -74,7 +74,8 @@ const CODE_PAGES: readonly CodePage[] = [
  * as in a list of names. One: the bytes can be told. Several, or none: they cannot.
  */
 export function legacyReadings(bytes: Uint8Array): Reading[] {
-  const plain = Buffer.from(bytes).toString('latin1');
+  // One character for each byte. TextDecoder's "latin1" is really windows-1252.
+  const plain = new TextDecoder('utf-16le').decode(Uint16Array.from(bytes));
   const readings = CODE_PAGES.flatMap(({ encoding, languages, bytes: ordinary }) => {
     const text = ordinary?.test(plain) === false ? undefined : decodeAs(encoding, bytes);
     if (text === undefined) return [];

@@ -2,7 +2,8 @@ import { chmodSync, existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { useOsWalls } from '../../src/process/os-walls.ts';
 import { runChild } from '../../src/process/child-process.ts';
-import { describeDeath, failedRow } from '../../src/run/lost-run.ts';
+import { failedRow } from '../../src/run/failed-row.ts';
+import { describeDeath } from '../../src/run/lost-run.ts';
 import { parseChildLine } from '../../src/protocol/row-schema.ts';
 import { folderOf } from '../run/echo.ts';
 

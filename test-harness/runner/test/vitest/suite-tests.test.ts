@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LabInfo, Row, TestInfo } from '../../src/index.ts';
-import { failedRow } from '../../src/run/lost-run.ts';
+import { failedRow } from '../../src/run/failed-row.ts';
 import { judge, seedsFrom } from '../../src/vitest/suite-tests.ts';
 import { echoLab } from '../run/echo.ts';
 

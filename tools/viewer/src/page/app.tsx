@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { useCallback, useEffect, useMemo, useState } from 'preact/hooks';
+import type { Rerunner } from '../what-if.ts';
 import { cursorAtStep, cursorAtTime, neighbour, isTyping, type Cursor } from './cursor.ts';
 import { Head } from './head.tsx';
 import { Moment } from './moment.tsx';
@@ -12,12 +13,12 @@ import { Why } from './why.tsx';
 interface Props {
   /** The run that the page was made for. */
   readonly original: Run;
-  /** For a page that is served: what its server wants to see. */
-  readonly token?: string;
+  /** Without it, the page has no "what if". */
+  readonly rerunner?: Rerunner | undefined;
 }
 
 /** The whole page. All parts show one run at one cursor. */
-export function App({ original, token }: Props): VNode {
+export function App({ original, rerunner }: Props): VNode {
   const [{ run, partsAtUs }, setShown] = useState<{ run: Run; partsAtUs?: number | undefined }>({
     run: original,
   });
@@ -37,8 +38,8 @@ export function App({ original, token }: Props): VNode {
       <main class="panels">
         <div class="column">
           {path.length > 0 && <Why run={run} path={path} cursor={cursor} onPick={goTo} />}
-          {token !== undefined && (
-            <WhatIf token={token} original={original} run={run} cursor={cursor} onRun={show} />
+          {rerunner !== undefined && (
+            <WhatIf rerunner={rerunner} original={original} run={run} cursor={cursor} onRun={show} />
           )}
           <Moment run={run} cursor={cursor} onPick={goTo} />
         </div>

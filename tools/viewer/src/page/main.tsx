@@ -1,7 +1,6 @@
-import { render } from 'preact';
 import type { PackedRun } from '../columns.ts';
-import { App } from './app.tsx';
-import { openRun } from './run.ts';
+import type { Overrides, Rerunner } from '../what-if.ts';
+import { mount } from './mount.tsx';
 
 /** The data that the page carries. */
 interface PageData {
@@ -16,14 +15,26 @@ async function readData(): Promise<PageData> {
   return (await new Response(stream).json()) as PageData;
 }
 
+/** The server of this page. */
+function serverOf(token: string): Rerunner {
+  const ask = async <T,>(path: string, overrides: Overrides): Promise<T> => {
+    const response = await fetch(path, {
+      method: 'POST',
+      headers: { 'x-token': token, 'content-type': 'application/json' },
+      body: JSON.stringify({ overrides }),
+    });
+    if (!response.ok) throw new Error(await response.text());
+    return (await response.json()) as T;
+  };
+  return { run: (overrides) => ask('/run', overrides), save: (overrides) => ask('/save', overrides) };
+}
+
 async function start(): Promise<void> {
   const root = document.getElementById('page');
   if (root === null) return;
   try {
     const { run, served } = await readData();
-    root.replaceChildren();
-    const original = openRun(run);
-    render(<App original={original} {...(served === undefined ? {} : { token: served.token })} />, root);
+    mount(root, run, served === undefined ? undefined : serverOf(served.token));
   } catch (error) {
     root.textContent = `This page cannot be shown: ${error instanceof Error ? error.message : String(error)}`;
   }

@@ -1,7 +1,7 @@
 import { readMessage, visibleText, type TraceEvent } from '@lockstep/simulator/trace';
 import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import type { Overrides, SavedAnswer, WhatIfAnswer } from '../what-if.ts';
+import type { Overrides, Rerunner } from '../what-if.ts';
 import type { Cursor } from './cursor.ts';
 import { formatTime } from './drawing.ts';
 import { openRun, type Run } from './run.ts';
@@ -17,19 +17,8 @@ interface Change {
 /** How long a node stays down, and how late a message comes, in ms, unless told otherwise. */
 const DEFAULT_MS = 200;
 
-/** Asks the server of this page. */
-async function ask<T>(path: string, token: string, overrides: Overrides): Promise<T> {
-  const response = await fetch(path, {
-    method: 'POST',
-    headers: { 'x-token': token, 'content-type': 'application/json' },
-    body: JSON.stringify({ overrides }),
-  });
-  if (!response.ok) throw new Error(await response.text());
-  return (await response.json()) as T;
-}
-
 interface Props {
-  readonly token: string;
+  readonly rerunner: Rerunner;
   /** The run as it was. */
   readonly original: Run;
   readonly run: Run;
@@ -39,7 +28,7 @@ interface Props {
 }
 
 /** Makes single things of the run otherwise, and has it run again with the same code. */
-export function WhatIf({ token, original, run, cursor, onRun }: Props): VNode {
+export function WhatIf({ rerunner, original, run, cursor, onRun }: Props): VNode {
   const [changes, setChanges] = useState<readonly Change[]>([]);
   const [ms, setMs] = useState(DEFAULT_MS);
   const [said, setSaid] = useState('');
@@ -49,7 +38,7 @@ export function WhatIf({ token, original, run, cursor, onRun }: Props): VNode {
   const apply = async (wanted: readonly Change[]): Promise<void> => {
     setSaid(say('Running …'));
     try {
-      const answer = await ask<WhatIfAnswer>('/run', token, overrides(wanted));
+      const answer = await rerunner.run(overrides(wanted));
       const next = openRun(answer.run);
       const { failure } = next.view;
       // A run that took its process down left nothing to show; the run before it stays.
@@ -73,7 +62,7 @@ export function WhatIf({ token, original, run, cursor, onRun }: Props): VNode {
     }
   };
   const save = (): void =>
-    void ask<SavedAnswer>('/save', token, overrides(changes)).then(
+    void rerunner.save?.(overrides(changes)).then(
       ({ file, command }) => setSaid(say('Saved as {1}. {2}', file, command)),
       (error: unknown) => setSaid(error instanceof Error ? error.message : String(error)),
     );
@@ -93,7 +82,7 @@ export function WhatIf({ token, original, run, cursor, onRun }: Props): VNode {
         </ul>
       )}
       <p role="status">{visibleText(said.slice(0, 400))}</p>
-      {changes.length > 0 && run.view.failure !== undefined && (
+      {changes.length > 0 && run.view.failure !== undefined && rerunner.save !== undefined && (
         <button type="button" onClick={save}>
           {say('Save as a failure file')}
         </button>

@@ -1,6 +1,5 @@
 import type { Host } from '@lockstep/api';
-import { enableMethods } from '../lockdown.ts';
-import { AbortController, AbortSignal } from './abort.ts';
+import { AbortController } from './abort.ts';
 import { structuredClone } from './clone.ts';
 import { makeConsole } from './console.ts';
 import { makeDate, wallClockOffsetMs } from './date.ts';
@@ -35,7 +34,7 @@ export type OwnGlobal = (typeof OWN_GLOBALS)[number];
 
 /** The names that code under test sees beside the language's own: those that `@lockstep/api/globals` declares. */
 export interface Globals {
-  /** Those that give away neither time nor chance: one set for all nodes, hardened. */
+  /** Those that give away neither time nor chance: one set for all nodes. The caller hardens them. */
   readonly shared: Readonly<Record<string, unknown>>;
   /** Names of those that are each node's own: time, chance and output. */
   readonly ownNames: readonly OwnGlobal[];
@@ -49,17 +48,13 @@ export interface Globals {
 /** @param locate says where an error was made, for `console`. */
 export function makeGlobals(intrinsics: SharedIntrinsics, locate: Locate): Globals {
   const makeMath = mathMaker(intrinsics.Math);
-  for (const { prototype } of [AbortController, AbortSignal, TextEncoder, TextDecoder])
-    enableMethods(prototype);
-  // No name leads to it, and no search finds what a getter gives.
-  harden(AbortSignal);
-  const shared = harden({
+  const shared = {
     ...REPLACED,
     ...asNative({ queueMicrotask, structuredClone }),
     AbortController,
     TextEncoder,
     TextDecoder,
-  });
+  };
   const makers: Readonly<Record<OwnGlobal, (host: Host, timers: () => Readonly<Functions>) => unknown>> = {
     setTimeout: (_host, timers) => timers().setTimeout,
     setInterval: (_host, timers) => timers().setInterval,

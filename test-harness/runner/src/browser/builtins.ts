@@ -1,0 +1,42 @@
+/*
+ * What the runner uses of `node:util` and `node:buffer`, for browsers. Code can fool these tests with a
+ * `Symbol.toStringTag`. That is harmless in a tab, where it only fools itself.
+ */
+
+function tagged(...tags: readonly string[]): (value: unknown) => boolean {
+  return (value) =>
+    typeof value === 'object' && tags.includes(Object.prototype.toString.call(value).slice(8, -1));
+}
+
+/** Replaces `util.types`. */
+export const types = {
+  isAnyArrayBuffer: tagged('ArrayBuffer'),
+  isArrayBuffer: tagged('ArrayBuffer'),
+  isArrayBufferView: (value: unknown): boolean => ArrayBuffer.isView(value),
+  isBoxedPrimitive: tagged('Number', 'String', 'Boolean', 'BigInt', 'Symbol'),
+  isDate: tagged('Date'),
+  isGeneratorObject: tagged('Generator', 'AsyncGenerator'),
+  isMap: tagged('Map'),
+  isNativeError: tagged('Error'),
+  isPromise: tagged('Promise'),
+  isProxy: (): boolean => false,
+  isRegExp: tagged('RegExp'),
+  isSet: tagged('Set'),
+  isSymbolObject: tagged('Symbol'),
+  isTypedArray: (value: unknown): boolean => ArrayBuffer.isView(value) && !(value instanceof DataView),
+  isWeakMap: tagged('WeakMap'),
+  isWeakSet: tagged('WeakSet'),
+};
+
+/** The browser's own classes replace those of `compartment/globals/text.ts`. */
+export const { TextDecoder, TextEncoder } = globalThis;
+
+/** Replaces `buffer.isUtf8`. */
+export function isUtf8(bytes: Uint8Array): boolean {
+  try {
+    new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    return true;
+  } catch {
+    return false;
+  }
+}

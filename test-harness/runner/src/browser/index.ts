@@ -1,0 +1,19 @@
+/**
+ * The parts of the runner that also work in a browser. The `browser` field of package.json tells the bundler what
+ * replaces Node's modules there.
+ *
+ * @packageDocumentation
+ */
+export { resolveImport } from '../bundle/resolve-import.ts';
+export { layersFor } from '../child/layer-choice.ts';
+export { makeGlobals } from '../compartment/globals/index.ts';
+export { localeCompare } from '../compartment/locale-compare.ts';
+export { failedRow } from '../run/failed-row.ts';
+export { broken } from '../run/words.ts';
+export {
+  hasOldDecorators,
+  INGEST_LIMITS,
+  isIgnored,
+  SETTINGS,
+  SourceCollector,
+} from '../submission/sources.ts';

@@ -1,0 +1,34 @@
+import type { RunOptions, RunResult } from '../suite/run.ts';
+import type { Engine } from '../world/engine.ts';
+import { simulate } from '../world/simulate.ts';
+import { divertRejections, drain, SimPromise } from './promise.ts';
+
+/**
+ * Runs one test with one seed in a browser's worker, synchronously; see `simulate`. The global `Promise` must be
+ * {@link SimPromise}, and all async functions must have been lowered.
+ */
+export function runSimulation(options: RunOptions): RunResult {
+  // No other job is under way between two slices, so a loop does the work of macrotasks.
+  const tasks: (() => void)[] = [];
+  const engine: Engine = {
+    makeDrain: () => drain,
+    asMacrotask: (task) => void tasks.push(task),
+    divertRejections,
+    // The language has no such test. Only a grader needs it, to protect itself.
+    isProxy: () => false,
+  };
+  const running: unknown = simulate(options, engine);
+  if (!(running instanceof SimPromise)) throw new Error('the simulator is using the native Promise');
+  const outcome: { result?: RunResult; error?: unknown } = {};
+  void running.then(
+    (result) => (outcome.result = result as RunResult),
+    (error) => (outcome.error = error),
+  );
+  for (const task of tasks) {
+    task();
+    drain();
+  }
+  drain();
+  if (outcome.result === undefined) throw outcome.error;
+  return outcome.result;
+}

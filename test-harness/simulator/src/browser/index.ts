@@ -1,0 +1,7 @@
+/**
+ * The simulated world in a browser's worker.
+ *
+ * @packageDocumentation
+ */
+export { runSimulation } from './engine.ts';
+export { SimPromise } from './promise.ts';
