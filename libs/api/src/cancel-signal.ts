@@ -1,6 +1,4 @@
-/**
- * The part of the platform's `AbortSignal` that a call needs; an `AbortController`'s signal fits.
- */
+/** The subset of `AbortSignal` that a call needs. You can pass an `AbortController`'s signal. */
 export interface CancelSignal {
   readonly aborted: boolean;
   addEventListener(type: 'abort', listener: () => void): void;

@@ -1,7 +1,7 @@
 import { describeKind, MAX_VALUE_DEPTH, NotPlainData, TAG } from './value.ts';
 import type { Value } from './value.ts';
 
-/** Bytes that a non-negative safe integer takes as a base-128 varint. */
+/** Returns the size in bytes of a non-negative safe integer, encoded as a base-128 varint. */
 export function varintSize(n: number): number {
   let size = 1;
   while (n >= 128) {
@@ -12,8 +12,8 @@ export function varintSize(n: number): number {
 }
 
 /**
- * Bytes that an integer takes after its tag. Zigzag maps n to 2n or -2n-1; beyond 2^52 that is no safe
- * integer any more, so the sizes are computed from the halves.
+ * Returns the size in bytes of an encoded integer, excluding its tag. Zigzag encoding maps n to 2n or -2n-1, which
+ * overflows the safe integers above 2^52. So this works with the magnitude instead.
  */
 export function integerSize(n: number): number {
   const magnitude = n >= 0 ? n : -(n + 1);
@@ -21,7 +21,7 @@ export function integerSize(n: number): number {
   return 1 + varintSize(Math.floor(magnitude / 64));
 }
 
-/** Length of a string in UTF-8, in bytes. */
+/** Returns the length of a string in UTF-8 bytes. */
 export function utf8Size(text: string): number {
   let size = text.length;
   for (let i = 0; i < text.length; i++) {
@@ -36,9 +36,9 @@ export function utf8Size(text: string): number {
   return size;
 }
 
-/** The canonical encoding of `value`; its length is the value's size, for the network and the disk alike. */
+/** Returns the canonical encoding of `value`. Its length counts as the value's size, both in messages and on disk. */
 export function encode(value: unknown, what = 'value'): Uint8Array {
-  // A getter of the value may encode something itself.
+  // A getter on the value may call `encode` again, so take the writer out while it's in use.
   const out = idle ?? new Writer();
   idle = undefined;
   write(out, value, what, 0);
@@ -47,10 +47,7 @@ export function encode(value: unknown, what = 'value'): Uint8Array {
   return bytes;
 }
 
-/**
- * The value that {@link encode} made `bytes` from. Throws a `RangeError` when the bytes are not exactly one encoded
- * value.
- */
+/** Reverses {@link encode}. Throws a `RangeError` unless `bytes` holds exactly one encoded value. */
 export function decode(bytes: Uint8Array): Value {
   const reader = new Reader(bytes);
   const value = read(reader, 0);
@@ -126,23 +123,23 @@ function writeObject(out: Writer, value: object | null, path: string, depth: num
   }
 }
 
-/** Is used again with the memory that it has, unless that was made for something large. */
+/** A writer that is kept for reuse, unless its buffer has grown too large. */
 let idle: Writer | undefined;
 const MAX_IDLE_BYTES = 65_536;
 
-/** Text from this length on is worth a call of the platform. */
+/** For strings of at least this length, it's faster to call the platform's encoder or decoder. */
 const LONG_TEXT = 32;
 
 /**
- * A text is put together from pieces of so many code units. An engine keeps a record of each piece until the text is
- * looked at, which takes more memory than a short piece itself.
+ * Strings are decoded in chunks of this many code units. The engine tracks each concatenated chunk until the string
+ * is read, and for short chunks that costs more memory than the text.
  */
 const PIECE_UNITS = 4_096;
 
-/** Half a character, which the platform replaces by another one. */
+/** Matches half of a surrogate pair, which the platform's encoder would replace. */
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
-/** A submission's own has no `encodeInto`. */
+/** The encoder that a submission gets may lack `encodeInto`. */
 const platformEncoder: TextEncoder | (TextEncoder & PlatformEncoder) = new TextEncoder();
 const platformDecoder = new TextDecoder();
 
@@ -171,7 +168,7 @@ class Writer {
     this.byte(n);
   }
 
-  /** Zigzag without leaving the safe integers: the lowest seven bits hold six of the magnitude and the sign. */
+  /** Zigzag-encodes n without overflowing. The lowest seven bits hold the sign and six bits of the magnitude. */
   integer(n: number): void {
     const sign = n >= 0 ? 0 : 1;
     const magnitude = n >= 0 ? n : -(n + 1);
@@ -182,7 +179,7 @@ class Writer {
     this.varint(rest);
   }
 
-  /** Every NaN has the same bytes: which bits one has is up to the engine, and differs from run to run. */
+  /** Writes every NaN as the same bytes. The engine's own bit pattern can differ from run to run. */
   float(n: number): void {
     this.#reserve(8);
     if (Number.isNaN(n)) this.#view.setBigUint64(this.#length, CANONICAL_NAN, true);
@@ -209,13 +206,13 @@ class Writer {
     }
   }
 
-  /** Writes a text as the platform does; false when the platform can't, or would replace a part of it. */
+  /** Writes a string with the platform's encoder. Returns false if there is none, or if it would alter the string. */
   #byPlatform(text: string): boolean {
-    // Most are ASCII, which needs no measuring: any other character takes more room than there is.
+    // Most strings are ASCII, so try one byte per character first. Any other string won't fit.
     return this.#fits(text, text.length) || (!LONE_SURROGATE.test(text) && this.#fits(text, utf8Size(text)));
   }
 
-  /** True if the platform has written the whole text into so many bytes. */
+  /** Encodes the string with the platform's encoder, and returns whether it fit into `size` bytes. */
   #fits(text: string, size: number): boolean {
     if (!('encodeInto' in platformEncoder)) return false;
     const start = this.#length;
@@ -302,7 +299,7 @@ function readObject(reader: Reader, depth: number): Value {
   for (let left = reader.count(); left > 0; left--) {
     const key = reader.text();
     const value = read(reader, depth + 1);
-    // `result.__proto__ = …` would set the prototype; a definition makes it the plain key that it was.
+    // Assigning to `__proto__` would set the prototype, so define it as an ordinary property.
     if (key === '__proto__') {
       Object.defineProperty(result, key, { value, writable: true, enumerable: true, configurable: true });
     } else result[key] = value;
@@ -342,7 +339,7 @@ class Reader {
     }
   }
 
-  /** A count of things that follow; each takes at least a byte, so more than the rest is a lie. */
+  /** Reads the number of items that follow. Each takes at least one byte, so the count can't exceed what's left. */
   count(): number {
     const n = this.varint();
     if (n > this.#buffer.length - this.#position) throw new RangeError('the encoded value ends too early');

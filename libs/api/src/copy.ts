@@ -2,17 +2,17 @@ import { encode } from './codec.ts';
 import { MAX_VALUE_DEPTH, NotPlainData } from './value.ts';
 import type { Value } from './value.ts';
 
-/** Names that an assignment to a plain object would not make an own property of. */
+/** Names inherited from `Object.prototype`. Assigning to one of them may not create an own property. */
 const INHERITED = new Set(Object.getOwnPropertyNames(Object.prototype));
 
-/** Thrown inside the walk; `encode` then finds the path. */
+/** Thrown during the copy. `copyOf` then calls `encode` to find the path of the bad value. */
 const REFUSED = new NotPlainData('not plain data');
 
 /**
- * A copy of plain data that shares nothing with `value`: what `decode(encode(value))` gives, in a fraction of the time.
+ * Returns a deep copy of plain data. It's equivalent to `decode(encode(value))`, but much faster.
  *
- * @param what names the value in the error.
- * @throws {@link NotPlainData} naming the path to what is not plain data.
+ * @param what the name to use for the value in an error message.
+ * @throws {@link NotPlainData} with the path to the part that isn't plain data.
  */
 export function copyOf(value: unknown, what = 'value'): Value {
   try {
@@ -38,7 +38,7 @@ function copyObject(value: object, depth: number): Value {
   if (prototype !== Object.prototype && prototype !== null) throw REFUSED;
   const source = value as Record<string, unknown>;
   const result: Record<string, Value> = {};
-  // The prototype is Object.prototype or nothing, so there is nothing enumerable to inherit.
+  // The prototype is Object.prototype or null, so the loop sees no inherited keys.
   for (const key in source) {
     const item = copy(source[key], depth + 1);
     if (INHERITED.has(key)) {
@@ -54,7 +54,7 @@ function copyObject(value: object, depth: number): Value {
 }
 
 function copyArray(items: readonly unknown[], depth: number): Value {
-  // Most are short, and one that grows takes room for 17 items.
+  // Most arrays are short, and pushing to an empty array allocates room for 17 items.
   if (items.length === 1) return [copy(items[0], depth)];
   if (items.length === 2) return [copy(items[0], depth), copy(items[1], depth)];
   const result: Value[] = [];

@@ -1,15 +1,16 @@
 import type { Host, NodeId } from './host.ts';
 import type { Value } from './value.ts';
 
-/** The version of this contract. A submission may export `contract = 'dynamo/1'` to say what it was written for. */
+/**
+ * The version of this contract. A submission can export `contract = 'dynamo/1'` to declare which version it targets.
+ */
 export const DYNAMO_CONTRACT = 'dynamo/1';
 
 /**
- * What a submission's `dynamo.ts` exports as its default: makes the store on one server; called once per boot. It may
- * be asynchronous. Until it has resolved, the server counts as booting. How servers talk to each other is the
- * implementation's own affair.
+ * Creates the store on one server. This is the default export of `dynamo.ts`. It is called once per boot and may be
+ * asynchronous. The server counts as booting until it resolves. The protocol between servers is up to you.
  *
- * @param peers the *other* servers of the store, without this one. Never changes.
+ * @param peers the *other* servers in the store. The list never changes.
  */
 export type DynamoFactory = (
   host: Host,
@@ -17,82 +18,86 @@ export type DynamoFactory = (
   options: DynamoOptions,
 ) => Dynamo | Promise<Dynamo>;
 
-/** Where keys are, and how many servers an operation needs; the same on all servers. Parts A and B set none of it. */
+/** Replication and quorum settings, which are the same on all servers. Parts A and B use the defaults. */
 export interface DynamoOptions {
-  /** The servers that hold keys when the store begins; the others may become members later. Default: all. */
+  /** The servers that hold keys at the start. Other servers may become members later. Default: all servers. */
   readonly members?: readonly NodeId[];
-  /** So many members hold each key. Default: all of them. */
+  /** How many members hold each key. Default: all of them. */
   readonly copies?: number;
   /**
-   * So many servers have to answer a read, and to have a write on their disks, before the client gets its answer: those
-   * that hold the key or, where they cannot be reached, any others. Default: 1.
+   * How many servers must respond to a read, or have a write on disk, before the client gets its reply. Use the
+   * servers that hold the key if you can reach them, and any others if you can't. Default: 1.
    */
   readonly quorum?: number;
 }
 
 /**
- * One boot of one server of an always writable store (DeCandia et al., 2007). Clients call it on any member that they
- * reach, each operation on another one if they like, and get an answer within {@link ANSWER_MS} if the server reaches
- * enough others for the quorum, whichever they are; for a quorum of 1 it needs none. What is confirmed survives
- * crashes.
+ * One boot of one server in an always-writable store (DeCandia et al., 2007). Clients may call any member that they
+ * can reach, and may use a different one for each operation. A server must reply within {@link ANSWER_MS} if it can
+ * reach a quorum of any servers. With a quorum of 1, it needs no other server. Acknowledged writes survive crashes.
  *
- * A write replaces the versions that its client had seen, and no others: versions that do not know of each other are
- * kept side by side, until a write that has seen them replaces them. {@link SETTLE_MS} after the last fault and the
- * last write, all servers hold the same.
+ * A write replaces exactly the versions that its client had seen. Concurrent versions are all kept, until a write
+ * that has seen them replaces them. All replicas must converge within {@link SETTLE_MS} of the last fault and the
+ * last write.
  */
 export interface Dynamo {
   get(key: string): Promise<DynamoVersions>;
-  /** Writes a version that replaces those which the read had given that `context` is from; without one, none. */
+  /** Writes a version that replaces those returned along with `context`. Without a context, it replaces nothing. */
   put(key: string, value: string, context?: Value): Promise<void>;
-  /** Removes the versions which the read had given that `context` is from. */
+  /** Removes the versions that were returned along with `context`. */
   remove(key: string, context: Value): Promise<void>;
   /**
-   * Part C: an administrator tells one server which ones are members from now on; it tells the others. Changes are
-   * numbered from 1, and the latest counts. A server that is no member any more gives away what it holds. It reaches
-   * the others for {@link SETTLE_MS} after the change, and never becomes a member again.
+   * Part C: sets the new list of members. An administrator calls this on one server, which must inform the others.
+   * Changes are numbered from 1, and the highest number wins.
+   *
+   * A server that is no longer a member must hand off its data. It can reach the others for {@link SETTLE_MS} after
+   * the change, and it never rejoins.
    */
   setMembers?(members: readonly NodeId[], change: number): Promise<void>;
-  /** Part D: changes a key whose versions are merged by the store. */
+  /** Part D: updates a key whose versions the store merges automatically. */
   update?(key: string, update: DynamoUpdate): Promise<void>;
-  /** Part D: what such a key holds, as one server knows it. */
+  /** Part D: returns this server's view of a key that was written with `update`. */
   read?(key: string): Promise<DynamoData>;
 }
 
 /**
- * A change of a key that merges by itself (Shapiro et al., 2011): a key is a counter, a set or a register. An `erase`
- * concerns the inserts that its server knows of, and an `assign` replaces the values that its server knows of.
+ * An update to a conflict-free data type (Shapiro et al., 2011). Each key is a counter, a set or a register. An
+ * `erase` cancels only the inserts that its server has seen, and an `assign` replaces only the values that its server
+ * has seen.
  */
 export type DynamoUpdate =
   | { readonly kind: 'add'; readonly amount: number }
   | { readonly kind: 'insert' | 'erase'; readonly member: string }
   | { readonly kind: 'assign'; readonly value: string };
 
-/** What a key holds that merges by itself. */
+/** The contents of a counter, set or register. */
 export interface DynamoData {
-  /** The sum of all that was added, each once. */
+  /** The sum of all additions, each counted once. */
   readonly count: number;
-  /** What was inserted and not erased, each once, in any order. */
+  /** The members that were inserted and not erased, without duplicates and in any order. */
   readonly members: readonly string[];
-  /** Of values that do not know of each other one, and the same on all servers in the end. */
+  /** The register's value. If there are concurrent values, all servers must eventually pick the same one. */
   readonly value: string | undefined;
 }
 
-/** What a key holds, as one server knows it. */
+/** One server's view of a key. */
 export interface DynamoVersions {
-  /** One value for each version, in any order; none for a key that was never written, or was removed. */
+  /** One value per version, in any order. Empty if the key was removed or never written. */
   readonly values: readonly string[];
-  /** Says to a later write, on whichever server, what its client has seen. Clients hand it on as it is. */
+  /**
+   * Records what the client has seen. The client passes it unchanged to a later write, possibly on another server.
+   */
   readonly context: Value;
 }
 
-/** A server answers its clients within this time, in milliseconds. */
+/** How long a server may take to reply to a client, in milliseconds. */
 export const ANSWER_MS = 500;
 
-/** So long after the last fault and the last write all servers hold the same, in milliseconds. */
+/** How long replicas may take to converge after the last fault and the last write, in milliseconds. */
 export const SETTLE_MS = 5000;
 
-/** No message arrives later than this after it was sent, in milliseconds; nor does a copy of it. */
+/** The maximum delay of a message or its duplicates, in milliseconds. */
 export const MESSAGE_LIFETIME_MS = 5000;
 
-/** So long after all servers know that a key was removed, nothing is left of it, in milliseconds. */
+/** How long any trace of a removed key may remain after all servers know about the removal, in milliseconds. */
 export const FORGET_MS = 20_000;

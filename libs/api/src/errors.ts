@@ -1,13 +1,13 @@
 /**
- * Why a call failed.
+ * The reason a call failed.
  *
- * - `unavailable`: no reply came in time, for whatever reason: the request was lost, the reply was
- *   lost, the node is down, slow, cut off, or not serving yet. The outcome is **unknown**: the
- *   handler may have run, may be running, or may yet run.
- * - `cancelled`: the caller's own signal ended the call; the outcome is unknown as well.
- * - `handler-failed`: the handler threw, or answered with something that is not plain data.
- * - `unknown-method`: the other node serves this scope, but no such method.
- * - `invalid-argument`: the arguments are not plain data, or the options make no sense. Nothing was sent.
+ * - `unavailable`: no reply arrived in time. The request or reply may have been lost, or the node may be down, slow,
+ *   disconnected or not serving yet. The outcome is **unknown**: the handler may have run, may be running, or may run
+ *   later.
+ * - `cancelled`: the caller's signal cancelled the call. The outcome is also unknown.
+ * - `handler-failed`: the handler threw, or returned something that isn't plain data.
+ * - `unknown-method`: the other node serves this scope, but has no such method.
+ * - `invalid-argument`: the argument isn't plain data, or the options are invalid. Nothing was sent.
  */
 export type RpcErrorCode =
   | 'unavailable'
@@ -16,7 +16,7 @@ export type RpcErrorCode =
   | 'unknown-method'
   | 'invalid-argument';
 
-/** The one way in which a call fails. */
+/** Every failed call rejects with this error. */
 export class RpcError extends Error {
   override readonly name = 'RpcError';
   readonly code: RpcErrorCode;
@@ -27,13 +27,13 @@ export class RpcError extends Error {
   }
 }
 
-/** A disk operation that failed. After a failed write it is unknown whether the batch was written. */
+/** A disk operation failed. If it was a write, the batch may or may not have been written. */
 export class DiskError extends Error {
   override readonly name = 'DiskError';
 }
 
 /**
- * The error that a starter's stubs throw, so that a table of results can say "not implemented" rather than "crash".
+ * Thrown by the stubs in starter code, so that the results say "not implemented" instead of "crash".
  *
  * @example throw new NotImplemented('Raft part A: RequestVote');
  */

@@ -1,13 +1,13 @@
 /**
- * The globals of a submission, beside the language's own: exactly these. All of them are the node's
- * own virtual ones: `Date`, `performance` and the timers follow the node's clock, `Math.random` and
- * `crypto.randomUUID` its seeded randomness, and `console` writes into the run's timeline.
+ * The only globals that a submission has besides JavaScript's built-ins. They are all simulated for each node.
+ * `Date`, `performance` and the timers use the node's clock. `Math.random` and `crypto.randomUUID` use its seeded
+ * random numbers. `console` writes to the run's timeline.
  *
- * Of the language's own, those are missing that make code of text, or show what no seed repeats or other nodes have
- * done: `eval` and `Function`, `WeakRef` and `FinalizationRegistry`, `SharedArrayBuffer` and `Atomics`, `WebAssembly`,
- * `Intl`, `Float32Array` and `Float64Array` (the bits of NaN). `localeCompare` compares code units, and numbers where
- * `numeric` asks for it: no machine knows the languages of another. Code that calls deeper than the stack, or takes
- * more memory than there is, ends its run; there is nothing to catch.
+ * Some built-ins are missing because they evaluate strings as code, aren't deterministic, or could leak state between
+ * nodes: `eval`, `Function`, `WeakRef`, `FinalizationRegistry`, `SharedArrayBuffer`, `Atomics`, `WebAssembly`,
+ * `Intl`, `Float32Array` and `Float64Array` (these two expose the bits of NaN). Locales vary between machines, so
+ * `localeCompare` compares code units, or numbers if you pass `numeric`. Overflowing the stack or running out of
+ * memory ends the run, and can't be caught.
  */
 declare interface Console {
   log(...data: unknown[]): void;
@@ -35,14 +35,14 @@ declare interface Console {
 }
 declare const console: Console;
 
-/** Runs `handler` once after `timeoutMs` milliseconds of the node's clock. */
+/** Runs `handler` once, after `timeoutMs` milliseconds on the node's clock. */
 declare function setTimeout<A extends unknown[]>(
   handler: (...args: A) => void,
   timeoutMs?: number,
   ...args: A
 ): number;
 declare function clearTimeout(id: number | undefined): void;
-/** Runs `handler` every `timeoutMs` milliseconds (at least 1) of the node's clock. */
+/** Runs `handler` every `timeoutMs` milliseconds (at least 1) on the node's clock. */
 declare function setInterval<A extends unknown[]>(
   handler: (...args: A) => void,
   timeoutMs?: number,
@@ -50,7 +50,7 @@ declare function setInterval<A extends unknown[]>(
 ): number;
 declare function clearInterval(id: number | undefined): void;
 declare function queueMicrotask(callback: () => void): void;
-/** A deep copy: also of collections, dates, errors and circles, which no message can hold. */
+/** Returns a deep copy. Unlike a message, the value may contain collections, dates, errors and cycles. */
 declare function structuredClone<T>(value: T): T;
 
 declare const performance: { now(): number };
@@ -73,10 +73,10 @@ declare class TextEncoder {
   encodeInto(text: string, into: Uint8Array): { read: number; written: number };
 }
 declare class TextDecoder {
-  /** `label` may only be a name of UTF-8. */
+  /** `label` must be a name for UTF-8. */
   constructor(label?: string, options?: { fatal?: boolean; ignoreBOM?: boolean });
   readonly fatal: boolean;
   readonly ignoreBOM: boolean;
-  /** Takes a whole text: there is no `stream`. */
+  /** Decodes a complete text. The `stream` option isn't supported. */
   decode(bytes?: Uint8Array | ArrayBuffer | DataView): string;
 }

@@ -1,14 +1,14 @@
 import type { CancelSignal } from './cancel-signal.ts';
 
-/** Names a machine, e.g. `n1`. Ids are short, unique in a run, and never reused for another machine. */
+/** The name of a machine, such as `n1`. Ids are short, unique within a run, and never reused for another machine. */
 export type NodeId = string;
 
 /**
- * Everything that a node may touch. The same class that takes a `Host` runs in the simulator and,
- * unchanged, as an operating-system process with TCP and a disk.
+ * A node's only access to the outside world. A class that takes a `Host` runs unchanged in the simulator and as a
+ * real process with TCP and a disk.
  *
- * A `Host` belongs to one boot of one node. When the node crashes, its `Host` becomes inert: calls on
- * it do nothing, and promises that it handed out never settle.
+ * A `Host` belongs to one boot of one node. After the node crashes, calls on its `Host` do nothing, and pending
+ * promises never settle.
  */
 export interface Host {
   /** This node's own id. */
@@ -19,17 +19,15 @@ export interface Host {
   readonly log: Logger;
 
   /**
-   * Registers the handlers that other nodes may call on this scope: the methods of `service`, own or
-   * inherited. A handler gets the caller's arguments and a {@link CallContext}, and answers with a
-   * value or a promise of one. A second call replaces the handlers of the first.
-   * Before `serve` was called, callers get `RpcError("unavailable")`.
+   * Lets other nodes call the methods of `service` in this scope, including inherited methods. Each method receives
+   * the caller's argument and a {@link CallContext}, and returns a value or a promise. Calling `serve` again replaces
+   * the previous service. Until the first call, callers get `RpcError("unavailable")`.
    */
   serve(service: object): void;
 
   /**
-   * A typed client for the same scope on another node: each method of `S` becomes a call over the
-   * network. Cheap to make, safe to keep. Calling one's own id is allowed and goes through the
-   * network like any other call.
+   * Returns a typed client for the same scope on another node. Each method of `S` becomes a remote call. Clients are
+   * cheap to create and safe to keep. A node may call itself, and the call goes through the network like any other.
    *
    * @example
    * const reply = await host.peer<RaftRpc>('n2').requestVote({ term, candidateId }, { timeoutMs: 50 });
@@ -37,91 +35,94 @@ export interface Host {
   peer<S extends object>(id: NodeId): Client<S>;
 
   /**
-   * The same node seen by another layer: own services, own disk names, own log and own counters.
-   * `host.scope('a').scope('b')` is the scope `a/b`. Names are letters, digits, `-` and `_`.
+   * Returns a `Host` for another layer on the same node. Each scope has its own services, disk names, log and
+   * counters. `host.scope('a').scope('b')` is the scope `a/b`. Names may contain letters, digits, `-` and `_`.
    */
   scope(name: string): Host;
 }
 
-/** A node's own clock. It may be skewed, and may drift against other nodes' clocks. */
+/** A node's local clock. It may be skewed, and may drift relative to other nodes' clocks. */
 export interface Clock {
-  /** Milliseconds since an arbitrary origin, with fractions; never goes back while the node is up. */
+  /** Returns fractional milliseconds since an arbitrary origin. Never decreases while the node is up. */
   now(): number;
-  /** Resolves after `ms` milliseconds of this clock. Never rejects. */
+  /** Resolves after `ms` milliseconds on this clock. Never rejects. */
   sleep(ms: number): Promise<void>;
   /**
-   * Calls `run` once, after `ms` milliseconds of this clock. Timers due at the same time run in the order of their
-   * making.
+   * Calls `run` once, after `ms` milliseconds on this clock. Timers that are due at the same time fire in the order
+   * they were created.
    */
   after(ms: number, run: () => void): Timer;
 }
 
-/** A pending call of {@link Clock.after}. */
+/** A timer created by {@link Clock.after}. */
 export interface Timer {
-  /** Makes sure that the function will not be called (any more). Harmless when it already was. */
+  /** Stops the timer. Does nothing if the timer has already fired. */
   cancel(): void;
 }
 
-/** Randomness of this node and boot. In a simulation it is seeded, and says nothing about the network's. */
+/** Random numbers for this boot of this node. In a simulation they are seeded, and independent of the network's. */
 export interface Random {
-  /** A number in [0, 1). */
+  /** Returns a number in [0, 1). */
   uniform(): number;
-  /** An integer from `lo` to `hi`, both included; they are less than 2^32 apart. */
+  /** Returns an integer from `lo` to `hi`, inclusive. The bounds must be less than 2^32 apart. */
   integer(lo: number, hi: number): number;
 }
 
 /**
- * The disk of one scope of one node: a map from names to plain values (see {@link Value}).
+ * A map from names to plain values (see {@link Value}), stored on disk. Each scope on each node has its own.
  *
- * Asynchronous on purpose. A write is safe only once its promise has resolved: at a crash each
- * unconfirmed batch may have reached the disk or not, but never in part. A batch may be durable
- * though its confirmation was never delivered, and a write that was rejected has unknown fate.
+ * Writes are asynchronous, and are durable only once their promise resolves. In a crash, each pending batch is either
+ * written completely or not at all. So a batch may be on disk even if its promise never resolved, or if it rejected.
  */
 export interface Disk {
   /**
-   * Writes every entry of `batch`, atomically: all of it, or (after a crash) none. `undefined` deletes a name.
-   * Durable once it resolves. To the running node, batches take effect in the order of the calls; but of those that a
-   * crash finds unconfirmed, a later one may survive without an earlier one.
+   * Writes all entries of `batch` atomically. A value of `undefined` deletes the name. The batch is durable once the
+   * promise resolves. While the node is running, batches take effect in call order. If several are pending during a
+   * crash, a later batch may survive while an earlier one is lost.
    *
-   * @throws {@link NotPlainData} at once, when a value is not plain data; nothing was written.
-   * @throws {@link DiskError} (as a rejection) when the disk failed; whether the batch was written is unknown.
+   * @throws {@link NotPlainData} synchronously if a value isn't plain data. Nothing is written.
+   * @throws {@link DiskError} as a rejection if the disk fails. The batch may or may not have been written.
    */
   write(batch: Readonly<Record<string, unknown>>): Promise<void>;
-  /** The value of `name`, or `undefined`. Sees this node's own writes at once, durable or not. */
+  /**
+   * Returns the value of `name`, or `undefined`. Sees this node's writes immediately, even before they are durable.
+   */
   read<T = unknown>(name: string): Promise<T | undefined>;
-  /** All entries whose names begin with `prefix` (default: all), sorted by name in UTF-16 code unit order. */
+  /** Returns all entries whose names start with `prefix` (default: all entries), sorted by UTF-16 code units. */
   entries<T = unknown>(prefix?: string): Promise<[name: string, value: T][]>;
-  /** Bytes that this scope takes, its unconfirmed writes included: names and values in the canonical encoding. */
+  /** The size of this scope's names and values in the canonical encoding, including pending writes. */
   readonly usedBytes: number;
 }
 
-/** Structured notes that land in the run's timeline, with node and time; never on a console of the grader's. */
+/**
+ * Writes structured messages to the run's timeline, with the node and time. They never reach the grader's console.
+ */
 export interface Logger {
   debug(message: string, data?: unknown): void;
   info(message: string, data?: unknown): void;
   warn(message: string, data?: unknown): void;
 }
 
-/** The facts about a call that a handler has besides its arguments. */
+/** Information about a call, passed to its handler along with the argument. */
 export interface CallContext {
-  /** The node that called; stamped by the network, so it cannot be forged. */
+  /** The caller's id. The network fills it in, so it can't be forged. */
   readonly from: NodeId;
 }
 
-/** Options of one call. */
+/** Options for a single call. */
 export interface CallOptions {
-  /** How long to wait for a reply, in milliseconds of this node's clock. Default: {@link DEFAULT_CALL_TIMEOUT_MS}. */
+  /** How long to wait for a reply, in milliseconds on this node's clock. Default: {@link DEFAULT_CALL_TIMEOUT_MS}. */
   readonly timeoutMs?: number;
-  /** Ends the call early, with `RpcError("cancelled")`. The request may have been, or may yet be, executed. */
+  /** Cancels the call with `RpcError("cancelled")`. The request may already have run, or may still run later. */
   readonly signal?: CancelSignal;
 }
 
-/** How long a call waits for its reply unless told otherwise: one second. */
+/** How long a call waits for its reply by default: one second. */
 export const DEFAULT_CALL_TIMEOUT_MS = 1000;
 
 /**
- * The methods of a service as a caller sees them. A call always ends: with the reply's value, or with
- * an `RpcError`. Arguments and results are plain data (see {@link Value}) and arrive as copies.
+ * The methods of a remote service. Every call eventually returns a reply or rejects with an `RpcError`. Arguments and
+ * results must be plain data (see {@link Value}), and are copied.
  */
 export type Client<S extends object> = {
   readonly [M in keyof S as S[M] extends (...args: never[]) => unknown ? M : never]: S[M] extends (

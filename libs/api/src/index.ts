@@ -1,5 +1,5 @@
 /**
- * Everything that an implementer of a lab may import: the node API ({@link Host}) and the labs' contracts.
+ * Everything that a lab solution may import: the node API ({@link Host}) and the labs' contracts.
  *
  * @packageDocumentation
  */

@@ -1,12 +1,12 @@
 import type { Host, NodeId } from './host.ts';
 import type { Apply, Raft, RaftOptions } from './raft.ts';
 
-/** The version of this contract. A submission may export `contract = 'kv/1'` to say what it was written for. */
+/** The version of this contract. A submission can export `contract = 'kv/1'` to declare which version it targets. */
 export const KV_CONTRACT = 'kv/1';
 
 /**
- * The default export of a submission's `kv.ts`: the servers of a fault-tolerant key/value store, the clerks through
- * which clients use it, and a lock that is built on a clerk.
+ * The default export of `kv.ts`. It provides the servers of a fault-tolerant key/value store, the client library (the
+ * clerk), and a lock built on a clerk.
  */
 export interface KvImplementation {
   readonly server: KvServerFactory;
@@ -15,11 +15,12 @@ export interface KvImplementation {
 }
 
 /**
- * Makes the store on one server; called once per boot. It may be asynchronous. Until it has resolved, the server counts
- * as booting. How clerks talk to servers, and servers to each other beside Raft, is the implementation's own affair.
+ * Creates the store on one server. It is called once per boot and may be asynchronous. The server counts as booting
+ * until it resolves. The protocol between clerks and servers is up to you, as are any messages between servers
+ * outside Raft.
  *
- * @param host the server's world. Its messages, and those of the clerks, are in the same scope.
- * @param peers the *other* servers of the store, without this one. Never changes.
+ * @param host the server's environment. Servers and clerks share the same scope.
+ * @param peers the *other* servers in the store. The list never changes.
  */
 export type KvServerFactory = (
   host: Host,
@@ -28,107 +29,108 @@ export type KvServerFactory = (
   options: KvOptions,
 ) => KvServer | Promise<KvServer>;
 
-/** The layer below a server. */
+/** What a server gets from the layer below it. */
 export interface KvDeps {
   /**
-   * Starts this server's instance of the replicated log below, be it Raft or another that keeps the same contract, in a
-   * scope of its own; to be called once per boot. Absent when the server is the only one and nothing has to survive a
-   * crash.
+   * Starts this server's replicated log in a separate scope. Call it once per boot. The log is Raft, or another
+   * algorithm with the same contract. This is absent if there is only one server and no data has to survive a crash.
    */
   readonly raft?: StartRaft;
-  /** The result of {@link KvServer.save} before a planned restart; absent otherwise. */
+  /** After a planned restart, the value that {@link KvServer.save} returned. Absent otherwise. */
   readonly saved?: unknown;
 }
 
 /**
- * Starts an instance of the replicated log; see `RaftFactory` for the promise that it gives, and `Apply` for what comes
- * up.
+ * Starts a replicated log. `RaftFactory` explains the returned promise, and `Apply` explains what the log delivers.
  */
 export type StartRaft = (apply: Apply, options: RaftOptions) => Promise<Raft>;
 
-/** Settings of the servers; the same on all of them. */
+/** Server options, which are the same on all servers. */
 export interface KvOptions {
   /**
-   * When Raft's log on this server takes about so many bytes, the server is to hand Raft a snapshot. All that Raft
-   * has on disk, the snapshot apart, is to stay below eight times as much. Default: no snapshots at all.
+   * The server must take a snapshot when its Raft log reaches about this many bytes. Raft's state on disk, excluding
+   * the snapshot, must stay below eight times this size. Default: no snapshots.
    */
   readonly maxLogBytes?: number;
   /**
-   * So many clerks, those that wrote last, must be remembered; others may be forgotten. A clerk that was forgotten can
-   * no longer learn what became of a write: see {@link OutcomeUnknown}. Default: none may be forgotten.
+   * How many of the most recent writers the servers must remember. They may forget other clerks. A forgotten clerk
+   * can't find out whether its write succeeded; see {@link OutcomeUnknown}. Default: never forget a clerk.
    */
   readonly maxClerks?: number;
   /**
-   * How gets are answered: through the log like writes (the default); by Raft's `readIndex`; or without any message
-   * while the leader's lease holds, and by `readIndex` when it does not.
+   * How the servers handle a get.
+   *
+   * - `log` (the default): through the log, like a write.
+   * - `index`: with Raft's `readIndex`.
+   * - `lease`: without any messages while the leader holds a lease, and with `readIndex` otherwise.
    */
   readonly reads?: 'log' | 'index' | 'lease';
-  /** For Raft's option of the same name. Given whenever `reads` is `lease`. */
+  /** Pass this to Raft's option of the same name. It's always set when `reads` is `lease`. */
   readonly clockDriftBound?: number;
 }
 
 /** One boot of one server. */
 export interface KvServer {
   /**
-   * Everything that this server would have to know to go on after a planned restart, as plain data; asked of a server
-   * without Raft alone. It must not grow with past requests.
+   * Returns the state that this server needs after a planned restart, as plain data. Its size must not grow with the
+   * number of past requests. Only called on a server that runs without Raft.
    */
   save(): unknown;
 }
 
 /**
- * Makes a client of the store. One host may make several: each is a client of its own.
+ * Creates a client. A host may create several, and each is a separate client.
  *
- * @param servers the store's servers, in an order that says nothing.
+ * @param servers the store's servers, in no particular order.
  */
 export type KvClerkFactory = (host: Host, servers: readonly NodeId[]) => KvClerk;
 
 /**
- * A client of the store, which is linearizable (Herlihy and Wing, 1990). Each operation takes effect exactly once,
- * between its call and its end, however often messages are lost, delayed or delivered twice, and servers crash: a clerk
- * tries again for ever. Operations may be called while earlier ones of the same clerk are under way; they do not wait
- * for these, and take effect in any order.
+ * A client of the store. The store is linearizable (Herlihy and Wing, 1990): each operation takes effect exactly
+ * once, between its call and its return. That holds even if servers crash and messages are lost, delayed or
+ * duplicated, because a clerk retries forever. A clerk can have several operations in flight. They don't wait for
+ * each other, and may take effect in any order.
  *
- * A key that was never written holds the empty string at version 0. Every write adds 1 to its key's version.
+ * A key that has never been written holds the empty string at version 0. Each write increases the key's version by 1.
  *
- * An operation rejects with {@link OutcomeUnknown}, and with nothing else, when the servers have forgotten the clerk.
- * To the servers the clerk is a new one from then on: what it asks for next is carried out, and it is remembered again.
+ * An operation rejects only if the servers have forgotten the clerk, and only with {@link OutcomeUnknown}. After
+ * that, the servers treat the clerk as a new client: they execute its next request and remember it again.
  */
 export interface KvClerk {
   get(key: string): Promise<KvEntry>;
-  /** Replaces the value; gives the new version. */
+  /** Replaces the value and returns the new version. */
   put(key: string, value: string): Promise<number>;
-  /** Puts `value` behind the key's value; gives the new version. */
+  /** Appends `value` to the key's value and returns the new version. */
   append(key: string, value: string): Promise<number>;
-  /** Replaces the value if the key is at `version`; gives the new version, or `undefined` if it was not. */
+  /** If the key is at `version`, replaces the value and returns the new version. Otherwise returns `undefined`. */
   putIf(key: string, value: string, version: number): Promise<number | undefined>;
 }
 
-/** The entry of a key. */
+/** A key's value and version. */
 export interface KvEntry {
   readonly value: string;
-  /** How many writes of this key have taken effect. */
+  /** How many writes to this key have taken effect. */
   readonly version: number;
 }
 
-/** A write of which it cannot be known any more whether it has taken effect, or will; if so, then once. */
+/** The write may have taken effect, may take effect later, or may never take effect. It won't take effect twice. */
 export class OutcomeUnknown extends Error {
   override readonly name = 'OutcomeUnknown';
 }
 
 /**
- * Makes one client's handle of the lock `name`. A lock may use the key `name`, and keys that begin with `name` and a
- * slash. Clients that have locks of the same name exclude each other.
+ * Creates one client's handle for the lock `name`. Only one client at a time can hold a lock with a given name. The
+ * lock may use the key `name`, and any key that starts with `name` and a slash.
  *
- * @param clerk not necessarily one of the same implementation: its operations keep {@link KvClerk}'s promises, and any
- *   write may reject with {@link OutcomeUnknown}, and yet take effect later.
+ * @param clerk a {@link KvClerk}, possibly from another implementation. Any of its writes may reject with {@link
+ * OutcomeUnknown} and still take effect later.
  */
 export type KvLockFactory = (host: Host, clerk: KvClerk, name: string) => KvLock;
 
-/** One client's handle of a lock. */
+/** One client's handle for a lock. */
 export interface KvLock {
-  /** Resolves once this client holds the lock. Never called while it does. */
+  /** Resolves once this client holds the lock. Never called while the client already holds it. */
   acquire(): Promise<void>;
-  /** Gives the lock back; called by its holder alone. Resolves when others can acquire it. */
+  /** Releases the lock, and resolves once other clients can acquire it. Only the holder calls this. */
   release(): Promise<void>;
 }

@@ -1,19 +1,21 @@
 import type { Host, NodeId } from './host.ts';
 
-/** The version of this contract. A submission may export `contract = 'mapreduce/1'` to say what it was written for. */
+/**
+ * The version of this contract. A submission can export `contract = 'mapreduce/1'` to declare the version it targets.
+ */
 export const MAPREDUCE_CONTRACT = 'mapreduce/1';
 
-/** The default export of a MapReduce submission's entry file: a coordinator and a worker that fit each other. */
+/** The default export of a MapReduce submission: a coordinator and a matching worker. */
 export interface MapReduce {
   readonly coordinator: CoordinatorFactory;
   readonly worker: WorkerFactory;
 }
 
 /**
- * Makes the coordinator of one job (the paper's master); called once per boot of its machine. After a restart it finds
- * the outputs that were committed before, and does not have them made again.
+ * Creates the coordinator for one job (the "master" in the paper). It is called once per boot. After a restart, the
+ * coordinator must find the outputs that are already committed, and must not produce them again.
  *
- * @param host the machine's world. How coordinator and workers talk over it is the implementer's own affair.
+ * @param host the machine's environment. The protocol between the coordinator and the workers is up to you.
  */
 export type CoordinatorFactory = (
   host: Host,
@@ -22,11 +24,10 @@ export type CoordinatorFactory = (
 ) => Coordinator | Promise<Coordinator>;
 
 /**
- * Makes the worker of one machine; called once per boot. It asks the coordinator for tasks until the job is over. What
- * an earlier boot has left on the local disk is there (if the disk is), but nothing of its memory.
+ * Creates the worker for one machine. It is called once per boot. The worker asks the coordinator for tasks until the
+ * job is over. After a restart its memory is gone, but its local files remain unless the disk was lost.
  *
- * @param coordinator the machine on which the job's coordinator runs, or will run: it may come up later than its
- *   workers.
+ * @param coordinator the machine that runs the job's coordinator. It may start later than the workers.
  */
 export type WorkerFactory = (
   host: Host,
@@ -35,215 +36,222 @@ export type WorkerFactory = (
   deps: WorkerDeps,
 ) => MapReduceWorker | Promise<MapReduceWorker>;
 
-/** The parts that a coordinator works with. */
+/** A coordinator's dependencies. */
 export interface CoordinatorDeps {
-  /** The file system that all machines share (the paper's GFS): inputs and outputs. */
+  /** The file system that all machines share (GFS in the paper). It holds the inputs and outputs. */
   readonly shared: FileStore;
 }
 
-/** The parts that a worker works with. */
+/** A worker's dependencies. */
 export interface WorkerDeps {
-  /** The file system that all machines share (the paper's GFS): inputs and outputs. */
+  /** The file system that all machines share (GFS in the paper). It holds the inputs and outputs. */
   readonly shared: FileStore;
   /**
-   * This machine's own disk, for intermediate data. No other machine can read it, so reduce workers ask this worker for
-   * what they need; when the machine is gone, so is the data.
+   * This machine's own disk, for intermediate data. No other machine can read it, so reduce workers must fetch the
+   * data from this worker. If the machine is lost, so is the data.
    */
   readonly local: FileStore;
   /**
-   * About how many bytes of intermediate data the worker may hold in memory before it writes them to the local disk.
+   * Roughly how many bytes of intermediate data the worker may buffer before it writes them to the local disk.
    * Default: 64 MiB.
    */
   readonly memoryBytes?: number;
 }
 
-/** One MapReduce job: plain data. */
+/** The description of a MapReduce job, as plain data. */
 export interface Job {
-  /** Names the job; letters, digits, `-` and `_`. */
+  /** The job's name. It may contain letters, digits, `-` and `_`. */
   readonly id: string;
-  /** Text files in the shared file system: lines that end in `\n`, the last one perhaps without. */
+  /** Text files in the shared file system. Every line ends in `\n`, except possibly the last. */
   readonly inputs: readonly string[];
   /**
-   * The folder of the outputs: reduce task r commits `outputPath(output, r)`, lines in the order of their keys. A task
-   * without any keys commits an empty file. Temporary files go to names that begin with `<output>/tmp-`.
+   * The output folder. Reduce task r commits the file `outputPath(output, r)`, with its lines in key order. A task
+   * with no keys commits an empty file. The names of temporary files must start with `<output>/tmp-`.
    */
   readonly output: string;
-  /** R: how many reduce tasks, and so output files, there are. */
+  /** The number of reduce tasks, and therefore of output files (R in the paper). */
   readonly reduceTasks: number;
   /**
-   * How much of an input file one map task covers, in bytes; default {@link DEFAULT_SPLIT_BYTES}. A file of n bytes has
-   * ceil(n / splitBytes) splits. A line belongs to the split in which its first byte lies, so that splits hold whole
-   * lines.
+   * How many bytes of an input file one map task covers. Default: {@link DEFAULT_SPLIT_BYTES}. A file of n bytes has
+   * ceil(n / splitBytes) splits. A line belongs to the split that contains its first byte, so no line is ever
+   * divided.
    */
   readonly splitBytes?: number;
   /**
-   * A worker that the coordinator has not heard of for so long counts as failed, and its tasks go to others; default
-   * {@link DEFAULT_WORKER_TIMEOUT_MS}.
+   * If the coordinator gets no message from a worker for this long, it treats the worker as failed and reassigns its
+   * tasks. Default: {@link DEFAULT_WORKER_TIMEOUT_MS}.
    */
   readonly workerTimeoutMs?: number;
-  /** Run tasks that take unusually long on a second worker besides (paper §3.6). Default: true. */
+  /** Whether to also run unusually slow tasks on a second worker (paper §3.6). Default: true. */
   readonly backupTasks?: boolean;
-  /** Leave out records on which map, or keys on which reduce, has failed twice (paper §4.6). Default: false. */
+  /**
+   * Whether to skip a record after map fails on it twice, or a key after reduce does (paper §4.6). Default: false.
+   */
   readonly skipBadRecords?: boolean;
 }
 
-/** 32 MiB, between the 16 and 64 of the paper (§3.1). */
+/** 32 MiB. The paper uses 16 to 64 (§3.1). */
 export const DEFAULT_SPLIT_BYTES = 33_554_432;
 
 /** Two seconds. */
 export const DEFAULT_WORKER_TIMEOUT_MS = 2_000;
 
-/** Without `skipBadRecords`, the job fails when a task has failed so often because the application threw. */
+/** Without `skipBadRecords`, the job fails once the application has thrown in this many attempts at one task. */
 export const MAX_TASK_FAILURES = 4;
 
-/** The file that holds the output of reduce task `task`, e.g. `out/part-00007`. */
+/** Returns the path of the output file for reduce task `task`, such as `out/part-00007`. */
 export function outputPath(output: string, task: number): string {
   return `${output}/part-${String(task).padStart(5, '0')}`;
 }
 
-/** The coordinator of a job, as its caller sees it. */
+/** The public interface of a job's coordinator. */
 export interface Coordinator {
-  /** How the job is getting on. Must be cheap and free of effects: the harness reads it after every event. */
+  /**
+   * Returns the job's progress. The harness calls it after every event, so it must be cheap and have no side effects.
+   */
   progress(): JobProgress;
 }
 
-/** How a job is getting on. */
+/** The progress of a job. */
 export interface JobProgress {
   /**
-   * `succeeded` once every output is committed; `failed` when the application keeps throwing (see
-   * {@link MAX_TASK_FAILURES}) or an input is missing. Neither ever changes again.
+   * `succeeded` once every output is committed. `failed` if an input is missing or the application keeps throwing
+   * (see {@link MAX_TASK_FAILURES}). Both states are final.
    */
   readonly state: 'running' | 'succeeded' | 'failed';
-  /** Why the job failed, in a sentence: with what the application threw, if that was why. */
+  /** A sentence that explains why the job failed. If the application threw an error, it includes that error. */
   readonly failure?: string;
   readonly map: PhaseProgress;
   readonly reduce: PhaseProgress;
-  /** Bytes of input: in all, and of the map tasks that are done. */
+  /** The total size of the input, and how much of it the finished map tasks cover. */
   readonly inputBytes: { readonly total: number; readonly done: number };
   /**
-   * The application's counters, summed over tasks that are done: each task counts once, however often it was executed
+   * The application's counters, summed over the finished tasks. Each task counts once, no matter how often it ran
    * (paper §4.9).
    */
   readonly counters: Readonly<Record<string, number>>;
-  /** Records and keys that were left out because the application had failed on them twice. */
+  /** How many records and keys were skipped because the application failed on them twice. */
   readonly skipped: number;
-  /** Workers that have been heard of within the time-out. */
+  /** How many workers have sent a message within the timeout. */
   readonly workers: number;
 }
 
-/** How one of the two phases is getting on, in tasks. */
+/** Task counts for the map phase or the reduce phase. */
 export interface PhaseProgress {
   readonly total: number;
-  /** Tasks that are finished; falls when the disk with a map task's output is lost. */
+  /** Finished tasks. This decreases if a disk with a map task's output is lost. */
   readonly done: number;
-  /** Tasks that some worker is executing. */
+  /** Tasks that a worker is currently running. */
   readonly running: number;
-  /** Executions that were begun besides another one of the same task that was still running (paper §3.6). */
+  /** Attempts that started while another attempt at the same task was still running (paper §3.6). */
   readonly backups: number;
-  /** Executions that were begun in all. */
+  /** The total number of attempts started. */
   readonly attempts: number;
 }
 
-/** A worker, as its caller sees it. */
+/** The public interface of a worker. */
 export interface MapReduceWorker {
   /**
-   * `finished` once the coordinator has said that the job is over (it succeeded or failed), and not before. Must be
-   * cheap and free of effects.
+   * Returns `finished` only after the coordinator has reported that the job succeeded or failed. Must be cheap and
+   * have no side effects.
    */
   status(): 'working' | 'finished';
 }
 
-/** A value of JSON, which is all that map functions may emit. Numbers are finite. */
+/** A JSON value. Map functions may emit only these. Numbers must be finite. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 /**
- * A MapReduce program, in the terms of the paper (§2), with `V` the type of intermediate values. Keys are strings. Its
- * functions may be called any number of times for the same data, on any machine, so they should depend on their
- * arguments alone. What they throw is the application's failure, not the worker's.
+ * A MapReduce program as described in the paper (§2). Keys are strings, and `V` is the type of the intermediate
+ * values. The functions may be called many times for the same data, on any machine, so they should depend only on
+ * their arguments. If they throw, the application has failed, not the worker.
  */
 export interface Application<V extends Json = Json> {
-  /** Takes one line of input (without its line end) to any number of intermediate pairs. */
+  /** Turns one line of input, without its newline, into any number of intermediate pairs. */
   map(line: string, context: MapContext<V>): void | Promise<void>;
   /**
-   * Takes a key and all its values, in no promised order, to any number of lines of output. Called once for each key of
-   * a partition, in the order of the keys. The values of one key are held in memory.
+   * Turns a key and all its values into any number of output lines. It is called once for each key in a partition, in
+   * key order. The values are in no particular order, and are all held in memory.
    */
   reduce(key: string, values: readonly V[], context: ReduceContext): void | Promise<void>;
   /**
-   * Partial merging of values of one key (paper §4.3): reduce must give the same for `combine(key, values)` as it does
-   * for the values. May be called any number of times, or never.
+   * Merges some of a key's values (paper §4.3). Reduce must produce the same output for `combine(key, values)` as for
+   * the original values. It may be called any number of times, or not at all.
    */
   combine?(key: string, values: readonly V[]): V;
   /**
-   * The reduce task of a key: an integer from 0 to `reduceTasks` - 1 (paper §4.1). Default: the 32-bit FNV-1a hash of
-   * the key's UTF-8 bytes, without its highest bit, modulo `reduceTasks`.
+   * Returns the reduce task for a key, as an integer from 0 to `reduceTasks` - 1 (paper §4.1). The default takes the
+   * 32-bit FNV-1a hash of the key's UTF-8 bytes, clears the top bit, and returns the result modulo `reduceTasks`.
    */
   partition?(key: string, reduceTasks: number): number;
   /**
-   * The order of keys within a partition (paper §4.2), for `Array.prototype.sort`: a total order that gives 0 only for
-   * equal keys. Default: by UTF-16 code units, as `<` has it.
+   * Compares two keys within a partition (paper §4.2), as for `Array.prototype.sort`. It must be a total order that
+   * returns 0 only for equal keys. The default compares UTF-16 code units, like `<`.
    */
   compare?(a: string, b: string): number;
 }
 
-/** The tools of a map function, besides its record. Its functions may be taken out of it. */
+/** The second argument of a map function. It's safe to destructure. */
 export interface MapContext<V extends Json = Json> {
   /** The input file that the record comes from. */
   readonly path: string;
   readonly emit: (key: string, value: V) => void;
-  /** Adds `by` (default 1) to the job's counter of that name. */
+  /** Adds `by` (default 1) to the job's counter with that name. */
   readonly count: (counter: string, by?: number) => void;
 }
 
-/** The tools of a reduce function. Its functions may be taken out of it. */
+/** The last argument of a reduce function. It's safe to destructure. */
 export interface ReduceContext {
-  /** Puts a line, without its line end, into the output. */
+  /** Writes one line to the output. Don't include the newline. */
   readonly write: (line: string) => void;
-  /** Adds `by` (default 1) to the job's counter of that name. */
+  /** Adds `by` (default 1) to the job's counter with that name. */
   readonly count: (counter: string, by?: number) => void;
 }
 
 /**
- * A file system: the shared one, or a machine's own. Names are like `out/part-00003`; folders need not be made, and
- * files need not be opened or closed. Data is read and written in blocks, so that no program has to hold a whole file
- * in memory.
+ * A shared or local file system. Paths look like `out/part-00003`. You don't have to create folders, or open and
+ * close files. Data is read and written in blocks, so a program never has to hold a whole file in memory.
  */
 export interface FileStore {
-  /** The most bytes that one `read` or `append` moves. A larger request is refused with `too-large`. */
+  /** The maximum number of bytes in one `read` or `append`. A larger request rejects with `too-large`. */
   readonly blockBytes: number;
-  /** Bytes in a file. Rejects with `not-found`. */
+  /** Returns a file's size in bytes. Rejects with `not-found` if the file doesn't exist. */
   size(path: string): Promise<number>;
-  /** Paths of all files that begin with `prefix`, in the order of UTF-16 code units. */
+  /** Returns all paths that start with `prefix`, sorted by UTF-16 code units. */
   list(prefix: string): Promise<readonly string[]>;
-  /** Bytes `offset` to `offset + length` of a file; fewer at its end, none beyond it. Rejects with `not-found`. */
+  /**
+   * Reads `length` bytes starting at `offset`. Returns fewer bytes at the end of the file, and none past the end.
+   * Rejects with `not-found` if the file doesn't exist.
+   */
   read(path: string, offset: number, length: number): Promise<Uint8Array>;
   /**
-   * Adds bytes at the end of a file, which is made when there is none (`bytes` may be empty). Appends take effect in
-   * the order of the calls. A crash may lose appends that have not resolved, even parts of one. The store keeps
-   * `bytes`: the caller does not change them any more.
+   * Appends bytes to a file, and creates the file if necessary. `bytes` may be empty. Appends take effect in call
+   * order. A crash may lose all or part of an append that hasn't resolved. The store keeps a reference to `bytes`, so
+   * don't modify them afterward.
    */
   append(path: string, bytes: Uint8Array): Promise<void>;
   /**
-   * Gives a file its final name: atomically, and durably once it resolves, with all that was appended before. Rejects
-   * with `exists` when there is a file of that name already, which stays as it is; of several callers one succeeds.
-   * Rejects with `not-found` when there is no file `from`.
+   * Renames a file atomically. Once the promise resolves, the new name and all earlier appends are durable.
+   *
+   * If `to` already exists, it is left unchanged and the call rejects with `exists`. So if several callers race, only
+   * one succeeds. Rejects with `not-found` if `from` doesn't exist.
    */
   rename(from: string, to: string): Promise<void>;
-  /** Removes a file; no matter if there is none. */
+  /** Removes a file. Does nothing if the file doesn't exist. */
   remove(path: string): Promise<void>;
 }
 
 /**
- * Why a file operation failed.
+ * The reason a file operation failed.
  *
- * - `not-found`: there is no such file.
- * - `exists`: there is a file of that name already, and nothing was changed.
- * - `too-large`: more than `blockBytes` at once; nothing was done.
- * - `failed`: the disk or its machine failed; the outcome is unknown.
+ * - `not-found`: the file doesn't exist.
+ * - `exists`: a file with that name already exists. Nothing was changed.
+ * - `too-large`: the request exceeds `blockBytes`. Nothing was done.
+ * - `failed`: the disk or its machine failed. The outcome is unknown.
  */
 export type FileErrorCode = 'not-found' | 'exists' | 'too-large' | 'failed';
 
-/** The one way in which a file operation fails. */
+/** Every failed file operation rejects with this error. */
 export class FileError extends Error {
   override readonly name = 'FileError';
   readonly code: FileErrorCode;

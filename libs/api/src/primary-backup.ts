@@ -4,15 +4,15 @@ import type { Host, NodeId } from './host.ts';
 export const PRIMARY_BACKUP_CONTRACT = 'primary-backup/1';
 
 /**
- * The default export of a submission's entry file: makes the replication layer of one server's hypervisor. Called once
- * for each boot.
+ * Creates the replication layer of one server's hypervisor. This is the default export of the entry file, and is
+ * called once per boot.
  *
- * Section numbers here and below are those of Scales, Nelson, Venkitachalam, *The Design of a Practical System for
+ * Section numbers in this contract refer to Scales, Nelson and Venkitachalam, *The Design of a Practical System for
  * Fault-Tolerant Virtual Machines*, 2010.
  *
- * @param host the server's world. Messages between replicas (the logging channel, §2.1) are its RPCs.
- * @param machine the virtual machine of this server: new, at instruction 0, and the same on all servers.
- * @param devices the server's real hardware: what the virtual machine's devices stand for.
+ * @param host the server's environment. Its RPCs are the logging channel between replicas (§2.1).
+ * @param machine this server's virtual machine. It starts at instruction 0, in the same state on all servers.
+ * @param devices the real hardware behind the virtual machine's devices.
  * @param options see {@link ReplicaOptions}.
  */
 export type ReplicaFactory = (
@@ -24,149 +24,157 @@ export type ReplicaFactory = (
 
 /** One server's replica. */
 export interface Replica {
-  /** Its belief about itself; for the timeline, and nothing is judged by it. Must be cheap and free of effects. */
+  /** Returns the replica's view of itself, for the timeline only. Must be cheap and have no side effects. */
   status(): ReplicaStatus;
-  /** Optional: for the page of a run. No test asks for it. Must be cheap and free of effects. */
+  /** Optional. Returns details for the run's web page. No test needs it. Must be cheap and have no side effects. */
   inspect?(): ReplicaInspection | undefined;
 }
 
 /** See {@link Replica.inspect}. */
 export interface ReplicaInspection {
-  /** Entries of the log so far: of a backup, those that it has. */
+  /** The number of log entries so far. On a backup, this is the number received. */
   readonly logged: number;
-  /** All entries up to this one are with the backup. */
+  /** The backup has all entries up to this one. */
   readonly acknowledged: number;
 }
 
 /** See {@link Replica.status}. */
 export interface ReplicaStatus {
   /**
-   * `primary`: live. `backup`: replays a primary's log, and goes live when that is gone. `spare`: holds no state that
-   * counts, for a primary without a backup to copy its machine to.
+   * - `primary`: the live server.
+   * - `backup`: replays the primary's log, and goes live if the primary fails.
+   * - `spare`: holds no useful state. A primary without a backup can copy its machine to a spare.
    */
   readonly role: 'primary' | 'backup' | 'spare';
   /** See {@link SharedStorage.testAndSet}. */
   readonly epoch: number;
 }
 
-/** The lab's settings for a replica when it boots. */
+/** The settings that a replica receives when it boots. */
 export interface ReplicaOptions {
   /**
-   * The part of this server in epoch 1, which it plays in its first boot: `primary` (exactly one server) is live from
-   * the start, `backup` (at most one) has the same virtual machine and follows it. `spare` is every other server, and
-   * every server that boots again: its old virtual machine is gone, and the new one is not the service's.
+   * This server's role in epoch 1, which applies only to its first boot. There is exactly one `primary`, which is
+   * live from the start. There is at most one `backup`, which has an identical virtual machine and follows the
+   * primary.
+   *
+   * Every other server is a `spare`. So is any server that reboots, because it gets a fresh virtual machine without
+   * the service's state.
    */
   readonly role: 'primary' | 'backup' | 'spare';
   /** All other servers. */
   readonly peers: readonly NodeId[];
-  /** The server whose part in epoch 1 is that of the backup, if there is one. */
+  /** The server that is the backup in epoch 1, if there is one. */
   readonly backup: NodeId | undefined;
   /**
-   * At most so many instructions may a primary's virtual machine be ahead of its backup's (§2.2, §3.2: the primary is
-   * slowed down).
+   * How many instructions the primary's virtual machine may be ahead of the backup's. The primary must slow down to
+   * stay within this limit (§2.2, §3.2).
    */
   readonly maxLagInstructions: number;
   /**
-   * At most so many packets may be off the card that the guest has not been given yet. Further ones wait at the switch,
-   * which drops what is too much: a virtual machine that has been stopped does not fill its hypervisor's memory.
+   * How many packets you may take from the network card without delivering them to the guest. Further packets wait at
+   * the switch, which drops them if there are too many. This keeps a stopped virtual machine from filling the
+   * hypervisor's memory.
    */
   readonly maxWaitingPackets: number;
 }
 
 /**
- * A deterministic virtual machine: two of them that get the same inputs at the same instruction counts do the same.
- * Registers and memory cannot be reached, except as a whole by `snapshot` and `restore`.
+ * A deterministic virtual machine. Two machines behave identically if they get the same inputs at the same
+ * instruction counts. You can't access registers or memory, except all at once with `snapshot` and `restore`.
  *
- * All methods but `run` and `stop` throw while a `run` is under way, and a `TypeError` when they are misused.
+ * All methods except `run` and `stop` throw while a `run` is in progress. They throw a `TypeError` if they are
+ * misused.
  */
 export interface VirtualMachine {
-  /** Instructions that have retired. While `run` is under way: a count that the machine has surely reached. */
+  /** The number of retired instructions. During a `run`, this is a lower bound. */
   readonly count: number;
-  /** The timer that the guest has armed and that has not fired yet. */
+  /** The timer that the guest has armed, if it hasn't fired yet. */
   readonly timer: GuestTimer | undefined;
-  /** Disk requests of the guest that have not been completed yet, oldest first. */
+  /** The guest's disk requests that haven't completed yet, oldest first. */
   readonly pendingDisk: readonly DiskRequest[];
 
   /**
-   * Executes the guest until something needs the hypervisor, at a given number of instructions per millisecond: the
-   * promise resolves when that time has passed. Never rejects. One `run` at a time.
+   * Runs the guest until it needs the hypervisor. The guest executes a fixed number of instructions per millisecond,
+   * and the promise resolves once that time has passed. It never rejects. Only one `run` may be in progress at a
+   * time.
    *
-   * @param until the count at which to stop with the exit `count`: exactly there, after the instruction with that
-   *   number and before the next. An exit that an instruction up to there causes comes first. Default: none.
+   * @param until the count at which to stop with a `count` exit. The machine stops after exactly that many
+   * instructions. An exit caused by one of those instructions takes priority. Default: no limit.
    */
   run(until?: number): Promise<Exit>;
 
   /**
-   * Ends the `run` that is under way soon, with the exit `stopped` (or with the exit that has come up meanwhile): how
-   * a hypervisor gets the processor back when something has arrived. Does nothing when none is under way.
+   * Asks the current `run` to return soon, with a `stopped` exit unless another exit occurs first. Use this to get
+   * control back when an input arrives. Does nothing if no `run` is in progress.
    */
   stop(): void;
 
   /**
-   * Gives the machine an input, at its present count. The answer to an exit `clock` or `entropy` completes the
-   * instruction that waits for it, and until then nothing else may be injected; anything else raises an interrupt.
+   * Delivers an input to the machine at its current count. After a `clock` or `entropy` exit, you must inject the
+   * matching input before anything else, and it completes the waiting instruction. Any other input raises an
+   * interrupt.
    *
-   * @returns false if the network card's queue was full and the packet is lost, which is the same on every machine.
+   * @returns false if the packet was dropped because the network card's queue was full. This is deterministic too.
    */
   inject(input: Input): boolean;
 
-  /** The whole state of the machine: some 100 KiB. Takes no time; to send it does. */
+  /** Returns the machine's entire state, which is about 100 KiB. Taking it is instant, but sending it isn't. */
   snapshot(): Uint8Array;
-  /** Takes over the state in which another machine was. A machine that is live is never set to another state. */
+  /** Loads a snapshot from another machine. Never restore a live machine to a different state. */
   restore(snapshot: Uint8Array): void;
-  /** A hash of the whole state. For your own tests: it is never needed. */
+  /** Returns a hash of the entire state. You need this only for your own tests. */
   stateHash(): string;
 }
 
-/** Why {@link VirtualMachine.run} has returned, and at which count. */
+/** Why {@link VirtualMachine.run} returned, and at which count. */
 export type Exit = { readonly count: number } & (
   | { readonly kind: 'count' }
   | { readonly kind: 'stopped' }
-  /** The guest reads the wall clock: inject `clock`. It does not go on before. */
+  /** The guest is reading the wall clock, and is blocked until you inject `clock`. */
   | { readonly kind: 'clock' }
-  /** The guest reads a random word: inject `entropy`. It does not go on before. */
+  /** The guest is reading a random word, and is blocked until you inject `entropy`. */
   | { readonly kind: 'entropy' }
   /** The guest has sent a packet. */
   | { readonly kind: 'output'; readonly output: Output }
-  /** The guest wants sectors to be read or written. Inject `disk` when that is done, at any later count. */
+  /** The guest wants to read or write sectors. Inject `disk` when the request completes, at any later count. */
   | { readonly kind: 'disk'; readonly request: DiskRequest }
-  /** The guest has armed or disarmed its timer: {@link VirtualMachine.timer}. Inject `timer` when it is due. */
+  /** The guest has armed or disarmed {@link VirtualMachine.timer}. Inject `timer` when the timer is due. */
   | { readonly kind: 'timer' }
-  /** The guest waits for an interrupt: nothing happens before one is injected. */
+  /** The guest is waiting for an interrupt, and does nothing until you inject one. */
   | { readonly kind: 'idle' }
-  /** The guest has ended, for good. */
+  /** The guest has halted permanently. */
   | { readonly kind: 'halt' }
 );
 
 /** A packet that the guest has sent. */
 export interface Output {
-  /** Numbered from 1, in the order of sending: the same on every machine that replays this one. */
+  /** Packets are numbered from 1 in the order they are sent. A replay produces the same numbers. */
   readonly number: number;
   readonly packet: Uint8Array;
 }
 
-/** Sectors that the guest wants read or written. */
+/** The guest's request to read or write sectors. */
 export interface DiskRequest {
-  /** Numbered from 1, in the order of asking: the same on every machine that replays this one. */
+  /** Requests are numbered from 1 in the order they are made. A replay produces the same numbers. */
   readonly id: number;
   readonly operation: 'read' | 'write';
   /** The first sector. */
   readonly sector: number;
-  /** How many. */
+  /** The number of sectors. */
   readonly sectors: number;
-  /** The data to write, 512 bytes a sector; undefined for reads. */
+  /** The data to write, at 512 bytes per sector. Undefined for reads. */
   readonly data: Uint8Array | undefined;
 }
 
 /** A timer that the guest has armed. */
 export interface GuestTimer {
-  /** Microseconds from arming it to the interrupt. */
+  /** The time from arming the timer to its interrupt, in microseconds. */
   readonly delayUs: number;
   /** The instruction count at which it was armed. */
   readonly armedAt: number;
 }
 
-/** Everything nondeterministic that can happen to a virtual machine. */
+/** A nondeterministic input to a virtual machine. There are no other sources of nondeterminism. */
 export type Input =
   /** Microseconds since 1970, from {@link ReplicaDevices.clock}. */
   | { readonly kind: 'clock'; readonly microseconds: number }
@@ -177,14 +185,14 @@ export type Input =
   | { readonly kind: 'timer' }
   | DiskCompletion;
 
-/** The end of a disk request. */
+/** The result of a disk request. */
 export interface DiskCompletion {
   readonly kind: 'disk';
-  /** Of the request. */
+  /** The request's id. */
   readonly id: number;
   /** False if the disk failed. */
   readonly ok: boolean;
-  /** The data of a read that went well. */
+  /** The data returned by a successful read. */
   readonly data?: Uint8Array;
 }
 
@@ -193,11 +201,11 @@ export interface ReplicaDevices {
   readonly network: NetworkCard;
   readonly storage: SharedStorage;
   /**
-   * The server's wall clock, in microseconds since 1970. The clocks of two servers differ, by up to
-   * {@link CLOCK_SKEW_MS} from the true time; the guest must not see time go back all the same.
+   * Returns the server's wall clock, in microseconds since 1970. Each server's clock may be off by up to {@link
+   * CLOCK_SKEW_MS}, but the guest must never see time go backward.
    */
   clock(): number;
-  /** 32 random bits from the server's own source: other servers draw others. */
+  /** Returns 32 random bits. Each server gets different bits. */
   entropy(): number;
 }
 
@@ -205,52 +213,52 @@ export interface ReplicaDevices {
 export const CLOCK_SKEW_MS = 1_000;
 
 /**
- * The server's card in the clients' network. One switch connects all servers with the clients, and holds the service's
- * address: packets for the service go to the server that has announced the address last (at first, the primary of epoch
- * 1).
+ * The server's connection to the clients' network. One switch connects all servers to the clients. It routes the
+ * service's packets to the server that announced the address most recently. Initially that is the primary of epoch 1.
  */
 export interface NetworkCard {
-  /** The next packet that the switch has for this server. May wait for ever. One call at a time. */
+  /** Waits for the next packet for this server, possibly forever. Only one call may be pending at a time. */
   receive(): Promise<Uint8Array>;
   /**
-   * Sends a packet of the guest's into the world; resolves when it is out. Packets of one server leave in the order of
-   * the calls. Rejects with `RpcError("unavailable")` when the switch cannot be reached; the packet is lost then, or
-   * not.
+   * Sends one of the guest's packets to the clients' network, and resolves once it has left. A server's packets leave
+   * in call order. Rejects with `RpcError("unavailable")` if the switch is unreachable. In that case the packet may
+   * or may not have been sent.
    */
   send(output: Output): Promise<void>;
   /**
-   * Moves the service's address to this server, which has won `epoch` (§2.3). Does nothing when a newer epoch has
-   * been announced. Rejects with `RpcError("unavailable")` when the switch cannot be reached.
+   * Moves the service's address to this server, which must have won `epoch` (§2.3). Does nothing if a newer epoch has
+   * been announced. Rejects with `RpcError("unavailable")` if the switch is unreachable.
    */
   announce(epoch: number): Promise<void>;
 }
 
 /**
- * The virtual disk on storage that all servers share (§4.1), with the atomic test-and-set that decides who goes live
- * (§2.3). When the storage cannot be reached, all calls reject with `RpcError("unavailable")`, and then may have
- * happened, or not.
+ * Storage that all servers share. It holds the virtual disk (§4.1), and provides the atomic test-and-set that decides
+ * which server goes live (§2.3). If the storage is unreachable, calls reject with `RpcError("unavailable")`, and may
+ * or may not have taken effect.
  */
 export interface SharedStorage {
   /**
-   * Sets the flag of an epoch, atomically, if it is not set yet: exactly one boot of one server wins each. Epoch 1 is
-   * the primary's from the start. Repeating the call gives the same answer. Epochs are won one after the other: a flag
-   * is refused (`won: false`) while that of the epoch before it is not set.
+   * Atomically claims an epoch, unless it has already been claimed. Exactly one boot of one server wins each epoch,
+   * and epoch 1 belongs to the first primary. Repeating the call returns the same result. Epochs must be claimed in
+   * order: if the previous epoch is unclaimed, the result is `won: false`.
    *
-   * From then on the storage serves the winner alone, and has completed or dropped every earlier request of others.
+   * Once an epoch is won, the storage serves only the winner. All earlier requests from other servers have been
+   * completed or dropped by then.
    */
   testAndSet(epoch: number): Promise<TestAndSetAnswer>;
   /**
-   * Executes a request of the guest's, and resolves with its completion. `fenced`: another server has won a newer
-   * epoch, and the request has not happened and never will.
+   * Executes one of the guest's requests and resolves with its result. Resolves with `fenced` if another server has
+   * won a newer epoch. A fenced request never takes effect.
    */
   execute(request: DiskRequest): Promise<DiskCompletion | 'fenced'>;
 }
 
-/** The answer of {@link SharedStorage.testAndSet}. */
+/** The result of {@link SharedStorage.testAndSet}. */
 export interface TestAndSetAnswer {
   readonly won: boolean;
-  /** The newest epoch whose flag is set. */
+  /** The newest epoch that has been claimed. */
   readonly epoch: number;
-  /** The server that won that one. */
+  /** The server that won that epoch. */
   readonly holder: NodeId;
 }

@@ -1,34 +1,37 @@
 import type { Host, NodeId } from './host.ts';
 
 /*
- * The contract of a replicated log, which is the layer below the key/value stores. It has Raft's name and speaks Raft's
- * language, and any algorithm can keep it: what is a term here is a ballot in Paxos and an epoch in Zab. Every
- * implementation owes the service above the same:
+ * The contract for a replicated log, the layer below the key/value stores. It uses Raft's name and vocabulary, but
+ * any algorithm can implement it: a term corresponds to a ballot in Paxos and an epoch in Zab. Every implementation
+ * must guarantee the following:
  *
- * - Agreement: what was applied at an index on one server is applied there on all, for ever.
- * - Order: each server applies the indexes 1, 2, 3, … without a gap; and a command comes right behind the one that was
- *   the last when its leader took it, or never. So terms do not decrease along the log, and no command of a leader
- *   is applied without those that the same leader took before it.
- * - Durability: what was applied anywhere survives the crash of any servers, all of them included.
- * - Progress: while a majority of the servers can reach each other, one of them leads, and what it takes is applied.
+ * - Agreement: if one server applies a command at an index, every server applies that command at that index. This
+ *   never changes.
+ * - Order: each server applies the indexes 1, 2, 3, … without gaps. A command is either applied directly after the
+ *   command that preceded it in its leader's log, or not at all. So terms never decrease along the log, and a command
+ *   is never applied without the earlier commands from the same leader.
+ * - Durability: once any server has applied a command, the command survives crashes, even of all servers at once.
+ * - Progress: as long as a majority of the servers can reach each other, one of them is the leader, and the commands
+ *   that it accepts get applied.
  *
- * The rest is the algorithm's own affair: how a leader is found, what servers say to each other, and entries that no
- * service has asked for. Those have no index.
+ * Everything else is up to the algorithm, including how it elects a leader and which messages it sends. It may add
+ * entries of its own, but those don't get an index.
  */
 
-/** The version of this contract. A submission may export `contract = 'raft/1'` to say what it was written for. */
+/**
+ * The version of this contract. A submission can export `contract = 'raft/1'` to declare which version it targets.
+ */
 export const RAFT_CONTRACT = 'raft/1';
 
 /**
- * The default export of a replicated log's entry file: makes the instance of one server.
+ * Creates the replicated log on one server. This is the default export of the entry file.
  *
- * It is called once per boot. It may be asynchronous (to read the disk, say); until it has resolved, the server counts
- * as booting: it does not lead, and gets no requests.
+ * It is called once per boot, and may be asynchronous, for example to read the disk. Until it resolves, the server
+ * counts as booting: it isn't the leader and receives no requests.
  *
- * @param host the server's world. Disk, messages and counters of this scope are the log's.
- * @param peers the *other* servers of the cluster, without this one. Never changes. A cluster of n servers has n - 1
- *   peers.
- * @param apply takes committed entries to the service above; see {@link Apply}.
+ * @param host the server's environment. The log has this scope's disk, messages and counters to itself.
+ * @param peers the *other* servers in the cluster, so n - 1 of them for n servers. The list never changes.
+ * @param apply delivers committed entries to the service; see {@link Apply}.
  * @param options see {@link RaftOptions}.
  */
 export type RaftFactory = (
@@ -38,100 +41,109 @@ export type RaftFactory = (
   options: RaftOptions,
 ) => Raft | Promise<Raft>;
 
-/** One server's instance of the replicated log, as the service above it sees it. */
+/** The interface that a service uses to talk to the replicated log on its own server. */
 export interface Raft {
   /**
-   * Proposes a command for the replicated log. Returns at once, and promises nothing: the command may
-   * be committed later, or lost if leadership is. `undefined` means: this server is not the leader.
+   * Proposes a command and returns immediately. The command may be committed later, or it may be lost if this server
+   * loses leadership. Returns `undefined` if this server isn't the leader.
    *
-   * The first command of a log has index 1, and indexes count commands alone: an entry that the algorithm adds by
-   * itself, such as a no-op that fills a gap, has none. So a fresh leader's first command gets the index after the last
-   * command in its log.
+   * The first command has index 1. Indexes count only commands, not entries that the algorithm adds by itself, such
+   * as a no-op that fills a gap. So a new leader's first command gets the index after the last command in its log.
    *
-   * @param command plain data; copied before `start` returns.
+   * @param command plain data, which must be copied before `start` returns.
    */
   start(command: unknown): StartResult | undefined;
 
-  /** This server's current beliefs. Must be cheap and free of effects: the harness reads it after every event. */
+  /**
+   * Returns this server's view. The harness calls it after every event, so it must be cheap and have no side effects.
+   */
   status(): RaftStatus;
 
   /**
-   * The service has stored everything up to and including `index` in `data`; the log may discard those entries, keeps
-   * `data`, and gives it to servers that lag behind and to this server's service on its next boot. May be called from
-   * inside `apply`. A snapshot not newer than the current one is ignored; one beyond what has been applied is the
-   * service's mistake, and may throw. (Raft §7)
+   * Tells the log that `data` covers all entries up to and including `index`, so it may discard them (Raft §7). The
+   * log stores `data`, sends it to lagging servers, and delivers it to the service on the next boot.
    *
-   * @param data plain data; copied before `snapshot` returns.
+   * The service may call this from inside `apply`. A snapshot that isn't newer than the current one is ignored. A
+   * snapshot beyond the last applied index is a bug in the service, and the log may throw.
+   *
+   * @param data plain data, which must be copied before `snapshot` returns.
    */
   snapshot(index: number, data: unknown): void;
 
   /**
-   * Optional. Resolves with an index such that a read of the state machine is linearizable once that index has been
-   * applied (Raft dissertation §6.4). Rejects when this server is not, or ceases to be, the leader, and while it does
-   * not know everything that earlier leaders have committed. In Raft that is until an entry of its own term is
-   * committed, so a service that wants to read at once starts one from {@link RaftOptions.onLeader}.
+   * Optional. Resolves with an index. Once the service has applied that index, reading its state is linearizable
+   * (Raft dissertation §6.4).
+   *
+   * Rejects if this server isn't the leader or loses leadership. It also rejects until the leader knows everything
+   * that earlier leaders committed. In Raft, that requires committing an entry from the current term. A service that
+   * wants to read right away should submit one from {@link RaftOptions.onLeader}.
    */
   readIndex?(): Promise<number>;
 
   /**
-   * Optional. The same index without any messages, while a leader lease holds that allows for
-   * {@link RaftOptions.clockDriftBound}; `undefined` when it does not hold.
+   * Optional. Like `readIndex`, but sends no messages. Returns `undefined` unless this server holds a leader lease.
+   * The lease must allow for {@link RaftOptions.clockDriftBound}.
    */
   leaseReadIndex?(): number | undefined;
 
-  /** Optional. Lets judges name a broken invariant earlier; no verdict depends on it. Must not touch the `Host`. */
+  /**
+   * Optional. Lets the judges report a broken invariant earlier. It never affects a verdict. Must not use the `Host`.
+   */
   inspect?(): RaftInspection;
 }
 
-/** The answer to an accepted {@link Raft.start}: where the command will be, if it is ever committed. */
+/** The result of a successful {@link Raft.start}: where the command will be if it's ever committed. */
 export interface StartResult {
   readonly index: number;
   readonly term: number;
 }
 
-/** A server's beliefs about itself and its leader. */
+/** What a server currently believes about itself and the leader. */
 export interface RaftStatus {
   /**
-   * The latest term that this server has heard of: an integer that never goes back while the server is up. Each term
-   * has one leader at most.
+   * The latest term that this server has seen. It is an integer, and never decreases while the server is up. Each
+   * term has at most one leader.
    */
   readonly term: number;
   readonly isLeader: boolean;
-  /** The leader of this term, when known. */
+  /** The leader of this term, if known. */
   readonly leaderHint?: NodeId;
 }
 
-/** Settings that the service above chooses. */
+/** Options that the service passes to the log. */
 export interface RaftOptions {
   /**
-   * Called once for each term in which this server becomes leader, when `start` takes commands. A service that needs
-   * entries of the new term to commit may start a no-op of its own from here; that is a command like any other.
+   * Called once for each term in which this server becomes the leader, as soon as `start` accepts commands. If the
+   * service needs an entry from the new term to commit, it can submit a no-op here. The log treats that no-op as an
+   * ordinary command.
    */
   readonly onLeader?: (term: number) => void;
   /**
-   * The most by which a clock may run fast or slow, as a fraction: with 0.01, an hour may measure as 59.4 to
-   * 60.6 minutes. Leases and `leaseReadIndex` are off unless it is given.
+   * The maximum rate at which a clock runs fast or slow, as a fraction. With 0.01, a clock may measure an hour as
+   * 59.4 to 60.6 minutes. Leases and `leaseReadIndex` are disabled unless this is set.
    */
   readonly clockDriftBound?: number;
 }
 
 /**
- * Takes one message up to the service: strictly in log order, one at a time. When it returns a
- * promise, the next message waits for it. On boot a server with a stored snapshot delivers that
- * snapshot first. After a snapshot with index i, the next command has index i + 1. It may be called before the
- * factory's promise has resolved. The message is the service's own: a copy is handed over.
+ * Delivers one message to the service. Messages must be delivered one at a time, strictly in log order. If the call
+ * returns a promise, the next message must wait for it.
+ *
+ * On boot, a server delivers its stored snapshot first, if it has one. After a snapshot with index i, the next
+ * command has index i + 1. The log may call this before the factory's promise resolves. The service owns the message,
+ * so the log must pass a copy.
  */
 export type Apply = (message: ApplyMessage) => void | Promise<void>;
 
 /**
- * A committed command with the index and the term that `start` had answered; or a snapshot that replaces everything up
- * to its index, with the term of the command there.
+ * Either a committed command, with the index and term that `start` returned, or a snapshot. A snapshot replaces
+ * everything up to its index, and has the term of the command at that index.
  */
 export type ApplyMessage =
   | { readonly kind: 'command'; readonly index: number; readonly term: number; readonly command: unknown }
   | { readonly kind: 'snapshot'; readonly index: number; readonly term: number; readonly data: unknown };
 
-/** A view into one server's state in the names of Raft's Figure 2; pulled by judges, entry by entry. */
+/** A view of one server's state, using the names from Raft's Figure 2. The judges read the log entry by entry. */
 export interface RaftInspection {
   readonly role: 'follower' | 'candidate' | 'leader';
   readonly currentTerm: number;
@@ -140,8 +152,8 @@ export interface RaftInspection {
   readonly lastApplied: number;
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
-  /** The index of the last entry; `lastIncludedIndex` when there is none after the snapshot. */
+  /** The index of the last entry, or `lastIncludedIndex` if there are no entries after the snapshot. */
   readonly lastIndex: number;
-  /** The entry at `index`, or `undefined` when it is compacted or beyond the end. */
+  /** Returns the entry at `index`, or `undefined` if it has been compacted or is past the end of the log. */
   entry(index: number): { readonly term: number; readonly command: unknown } | undefined;
 }

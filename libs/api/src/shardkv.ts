@@ -1,22 +1,24 @@
 import type { Host, NodeId } from './host.ts';
 import type { KvClerk, KvEntry, StartRaft } from './kv.ts';
 
-/** The version of this contract. A submission may export `contract = 'shardkv/1'` to say what it was written for. */
+/**
+ * The version of this contract. A submission can export `contract = 'shardkv/1'` to declare which version it targets.
+ */
 export const SHARDKV_CONTRACT = 'shardkv/1';
 
-/** How many shards the keys are divided into. */
+/** The number of shards. */
 export const SHARDS = 12;
 
 /**
- * The number of no group: a shard that is assigned to it is not served. What it holds is not lost: its next owner gets
- * it from its last one.
+ * The group id of an unassigned shard. No group serves such a shard, but its data isn't lost: the next owner gets it
+ * from the previous one.
  */
 export const NO_GROUP = 0;
 
-/** A group of servers that replicate the same shards: a positive integer. */
+/** A positive integer that identifies a group of servers. All servers in a group replicate the same shards. */
 export type GroupId = number;
 
-/** The shard of a key, from 0 to {@link SHARDS} - 1: FNV-1a (32 bits) of the key's UTF-8, modulo {@link SHARDS}. */
+/** Returns a key's shard: the 32-bit FNV-1a hash of its UTF-8 bytes, modulo {@link SHARDS}. */
 export function shardOf(key: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < key.length; i++) {
@@ -34,8 +36,8 @@ function shardOfBytes(bytes: Uint8Array): number {
 }
 
 /**
- * The default export of a submission's `shardkv.ts`: a shard controller and its administrators' clerk, the servers of
- * the groups, and the clerk of the store that they are together.
+ * The default export of `shardkv.ts`. It provides the shard controller, the controller's client (the administrator),
+ * the group servers, and the store's client (the clerk).
  */
 export interface ShardKvImplementation {
   readonly controller: ShardControllerFactory;
@@ -45,25 +47,25 @@ export interface ShardKvImplementation {
 }
 
 /**
- * Which group serves which shard. Configurations are numbered from 0, without gaps; number 0 has no groups, and assigns
- * every shard to {@link NO_GROUP}.
+ * An assignment of shards to groups. Configurations are numbered consecutively from 0. Configuration 0 has no groups,
+ * and assigns every shard to {@link NO_GROUP}.
  */
 export interface ShardConfiguration {
   readonly number: number;
-  /** The group of each shard. */
+  /** The group that owns each shard. */
   readonly shards: readonly GroupId[];
   /**
-   * The groups that there are, and their servers. Keys are group ids in decimal digits; an id is one group's for ever.
+   * The servers of each current group, keyed by the group's id in decimal. An id is never reused for another group.
    */
   readonly groups: Readonly<Record<string, readonly NodeId[]>>;
 }
 
 /**
- * Makes one server of the shard controller; called once per boot. It may be asynchronous. The controller is replicated:
- * it goes on as long as a majority of its servers does, and forgets nothing.
+ * Creates one server of the shard controller. It is called once per boot and may be asynchronous. The controller is
+ * replicated: it keeps working while a majority of its servers is up, and never loses a configuration.
  *
- * @param host the server's world. All parties of this contract are in the same scope.
- * @param peers the *other* servers of the controller. Never changes.
+ * @param host the server's environment. Controllers, servers and clients all share the same scope.
+ * @param peers the *other* controller servers. The list never changes.
  */
 export type ShardControllerFactory = (
   host: Host,
@@ -72,83 +74,79 @@ export type ShardControllerFactory = (
   options: ShardOptions,
 ) => unknown;
 
-/** The layers below a server. */
+/** What a server gets from the layer below it. */
 export interface ShardDeps {
-  /**
-   * Starts this server's instance of the Raft below, among the server and its peers, in a scope of its own; to be
-   * called once per boot.
-   */
+  /** Starts this server's Raft instance in a separate scope, with its peers already set. Call it once per boot. */
   readonly raft: StartRaft;
 }
 
-/** Settings of servers; the same on all of them. */
+/** Server options, which are the same on all servers. */
 export interface ShardOptions {
   /**
-   * When Raft's log on a server takes about so many bytes, the server is to hand Raft a snapshot. All that Raft has on
-   * disk, the snapshot apart, is to stay below eight times as much, where no single entry comes near that. Default: no
-   * snapshots at all.
+   * A server must take a snapshot when its Raft log reaches about this many bytes. Raft's state on disk, excluding
+   * the snapshot, must stay below eight times this size, unless a single entry is nearly that large. Default: no
+   * snapshots.
    */
   readonly maxLogBytes?: number;
 }
 
 /**
- * Makes an administrator's clerk of the controller.
+ * Creates a client of the controller.
  *
- * @param controllers the controller's servers, in an order that says nothing.
+ * @param controllers the controller's servers, in no particular order.
  */
 export type ShardAdministratorFactory = (host: Host, controllers: readonly NodeId[]) => ShardAdministrator;
 
 /**
- * An administrator's clerk of the shard controller, which is linearizable. Each operation takes effect exactly once,
- * however often messages are lost, delayed or delivered twice, and servers crash: the clerk tries again for ever.
- * Operations may be called while earlier ones are under way; they then take effect in any order.
+ * A client of the shard controller. The controller is linearizable. Each operation takes effect exactly once, even if
+ * servers crash and messages are lost, delayed or duplicated, because the client retries forever. Several operations
+ * can be in flight at once, and they may take effect in any order.
  *
- * `join` and `leave` make one new configuration each, in which the shards are balanced: all are assigned to groups that
- * there are, two groups differ by one shard at most, and no more shards change their group than that takes; in
- * particular, at a join none moves between old groups, and at a leave none between those that stay. Without groups, all
- * shards are assigned to {@link NO_GROUP}.
+ * Each `join` or `leave` creates one new, balanced configuration. Every shard is assigned to a current group, and the
+ * groups' shard counts differ by at most one. As few shards as possible move. In particular, a join moves no shards
+ * between existing groups, and a leave moves none between the remaining groups. If there are no groups, all shards
+ * are assigned to {@link NO_GROUP}.
  */
 export interface ShardAdministrator {
-  /** Adds groups; none of them is in the latest configuration. Resolves with the number of the new configuration. */
+  /** Adds groups that aren't in the latest configuration. Resolves with the new configuration's number. */
   join(groups: Readonly<Record<string, readonly NodeId[]>>): Promise<number>;
-  /** Takes groups out, which are all in the latest configuration. Resolves with the number of the new one. */
+  /** Removes groups that are in the latest configuration. Resolves with the new configuration's number. */
   leave(groups: readonly GroupId[]): Promise<number>;
   /**
-   * Assigns one shard to one group of the latest configuration, and moves no other. The next join or leave balances
-   * again. Resolves with the number of the new configuration.
+   * Assigns one shard to a group in the latest configuration, and moves nothing else. The next join or leave
+   * rebalances the shards. Resolves with the new configuration's number.
    */
   move(shard: number, group: GroupId): Promise<number>;
-  /** The configuration of this number; the latest when there is no number, or none of it yet. */
+  /** Returns the configuration with this number. Returns the latest if `number` is omitted or doesn't exist yet. */
   query(number?: number): Promise<ShardConfiguration>;
 }
 
-/** The place of a server in its group. */
+/** A server's group, and the other servers that it needs to know about. */
 export interface ShardPlace {
   readonly group: GroupId;
-  /** The *other* servers of its group. Never changes. */
+  /** The *other* servers in its group. The list never changes. */
   readonly peers: readonly NodeId[];
-  /** The servers of the shard controller. Never changes. */
+  /** The shard controller's servers. The list never changes. */
   readonly controllers: readonly NodeId[];
 }
 
 /**
- * Makes one server of a group; called once per boot. It may be asynchronous. A group serves the shards that the
- * controller's latest configuration assigns to it, once they have been handed over to it: their contents, and what is
- * needed to recognize repeated requests. Groups are not told of a change; they have to ask.
+ * Creates one server of a group. It is called once per boot and may be asynchronous. A group serves the shards that
+ * the latest configuration assigns to it, once it has received their data and the state for detecting duplicate
+ * requests. The controller doesn't announce changes, so groups have to poll it.
  *
- * - A shard is served by one group at a time at most, and never loses what it holds, however many servers crash and
- *   restart, as long as their disks survive.
- * - A change leaves alone what does not move: such shards are served all the time. A shard that has arrived is served
- *   at once, whether or not others have.
- * - A group keeps nothing of a shard that it has handed over, beyond a number of bytes that does not depend on what the
- *   shard held, some time after the new owner has it for good. What Raft's last snapshot holds of it may stay until the
- *   next one is due.
- * - Nor does what it keeps grow with the configurations that it has gone through, or with the requests and transactions
- *   that are over, beyond a number of bytes for each shard and each operation that a clerk has had under way at the
- *   same time as others: what a clerk has been told, and a decision that all participants know, are forgotten with its
- *   next requests.
- * - While there are no requests, and shards are where they belong or wait for a server that is down, no server, the
- *   controller's among them, makes more than 60 calls a second for itself, those of Raft left out.
+ * - At most one group serves a shard at any time. A shard never loses data as long as the disks survive, no matter
+ *   how many servers crash and restart.
+ * - Shards that don't move are served throughout a change. An incoming shard is served as soon as it arrives, without
+ *   waiting for other shards.
+ * - Some time after the new owner has stored a shard durably, the old owner must delete it. It may keep a fixed
+ *   number of bytes that doesn't depend on the shard's contents. The data may remain in Raft's last snapshot until
+ *   the next snapshot is due.
+ * - A group's state must not grow with the number of past configurations, requests or transactions. It may keep a
+ *   fixed number of bytes for each shard, and for each operation that a clerk has had in flight concurrently. A
+ *   clerk's next requests must clear the results that it has received, and the decisions that all participants know.
+ * - When there are no requests, and every shard is either in place or waiting for a server that is down, each server
+ *   may make at most 60 calls per second. This includes the controller's servers, but not Raft's calls.
  */
 export type ShardServerFactory = (
   host: Host,
@@ -158,41 +156,41 @@ export type ShardServerFactory = (
 ) => unknown;
 
 /**
- * Makes a client of the store. One host may make several: each is a client of its own.
+ * Creates a client of the store. A host may create several, and each is a separate client.
  *
- * @param controllers the servers of the shard controller, in an order that says nothing.
+ * @param controllers the shard controller's servers, in no particular order.
  */
 export type ShardClerkFactory = (host: Host, controllers: readonly NodeId[]) => ShardClerk;
 
 /**
- * A client of the sharded store, which promises what {@link KvClerk} does, for all keys together, whichever groups
- * serve them and however they move: each operation takes effect exactly once, between its call and its end. It rejects
- * with nothing, since no clerk is ever forgotten.
+ * A client of the sharded store. It gives the same guarantees as {@link KvClerk}, across all keys and even while
+ * shards move: each operation takes effect exactly once, between its call and its return. Operations never reject,
+ * because the servers never forget a clerk.
  *
- * An operation ends within five seconds from when all groups that it needs are there, and nothing fails any more;
- * transactions that get into each other's way have twenty, and so has what waits for groups with many changes to go
- * through. A clerk that has found a shard's group reaches it although the controller is down.
+ * Once faults have stopped and the groups that an operation needs are up, it must finish within five seconds. The
+ * limit is twenty seconds for conflicting transactions, and for operations that wait for a group to catch up on many
+ * configurations. A clerk that already knows a shard's group must be able to use it while the controller is down.
  */
 export interface ShardClerk extends KvClerk {
   /**
-   * Reads and writes several keys, of any shards, as one operation. All histories are strictly serializable
-   * (Papadimitriou 1979; Herlihy and Wing 1990, with one object that holds every key).
+   * Reads and writes several keys in one operation, even if they are in different shards. All histories must be
+   * strictly serializable (Papadimitriou 1979; Herlihy and Wing 1990, with all keys treated as one object).
    *
-   * If all writes that have a `version` find their key at it, the transaction commits: every write replaces its key's
-   * value and adds 1 to its version. Otherwise nothing is written. A transaction that meets others is tried again until
-   * it has come to one or the other.
+   * The transaction commits if every write that specifies a `version` finds its key at that version. Each write then
+   * replaces its key's value and increases the version by 1. Otherwise nothing is written. A transaction that
+   * conflicts with others is retried until it reaches one of these two outcomes.
    *
-   * @param reads keys, each once.
-   * @param writes of keys, each once; a key may be read and written.
+   * @param reads the keys to read, without duplicates.
+   * @param writes at most one write per key. A key may be both read and written.
    */
   transact(reads: readonly string[], writes: readonly ShardWrite[]): Promise<TransactionOutcome>;
 }
 
-/** One write of a transaction. */
+/** One write in a transaction. */
 export interface ShardWrite {
   readonly key: string;
   readonly value: string;
-  /** The transaction is to commit only if the key is at this version. */
+  /** If set, the transaction commits only if the key is at this version. */
   readonly version?: number;
 }
 
@@ -200,8 +198,8 @@ export interface ShardWrite {
 export interface TransactionOutcome {
   readonly hasCommitted: boolean;
   /**
-   * The entries of the keys to be read at the moment of the transaction, just before its writes, in the order of
-   * `reads`; the same when it has not committed.
+   * The entries for the keys in `reads`, in the same order, as they were just before the transaction's writes. They
+   * are returned even if the transaction didn't commit.
    */
   readonly entries: readonly KvEntry[];
 }

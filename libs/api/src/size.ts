@@ -2,14 +2,14 @@ import { encode, integerSize, utf8Size, varintSize } from './codec.ts';
 import { MAX_VALUE_DEPTH } from './value.ts';
 
 /**
- * Bytes that plain data takes in a message or on disk: `encode(value).length`, in a fraction of the time.
+ * Returns the size of plain data in a message or on disk. It equals `encode(value).length`, but is much faster.
  *
- * @param what names the value in the error.
- * @throws NotPlainData naming the path to what is not plain data.
+ * @param what the name to use for the value in an error message.
+ * @throws NotPlainData with the path to the part that isn't plain data.
  */
 export function sizeOf(value: unknown, what = 'value'): number {
   const size = measure(value, 0);
-  // Not a number: something in there has no size. The encoder says what, and where.
+  // NaN means that some part isn't plain data. The encoder throws an error with its path.
   return Number.isNaN(size) ? encode(value, what).length : size;
 }
 
@@ -49,7 +49,7 @@ function measureObject(value: object, depth: number): number {
   const source = value as Record<string, unknown>;
   let size = 0;
   let count = 0;
-  // The prototype is Object.prototype or nothing, so there is nothing enumerable to inherit.
+  // The prototype is Object.prototype or null, so the loop sees no inherited keys.
   for (const key in source) {
     count++;
     size += sizeOfText(key) + measure(source[key], depth + 1);

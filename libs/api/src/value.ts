@@ -1,8 +1,7 @@
 /**
- * Plain data: what may be sent to another node, written to disk, or given to Raft as a command.
- * Objects have `Object.prototype` or no prototype; only their own enumerable string keys count.
- * Functions, symbols, class instances, `Map`, `Set`, `Date` and cyclic values are refused where they
- * are handed over, with an error that names the path to the offender.
+ * Plain data, which you can send to another node, write to disk, or pass to Raft as a command. An object's prototype
+ * must be `Object.prototype` or null, and only its own enumerable string keys count. Functions, symbols, class
+ * instances, `Map`, `Set`, `Date` and cyclic values are rejected immediately, with an error that gives their path.
  */
 export type Value =
   | undefined
@@ -15,7 +14,7 @@ export type Value =
   | readonly Value[]
   | { readonly [key: string]: Value };
 
-/** Values nested deeper than this many levels are refused; a cyclic value always is. */
+/** The maximum nesting depth of a value. A cyclic value always exceeds it. */
 export const MAX_VALUE_DEPTH = 64;
 
 /** Tags of the canonical encoding: the first byte of every encoded value. */
@@ -29,7 +28,7 @@ export const TAG = {
   /** Any other number, as 8 bytes, little endian. */
   float: 5,
   /**
-   * Byte length as a varint, then UTF-8 (a lone surrogate takes the three bytes that UTF-8 would give its code point).
+   * The byte length as a varint, then UTF-8. A lone surrogate is encoded as three bytes, like any nearby code point.
    */
   string: 6,
   /** Length as a varint, then the bytes. */
@@ -42,12 +41,12 @@ export const TAG = {
   bigint: 10,
 } as const;
 
-/** Thrown for something that is not plain data; the message names the path, e.g. `args.entries[3].command`. */
+/** Thrown when a value isn't plain data. The message gives the path, such as `args.entries[3].command`. */
 export class NotPlainData extends TypeError {
   override readonly name = 'NotPlainData';
 }
 
-/** Describes a value that is not plain data, for an error message. Never runs code of the value's. */
+/** Describes a value that isn't plain data, for an error message. Never runs the value's getters or methods. */
 export function describeKind(value: unknown): string {
   if (typeof value === 'function') return 'a function';
   if (typeof value === 'symbol') return 'a symbol';
@@ -55,7 +54,7 @@ export function describeKind(value: unknown): string {
   const prototype: unknown = Object.getPrototypeOf(value);
   if (typeof prototype !== 'object' || prototype === null) return 'an object';
   const property = Object.getOwnPropertyDescriptor(prototype, 'constructor');
-  // A locked-down language has a getter in its place, which keeps the value here.
+  // After lockdown, `constructor` is a getter that keeps the real value in `originalValue`.
   const constructor: unknown = property?.value ?? ownValue(property?.get, 'originalValue');
   const name = typeof constructor === 'function' ? ownValue(constructor, 'name') : '';
   return `an instance of ${typeof name === 'string' && name !== '' ? name : 'a class'}`;
