@@ -41,6 +41,19 @@ describe('a search in a grading', () => {
     expect(renderReport(graded.results)).toContain('>found</a>');
   });
 
+  test('is scaled by the weight of the lab, so that all students have the same total', async () => {
+    toy.write('roster.csv', 'id\nann\nbob\ncyd\n');
+    const { results } = await grade('weighted', {
+      labs: { toy: { ...SEARCH.toy, weight: 30 } },
+      roster: { file: 'roster.csv' },
+    });
+    expect(results.submissions.map(({ points, possible }) => `${points} of ${possible}`)).toEqual([
+      '30 of 30',
+      '20 of 30',
+      '0 of 30',
+    ]);
+  });
+
   test('costs nothing unless the teacher says so', async () => {
     const graded = await grade('free', { labs: { toy: { search: { runs: 200 } } } });
     expect(graded.results.submissions.map(({ points, possible }) => [points, possible])).toEqual([

@@ -81,13 +81,15 @@ export function planLab(input: PlanInput): LabPlan {
     .filter(({ tests }) => tests.length > 0);
   if (graded.length === 0) throw new BadGrading(`Of ${lab.title} no test is left to grade.`);
   const search = planSearch(lab, config);
-  const parts = search === undefined ? graded : [...graded, searchPart(search)];
+  const unweighted = search === undefined ? graded : [...graded, searchPart(search)];
+  const parts = config.weight === undefined ? unweighted : scaled(unweighted, config.weight);
+  const weighted = parts.flatMap(({ tests }) => tests).find(({ id }) => id === search?.test.id);
   return {
-    lab: { ...whole, parts: config.weight === undefined ? parts : scaled(parts, config.weight) },
+    lab: { ...whole, parts },
     suites,
     layers: config.layers ?? 'reference',
     ...(late === undefined ? {} : { late }),
-    ...(search === undefined ? {} : { search }),
+    ...(search === undefined ? {} : { search: { ...search, test: weighted ?? search.test } }),
     hidden: new Set(all.map(({ id }) => id).filter((id) => !known.has(id))),
     edition,
     laterTests: later,
