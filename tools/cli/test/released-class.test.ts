@@ -1,4 +1,4 @@
-import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readResults } from '@lockstep/grader';
 import { expect, test } from 'vitest';
@@ -58,3 +58,13 @@ test.each([
     expect(storedRuns(cwd)).toEqual(storedRuns(released));
   },
 );
+
+test("a student of a released class can't be regraded with another secret", async () => {
+  const cwd = makeFolder();
+  cpSync(join(FIXTURES, 'released-class-eecf59b6'), cwd, { recursive: true });
+  cpSync(join(FIXTURES, 'handed-in'), join(cwd, 'class'), { recursive: true });
+  writeFileSync(join(cwd, 'secret.txt'), "the substitute's own secret");
+  const args = ['grade', 'class', '--config', 'grading.yaml', '--out', 'out', '--student', 'jdoe'];
+  const { status, err } = await lockstep(args, { cwd });
+  expect([status, err]).toEqual([2, expect.stringContaining('another course secret')]);
+});

@@ -128,6 +128,7 @@ export function describeGrading(grading: Grading): ResultsHeader {
     credit: grading.credit,
     seeds: grading.seeds,
     hasSecretSeeds: grading.hasSecret,
+    ...(grading.secretCheck === undefined ? {} : { secretCheck: grading.secretCheck }),
     ...(grading.untilDecided ? { untilDecided: true as const } : {}),
     labs: grading.plans.map((plan) => describeLab(plan, grading.seeds)),
   };

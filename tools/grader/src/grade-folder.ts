@@ -12,6 +12,7 @@ import {
   type GradeOptions,
   type GradeProgress,
 } from './grade-class.ts';
+import { lockFolder, type FolderLock } from './output/folder-lock.ts';
 import { hasWork, lostRows, mergeRows } from './output/merge-rows.ts';
 import { testsOf } from './runs/implementation.ts';
 import type { ResultsFolder } from './output/results-folder.ts';
@@ -32,6 +33,8 @@ export interface FolderOptions extends Pick<
   readonly onResult?: (result: SubmissionResult) => void;
   /** Told, in a sentence, when results of before will not be in `results.json` any more; before anything is run. */
   readonly onSetAside?: (sentence: string) => void;
+  /** Called with a message if this grading has to wait for another one in the same folder. */
+  readonly onWait?: (sentence: string) => void;
 }
 
 /** The state of the folder after a grading. */
@@ -59,6 +62,31 @@ export async function gradeIntoFolder(
   options: FolderOptions,
 ): Promise<FolderGrade> {
   refuseTooMany(submissions.length, grading);
+  const lock = await lockFolder(folder.path, options);
+  try {
+    folder.refresh();
+    if (lock !== undefined)
+      return await update({ engine, labs, submissions, grading, folder, lock }, options);
+    const results = folder.results ?? { ...describeGrading(grading), submissions: [] };
+    return { results, updated: new Set(), hasKeptEarlier: true, faults: [] };
+  } finally {
+    lock?.release();
+  }
+}
+
+interface FolderTask {
+  readonly engine: Engine;
+  readonly labs: readonly LabInfo[];
+  readonly submissions: readonly Submission[];
+  readonly grading: Grading;
+  readonly folder: ResultsFolder;
+  readonly lock: FolderLock;
+}
+
+async function update(
+  { engine, labs, submissions, grading, folder, lock }: FolderTask,
+  options: FolderOptions,
+): Promise<FolderGrade> {
   const regrade = new Regrade(submissions, grading, folder, options.students);
   const warning = regrade.warning();
   if (warning !== undefined) options.onSetAside?.(warning);
@@ -90,6 +118,7 @@ export async function gradeIntoFolder(
   const lost = lostRows(folder.results?.submissions ?? [], rows.filter(hasWork));
   if (signal?.aborted === true && folder.results !== undefined && lost.length > 0)
     return { results: folder.results, updated: new Set(), hasKeptEarlier: true, faults };
+  lock.assertHeld();
   if (warning !== undefined || (lost.length > 0 && isClass(folder.results)))
     folder.setAside(regrade.isOfOthers);
   if (signal?.aborted !== true) replacement?.keep();

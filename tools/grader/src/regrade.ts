@@ -5,11 +5,21 @@ import { meantBy, selectStudents } from './class/select-students.ts';
 import type { Submission } from './class/submissions.ts';
 import { BadGrading } from './config/bad-grading.ts';
 import type { Grading } from './config/grading.ts';
+import { isSearch } from './config/search-plan.ts';
 import { describeGrading } from './grade-class.ts';
-import { differenceOf, hasWork, isSameRow, lostRows, type RowKey } from './output/merge-rows.ts';
+import {
+  differenceOf,
+  hasWork,
+  isSameRow,
+  lostRows,
+  testIdsOf,
+  type ResultsHeader,
+  type RowKey,
+} from './output/merge-rows.ts';
 import type { ResultsFolder } from './output/results-folder.ts';
 import type { Results, SubmissionResult } from './results.ts';
 import type { Engine } from './runs/engine.ts';
+import { hasOtherSeeds } from './stored-runs/released-seeds.ts';
 
 /**
  * A grading beside the results that its folder has. It depends on what was named:
@@ -25,7 +35,7 @@ export class Regrade {
   readonly submissions: readonly Submission[];
   /** Rows of before that stay where this grading makes none. */
   readonly kept: readonly SubmissionResult[];
-  /** The results that are there are of other students. */
+  /** The existing results are for other students, or for another part of the same labs. */
   readonly isOfOthers: boolean;
   readonly #folder: ResultsFolder;
   readonly #grading: Grading;
@@ -34,6 +44,8 @@ export class Regrade {
   readonly #found: readonly Submission[];
   readonly #replacements: Replacements;
   readonly #isOfFew: boolean;
+  readonly #header: ResultsHeader;
+  readonly #hasOtherSecret: boolean;
 
   /** @throws {@link BadGrading} when students are named, and their rows cannot stand beside those that are there. */
   constructor(
@@ -46,6 +58,8 @@ export class Regrade {
     this.#grading = grading;
     this.#students = students;
     this.#found = found;
+    this.#header = describeGrading(grading);
+    this.#hasOtherSecret = hasOtherSecret(folder, grading);
     const { plans, roster } = grading;
     const rows = folder.results?.submissions ?? [];
     this.#replacements = new Replacements(folder.replacements, plans);
@@ -53,7 +67,8 @@ export class Regrade {
     const areFew = found.length === 1 || found.length * 2 < rows.length;
     this.#isOfFew = meant !== found || (areFew && areNamedAlone(found));
     const shared = rows.filter((row) => found.some((one) => isOfRow(row, one)));
-    this.isOfOthers = !this.#isOfFew && shared.length * 2 < rows.length;
+    this.isOfOthers =
+      !this.#isOfFew && (shared.length * 2 < rows.length || isOtherPart(folder.results, this.#header));
     const names = new Set(rows.map(({ name }) => name));
     this.submissions = this.#isOfFew || this.isOfOthers ? meant : this.#replacements.applyTo(found, names);
     this.kept = this.#rowsToKeep();
@@ -67,8 +82,13 @@ export class Regrade {
       throw new BadGrading(`The results in ${where} cannot be read, so no student can be updated in them.`);
     if (results === undefined || !(areStudents || (isClass(results) && areNamedAlone(this.#found))))
       return [];
-    const difference = differenceOf(results, describeGrading(this.#grading));
-    if (difference === undefined) return results.submissions;
+    const difference = differenceOf(results, this.#header);
+    if (difference === undefined && !this.#hasOtherSecret) return results.submissions;
+    if (difference === undefined && (this.#isOfFew || areStudents))
+      throw new BadGrading(
+        `The results in ${where} were graded with another course secret, so the seeds would differ from those ` +
+          "of the other students. Use the class's secret, grade the whole class again, or name another --out.",
+      );
     if (!areStudents) return [];
     throw new BadGrading(
       `The results in ${where} ${difference}, so single students cannot be updated in them: grade in the same ` +
@@ -145,7 +165,10 @@ export class Regrade {
     const { results, isUnreadable } = this.#folder;
     const place = relative(process.cwd(), this.#folder.nextAside());
     if (isUnreadable) return `The results there cannot be read; they go to ${place}.`;
-    if (!isClass(results) || this.kept.length > 0) return undefined;
+    if (results === undefined || this.kept.length > 0) return undefined;
+    const change = results.submissions.some(hasWork) ? this.#changeFrom(results) : undefined;
+    if (change !== undefined) return `The existing results ${change}. They will be moved to ${place}.`;
+    if (!isClass(results)) return undefined;
     const { identities } = matchClass(this.submissions, this.#grading.roster);
     const own = [...identities].map(([{ name }, { students }]): RowKey => ({
       name,
@@ -160,6 +183,37 @@ export class Regrade {
       `(${names.join(', ')}${more}): the results of before go to ${place}.`
     );
   }
+
+  /** Why this grading doesn't just update the existing results, as the end of a sentence about them. */
+  #changeFrom(results: Results): string | undefined {
+    const [before, now] = [labIdsOf(results), labIdsOf(this.#header)];
+    if (before !== now) return `are for ${before}, not for ${now}`;
+    if (!isClass(results)) return undefined;
+    if (testIdsOf(results).sort().join() !== testIdsOf(this.#header).sort().join())
+      return 'are for other tests';
+    return this.#hasOtherSecret ? 'were graded with another course secret' : undefined;
+  }
+}
+
+function labIdsOf({ labs }: ResultsHeader): string {
+  return labs
+    .map(({ id }) => id)
+    .sort()
+    .join(', ');
+}
+
+/** True for the same labs without a test in common: another assignment, to which old corrections don't apply. */
+function isOtherPart(before: Results | undefined, now: ResultsHeader): boolean {
+  if (before === undefined || labIdsOf(before) !== labIdsOf(now)) return false;
+  const old = new Set(testIdsOf(before));
+  return !testIdsOf(now).some((id) => old.has(id) && !isSearch(id));
+}
+
+function hasOtherSecret({ results, runs }: ResultsFolder, { secretCheck, plans }: Grading): boolean {
+  if (secretCheck === undefined || results?.hasSecretSeeds !== true) return false;
+  return results.secretCheck === undefined
+    ? hasOtherSeeds(runs, results, plans)
+    : results.secretCheck !== secretCheck;
 }
 
 interface Replacing {

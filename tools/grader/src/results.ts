@@ -133,6 +133,10 @@ export const resultsSchema = z.strictObject({
   credit: z.enum(CREDIT_POLICIES).describe('What passing seeds give.'),
   seeds: z.int().describe('Seeds of each test, unless it says otherwise; some tests draw more.'),
   hasSecretSeeds: z.boolean().describe('Seeds are derived from a secret of the course.'),
+  secretCheck: z
+    .string()
+    .exactOptional()
+    .describe('A fingerprint of the secret, so that a regrade notices a different one.'),
   untilDecided: z
     .literal(true)
     .exactOptional()

@@ -220,6 +220,7 @@ async function run(
         ...(options.student === undefined ? {} : { students: options.student }),
         isFresh: options.fresh === true,
         onSetAside: say,
+        onWait: say,
         progress,
         ...(options.ndjson === true ? { onResult: (result) => io.out(JSON.stringify(result)) } : {}),
       }),

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import type { Credit } from '../points/credit.ts';
 import { testsNamedIn, type Expected } from '../points/expected.ts';
 import { testsOf } from '../runs/implementation.ts';
+import { secretCheck } from '../runs/seeds.ts';
 import { latePolicy, type LatePolicy } from '../points/late.ts';
 import type { ResultsHeader } from '../output/merge-rows.ts';
 import type { Results } from '../results.ts';
@@ -22,6 +23,8 @@ export interface Grading {
   readonly seeds: number;
   /** Seeds are derived from a secret, so they cannot be known. */
   readonly hasSecret: boolean;
+  /** A fingerprint of the secret. */
+  readonly secretCheck?: string;
   /** Of a test whose points are decided, no more seeds are run. */
   readonly untilDecided: boolean;
   readonly showsHiddenFailures: boolean;
@@ -98,6 +101,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     credit,
     seeds,
     hasSecret: secret !== undefined,
+    ...(secret === undefined ? {} : { secretCheck: secretCheck(secret) }),
     untilDecided,
     showsHiddenFailures: config.hiddenFailures === 'shown',
     limits: limitsOf(config.limits, credit),

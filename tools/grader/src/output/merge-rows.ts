@@ -39,6 +39,11 @@ export function differenceOf(before: ResultsHeader, now: ResultsHeader): string 
     : `were graded with other tests, points or seeds (${changed.slice(0, 3).join(', ')})`;
 }
 
+/** The ids of all tests in the results. */
+export function testIdsOf({ labs }: ResultsHeader): string[] {
+  return labs.flatMap(({ tests }) => tests.map(({ id }) => id));
+}
+
 /** True if both rows are of the same work or of the same students. */
 export function isSameRow(one: RowKey, other: RowKey): boolean {
   if (one.name === other.name) return true;

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseFailure, type Failure } from '@lockstep/test-harness/trace';
 import { BadGrading } from '../config/bad-grading.ts';
@@ -21,22 +21,41 @@ const UNFINISHED = 'unfinished';
 /** A folder with the results of a class: what `--out` names. */
 export class ResultsFolder {
   readonly path: string;
-  /** The results in the folder now; `undefined` when there are none, or none that can be read. */
-  readonly results: Results | undefined;
-  /** How long it took. */
-  readonly times: Times | undefined;
   /** The results of a grading under way. */
   readonly unfinished: UnfinishedFolder;
 
   readonly #speech: PageSpeech | undefined;
+  #results: Results | undefined;
+  #times: Times | undefined;
+  #version = '';
 
   /** @param speech what its pages speak, where that is not English. */
   constructor(path: string, speech?: PageSpeech) {
     this.path = resolve(path);
     this.#speech = speech;
     this.unfinished = new UnfinishedFolder(join(this.path, UNFINISHED), speech);
-    this.results = readResults(join(this.path, RESULTS));
-    this.times = readJson(join(this.path, TIMES), (data) => timesSchema.parse(data));
+    this.refresh();
+  }
+
+  /** The results as of the last {@link refresh}, or `undefined` if there are none or they can't be read. */
+  get results(): Results | undefined {
+    return this.#results;
+  }
+
+  /** How long those results took. */
+  get times(): Times | undefined {
+    return this.#times;
+  }
+
+  /** Reads the results again if they have changed on disk. */
+  refresh(): void {
+    const file = join(this.path, RESULTS);
+    const { ino, mtimeMs, size } = existsSync(file) ? statSync(file) : { ino: 0, mtimeMs: 0, size: 0 };
+    const version = `${ino} ${mtimeMs} ${size}`;
+    if (version === this.#version) return;
+    this.#version = version;
+    this.#results = readResults(file);
+    this.#times = readJson(join(this.path, TIMES), (data) => timesSchema.parse(data));
   }
 
   /** The folder of the runs that were made so far. */

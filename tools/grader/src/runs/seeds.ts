@@ -24,6 +24,14 @@ export function secretSeed(secret: string, test: string, index: number): string 
   return code.digest('hex').slice(0, SEED_DIGITS);
 }
 
+/** A short fingerprint that tells two secrets apart. It reveals neither the secret nor its seeds. */
+export function secretCheck(secret: string): string {
+  return createHmac('sha256', secret)
+    .update(JSON.stringify(['lockstep secret check']))
+    .digest('hex')
+    .slice(0, 8);
+}
+
 /** The seeds that `lockstep test` draws: `1`, `2`, … */
 export function homeSeed(index: number): string {
   return String(index + 1);

@@ -78,6 +78,14 @@ export class Shelf {
     return rowOf(run, seed);
   }
 
+  hasTest(test: string): boolean {
+    return [...this.#runs.values()].some((run) => run.test === test);
+  }
+
+  hasRun(test: string, seed: string): boolean {
+    return this.#runs.has(this.#keyOf(test, seed));
+  }
+
   /** The outcome of this search, if it was made. */
   getSearch(search: SearchRequest): Searched | undefined {
     const run = this.#runs.get(this.#keyOfSearch(search));

@@ -1,0 +1,37 @@
+import type { LabPlan } from '../config/plan.ts';
+import type { LabResult, Results } from '../results.ts';
+import { RELEASED_EDITIONS } from './released-editions.ts';
+import { Shelf } from './shelf.ts';
+
+/** Submissions to look at. One usually decides. */
+const SAMPLE = 5;
+
+/**
+ * True if the runs that a release stored for these results have other seeds than the plans draw. The first three
+ * releases didn't write `secretCheck`, so this is the only way to notice a different secret.
+ */
+export function hasOtherSeeds(
+  runsFolder: string,
+  { submissions }: Results,
+  plans: readonly LabPlan[],
+): boolean {
+  const matches = plans.flatMap((plan) =>
+    submissions
+      .flatMap(({ labs }) => labs)
+      .filter(({ lab, status, below }) => lab === plan.lab.id && status === 'graded' && below === undefined)
+      .slice(0, SAMPLE)
+      .flatMap((result) => firstSeedsFound(runsFolder, result, plan)),
+  );
+  return matches.length > 0 && !matches.includes(true);
+}
+
+/** For each test with stored runs: whether one of them has the plan's first seed. */
+function firstSeedsFound(folder: string, { lab, hash = '', tests }: LabResult, plan: LabPlan): boolean[] {
+  return RELEASED_EDITIONS.flatMap((release) => {
+    const identity = release[lab]?.runs?.identity;
+    if (identity === undefined) return [];
+    const below = plan.lab.layers.map((id) => [id, release[id]?.runs?.reference ?? ''] as const);
+    const shelf = new Shelf(folder, { lab, identity, implementation: hash, below });
+    return tests.filter(({ id }) => shelf.hasTest(id)).map(({ id }) => shelf.hasRun(id, plan.seedAt(id, 0)));
+  });
+}
