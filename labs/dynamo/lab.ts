@@ -6,6 +6,7 @@ import type { Driver } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
 import { firstSteps } from './src/first-steps.ts';
 import type { DynamoSeen } from './src/seen.ts';
+import { costBounds } from './suite/cost-bounds.ts';
 import { partA } from './suite/part-a.ts';
 import { partB } from './suite/part-b.ts';
 import { partC } from './suite/part-c.ts';
@@ -21,6 +22,7 @@ export default defineLab<Driver, Cluster, DynamoSeen>({
   layers: [],
   place: 6,
   parts: [partA, partB, partC, partD],
+  costs: costBounds,
   firstSteps,
   searched,
   boot,

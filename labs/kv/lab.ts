@@ -8,6 +8,7 @@ import { Cluster } from './src/cluster.ts';
 import { firstSteps } from './src/first-steps.ts';
 import type { KvSeen } from './src/seen.ts';
 import type { KvSettings } from './src/settings.ts';
+import { costBounds } from './suite/cost-bounds.ts';
 import { partA } from './suite/part-a.ts';
 import { partB } from './suite/part-b.ts';
 import { partC } from './suite/part-c.ts';
@@ -32,6 +33,7 @@ export default defineLab<Driver, Cluster, KvSeen>({
   place: 4,
   firstSteps,
   parts: [partA, partB, partC, partD],
+  costs: costBounds,
   common: { budget },
   searched,
   extraNodes: (test) =>

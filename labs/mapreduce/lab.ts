@@ -9,6 +9,7 @@ import { firstSteps } from './src/first-steps.ts';
 import { devices } from './src/lab-devices.ts';
 import type { Seen } from './src/seen.ts';
 import { Watch } from './src/watch.ts';
+import { costBounds } from './suite/cost-bounds.ts';
 import { partA } from './suite/part-a.ts';
 import { partB } from './suite/part-b.ts';
 import { partC } from './suite/part-c.ts';
@@ -39,6 +40,7 @@ export default defineLab<Driver, Cluster, Seen>({
   place: 1,
   firstSteps,
   parts: [partA, partB, partC],
+  costs: costBounds,
   searched,
   common: { budget, devices },
   extraNodes: () => [{ id: COORDINATOR, role: 'coordinator' }],

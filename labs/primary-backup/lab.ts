@@ -7,6 +7,7 @@ import { Cluster } from './src/cluster.ts';
 import type { Driver } from './src/driver.ts';
 import { firstSteps } from './src/first-steps.ts';
 import type { Seen } from './src/seen.ts';
+import { costBounds } from './suite/cost-bounds.ts';
 import { partA } from './suite/part-a.ts';
 import { partB } from './suite/part-b.ts';
 import { partC } from './suite/part-c.ts';
@@ -31,6 +32,7 @@ export default defineLab<Driver, Cluster, Seen>({
   place: 2,
   firstSteps,
   parts: [withoutOutputRule(partA), partB, partC, partD],
+  costs: costBounds,
   common: { devices, settings: { guest: 'kv', holdsOutputs: true } },
   scenarios,
   searched,

@@ -7,6 +7,7 @@ import { Cluster } from './src/cluster.ts';
 import type { Driver } from './src/driver.ts';
 import { firstSteps } from './src/first-steps.ts';
 import type { RaftSeen } from './src/seen.ts';
+import { costBounds } from './suite/cost-bounds.ts';
 import { partA } from './suite/part-a.ts';
 import { partB } from './suite/part-b.ts';
 import { partC } from './suite/part-c.ts';
@@ -43,6 +44,7 @@ export default defineLab<Driver, Cluster, RaftSeen>({
   place: 3,
   firstSteps,
   parts: [partA, partB, partC, partD, partE].map(complete),
+  costs: costBounds,
   common: { budget },
   scenarios,
   searched,

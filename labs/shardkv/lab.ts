@@ -9,6 +9,7 @@ import { firstSteps } from './src/first-steps.ts';
 import type { ShardSeen } from './src/seen.ts';
 import { topologyOf } from './src/settings.ts';
 import type { ShardSettings } from './src/settings.ts';
+import { costBounds } from './suite/cost-bounds.ts';
 import { partA } from './suite/part-a.ts';
 import { partB } from './suite/part-b.ts';
 import { partC } from './suite/part-c.ts';
@@ -41,6 +42,7 @@ export default defineLab<Driver, Cluster, ShardSeen>({
   place: 5,
   firstSteps,
   parts: [partA, partB, partC, partD, partE],
+  costs: costBounds,
   common: { budget },
   scenarios,
   searched,

@@ -48,6 +48,7 @@ export const order = defineTest<Cluster>({
   servers: 3,
   network: prompt,
   situations: { 'a leader died whose second command had arrived without its first': 'always' },
+  avoidable: true,
   async run(cluster) {
     for (let round = 0; round < ROUNDS; round++) {
       await cluster.agree(`before ${round}`, cluster.size, { retry: true });

@@ -19,6 +19,7 @@ export const overruled = defineTest<Cluster>({
   servers: 3,
   network: () => labrpc({ longDelays: true }),
   situations: { 'two servers had different commands at the same indexes': 'always' },
+  avoidable: true,
   async run(cluster) {
     for (let round = 0; round < ROUNDS; round++) {
       await cluster.agree(`before ${round}`, cluster.size, { retry: true });

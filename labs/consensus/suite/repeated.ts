@@ -36,6 +36,7 @@ export const repeated = defineTest<Cluster>({
   servers: 3,
   network: prompt,
   situations: { 'a new leader committed a command before its first message came again': 'always' },
+  avoidable: true,
   async run(cluster) {
     for (let round = 0; round < ROUNDS; round++) {
       await cluster.agree(`before ${round}`, cluster.size, { retry: true });

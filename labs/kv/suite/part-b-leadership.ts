@@ -101,6 +101,7 @@ const abandoned = defineTest<Cluster, number[]>({
   network: reliable,
   settings: { clients: 2 },
   situations: { 'operations were under way at the leader that was cut off': 'always' },
+  avoidable: true,
   plan: (draw) => Array.from({ length: 3 }, () => draw.integer(0, 3)),
   async run(cluster, pauses) {
     for (const pause of pauses) {
@@ -172,6 +173,7 @@ const again = defineTest<Cluster>({
   network: reliable,
   settings: { clients: 2 },
   situations: { [LEADS_AGAIN]: 'always' },
+  avoidable: true,
   async run(cluster) {
     const [faithful, other] = [cluster.client(0), cluster.client(1)];
     await cluster.run(other, 'an append', appendOnce(cluster));

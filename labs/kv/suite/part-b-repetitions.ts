@@ -27,6 +27,7 @@ const copies = defineTest<Cluster>({
   disk: () => disk({ writeMs: WRITE_MS }),
   settings: { clients: 2 },
   situations: { [UNDER_WAY]: 'always' },
+  avoidable: true,
   async run(cluster) {
     await cluster.waitForLeader();
     const begun = [];
@@ -107,6 +108,7 @@ const inherited = defineTest<Cluster, number[]>({
   network: reliable,
   settings: { clients: 1 },
   situations: { [INHERITED]: 'always' },
+  avoidable: true,
   plan: (draw) => Array.from({ length: ROUNDS }, () => draw.integer(1, 2)),
   async run(cluster, places) {
     let kept: KvClerk | undefined;

@@ -39,6 +39,7 @@ export function appliedLate(
     network: reliable,
     settings: { clients: 2, ...reads },
     situations: { [BEHIND]: 'always' },
+    avoidable: true,
     async run(cluster) {
       const [writer, reader] = [cluster.client(0), cluster.client(1)];
       let clerk: KvClerk | undefined;

@@ -70,6 +70,7 @@ function successorTest({
     network: reliable,
     settings: { clients: 2, ...reads },
     situations: { [LEARNT_LATE]: { atLeast: 8, of: 10 } },
+    avoidable: true,
     plan: (draw) => Array.from({ length: ROUNDS }, () => draw.integer(1, 2)),
     async run(cluster, places) {
       const put = putsOfOneClerk(cluster);
@@ -139,6 +140,7 @@ const secondTerm = defineTest<Cluster, number>({
   network: reliable,
   settings: { clients: 2, reads: 'index' },
   situations: { [LED_BEFORE]: { atLeast: 8, of: 10 } },
+  avoidable: true,
   plan: (draw) => draw.integer(1, 2),
   async run(cluster, place) {
     const put = putsOfOneClerk(cluster);

@@ -178,6 +178,7 @@ function worldsTest(id: string, title: string, options: Length & Ask): Test<Clus
     settings: reads === undefined ? {} : { reads },
     ...(reads === undefined ? {} : { asksOfLayers: { raft: ['readIndex', 'leaseReadIndex'] } }),
     situations: { [OVERLAP]: { atLeast: 3, of: 5 } },
+    avoidable: true,
     plan: (draw) => drawPlan(draw, options),
     world: worldOf,
     run: play,

@@ -18,6 +18,7 @@ const wordCount = defineTest<Cluster, Input[]>({
   course: ['wc', 'TestWc'],
   network: reliable,
   situations: { 'several workers have mapped': 'always' },
+  avoidable: true,
   plan: (draw) => drawInputs(draw, { files: 8, lines: 30 }),
   async run(cluster, inputs) {
     const { mapMs } = cluster.post({ app: 'word-count', inputs, recordMs: 1 });
@@ -143,6 +144,7 @@ const earlyExit = defineTest<Cluster, Input[]>({
   course: ['early exit', 'TestEarlyExit'],
   network: reliable,
   situations: { 'a worker was idle while another one reduced': 'always' },
+  avoidable: true,
   plan: (draw) => drawInputs(draw, { files: 3, lines: 20 }),
   async run(cluster, inputs) {
     const { reduceMs } = cluster.post({
@@ -181,6 +183,7 @@ const crash = defineTest<Cluster, Crashes>({
     'a worker crashed inside of map': 'always',
     'a worker crashed inside of reduce': { atLeast: 1, of: 5 },
   },
+  avoidable: true,
   plan: (draw) => ({
     inputs: drawInputs(draw, { files: 6, lines: 30 }),
     crashes: Array.from({ length: 8 }, () => ({

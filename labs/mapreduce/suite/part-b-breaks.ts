@@ -54,6 +54,7 @@ const shortBreak = defineTest<Cluster, Input[]>({
   servers: 3,
   network: () => labrpc(),
   situations: { 'map output was out of reach for a moment': 'always' },
+  avoidable: true,
   plan: (draw) => drawInputs(draw, { files: 6, lines: 24 }),
   async run(cluster, inputs) {
     const { mapMs, reduceMs, mapTasks, records } = cluster.post({

@@ -54,6 +54,7 @@ const slowStart = defineTest<Cluster, Input[]>({
   servers: 3,
   network: () => labrpc(),
   situations: { 'an output was committed before the coordinator crashed': 'always' },
+  avoidable: true,
   plan: (draw) => drawInputs(draw, { files: 3, lines: 20 }),
   async run(cluster, inputs) {
     cluster.devices.shared.slow(COORDINATOR, SLOW_CALL_MS);
@@ -94,6 +95,7 @@ const redone = defineTest<Cluster, Input[]>({
   servers: 2,
   network: () => labrpc(),
   situations: { 'all maps were done again before the reader was done': 'always' },
+  avoidable: true,
   plan: (draw) => drawInputs(draw, { files: 6, lines: 60, vocabulary: 200 }),
   async run(cluster, inputs) {
     const [reader, other] = [cluster.worker(0), cluster.worker(1)];

@@ -24,6 +24,7 @@ const lostDisk = defineTest<Cluster, Victim>({
   servers: 4,
   network: reliable,
   situations: { 'map output was lost when it was still needed': 'always' },
+  avoidable: true,
   plan: (draw) => ({
     inputs: drawInputs(draw, { files: 6, lines: 24 }),
     place: draw.integer(0, 3),
@@ -68,6 +69,7 @@ const lostOneByOne = defineTest<Cluster, Input[]>({
   servers: 4,
   network: reliable,
   situations: { 'three machines were lost': 'always' },
+  avoidable: true,
   plan: (draw) => drawInputs(draw, { files: 4, lines: 20 }),
   async run(cluster, inputs) {
     const { mapTasks, mapMs, reduceMs } = cluster.post({
@@ -121,6 +123,7 @@ const crashAnywhere = defineTest<Cluster, AnyPoint>({
   servers: 3,
   network: reliable,
   situations: { 'a worker died after an effect': 'always' },
+  avoidable: true,
   plan: (draw) => ({
     inputs: drawInputs(draw, { files: 5, lines: 24, vocabulary: 120 }),
     crashes: Array.from({ length: 15 }, () => ({
@@ -166,6 +169,7 @@ const hung = defineTest<Cluster, Victim>({
     'a worker hung inside of map': 'always',
     'a worker woke up with stale work': 'always',
   },
+  avoidable: true,
   plan: (draw) => ({
     inputs: drawInputs(draw, { files: 5, lines: 24 }),
     place: draw.integer(0, 3),
@@ -206,6 +210,7 @@ const hungForGood = defineTest<Cluster, Input[]>({
   servers: 3,
   network: reliable,
   situations: { 'the job was done while a worker hung': 'always' },
+  avoidable: true,
   plan: (draw) => drawInputs(draw, { files: 3, lines: 20 }),
   async run(cluster, inputs) {
     const { mapMs, reduceMs } = cluster.post({ app: 'word-count', inputs, recordMs: 5, keyMs: 30 });

@@ -103,6 +103,7 @@ const returning = defineTest<Cluster, Cut>({
   servers: 4,
   network: reliable,
   situations: { 'a worker was cut off until it counted as failed': 'always' },
+  avoidable: true,
   plan: cut,
   async run(cluster, { inputs, place, waitMs }) {
     const { mapMs, reduceMs } = cluster.post({ app: 'word-count', inputs, recordMs: 20, keyMs: 60 });
@@ -133,6 +134,7 @@ const deafToEachOther = defineTest<Cluster, Cut>({
   servers: 3,
   network: reliable,
   situations: { 'map output was out of reach when it was needed': 'always' },
+  avoidable: true,
   plan: cut,
   async run(cluster, { inputs, place }) {
     const { mapMs, reduceMs, mapTasks } = cluster.post({

@@ -123,6 +123,7 @@ const oneExecution = defineTest<Cluster, Swarm>({
   servers: 4,
   network: reliable,
   situations: { 'a map task was executed twice': { atLeast: 1, of: 2 } },
+  avoidable: true,
   plan: drawSwarm,
   async run(cluster, { inputs, acts }) {
     const { mapMs, reduceMs, records } = cluster.post({

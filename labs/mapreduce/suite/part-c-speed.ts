@@ -78,6 +78,7 @@ const stuck = defineTest<Cluster, Straggler>({
   servers: 3,
   network: reliable,
   situations: { 'the job was done while a task was stuck': 'always' },
+  avoidable: true,
   plan: drawStraggler,
   async run(cluster, { inputs, place }) {
     const { mapMs, reduceMs, mapTasks } = cluster.post({

@@ -113,6 +113,7 @@ const counters = defineTest<Cluster, { inputs: Input[]; places: number[] }>({
   servers: 4,
   network: unreliable,
   situations: { 'a map task was executed twice': 'always' },
+  avoidable: true,
   plan: (draw) => ({
     inputs: drawInputs(draw, { files: 5, lines: 20 }),
     places: draw.sample([0, 1, 2, 3], 3),

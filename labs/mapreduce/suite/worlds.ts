@@ -242,6 +242,7 @@ function worldsTest(id: string, blows: number, points = 0): Test<Cluster> {
     network: reliable,
     timeLimitMs: TIME_LIMIT_MS,
     situations: { [STRUCK]: { atLeast: 1, of: 5 } },
+    avoidable: true,
     plan: (draw) => drawPlan(draw, blows),
     world: ({ world }: Plan) => ({ servers: world.workers, network: () => drawnNetwork(world) }),
     run: play,

@@ -18,6 +18,7 @@ const slowAnswers = defineTest<Cluster>({
   network: () => compose(labrpc(), slowDirection('n2', 'n1', ANSWER_MS)),
   settings: { guest: 'kv' },
   situations: { 'an answer was ready when the primary died': 'always' },
+  avoidable: true,
   timeLimitMs: 30_000,
   async run(cluster) {
     const { world, kv } = cluster;

@@ -28,6 +28,7 @@ export const slowDisk = defineTest<Cluster>({
     'packets came while the disk was busy': 'always',
     'the backup had replayed everything': 'always',
   },
+  avoidable: ['packets came while the disk was busy'],
   timeLimitMs: 30_000,
   async run(cluster) {
     const { world, disk, storage } = cluster;

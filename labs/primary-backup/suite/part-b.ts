@@ -44,6 +44,7 @@ const unheard = defineTest<Cluster>({
   network: () => labrpc(),
   settings: { guest: 'kv' },
   situations: { 'an answer was ready when the primary died': 'always' },
+  avoidable: true,
   timeLimitMs: 30_000,
   async run(cluster) {
     const { world, kv } = cluster;
@@ -74,6 +75,7 @@ const writes = defineTest<Cluster>({
   network: () => labrpc(),
   settings: { guest: 'disk' },
   situations: { 'writes were ready when the primary died': 'always' },
+  avoidable: true,
   timeLimitMs: 30_000,
   async run(cluster) {
     const { world, disk } = cluster;
@@ -186,6 +188,7 @@ const lag = defineTest<Cluster>({
   network: () => labrpc(),
   settings: { guest: 'gauge', maxLag: 200_000 },
   situations: { 'the backup was far behind': 'always' },
+  avoidable: true,
   timeLimitMs: 60_000,
   async run(cluster) {
     const { world, gauge, network } = cluster;

@@ -19,6 +19,7 @@ export const disk = defineTest<Cluster>({
   network: () => labrpc(),
   settings: { guest: 'disk' },
   situations: { 'requests were under way': 'always' },
+  avoidable: true,
   timeLimitMs: 30_000,
   async run(cluster) {
     const { world } = cluster;

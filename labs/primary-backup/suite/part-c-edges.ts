@@ -18,6 +18,7 @@ export const readsPending = defineTest<Cluster>({
   network: () => labrpc(),
   settings: { guest: 'disk' },
   situations: { 'only reads were under way': 'always' },
+  avoidable: true,
   timeLimitMs: 30_000,
   async run(cluster) {
     const { world, storage, disk } = cluster;
@@ -81,6 +82,7 @@ export const firstPacket = defineTest<Cluster>({
   network: () => labrpc(),
   settings: { guest: 'kv' },
   situations: { 'the first packet was not out when the primary died': 'always' },
+  avoidable: true,
   timeLimitMs: 30_000,
   async run(cluster) {
     const { world, kv, network } = cluster;

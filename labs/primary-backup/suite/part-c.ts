@@ -45,6 +45,7 @@ const inDoubt = defineTest<Cluster>({
   network: () => labrpc(),
   settings: { guest: 'kv' },
   situations: { 'an answer was held when the primary died': 'always' },
+  avoidable: true,
   timeLimitMs: 30_000,
   async run(cluster) {
     const { world, kv } = cluster;
@@ -77,6 +78,7 @@ const lagging = defineTest<Cluster>({
   network: () => labrpc(),
   settings: { guest: 'kv' },
   situations: { 'the backup was behind its primary': 'always' },
+  avoidable: true,
   timeLimitMs: 30_000,
   async run(cluster) {
     const { world, kv } = cluster;

@@ -120,6 +120,7 @@ const unheard = defineTest<Cluster>({
   network: () => labrpc(),
   settings: { guest: 'kv' },
   situations: { 'an answer was ready when the primary died': 'always' },
+  avoidable: true,
   timeLimitMs: 60_000,
   async run(cluster) {
     const { world, kv } = cluster;

@@ -78,6 +78,7 @@ const lateAnswers = defineTest<Cluster>({
   network: () => labrpc(),
   settings: { guest: 'kv' },
   situations: { 'an answer was ready when the primary died': 'always' },
+  avoidable: true,
   timeLimitMs: 60_000,
   async run(cluster) {
     const { world, kv } = cluster;
@@ -118,6 +119,7 @@ const liveAgain = defineTest<Cluster>({
   network: () => labrpc(),
   settings: { guest: 'gauge', maxLag: MAX_LAG },
   situations: { 'packets waited when it was live no more': 'always' },
+  avoidable: true,
   timeLimitMs: 60_000,
   async run(cluster) {
     const { world, gauge, network } = cluster;

@@ -395,6 +395,7 @@ function worldsTest(id: string, rounds: number, isMeasured: boolean, points = 0)
     devices,
     settings: { guest: 'kv' },
     situations: { [OVERLAP]: { atLeast: 1, of: 5 } },
+    avoidable: true,
     plan: (draw) => drawPlan(draw, rounds),
     world: worldOf,
     run: (cluster, plan) => play(cluster, plan, isMeasured),

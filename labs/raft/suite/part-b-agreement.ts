@@ -123,6 +123,7 @@ const backup = defineTest<Cluster>({
   course: ['TestBackup2B', 'TestBackup3B'],
   network: reliable,
   situations: { 'a leader met a follower with fifty wrong entries': 'always' },
+  avoidable: true,
   async run(cluster) {
     await cluster.agree('first', cluster.size, { retry: true });
 

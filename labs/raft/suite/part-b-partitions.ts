@@ -115,6 +115,7 @@ const rejoin = defineTest<Cluster>({
   course: ['TestRejoin2B', 'TestRejoin3B'],
   network: reliable,
   situations: { 'an old leader returned with entries that conflict': 'always' },
+  avoidable: true,
   async run(cluster) {
     await cluster.agree('101', cluster.size, { retry: true });
     const first = await cluster.checkOneLeader();

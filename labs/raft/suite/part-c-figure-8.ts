@@ -68,6 +68,7 @@ const figure8Crashes = defineTest<Cluster, Crash[]>({
   course: ['TestFigure82C', 'TestFigure83C'],
   network: reliable,
   situations: { [LED_AGAIN]: { atLeast: 1, of: 5 } },
+  avoidable: true,
   plan: (draw) =>
     Array.from({ length: ITERATIONS }, () => ({ ...drawIteration(draw), fate: drawFate(draw) })),
   async run(cluster, iterations) {

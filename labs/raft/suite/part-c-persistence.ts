@@ -123,6 +123,7 @@ const persistVote = defineTest<Cluster, number[]>({
   servers: 3,
   network: reliable,
   situations: { 'a voter crashed and restarted in the term of its vote': 'always' },
+  avoidable: true,
   plan: drawVoters,
   run: (cluster, voters) =>
     voteRounds(cluster, voters, { situation: 'a voter crashed and restarted in the term of its vote' }),

@@ -55,6 +55,7 @@ const sentAgain = defineTest<Cluster>({
     'a server that had led heard of a later term while its disk was writing': 'always',
     [LED_AGAIN]: 'always',
   },
+  avoidable: true,
   async run(cluster) {
     for (const absence of ABSENCES) {
       await cluster.agree(`before ${absence.missed}`, cluster.size, { retry: true });

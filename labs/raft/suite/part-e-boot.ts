@@ -27,6 +27,7 @@ const slowBoot = defineTest<Cluster, number[]>({
     'a voter was asked for its vote while it read its disk': 'always',
     'a follower was sent an entry while it read its disk': 'always',
   },
+  avoidable: true,
   plan: drawVoters,
   async run(cluster, voters) {
     await voteRounds(cluster, voters, {

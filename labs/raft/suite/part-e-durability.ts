@@ -80,6 +80,7 @@ const followerAck = defineTest<Cluster>({
   servers: 3,
   network: reliable,
   situations: { 'a follower crashed right after its acknowledgement had committed an entry': 'always' },
+  avoidable: true,
   async run(cluster) {
     const { leader, near, far } = await leaderWithOneFollower(cluster);
     cluster.world.useDisk(near, slow());
@@ -106,6 +107,7 @@ const ownEntry = defineTest<Cluster>({
   network: reliable,
   settings: { snapshots: true },
   situations: { 'a leader crashed right after it had committed an entry': 'always' },
+  avoidable: true,
   async run(cluster) {
     for (const other of ['none', 'before', 'after'] as const) {
       const { leader, near, far } = await leaderWithOneFollower(cluster);
@@ -166,6 +168,7 @@ const voteReply = defineTest<Cluster, number[]>({
   servers: 3,
   network: reliable,
   situations: { 'a voter crashed in the moment in which its vote had elected a leader': 'always' },
+  avoidable: true,
   plan: drawVoters,
   run: (cluster, voters) =>
     voteRounds(cluster, voters, {
@@ -191,6 +194,7 @@ const truncation = defineTest<Cluster>({
   situations: {
     'an overwritten server and the one that shares its old entries were left to elect': 'always',
   },
+  avoidable: true,
   async run(cluster) {
     for (let round = 0; round < TRUNCATION_ROUNDS; round++) await truncationRound(cluster, round);
     await cluster.agree('last', cluster.size, { retry: true });

@@ -20,6 +20,7 @@ const figure8 = defineTest<Cluster>({
   servers: 5,
   network: reliable,
   situations: { 'an entry of an old term lay on a majority, and was then overwritten': 'always' },
+  avoidable: true,
   async run(cluster) {
     await cluster.agree('first', cluster.size, { retry: true });
     for (let tries = 0; tries < TRIES && !(await figure8Once(cluster)); tries++) restartAll(cluster);

@@ -35,6 +35,7 @@ const earlierLeadership = defineTest<Cluster>({
   servers: 5,
   network: reliable,
   situations: { [SITUATION]: 'always', [REPLACED]: 'always' },
+  avoidable: true,
   async run(cluster) {
     for (const delayMs of [0, LATE_MS]) {
       await cluster.agree(`before ${delayMs}`, cluster.size, { retry: true });

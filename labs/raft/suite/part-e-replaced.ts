@@ -89,6 +89,7 @@ const replacedEnd = defineTest<Cluster>({
   servers: 3,
   network: reliable,
   situations: { 'a server whose log had become shorter asked for votes, and led': 'always' },
+  avoidable: true,
   async run(cluster) {
     await askWithShorterLog(cluster, await replaceEnd(cluster, 'asks'));
     recover(cluster);

@@ -55,6 +55,7 @@ const oldSnapshot = defineTest<Cluster>({
   network: reliable,
   settings,
   situations: { [NEWER]: 'always', [LONGER]: 'always' },
+  avoidable: true,
   async run(cluster) {
     for (let i = 0; i < SNAPSHOT_INTERVAL + 2; i++)
       await cluster.agree(`${i}`, cluster.size, { retry: true });
@@ -130,6 +131,7 @@ const undisturbed = defineTest<Cluster>({
   network: reliable,
   settings,
   situations: { 'a snapshot of an earlier term came to a server that had a later leader': 'always' },
+  avoidable: true,
   async run(cluster) {
     for (let i = 0; i < SNAPSHOT_INTERVAL + 2; i++)
       await cluster.agree(`${i}`, cluster.size, { retry: true });
@@ -191,6 +193,7 @@ const snapshotCrash = defineTest<Cluster, Outage[]>({
   network: reliable,
   settings,
   situations: { 'servers crashed right after they had taken snapshots': 'always' },
+  avoidable: true,
   plan: (draw) =>
     Array.from({ length: OUTAGES }, () => ({
       afterMs: Array.from({ length: 3 }, () => draw.integer(0, LONGEST_MS)),

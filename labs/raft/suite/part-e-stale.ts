@@ -229,6 +229,7 @@ const lastEntry = defineTest<Cluster>({
   servers: 3,
   network: reliable,
   situations: { 'a follower missed the last entry, and its leader went on leading': 'always' },
+  avoidable: true,
   async run(cluster) {
     const { world } = cluster;
     await cluster.agree('first', cluster.size, { retry: true });

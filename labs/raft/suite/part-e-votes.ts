@@ -24,6 +24,7 @@ const ownVote = defineTest<Cluster>({
   servers: 3,
   network: reliable,
   situations: { 'a candidate crashed in the moment in which it was elected': 'always' },
+  avoidable: true,
   async run(cluster) {
     for (let round = 0; round < OWN_VOTE_ROUNDS; round++) {
       await cluster.agree(`before ${round}`, cluster.size, { retry: true });

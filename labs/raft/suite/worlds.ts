@@ -260,6 +260,7 @@ function worldsTest(options: WorldsTest): Test<Cluster> {
     network: reliable,
     settings: { isDurable: true },
     situations: { [OVERLAP]: { atLeast: 3, of: 5 } },
+    avoidable: true,
     plan: (draw) => drawPlan(draw, options),
     world: worldOf,
     run: play,

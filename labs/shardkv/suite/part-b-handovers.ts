@@ -17,6 +17,7 @@ const uninformed = defineTest<Cluster, number[]>({
   network: reliable,
   settings: { groups: 2, clients: 3 },
   situations: { 'operations ended while the old owner could not know': 'always' },
+  avoidable: true,
   plan: (draw) => drawSeeds(draw, 3),
   async run(cluster, seeds) {
     const { servers } = cluster.group(1);

@@ -25,6 +25,7 @@ export const secondLeadership = defineTest<Cluster>({
   network: reliable,
   settings: { groups: 2 },
   situations: { [LED_AGAIN]: 'always', [ANSWERED]: 'always' },
+  avoidable: true,
   async run(cluster) {
     const client = cluster.client(0);
     const [mine, others] = [cluster.group(1).servers, cluster.group(2).servers];

@@ -128,6 +128,7 @@ function worldsTest({ id, title, points = 0, course = [], ...length }: WorldsTes
     servers: 3,
     network: reliable,
     situations: { [OVERLAP]: { atLeast: 3, of: 5 } },
+    avoidable: true,
     plan: (draw) => drawPlan(draw, length),
     world: (plan: Plan) => worldOf(plan, load),
     run: (cluster, plan) => play(cluster, plan, load),

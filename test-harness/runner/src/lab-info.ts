@@ -14,6 +14,8 @@ export interface LabInfo {
   readonly parts: readonly PartInfo[];
   /** Tests that others have replaced, which are in no part: see `Test.replacedBy`. */
   readonly replaced?: readonly TestInfo[];
+  /** See `Lab.costs`. */
+  readonly costs?: readonly (readonly string[])[];
   /** See `Lab.place`. */
   readonly place?: number;
   /** See `Lab.firstSteps`. */
@@ -44,4 +46,6 @@ export interface TestInfo {
   readonly replacedBy?: string;
   readonly course: readonly string[];
   readonly situations: Readonly<Record<string, 'always' | { readonly atLeast: number; readonly of: number }>>;
+  /** See `Test.avoidable`. */
+  readonly avoidable?: readonly string[];
 }

@@ -211,7 +211,7 @@ class SubmissionGrader {
       onRun: () => progress?.ran(submission.name),
     };
     const tested = await scoreLab(task);
-    const searched = await scoreSearch(task, tested.spentMs);
+    const searched = await scoreSearch(task, tested);
     this.spentMs += tested.spentMs + searched.spentMs;
     this.runs += tested.runs + searched.runs;
     const failures = [...tested.failures, ...searched.failures];

@@ -7,6 +7,7 @@ import type { Engine } from './runs/engine.ts';
 import { jobBase, testsOf, type Loaded, type ReferenceShelf } from './runs/implementation.ts';
 import { keyOf, runMany, type RunRequest, type RunsOutcome } from './runs/run-many.ts';
 import { assess, scoreBroken, type Evidence, type TestScore } from './points/score.ts';
+import { dividePoints, type UndividedScore } from './points/shares.ts';
 
 /** An implementation that is to be scored in one lab. */
 export interface LabTask {
@@ -27,6 +28,8 @@ export interface LabTask {
 export interface LabScores {
   /** In the order of the tests. */
   readonly scores: readonly TestScore[];
+  /** The tests that failed, from which a search learns which cost bounds are charged already. */
+  readonly undivided?: readonly UndividedScore[];
   readonly failures: readonly Failure[];
   readonly runs: number;
   /** Wall time that the runs took, in ms. */
@@ -100,7 +103,15 @@ class Scoring {
 
   async #finish(): Promise<LabScores> {
     const { engine, loaded, plan, grading, signal, known } = this.#task;
-    const scores = this.#tests.flatMap(({ score }) => score ?? []);
+    const undivided = this.#tests.flatMap(({ test, runs, defects, score }) =>
+      score === undefined || score.status !== 'fail' || defects.length > 0
+        ? []
+        : [{ test, runs, asked: plan.seedsOf(test.id), points: score.points }],
+    );
+    const divided = dividePoints(undivided, plan.lab.costs ?? [], grading.credit);
+    const scores = this.#tests.flatMap(({ score }) =>
+      score ? [{ ...score, ...divided.get(score.id) }] : [],
+    );
     const rows = this.#tests.flatMap(({ runs }) => runs);
     const failing = scores.flatMap(({ id, failure }) =>
       isShown(id, plan, grading)
@@ -115,7 +126,7 @@ class Scoring {
       suitesOf,
     });
     refuseFault(signal, defect);
-    return { scores, failures, runs: rows.length, spentMs: this.#spentMs };
+    return { scores, undivided, failures, runs: rows.length, spentMs: this.#spentMs };
   }
 
   #draw(progress: Progress): RunRequest {
@@ -173,7 +184,14 @@ class Scoring {
 
   #evidence({ test, runs, reference }: Progress): Evidence {
     const { plan, grading } = this.#task;
-    return { test, asked: plan.seedsOf(test.id), credit: grading.credit, runs, reference };
+    return {
+      test,
+      asked: plan.seedsOf(test.id),
+      credit: grading.credit,
+      costs: plan.lab.costs,
+      runs,
+      reference,
+    };
   }
 
   /**

@@ -1,16 +1,18 @@
 import { isShown } from './config/grading.ts';
 import { refuseFault, type LabScores, type LabTask } from './grade-lab.ts';
 import { assess } from './points/score.ts';
+import { dividePoints, failedAspect } from './points/shares.ts';
 import { recordFailures } from './runs/artefacts.ts';
 import { jobBase } from './runs/implementation.ts';
 
 /**
  * Searches a lab's drawn worlds for a run that breaks the code, if that is planned, and scores the search as a test.
  *
- * @param spentMs wall time that the submission's runs in this lab have taken before.
+ * @param tested the outcome of the submission's tests in this lab.
  * @throws `Error` after an interruption, and when our own machinery is at fault.
  */
-export async function scoreSearch(task: LabTask, spentMs: number): Promise<LabScores> {
+export async function scoreSearch(task: LabTask, tested: LabScores): Promise<LabScores> {
+  const { spentMs, undivided = [] } = tested;
   const { engine, plan, grading, signal, known, onPlanned, onRun } = task;
   if (plan.search === undefined) return { scores: [], failures: [], runs: 0, spentMs: 0 };
   const { test, runs: most } = plan.search;
@@ -36,7 +38,12 @@ export async function scoreSearch(task: LabTask, spentMs: number): Promise<LabSc
   if (assessment.next !== 'done') throw new Error('a search has no situations to come to');
   const [defect] = defects;
   const note = `In ${defects.length} of the search's runs the suite is at fault; they do not count`;
-  const score = { ...assessment.score, ...(defect && { note: `${note}: ${defect.message}` }) };
+  const { costs = [] } = plan.lab;
+  // A search that finds only a cost bound is scored like a general test, so that the bound is charged once.
+  const own = { test: { ...test, general: true }, runs: rows, asked: runs, points: 0 } as const;
+  const isCost = found !== undefined && failedAspect(found.row, costs) === 'cost';
+  const divided = isCost ? dividePoints([...undivided, own], costs, 'all-seeds').get(test.id) : undefined;
+  const score = { ...assessment.score, ...divided, ...(defect && { note: `${note}: ${defect.message}` }) };
   const isRecorded = found !== undefined && isShown(test.id, plan, grading);
   const failing = isRecorded ? [{ ...found.row, overrides: found.overrides }] : [];
   const worlds = loaded.lab.searched ?? [];

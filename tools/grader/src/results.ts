@@ -50,7 +50,7 @@ const test = z.strictObject({
   status: z
     .enum(['pass', 'fail', 'suite-fault'])
     .describe(
-      '`pass`: all points. `fail`: fewer, perhaps some. ' +
+      '`pass`: all points. `fail`: a run failed, or too few counted; the test may still earn points. ' +
         "`suite-fault`: the reference does not reach the test's situations either, or the test throws with it; " +
         'the points count for nobody.',
     ),

@@ -1,4 +1,4 @@
-import type { Lab, Part, Test } from '@lockstep/simulator/suite';
+import { avoidableSituations, type Lab, type Part, type Test } from '@lockstep/simulator/suite';
 import type { LabInfo, PartInfo, TestInfo } from '../lab-info.ts';
 
 /** The definition of a lab as data; paths are relative to the lab's folder. */
@@ -19,6 +19,7 @@ export function describeLab(lab: Lab): LabDescription {
     ...(replaced.length === 0 ? {} : { replaced: replaced.map(describeTest) }),
     ...(lab.place === undefined ? {} : { place: lab.place }),
     ...(lab.firstSteps === undefined ? {} : { firstSteps: describePart(lab.firstSteps) }),
+    ...(lab.costs === undefined ? {} : { costs: lab.costs }),
     scenarios: (lab.scenarios ?? []).map(describeTest),
     ...(lab.searched === undefined ? {} : { searched: lab.searched.map(describeTest) }),
   };
@@ -43,5 +44,6 @@ function describeTest(test: Test<unknown>): TestInfo {
     ...(test.replacedBy === undefined ? {} : { replacedBy: test.replacedBy }),
     course: test.course ?? [],
     situations: test.situations ?? {},
+    ...(test.avoidable === undefined ? {} : { avoidable: avoidableSituations(test) }),
   };
 }

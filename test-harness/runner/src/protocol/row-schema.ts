@@ -138,6 +138,7 @@ const testInfoSchema = z.strictObject({
   replacedBy: z.string().exactOptional(),
   course: z.array(name),
   situations: z.record(name, situationSchema),
+  avoidable: z.array(name).exactOptional(),
 });
 
 const partInfoSchema = z.strictObject({
@@ -159,6 +160,7 @@ export const labDescriptionSchema = z.strictObject({
   replaced: z.array(testInfoSchema).exactOptional(),
   place: count.exactOptional(),
   firstSteps: partInfoSchema.exactOptional(),
+  costs: z.array(z.array(text)).exactOptional(),
   scenarios: z.array(testInfoSchema),
   searched: z.array(testInfoSchema).exactOptional(),
 });

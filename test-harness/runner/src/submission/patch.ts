@@ -15,8 +15,8 @@ const bugSchema = z.strictObject({
   /** Kebab-case; unique among the bugs of a lab. */
   id: z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'must be kebab-case, like "grants-two-votes"'),
   title: z.string().min(1),
-  /** The properties that the bug may break. */
-  breaks: z.array(z.string().min(1)).min(1),
+  /** The properties that the bug may break. A correct variant of the reference leaves this out. */
+  breaks: z.array(z.string().min(1)).min(1).default([]),
   /** The mistake that people make here, and its effect. */
   why: z.string().min(1),
   /** The id of a lab below whose reference it changes; default: the lab's own reference. */

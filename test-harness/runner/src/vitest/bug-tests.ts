@@ -9,7 +9,7 @@ import type { LabInfo } from '../lab-info.ts';
 import type { Row } from '../protocol/job.ts';
 import { discoverLabs } from '../run/labs.ts';
 import { builtOrThrow, labById, layerBundles } from '../bundle/reference-bundles.ts';
-import type { Vitest } from './suite-tests.ts';
+import { judge, type Vitest } from './suite-tests.ts';
 import type { Violation } from '@lockstep/simulator/suite';
 
 /** The part of vitest that {@link catalogueTests} needs. */
@@ -65,6 +65,27 @@ export function testsOfBugs(
           throw new Error(`no table has the sentence "${message}"`);
       };
       vitest.test(title, body, BUG_TIMEOUT_MS);
+    }
+  });
+}
+
+/**
+ * Makes vitest tests of a lab's correct variants: the patches in labs/LAB/test/variants, in the format of bug files.
+ * A variant has to pass every test, except for the cost bounds that it lists under `breaks`. With `isSample`, the
+ * patches only have to apply.
+ */
+export async function variantTests(labId: string, vitest: CatalogueVitest): Promise<void> {
+  const labs = await discoverLabs();
+  const lab = labById(labs, labId);
+  const folder = join(lab.folder, 'test', 'variants');
+  const trials = new Trials(labs, lab);
+  vitest.describe('a correct variant of the reference', () => {
+    vitest.afterAll(async () => trials.close());
+    for (const name of readdirSync(folder)) {
+      const variant = parseBug(readFileSync(join(folder, name), 'utf8'), name);
+      if (vitest.isSample === true)
+        vitest.test(`${name} applies`, async () => void trials.changedBy(variant));
+      else vitest.test(`${name} passes the suite`, () => trials.expectPassed(variant), BUG_TIMEOUT_MS);
     }
   });
 }
@@ -133,6 +154,18 @@ class Trials {
       if (found !== undefined) return found;
     }
     throw new Error(`${bug.caughtBy} passes with the seeds ${SEEDS.join(', ')}`);
+  }
+
+  /** Throws unless a correct variant passes every test with the first seed. */
+  async expectPassed(variant: Bug): Promise<void> {
+    const bundles = await this.#bundlesWith(variant);
+    for (const test of this.#lab.parts.flatMap(({ tests }) => tests)) {
+      const job = { lab: this.#lab, ...bundles, runs: [{ test: test.id, seed: '1' }] };
+      const outcome = await runJob(job, () => undefined, { keeper: this.#keeper });
+      if (outcome.rows.some((row) => violationOf(variant, row).length > 0)) continue;
+      const complaint = judge(this.#lab, test, outcome, test.avoidable);
+      if (complaint !== undefined) throw new Error(`${test.id}: ${complaint}`);
+    }
   }
 
   async close(): Promise<void> {

@@ -53,7 +53,11 @@ export async function suiteTests(
     describe(`part ${part.id}: ${part.title}`, () => {
       for (const one of part.tests) {
         const name = one.id.slice(`${lab.id}/${part.id}/`.length);
-        test(name, async () => runOne(lab, one, seeds, bundles, keeper), seeds.length * SEED_TIMEOUT_MS);
+        test(
+          name,
+          async () => runOne(lab, one, seeds, bundles, keeper, impl === undefined),
+          seeds.length * SEED_TIMEOUT_MS,
+        );
       }
     });
   }
@@ -85,10 +89,12 @@ async function runOne(
   seeds: readonly string[],
   bundles: Bundles,
   keeper: ChildKeeper,
+  isReference: boolean,
 ): Promise<void> {
   const runs = seeds.map((seed) => ({ test: test.id, seed }));
   const outcome = await runJob({ lab, ...bundles, runs }, () => undefined, { keeper });
-  const complaint = judge(lab, test, outcome);
+  // The reference has to reach avoidable situations too, or nothing would show that the test works.
+  const complaint = judge(lab, test, outcome, isReference ? [] : test.avoidable);
   if (complaint !== undefined) throw new SuiteFailure(complaint);
 }
 
@@ -103,12 +109,18 @@ class SuiteFailure extends Error {
 }
 
 /** Why the runs of a test are no pass; `undefined` when they are. */
-export function judge(lab: LabInfo, test: TestInfo, { rows, internalError }: JobOutcome): string | undefined {
+export function judge(
+  lab: LabInfo,
+  test: TestInfo,
+  { rows, internalError }: JobOutcome,
+  excused: readonly string[] = [],
+): string | undefined {
   if (internalError !== undefined) return visibleLines(internalError);
   const failed = rows.filter(({ verdict }) => verdict.status === 'fail');
   const [first] = failed;
   if (first !== undefined) return describeFailure(lab, first, failed.length, rows.length);
   for (const [name, situation] of Object.entries(test.situations)) {
+    if (excused.includes(name)) continue;
     const without = rows.find(({ reached }) => !reached.includes(name));
     if (situation === 'always') {
       if (without !== undefined) return `void: seed ${without.seed} never reached "${name}"`;

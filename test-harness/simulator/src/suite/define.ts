@@ -13,6 +13,8 @@ export function defineLab<Driver, Script, Seen extends Observation>(
       }
       if (ids.has(test.id)) throw new TypeError(`two tests are called "${test.id}"`);
       ids.add(test.id);
+      const unknown = avoidableSituations(test).find((name) => test.situations?.[name] === undefined);
+      if (unknown !== undefined) throw new TypeError(`test "${test.id}" has no situation "${unknown}"`);
     }
   }
   for (const { id } of lab.scenarios ?? []) {
@@ -37,6 +39,14 @@ export function defineLab<Driver, Script, Seen extends Observation>(
     ...(firstSteps === undefined ? {} : { firstSteps: whole(firstSteps) }),
     ...(searched === undefined ? {} : { searched: searched.map(complete) }),
   };
+}
+
+/** The names of the situations of a test that a correct design may never reach. */
+export function avoidableSituations({
+  avoidable = [],
+  situations = {},
+}: Pick<Test<unknown>, 'avoidable' | 'situations'>): readonly string[] {
+  return avoidable === true ? Object.keys(situations) : avoidable;
 }
 
 /** The lab's part 0, if it has one. */

@@ -1,5 +1,5 @@
 /** The parts of a lab, a test and a run. */
-export { defineLab, definePart, defineTest } from './define.ts';
+export { avoidableSituations, defineLab, definePart, defineTest } from './define.ts';
 export { Interrupted, ViolationError } from './verdict.ts';
 export { violations } from './violations.ts';
 export type { Sentence, Value } from '@lockstep/linearizability';

@@ -47,6 +47,12 @@ export interface Lab<Driver = unknown, Script = unknown, Seen extends Observatio
    * `<lab>/search/<name>`.
    */
   readonly searched?: readonly Test<Script>[];
+  /**
+   * The bounds that measure cost (messages, bytes, time). Each entry lists the names that one bound has in different
+   * tests. A general test that fails on one keeps its points for safety and progress, and the bound is charged once.
+   * Exceeding a bound that isn't listed counts as a wrong answer.
+   */
+  readonly costs?: readonly (readonly string[])[];
   /** The machines of a test besides its servers (clients, say). */
   extraNodes?(test: Test<Script>): readonly NodeSpec[];
   /** Starts the implementation on one node; runs as an event of that node, at each boot. */
@@ -229,6 +235,11 @@ export interface Test<Script> {
    * `reached`.
    */
   readonly situations?: Readonly<Record<string, Situation>>;
+  /**
+   * The situations that a correct design may never reach; `true` means all of them. A run that passes without them
+   * earns the test's points, so the script itself must fail code that does nothing.
+   */
+  readonly avoidable?: true | readonly string[];
   /** Virtual time that the whole script may take, in ms. Default 120,000, the course's own limit. */
   readonly timeLimitMs?: number;
   readonly budget?: Partial<Budget>;

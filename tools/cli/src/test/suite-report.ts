@@ -1,4 +1,5 @@
-import { isVoid } from '@lockstep/grader/points/score';
+import { dividePoints } from '@lockstep/grader/points/shares';
+import { avoidedNote, isAvoidable, isVoid, missedSituations } from '@lockstep/grader/points/situations';
 import { nodeMajor, type Loaded } from '@lockstep/grader/runs/implementation';
 import { keyOf } from '@lockstep/grader/runs/run-many';
 import type { LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
@@ -38,6 +39,14 @@ const testReport = z.strictObject({
   part: z.string(),
   title: z.string(),
   points: z.number(),
+  earned: z
+    .number()
+    .exactOptional()
+    .describe('The points of a general test that failed and still earns some. Otherwise `status` decides.'),
+  note: z
+    .string()
+    .exactOptional()
+    .describe('Why the test earns points despite a failure or a missed situation.'),
   status: z.enum(['pass', 'fail', 'void', 'not-run']),
   passed: z.int().describe('Runs that passed and were not void.'),
   missing: z.array(z.string()).describe('Situations that a void run lacked.'),
@@ -77,9 +86,15 @@ export function makeReport(
   rows: readonly Row[],
 ): SuiteReport {
   const byRun = new Map(rows.map((row) => [keyOf(row), row]));
-  const reports = tests.map((test) => {
-    const own = seeds.flatMap((seed) => byRun.get(keyOf({ test: test.id, seed })) ?? []);
-    return makeTestReport(loaded.lab, test, seeds, own);
+  const scores = tests.map((test) => {
+    const runs = seeds.flatMap((seed) => byRun.get(keyOf({ test: test.id, seed })) ?? []);
+    const report = makeTestReport(loaded.lab, test, seeds, runs);
+    return { test, runs, report, asked: seeds.length, points: earnedBy(report) };
+  });
+  const divided = dividePoints(scores, loaded.lab.costs ?? [], 'all-seeds');
+  const reports = scores.map(({ report }) => {
+    const own = divided.get(report.id);
+    return own === undefined ? report : { ...report, earned: own.points, note: own.note };
   });
   const layers = Object.entries(loaded.layers).map(([id, { bundle }]) => [
     id,
@@ -94,11 +109,16 @@ export function makeReport(
     layers: Object.fromEntries(layers),
     seeds: [...seeds],
     points: {
-      earned: sum(reports.map(({ status, points }) => (status === 'pass' ? points : 0))),
+      earned: sum(reports.map(earnedBy)),
       possible: sum(reports.map(({ points }) => points)),
     },
     tests: reports,
   };
+}
+
+/** The points that a test has earned. */
+export function earnedBy({ status, points, earned }: TestReport): number {
+  return earned ?? (status === 'pass' ? points : 0);
 }
 
 function makeTestReport(
@@ -107,17 +127,21 @@ function makeTestReport(
   seeds: readonly string[],
   rows: readonly Row[],
 ): TestReport {
-  const always = Object.entries(test.situations).flatMap(([name, rule]) => (rule === 'always' ? [name] : []));
+  const missed = Object.keys(test.situations).filter((name) =>
+    rows.some((row) => missedSituations(test, row).includes(name)),
+  );
   const voided = rows.filter((row) => isVoid(test, row));
   const failed = rows.filter(({ verdict }) => verdict.status === 'fail');
+  const status = statusOf(rows.length, seeds.length, failed.length, voided.length);
   return {
     id: test.id,
     part: lab.parts.find(({ tests }) => tests.some(({ id }) => id === test.id))?.id ?? '',
     title: test.title,
     points: test.points,
-    status: statusOf(rows.length, seeds.length, failed.length, voided.length),
+    ...(status === 'pass' && missed.length > 0 ? { note: avoidedNote(missed) } : {}),
+    status,
     passed: rows.length - failed.length - voided.length,
-    missing: always.filter((name) => voided.some(({ reached }) => !reached.includes(name))),
+    missing: missed.filter((name) => !isAvoidable(test, name)),
     rare: rareSituations(test, rows),
     runs: rows.map((row) => makeRun(row, voided.includes(row))),
   };
@@ -131,7 +155,7 @@ function statusOf(runs: number, wanted: number, failed: number, voided: number):
 
 function rareSituations(test: TestInfo, rows: readonly Row[]): TestReport['rare'] {
   return Object.entries(test.situations).flatMap(([name, rule]) => {
-    if (rule === 'always') return [];
+    if (rule === 'always' || isAvoidable(test, name)) return [];
     const reached = rows.filter((row) => row.reached.includes(name)).length;
     // So many of so few is no reason to worry.
     const isFrequent = reached >= rule.atLeast || reached * rule.of >= rule.atLeast * rows.length;

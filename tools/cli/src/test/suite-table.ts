@@ -3,7 +3,7 @@ import { displayWidth, fit, headline, visibleText, wrap } from '@lockstep/test-h
 import { stripVTControlCharacters } from 'node:util';
 import { said, type Io } from '../shared/io.ts';
 import { count, formatPoints, outOf, renderTable } from '../shared/table.ts';
-import type { SuiteReport, TestReport } from './suite-report.ts';
+import { earnedBy, type SuiteReport, type TestReport } from './suite-report.ts';
 
 type Failed = Extract<TestReport['runs'][number]['verdict'], { readonly status: 'fail' }>;
 
@@ -50,6 +50,7 @@ export function showSuite(io: Io, lab: LabInfo, report: SuiteReport): void {
   const remarks = [
     ...(hasRoom ? [] : unwritten),
     ...(report.tests.some(({ status }) => status === 'void') ? [said(io, VOID)] : []),
+    ...report.tests.flatMap(({ id, note }) => (note === undefined ? [] : [`${id}: ${said(io, note)}`])),
   ];
   if (remarks.length > 0) io.out('');
   for (const line of remarks.flatMap((text) => wrap(text, io.columns))) io.out(line);
@@ -69,7 +70,7 @@ function testRow(io: Io, test: TestReport, room: number, hasRoom: boolean): stri
 
 /** All but the result. */
 function cellsOf(io: Io, test: TestReport): string[] {
-  const earned = test.status === 'pass' ? test.points : 0;
+  const earned = earnedBy(test);
   const points = test.points === 0 ? '' : outOf(io, formatPoints(earned), formatPoints(test.points));
   return [`  ${mark(io, test)} ${test.id}`, outOf(io, test.passed, test.runs.length), points];
 }

@@ -1,9 +1,10 @@
-import type { Row, RunDefect, TestInfo } from '@lockstep/test-harness/runner';
+import type { RunDefect, TestInfo } from '@lockstep/test-harness/runner';
 import type { Phrase } from '@lockstep/test-harness/trace';
 import { creditFor, wilson95, type Credit, type Interval } from './credit.ts';
+import { failedAspect, type Costs } from './shares.ts';
+import { avoidedNote, isAvoidable, isVoid, missedSituations, type ScoredRun } from './situations.ts';
 
-/** The facts of a run that scoring needs. */
-export type ScoredRun = Pick<Row, 'seed' | 'verdict' | 'reached' | 'notRun'>;
+export { isVoid, type ScoredRun };
 
 /** A failure as reports show it: the run's own, or one that only all runs together show. */
 export interface ScoredFailure {
@@ -24,8 +25,8 @@ export interface ScoredFailure {
 export interface TestScore {
   readonly id: string;
   /**
-   * `pass`: all points; `fail`: fewer, perhaps some. `suite-fault`: the reference does not reach the test's situations
-   * either, so the points count for nobody.
+   * `pass`: all points. `fail`: a run failed, or too few counted. `suite-fault`: the reference does not reach the
+   * test's situations either, so the points count for nobody.
    */
   readonly status: 'pass' | 'fail' | 'suite-fault';
   /** Not rounded, so that the points of all tests add up. */
@@ -48,7 +49,9 @@ export interface TestScore {
 
 /** Runs of one test, and what more is known about them. */
 export interface Evidence {
-  readonly test: Pick<TestInfo, 'id' | 'points' | 'situations'>;
+  readonly test: Pick<TestInfo, 'id' | 'points' | 'situations' | 'avoidable' | 'general'>;
+  /** The lab's cost bounds. */
+  readonly costs?: Costs | undefined;
   /** Seeds that were asked for. */
   readonly asked: number;
   readonly credit: Credit;
@@ -73,18 +76,24 @@ const MOST_TIMES = 4;
  * A situation marked `always` that a passing run lacks makes the run void, and another seed is drawn
  * for it. A situation wanted in k of n seeds that fewer than k runs had makes more seeds be drawn, up
  * to 4 n; where a run has failed, it is not waited for, as a run that fails ends early. What is then
- * still missing is held against the submission only if the reference, on the same seeds, has it.
+ * still missing is held against the submission only if the reference, on the same seeds, has it, and
+ * never if the situation is avoidable. `dividePoints` then divides the points of general tests.
  */
 export function assess(evidence: Evidence): Assessment {
-  const failed = evidence.runs.filter(({ verdict }) => verdict.status === 'fail');
-  const failing = failed.find(({ notRun }) => notRun !== true) ?? failed[0];
-  const isDecided = evidence.credit === 'all-seeds' || evidence.runs.some(({ notRun }) => notRun === true);
+  const { test, runs, credit, costs = [] } = evidence;
+  const failing = failureToShow(evidence);
+  const isAllLost = test.general !== true || runs.some((run) => failedAspect(run, costs) === 'safety');
+  const isDecided = (credit === 'all-seeds' && isAllLost) || runs.some(({ notRun }) => notRun === true);
   if (failing !== undefined && isDecided) return done(evidence, failedJudgement(failing));
   const more = seedsWanted(evidence, failing === undefined);
   if (more > 0) return { next: 'more', count: more };
   const missing = missingSituations(evidence, evidence.runs).filter(
     ({ rule }) => failing === undefined || rule === 'always',
   );
+  if (failing === undefined && missing.length > 0 && !lacksRequired(evidence)) {
+    const note = avoidedNote(missing.map(({ name }) => name));
+    return done(evidence, { status: 'pass', note, countsAvoided: true });
+  }
   if (missing.length > 0 && evidence.reference === undefined) {
     return { next: 'reference', seeds: evidence.runs.map(({ seed }) => seed) };
   }
@@ -97,6 +106,20 @@ export function assess(evidence: Evidence): Assessment {
   return done(evidence, judgement ?? { status: 'pass' }, evidence.asked);
 }
 
+/** The first failing run; of a general test, the first of those that cost most. */
+function failureToShow({ test, runs, costs = [] }: Evidence): ScoredRun | undefined {
+  const failed = runs.filter(({ verdict }) => verdict.status === 'fail');
+  const made = failed.filter(({ notRun }) => notRun !== true);
+  const first = (aspect: string): ScoredRun | undefined =>
+    test.general === true ? made.find((run) => failedAspect(run, costs) === aspect) : undefined;
+  return first('safety') ?? first('progress') ?? made[0] ?? failed[0];
+}
+
+/** True if the runs lack a situation that no correct design avoids. */
+function lacksRequired(evidence: Evidence): boolean {
+  return missingSituations(evidence, evidence.runs).some(({ name }) => !isAvoidable(evidence.test, name));
+}
+
 interface Missing {
   readonly name: string;
   readonly rule: 'always' | 'some';
@@ -105,12 +128,9 @@ interface Missing {
   readonly wanted: number;
 }
 
-/** A passing run without an `always` situation says nothing. */
-export function isVoid(test: Evidence['test'], run: ScoredRun): boolean {
-  if (run.verdict.status === 'fail') return false;
-  return Object.entries(test.situations).some(
-    ([name, rule]) => rule === 'always' && !run.reached.includes(name),
-  );
+/** True if a passing run should be replaced by another seed. Avoidable situations count too: they may hide a bug. */
+function missesSituation(test: Evidence['test'], run: ScoredRun): boolean {
+  return missedSituations(test, run).length > 0;
 }
 
 /**
@@ -143,7 +163,7 @@ export function scoreBroken(
 }
 
 function seedsWanted({ test, asked, runs }: Evidence, waitsForSome: boolean): number {
-  const counted = runs.filter((run) => !isVoid(test, run));
+  const counted = runs.filter((run) => !missesSituation(test, run));
   const forVoid = Math.min(asked - counted.length, asked * MOST_TIMES - runs.length);
   let wanted = Math.max(0, forVoid);
   if (!waitsForSome) return wanted;
@@ -155,7 +175,7 @@ function seedsWanted({ test, asked, runs }: Evidence, waitsForSome: boolean): nu
 }
 
 function missingSituations({ test, asked }: Evidence, runs: readonly ScoredRun[]): Missing[] {
-  const counted = runs.filter((run) => !isVoid(test, run));
+  const counted = runs.filter((run) => !missesSituation(test, run));
   return Object.entries(test.situations).flatMap(([name, rule]) => {
     const wanted = rule === 'always' ? asked : rule.atLeast;
     const reached = countReached(rule === 'always' ? runs : counted, name);
@@ -170,6 +190,8 @@ function countReached(runs: readonly ScoredRun[], name: string): number {
 type Judgement = Pick<TestScore, 'status' | 'failure' | 'note'> & {
   /** Nothing that was run counts: no run came to what the test is about. */
   readonly isWorthless?: boolean;
+  /** Runs that missed only avoidable situations count as passed. */
+  readonly countsAvoided?: boolean;
 };
 
 function judgeMissing(
@@ -178,7 +200,8 @@ function judgeMissing(
   reference: readonly ScoredRun[],
 ): Judgement {
   const unreachable = new Set(missingSituations(evidence, reference).map(({ name }) => name));
-  const own = missing.find(({ name }) => !unreachable.has(name));
+  const reachable = missing.filter(({ name }) => !unreachable.has(name));
+  const own = reachable.find(({ name }) => !isAvoidable(evidence.test, name)) ?? reachable[0];
   const total = evidence.runs.length;
   if (own === undefined) {
     const names = missing.map(({ name }) => `"${name}"`).join(', ');
@@ -221,14 +244,14 @@ function failedJudgement({ seed, verdict, notRun }: ScoredRun): Judgement {
 /** @param atLeast seeds that the share is of, if fewer counted: that the others were void is the code's own fault. */
 function done(
   evidence: Evidence,
-  { isWorthless, ...judgement }: Judgement,
+  { isWorthless, countsAvoided, ...judgement }: Judgement,
   atLeast = 0,
 ): Extract<Assessment, { next: 'done' }> {
   const { test, credit } = evidence;
   const made = evidence.runs.filter(({ notRun }) => notRun !== true);
   const skipped = evidence.runs.length - made.length;
   const failed = made.filter(({ verdict }) => verdict.status === 'fail').length;
-  const voided = made.filter((run) => isVoid(test, run)).length;
+  const voided = made.filter((run) => (countsAvoided === true ? isVoid : missesSituation)(test, run)).length;
   const passed = made.length - failed - voided;
   const total = Math.max(passed + failed + skipped, atLeast);
   const part = judgement.status === 'pass' ? 1 : isWorthless === true ? 0 : creditFor(credit, passed, total);

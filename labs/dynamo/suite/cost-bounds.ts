@@ -1,0 +1,10 @@
+/** The bounds that measure cost, each with the names that it has in different tests. See `Lab.costs`. */
+export const costBounds = [
+  ['bytes sent to make ten keys equal'],
+  ['bytes sent by equal copies'],
+  ['bytes on all disks, by those of the values'],
+  ['fullest disk, by the mean of all'],
+  ['bytes sent when a sixth server joins'],
+  ['bytes on disk after 200 keys were removed'],
+  ['bytes on disk for one key'],
+];

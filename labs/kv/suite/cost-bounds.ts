@@ -1,0 +1,20 @@
+/** The bounds that measure cost, each with the names that it has in different tests. See `Lab.costs`. */
+export const costBounds = [
+  ['Raft’s calls for a put, 64 at a time'],
+  ['calls for a put, one at a time', 'calls for a put'],
+  ['milliseconds for a put', 'ms for a put'],
+  ['Raft’s calls for a read, 64 at a time', 'Raft’s calls for a get, 64 at a time'],
+  ['Raft’s calls for a read, one at a time', 'Raft’s calls for a read', 'Raft’s calls for a get'],
+  ['writes to disks for a read', 'writes to disks for a get'],
+  [
+    'bytes of the snapshot',
+    'bytes of the snapshot for 100 more puts',
+    'bytes of the snapshot for a past client',
+  ],
+  [
+    'bytes taken over a planned restart',
+    'more bytes taken over a planned restart after 50 puts',
+    'bytes kept of a past client',
+  ],
+  ['bytes of Raft state on disk'],
+];

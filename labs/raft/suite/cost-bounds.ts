@@ -1,0 +1,14 @@
+/** The bounds that measure cost, each with the names that it has in different tests. See `Lab.costs`. */
+export const costBounds = [
+  ['calls in an idle second'],
+  ['more calls in an idle second than at first'],
+  ['disk writes in an idle second'],
+  ['ms for each command', 'ms for a command'],
+  ['disk writes for 20 commands', 'disk writes for 6 commands'],
+  ['bytes in all messages'],
+  ['calls for each of many commands'],
+  ['calls to catch up', 'calls for a server that was away'],
+  ['disk writes to catch up'],
+  ['bytes to catch up', 'bytes for a server that was away'],
+  ['bytes of Raft state on disk'],
+];

@@ -1,0 +1,12 @@
+/** The bounds that measure cost, each with the names that it has in different tests. See `Lab.costs`. */
+export const costBounds = [
+  ['bytes of Raft state on disk'],
+  ['bytes kept of what is over'],
+  ['bytes on the disk of a server that has no shard', 'bytes on the disks of all groups'],
+  ['ms for an operation on a shard that does not move'],
+  [
+    'calls of a server in a second at rest',
+    'calls a second of a server, with everything in place',
+    'calls a second of a server, while a group is down',
+  ],
+];

@@ -1,0 +1,119 @@
+import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
+import { creditFor, type Credit } from './credit.ts';
+import { isVoid, type ScoredRun } from './situations.ts';
+
+/*
+ * A general test judges safety, progress and cost in every run, so one small fault would take all of its points.
+ * This file divides those points, and makes sure that a cost bound takes points from one test only.
+ */
+
+/** How a general test's points are divided. */
+export const SHARES = { safety: 0.5, progress: 0.25, cost: 0.25 } as const;
+
+/** One of the things that a general test judges. */
+export type Aspect = keyof typeof SHARES;
+
+/** See `Lab.costs`. */
+export type Costs = NonNullable<LabInfo['costs']>;
+
+/** The simulator's limits on a run that goes on without getting anywhere. */
+const RUNAWAY: readonly string[] = ['bounded work', 'bounded traffic', 'bounded timers'];
+
+/**
+ * The first share that a run loses; it loses the later ones too. A crash, a hang or a wrong answer loses all three.
+ * Returns `undefined` for a run that passed.
+ */
+export function failedAspect({ verdict, notRun }: ScoredRun, costs: Costs): Aspect | undefined {
+  if (verdict.status === 'pass') return undefined;
+  if (notRun === true || verdict.notImplemented === true) return 'safety';
+  if (verdict.kind === 'liveness') return 'progress';
+  if (verdict.kind !== 'budget') return 'safety';
+  if (RUNAWAY.includes(verdict.property)) return 'progress';
+  return costOf(verdict.property, costs) === undefined ? 'safety' : 'cost';
+}
+
+/** The first of a cost bound's names, which identifies it across tests. */
+function costOf(name: string, costs: Costs): string | undefined {
+  return costs.find((names) => names.includes(name))?.[0];
+}
+
+/** A test with its runs, and the points that it earns if they aren't divided. */
+export interface UndividedScore {
+  readonly test: Pick<TestInfo, 'id' | 'points' | 'general' | 'situations' | 'avoidable'>;
+  readonly runs: readonly ScoredRun[];
+  /** The number of seeds that were asked for. */
+  readonly asked: number;
+  readonly points: number;
+}
+
+/** The points of a general test that failed and still earns some, with the reason. */
+export interface DividedScore {
+  readonly points: number;
+  readonly note: string;
+}
+
+/**
+ * Divides the points of the general tests among `scores`, which are in the order of the suite. Returns the tests whose
+ * points rise, by id.
+ *
+ * A cost bound is charged by a special test if one fails on it, and otherwise by the first general test that does.
+ */
+export function dividePoints(
+  scores: readonly UndividedScore[],
+  costs: Costs,
+  credit: Credit,
+): Map<string, DividedScore> {
+  const chargedBy = new Map<string, string>();
+  const divided = new Map<string, DividedScore>();
+  const special = scores.filter(({ test }) => test.general !== true);
+  for (const score of [...special, ...scores.filter(({ test }) => test.general === true)]) {
+    const { test, runs, points } = score;
+    if (points >= test.points) continue;
+    const result = test.general === true ? divide(score, costs, credit, chargedBy) : undefined;
+    if (result !== undefined && result.points > points) divided.set(test.id, result);
+    for (const cost of runs.flatMap((run) => exceededCost(run, costs) ?? []))
+      if (!chargedBy.has(cost)) chargedBy.set(cost, test.id);
+  }
+  return divided;
+}
+
+function exceededCost(run: ScoredRun, costs: Costs): string | undefined {
+  const { verdict } = run;
+  const isCost = verdict.status === 'fail' && failedAspect(run, costs) === 'cost';
+  return isCost ? costOf(verdict.property, costs) : undefined;
+}
+
+function divide(
+  { test, runs, asked }: UndividedScore,
+  costs: Costs,
+  credit: Credit,
+  chargedBy: ReadonlyMap<string, string>,
+): DividedScore | undefined {
+  const counted = runs.filter((run) => !isVoid(test, run));
+  const count = (aspect: Aspect | undefined): number =>
+    counted.filter((run) => failedAspect(run, costs) === aspect).length;
+  const passed = count(undefined);
+  const live = passed + count('cost');
+  // Code that does nothing is safe, so safety earns points only beside a run that made progress.
+  if (live === 0 || passed === counted.length) return undefined;
+  const chargers = counted.flatMap((run) => {
+    const cost = exceededCost(run, costs);
+    return (cost === undefined ? undefined : chargedBy.get(cost)) ?? [];
+  });
+  const total = Math.max(counted.length, asked);
+  const earned = {
+    safety: creditFor(credit, live + count('progress'), total),
+    progress: creditFor(credit, live, total),
+    cost: creditFor(credit, passed + chargers.length, total),
+  };
+  const share = SHARES.safety * earned.safety + SHARES.progress * earned.progress + SHARES.cost * earned.cost;
+  return { points: test.points * share, note: noteOn(earned, [...new Set(chargers)]) };
+}
+
+function noteOn(earned: Readonly<Record<Aspect, number>>, chargers: readonly string[]): string {
+  if (earned.safety < 1) return 'Runs that failed only on progress or cost keep part of their points.';
+  if (earned.progress < 1) return 'No run violated safety, so the test keeps its points for safety.';
+  if (earned.cost < 1)
+    return 'Only a cost bound was exceeded, so the test keeps its points for safety and progress.';
+  return `This bound has already cost points in ${chargers.join(', ')}, so it costs none here.`;
+}
