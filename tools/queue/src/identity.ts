@@ -5,13 +5,13 @@ import type { Engine } from '@lockstep/grader';
 import * as z from 'zod';
 import { digest } from './store.ts';
 
-/** The facts that have to be the same on two machines for their runs to be the same, to the byte. */
+/** Two machines must agree on these properties to produce identical runs. */
 export const identitySchema = z.strictObject({
-  /** The version of Lockstep, with a hash over the programs that make runs. */
+  /** Lockstep's version, plus a hash of the programs that execute runs. */
   lockstep: z.string(),
   nodeMajor: z.int(),
   processor: z.string(),
-  /** True if the system bounds a run's memory and stack: how code ends that exceeds them depends on it. */
+  /** True if the operating system limits a run's memory and stack. This affects how runaway code fails. */
   hasLimits: z.boolean(),
 });
 
@@ -34,12 +34,12 @@ export async function identityHere(engine: Engine, labs: readonly LabInfo[]): Pr
   };
 }
 
-/** The queue that machines of this kind share: others never see its jobs. */
+/** The name of the queue for machines with this identity. Other machines never see its jobs. */
 export function queueOf({ lockstep, nodeMajor, processor, hasLimits }: Identity): string {
   return `runs-${digest(JSON.stringify([lockstep, nodeMajor, processor, hasLimits])).slice(0, 16)}`;
 }
 
-/** How two machines differ, in words; `undefined` when they fit. */
+/** Describes how two machines differ, or returns `undefined` if they are compatible. */
 export function differenceOf(one: Identity, other: Identity): string | undefined {
   const wordsFor = ({ lockstep, nodeMajor, processor, hasLimits }: Identity): string[] => [
     `Lockstep ${lockstep}`,

@@ -1,5 +1,5 @@
 /**
- * Has workers on other machines make the runs of a grading, through BullMQ on Redis.
+ * Distributes a grading's runs to workers on other machines, using BullMQ and Redis.
  *
  * @packageDocumentation
  */

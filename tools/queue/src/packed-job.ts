@@ -11,31 +11,31 @@ import {
 import * as z from 'zod';
 import type { Store } from './store.ts';
 
-/** The settings of a job: all but its code. */
+/** Everything in a job except its code. */
 type Settings = Omit<Job, 'lab' | 'implementation' | 'layers' | 'references' | 'suites' | 'spentMs'>;
 
 const hashes = z.record(z.string(), z.string());
 
-/** A job as it lies in Redis: code by its hash. */
+/** A job as stored in Redis. It refers to code by hash. */
 const packedSchema = z.strictObject({
   lab: z.string(),
   implementation: z.string(),
   layers: hashes,
   references: hashes.exactOptional(),
   suites: z.array(z.string()),
-  /** The rest of the job: seeds, limits and the like. It is read by the very version that wrote it. */
+  /** Seeds, limits and other settings. They need no validation, because reader and writer are the same version. */
   settings: z.custom<Settings>((value) => typeof value === 'object' && value !== null),
 });
 
-/** A job that lies in Redis. */
+/** A job that is stored in Redis. */
 export interface Packed {
-  /** The hash of all that decides its outcome: the same job has the same one for every grader. */
+  /** A hash of the job's inputs. Every grader computes the same id for the same job. */
   readonly id: string;
-  /** Hashes of the code that it needs. */
+  /** Hashes of the code that the job needs. */
   readonly needs: readonly string[];
 }
 
-/** Puts a job into the store, with the code that it needs. */
+/** Stores a job and the code it needs. */
 export async function packJob(store: Store, job: Job): Promise<Packed> {
   const { lab, implementation, layers, references, suites = [], earlier = [], spentMs: _, ...rest } = job;
   const put = (bundle: Bundle): Promise<string> => store.put(JSON.stringify(bundle));
@@ -50,8 +50,8 @@ export async function packJob(store: Store, job: Job): Promise<Packed> {
     implementation: await put(implementation),
     layers: await putAll(layers),
     ...(references === undefined ? {} : { references: await putAll(references) }),
-    suites: await Promise.all(suites.map(async (path) => store.put(await suiteAlone(path)))),
-    settings: { ...rest, earlier: whatCounts(earlier) },
+    suites: await Promise.all(suites.map(async (path) => store.put(await bundledSuite(path)))),
+    settings: { ...rest, earlier: relevantRows(earlier) },
   };
   const id = await store.put(JSON.stringify(packed));
   const below = [...Object.values(packed.layers), ...Object.values(packed.references ?? {})];
@@ -59,10 +59,10 @@ export async function packJob(store: Store, job: Job): Promise<Packed> {
 }
 
 /**
- * Of earlier rows, what a job heeds: which tests have passed, and which runs took their process down. Without times,
- * which are never the same.
+ * Keeps only what a job reads from earlier rows: which tests passed, and which runs killed their process. Wall times
+ * are dropped because they would change the job's id.
  */
-function whatCounts(rows: readonly Row[]): Row[] {
+function relevantRows(rows: readonly Row[]): Row[] {
   const passed = new Set<string>();
   return rows.flatMap((row): Row[] => {
     const isPass = row.verdict.status === 'pass';
@@ -75,9 +75,9 @@ function whatCounts(rows: readonly Row[]): Row[] {
 }
 
 /**
- * The job of this id, to be run here; `undefined` when some of it has been dropped.
+ * Loads a job from the store. Returns `undefined` if part of it has expired.
  *
- * @param folder where its suites are written.
+ * @param folder where to write the job's suite files.
  */
 export async function unpackJob(
   store: Store,
@@ -133,25 +133,25 @@ async function writeSuite(store: Store, hash: string, folder: string): Promise<s
   return path;
 }
 
-/** The beginning of BullMQ's keys. */
+/** The prefix of BullMQ's keys. */
 export const QUEUE_PREFIX = 'lockstep';
 
-/** Times that workers begin a job which our own machinery fails to run; then the grader does it. */
+/** How often workers try a job that hits an internal error. After that, the grader runs it. */
 export const ATTEMPTS = 2;
 
-/** The data that BullMQ holds of a job. The rest lies in the store, under the job's id. */
+/** The data that BullMQ holds for a job. The rest is in the store, under the job's id. */
 export interface JobData {
-  /** Wall time that earlier jobs of the same code took, in ms. */
+  /** Wall time that earlier jobs for the same code took, in ms. */
   readonly spentMs: number;
 }
 
-/** The answer of a worker. */
+/** A worker's result. */
 export interface QueuedOutcome extends JobOutcome {
-  /** How long the job took, in ms, without the time in the queue. */
+  /** How long the job ran, in ms. Excludes time spent in the queue. */
   readonly wallMs: number;
 }
 
-/** The name under which the store has a job's result. */
+/** The store's key for a job's result. */
 export function resultOf(id: string): string {
   return `result-${id}`;
 }
@@ -159,17 +159,17 @@ export function resultOf(id: string): string {
 const made = new Map<string, Promise<string>>();
 
 /**
- * A file of hidden tests as one module that needs no other file of the teacher's. What it imports from Lockstep's
- * packages is found where it is run.
+ * Bundles a file of hidden tests with the teacher's files that it imports. The worker resolves imports of Lockstep's
+ * packages.
  */
-function suiteAlone(path: string): Promise<string> {
+function bundledSuite(path: string): Promise<string> {
   const known = made.get(path) ?? bundle(path);
   made.set(path, known);
   return known;
 }
 
 async function bundle(path: string): Promise<string> {
-  // The bundler is large, and most classes have no hidden tests.
+  // Imported lazily: esbuild is large, and most classes have no hidden tests.
   const esbuild = await import('esbuild');
   const { outputFiles } = await esbuild.build({
     entryPoints: [path],
@@ -182,7 +182,7 @@ async function bundle(path: string): Promise<string> {
     target: 'node20',
     charset: 'ascii',
     logLevel: 'silent',
-    // As the programs are bundled that run it.
+    // Must match the setting used for the programs that run the suite.
     tsconfigRaw: { compilerOptions: { useDefineForClassFields: false } },
   });
   return outputFiles[0]?.text ?? '';

@@ -2,27 +2,27 @@ import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import * as z from 'zod';
 import { identitySchema } from './identity.ts';
-import { whileThere } from './redis.ts';
+import { untilDisconnect } from './redis.ts';
 
 const partySchema = z.strictObject({
   role: z.enum(['grader', 'worker']),
   host: z.string(),
-  /** Jobs that it does at the same time. */
+  /** How many jobs it runs at once. */
   slots: z.int(),
-  /** Walls of its operating system around each process. */
+  /** The operating system's sandbox layers around each child process. */
   walls: z.array(z.string()).default([]),
   identity: identitySchema,
 });
 
-/** A grader or a worker, as the others see it. */
+/** What a grader or worker announces about itself. */
 export type Party = z.infer<typeof partySchema>;
 
-/** Time between two signs of life, in ms, unless told otherwise. */
+/** The default heartbeat interval, in ms. */
 export const BEAT_MS = 5000;
 
 const ALL = 'lockstep:parties';
 
-/** Tells the others at a queue who is here, and who they are. */
+/** Announces this process to the queue's other graders and workers, and tracks them. */
 export class Presence {
   readonly #redis: Redis;
   readonly #self: Party;
@@ -36,11 +36,10 @@ export class Presence {
     this.#beatMs = beatMs;
   }
 
-  /** @param onOthers called with all others, now and at each beat. */
+  /** @param onOthers receives the list of other processes now and after every heartbeat. */
   async start(onOthers: (others: readonly Party[]) => void): Promise<void> {
     const beat = async (): Promise<void> => onOthers(await this.#beat());
     await beat();
-    // While Redis is away, there is nothing to tell.
     this.#timer = setInterval(() => {
       if (this.#redis.status === 'ready') void beat().catch(() => undefined);
     }, this.#beatMs);
@@ -49,7 +48,7 @@ export class Presence {
   async end(): Promise<void> {
     clearInterval(this.#timer);
     if (this.#redis.status !== 'ready') return;
-    await whileThere(this.#redis, this.#redis.multi().del(this.#key).srem(ALL, this.#key).exec());
+    await untilDisconnect(this.#redis, this.#redis.multi().del(this.#key).srem(ALL, this.#key).exec());
   }
 
   async #beat(): Promise<Party[]> {

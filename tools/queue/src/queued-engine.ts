@@ -15,40 +15,40 @@ import {
   type Packed,
 } from './packed-job.ts';
 import { Presence, type Party } from './presence.ts';
-import { connect, onReconnect, placeOf, whileThere } from './redis.ts';
+import { connect, onReconnect, placeOf, untilDisconnect } from './redis.ts';
 import { KEEP_SECONDS, Store } from './store.ts';
 
-/** Time between two looks at jobs of which nothing was heard, in ms. */
+/** How often to poll pending jobs in case an event was lost, in ms. */
 const CHECK_MS = 30_000;
 
-/** How {@link queuedEngine} goes about it. */
+/** Options for {@link queuedEngine}. */
 export interface QueuedOptions {
   readonly url: string;
   readonly labs: readonly LabInfo[];
-  /** Told what the teacher should know, in sentences. */
+  /** Receives messages for the teacher. */
   readonly onNote: (sentence: string) => void;
-  /** Time between two looks at who is there, in ms. */
+  /** The heartbeat interval, in ms. */
   readonly beatMs?: number;
 }
 
-/** An engine whose runs are made by workers. */
+/** An engine that sends its runs to workers. */
 export interface QueuedEngine extends Engine {
-  /** Tells how many submissions can be graded at the same time, now and whenever workers come or go. */
+  /** Reports how many submissions to grade at once, now and whenever a worker joins or leaves. */
   watchJobs(onChange: (jobs: number) => void): void;
-  /** Walls of the operating system that all workers have which were there until now. */
+  /** The sandbox layers that all workers seen so far have in common. */
   walls(): readonly string[];
   close(): Promise<void>;
 }
 
 /**
- * The engine with its runs made by the workers at a queue; it still reads and bundles submissions itself. Rejects with
- * a `QueueProblem` when the queue can't be used.
+ * Wraps an engine so that workers execute its runs. Submissions are still read and bundled locally. Rejects with a
+ * `QueueProblem` if the queue is unusable.
  */
 export async function queuedEngine(engine: Engine, options: QueuedOptions): Promise<QueuedEngine> {
   const redis = await connect(options.url, options.onNote);
   const queue = new QueuedRuns(redis, await identityHere(engine, options.labs), options);
   await queue.start();
-  // The runner starts a process for each bundle, and there are more submissions at a time than cores here.
+  // Each bundle takes a process, and there are more submissions in flight than local cores.
   const here = new PQueue({ concurrency: availableParallelism() });
   return {
     ...engine,
@@ -65,7 +65,7 @@ export async function queuedEngine(engine: Engine, options: QueuedOptions): Prom
   };
 }
 
-/** A job whose outcome is awaited. */
+/** A pending job. */
 interface Awaited extends Packed {
   readonly job: Job;
   readonly settle: (outcome: QueuedOutcome | undefined) => void;
@@ -85,9 +85,9 @@ class QueuedRuns {
   readonly #awaited = new Map<string, Awaited>();
   readonly #outcomes = new Map<string, Promise<QueuedOutcome | undefined>>();
   readonly #said = new Set<string>();
-  /** Runs that all workers make at the same time; unknown at first. */
+  /** Total capacity of all workers, or -1 before the first heartbeat. */
   #slots = -1;
-  /** The walls that all workers have so far; unknown before the first. */
+  /** Undefined until the first worker appears. */
   #walls: readonly string[] | undefined;
   #onJobs: (jobs: number) => void = () => undefined;
   #timer: NodeJS.Timeout | undefined;
@@ -101,7 +101,7 @@ class QueuedRuns {
     this.#eventsRedis.on('error', () => undefined);
     const names = { prefix: QUEUE_PREFIX };
     this.#queue = new Queue(queueOf(identity), { ...names, connection: redis });
-    // From the oldest event that is kept: so none is missed that comes while this starts.
+    // Start at the oldest event so that we miss none during startup.
     const from = { lastEventId: '0' };
     this.#events = new QueueEvents(queueOf(identity), { ...names, ...from, connection: this.#eventsRedis });
     const self: Party = { role: 'grader', host: hostname(), slots: 0, walls: [], identity };
@@ -110,18 +110,18 @@ class QueuedRuns {
 
   async start(): Promise<void> {
     const place = placeOf(this.#options.url);
-    // Lost connections are told of below.
+    // `onReconnect` reports lost connections.
     this.#queue.on('error', () => undefined);
     this.#events.on('error', () => undefined);
-    const heed = ({ jobId }: { readonly jobId: string }): void =>
-      void this.#look(jobId).catch(() => undefined);
-    this.#events.on('completed', heed);
-    this.#events.on('failed', heed);
-    // Another grading has waited for the same job, and was faster.
-    this.#events.on('removed', heed);
+    const collect = ({ jobId }: { readonly jobId: string }): void =>
+      void this.#collect(jobId).catch(() => undefined);
+    this.#events.on('completed', collect);
+    this.#events.on('failed', collect);
+    // Another grading waited for the same job and removed it first.
+    this.#events.on('removed', collect);
     onReconnect(this.#redis, place, this.#options.onNote, () => this.#check());
     this.#timer = setInterval(() => this.#check(), CHECK_MS);
-    await this.#presence.start((others) => this.#heedOthers(others));
+    await this.#presence.start((others) => this.#updateWorkers(others));
   }
 
   get walls(): readonly string[] {
@@ -130,13 +130,13 @@ class QueuedRuns {
 
   watchJobs(onChange: (jobs: number) => void): void {
     this.#onJobs = onChange;
-    this.#tellJobs();
+    this.#reportCapacity();
   }
 
-  /** The job's outcome; `undefined` when no worker could do it. */
+  /** Returns the job's outcome, or `undefined` if no worker could run it. */
   async run(job: Job, signal: AbortSignal | undefined): Promise<QueuedOutcome | undefined> {
     if (signal === undefined) return this.#run(job, signal);
-    // A Redis that is away may never come back.
+    // Redis may never reconnect, so an abort must not wait for it.
     const stop = new AbortController();
     const stopped = new Promise<QueuedOutcome>((resolve) => {
       if (signal.aborted) resolve(INTERRUPTED);
@@ -152,7 +152,7 @@ class QueuedRuns {
   async #run(job: Job, signal: AbortSignal | undefined): Promise<QueuedOutcome | undefined> {
     if (signal?.aborted === true) return INTERRUPTED;
     const packed = await packJob(this.#store, job);
-    // Many submissions may want the same runs of the reference.
+    // Many submissions may need the same reference runs.
     const outcome = this.#outcomes.get(packed.id) ?? this.#ask(packed, job, signal);
     this.#outcomes.set(packed.id, outcome);
     return outcome;
@@ -161,8 +161,8 @@ class QueuedRuns {
   async close(): Promise<void> {
     clearInterval(this.#timer);
     await this.#presence.end();
-    await whileThere(this.#eventsRedis, this.#events.close());
-    await whileThere(this.#redis, this.#queue.close());
+    await untilDisconnect(this.#eventsRedis, this.#events.close());
+    await untilDisconnect(this.#redis, this.#queue.close());
     this.#eventsRedis.disconnect();
     this.#redis.disconnect();
   }
@@ -176,20 +176,21 @@ class QueuedRuns {
         signal?.addEventListener('abort', stop);
         this.#awaited.set(id, { ...packed, job, settle: resolve });
         this.#send(id, job)
-          .then(() => this.#look(id))
+          .then(() => this.#collect(id))
           .catch(reject);
       });
     } finally {
       signal?.removeEventListener('abort', stop);
       this.#awaited.delete(id);
       await this.#forget(id);
-      // Last: who wants the same job until then has this outcome, and does not rely on what is being dropped.
+      // Do this last. Until now, callers with the same job must share this outcome, because its data is being
+      // deleted.
       this.#outcomes.delete(id);
     }
   }
 
   async #send(id: string, { spentMs = 0 }: Job): Promise<void> {
-    // The result can be found for as long as its code is there.
+    // Keep the result as long as the code.
     const keep = { age: KEEP_SECONDS };
     await this.#queue.add('runs', { spentMs } satisfies JobData, {
       jobId: id,
@@ -199,14 +200,14 @@ class QueuedRuns {
     });
   }
 
-  /** Takes the outcome of a job, if there is one; puts the job there again, if Redis has lost it. */
-  async #look(id: string): Promise<void> {
+  /** Collects a finished job's outcome, or resubmits the job if Redis has lost it. */
+  async #collect(id: string): Promise<void> {
     const awaited = this.#awaited.get(id);
     if (awaited === undefined) return;
     const state = await this.#queue.getJobState(id);
     if (state === 'failed') {
       const { failedReason = '' } = (await this.#queue.getJob(id)) ?? {};
-      this.#sayOnce(`Runs that no worker could make are made here (${failedReason}).`);
+      this.#noteOnce(`No worker could run some of the jobs, so they run on this machine (${failedReason}).`);
       return awaited.settle(undefined);
     }
     if (state !== 'completed' && state !== 'unknown') return;
@@ -219,17 +220,17 @@ class QueuedRuns {
     await this.#send(id, awaited.job);
   }
 
-  /** Looks after everything that is awaited: an event may have been lost, and nothing of it may be dropped. */
+  /** Polls all pending jobs in case an event was lost, and keeps their data from expiring. */
   #check(): void {
     const check = async (): Promise<void> => {
       const all = [...this.#awaited.values()];
       await this.#store.keep(new Set(all.flatMap(({ id, needs }) => [id, ...needs])));
-      for (const { id } of all) await this.#look(id);
+      for (const { id } of all) await this.#collect(id);
     };
     if (this.#redis.status === 'ready') check().catch(() => undefined);
   }
 
-  /** A worker that is at it goes on, and puts its result where it is found if the grading goes on soon. */
+  /** Leaves an active job alone, so that a resumed grading can pick up its result. */
   async #forget(id: string): Promise<void> {
     if (this.#redis.status !== 'ready') return;
     try {
@@ -238,11 +239,11 @@ class QueuedRuns {
       await this.#queue.remove(id);
       await this.#store.drop(id, resultOf(id));
     } catch {
-      // It expires.
+      // The keys expire anyway.
     }
   }
 
-  #heedOthers(others: readonly Party[]): void {
+  #updateWorkers(others: readonly Party[]): void {
     const workers = others.filter(({ role }) => role === 'worker');
     let slots = 0;
     for (const { host, slots: own, walls, identity } of workers) {
@@ -250,22 +251,24 @@ class QueuedRuns {
       if (difference === undefined) {
         slots += own;
         this.#walls = (this.#walls ?? walls).filter((wall) => walls.includes(wall));
-      } else this.#sayOnce(`The worker on ${host} takes none of these jobs: it has ${difference}.`);
+      } else this.#noteOnce(`The worker on ${host} can't take these jobs: it has ${difference}.`);
     }
     if (slots === this.#slots) return;
     this.#slots = slots;
     const place = placeOf(this.#options.url);
     if (slots === 0)
-      this.#options.onNote(`No worker is there: start "lockstep worker --queue …" for ${place}.`);
-    this.#tellJobs();
+      this.#options.onNote(
+        `No workers are connected. Start one with "lockstep worker --queue …" for ${place}.`,
+      );
+    this.#reportCapacity();
   }
 
-  /** Twice as many as are run, so that no worker waits while the next submission is read. */
-  #tellJobs(): void {
+  /** Twice the workers' capacity, so that no worker idles while the next submission is read. */
+  #reportCapacity(): void {
     this.#onJobs(Math.max(2, 2 * this.#slots));
   }
 
-  #sayOnce(sentence: string): void {
+  #noteOnce(sentence: string): void {
     if (this.#said.has(sentence)) return;
     this.#said.add(sentence);
     this.#options.onNote(sentence);

@@ -1,21 +1,21 @@
 import { Redis } from 'ioredis';
 
-/** A queue that can't be used as it is. The message is a sentence that says what to do. */
+/** The queue is unusable. The message explains how to fix it. */
 export class QueueProblem extends Error {
   override readonly name = 'QueueProblem';
 }
 
-/** Settings without which Redis may lose jobs, with the values that keep them. */
+/** Redis may lose jobs unless these settings have safe values. */
 const SAFE_SETTINGS = {
   'maxmemory-policy': { safe: ['noeviction'], danger: 'drops keys when its memory is full' },
-  appendonly: { safe: ['yes'], danger: 'forgets everything when it is restarted' },
+  appendonly: { safe: ['yes'], danger: 'loses all data when it restarts' },
   appendfsync: {
     safe: ['everysec', 'always'],
-    danger: 'leaves it to the system when its log reaches the disk',
+    danger: "doesn't sync its log to disk",
   },
 } as const;
 
-/** Host and port of a queue, without its password. */
+/** The queue's host and port, without the password. */
 export function placeOf(url: string): string {
   const { host } = parse(url);
   return host;
@@ -30,8 +30,8 @@ function parse(url: string): URL {
     !isDecodable(parsed.password)
   )
     throw new QueueProblem(
-      'The queue has to be the address of a Redis, such as redis://127.0.0.1:6379 or redis://:PASSWORD@HOST:6379. ' +
-        'In a password, write %25 for %, %2F for /, %23 for #, %3F for ? and %40 for @.',
+      'The queue must be a Redis URL, such as redis://127.0.0.1:6379 or redis://:PASSWORD@HOST:6379. In a ' +
+        'password, write %25 for %, %2F for /, %23 for #, %3F for ? and %40 for @.',
     );
   return parsed;
 }
@@ -46,10 +46,9 @@ function isDecodable(text: string): boolean {
 }
 
 /**
- * Connects to a Redis that keeps what it is given. Once that has succeeded, a lost connection is made again, for as
- * long as it takes.
+ * Connects to Redis and checks that it persists its data. After that, the client reconnects indefinitely.
  *
- * @param onNote told what the server does not say about itself.
+ * @param onNote receives a warning if the server hides its settings.
  */
 export async function connect(url: string, onNote: (sentence: string) => void): Promise<Redis> {
   parse(url);
@@ -63,7 +62,7 @@ export async function connect(url: string, onNote: (sentence: string) => void): 
   redis.on('error', note);
   try {
     await redis.connect();
-    await refuseForgetful(redis, placeOf(url), onNote);
+    await requirePersistence(redis, placeOf(url), onNote);
     return redis;
   } catch (error) {
     redis.disconnect();
@@ -74,18 +73,18 @@ export async function connect(url: string, onNote: (sentence: string) => void): 
     });
   } finally {
     redis.off('error', note);
-    // Without a listener, a lost connection would end the process.
+    // An `error` event without a listener would crash the process.
     redis.on('error', () => undefined);
   }
 }
 
 function wordsFor(message: string): string {
-  if (message.startsWith('NOAUTH')) return 'it wants a password, as in redis://:PASSWORD@HOST:PORT';
+  if (message.startsWith('NOAUTH')) return 'it requires a password, as in redis://:PASSWORD@HOST:PORT';
   if (message.startsWith('WRONGPASS')) return 'the password is wrong';
   return message.replace(/\.+$/, '');
 }
 
-async function refuseForgetful(
+async function requirePersistence(
   redis: Redis,
   place: string,
   onNote: (sentence: string) => void,
@@ -98,35 +97,35 @@ async function refuseForgetful(
     if (value === undefined) unknown.push(wanted);
     else if (!safe.some((one) => one === value))
       throw new QueueProblem(
-        `The Redis at ${place} ${danger}, and jobs would be lost: set ${wanted} (it is ${value}).`,
+        `The Redis at ${place} ${danger}, so jobs could be lost. Set ${wanted} (it is ${value}).`,
       );
   }
   if (unknown.length > 0)
     onNote(
-      `The Redis at ${place} does not tell all of its settings. So that no jobs are lost, set ${unknown.join(', ')}.`,
+      `The Redis at ${place} hides some of its settings. To avoid losing jobs, set ${unknown.join(', ')}.`,
     );
 }
 
-/** The server's word on these settings: one that is rented may keep its configuration to itself. */
+/** Reads the settings from INFO and CONFIG. A hosted Redis may hide them. */
 async function settingsOf(redis: Redis): Promise<Readonly<Record<string, string | undefined>>> {
   const report = await redis.info();
-  const told = (field: string): string | undefined => new RegExp(`^${field}:(\\S+)`, 'm').exec(report)?.[1];
-  const log = told('aof_enabled');
+  const infoField = (field: string): string | undefined => new RegExp(`^${field}:(\\S+)`, 'm').exec(report)?.[1];
+  const log = infoField('aof_enabled');
   const settings: Record<string, string | undefined> = {
-    'maxmemory-policy': told('maxmemory_policy'),
+    'maxmemory-policy': infoField('maxmemory_policy'),
     appendonly: log === undefined ? undefined : log === '0' ? 'no' : 'yes',
   };
   try {
     for (const name of Object.keys(SAFE_SETTINGS))
       settings[name] = ((await redis.config('GET', name)) as string[])[1] ?? settings[name];
   } catch {
-    // CONFIG is forbidden, or not there.
+    // CONFIG is disabled or not permitted.
   }
   return settings;
 }
 
-/** Awaits the work for as long as Redis is there: one that is away may never come back to answer. */
-export async function whileThere(redis: Redis, work: Promise<unknown>): Promise<void> {
+/** Waits until the work finishes or the connection drops. Redis may never reconnect. */
+export async function untilDisconnect(redis: Redis, work: Promise<unknown>): Promise<void> {
   let stop = (): void => undefined;
   const lost = new Promise<void>((resolve) => {
     stop = resolve;
@@ -140,7 +139,7 @@ export async function whileThere(redis: Redis, work: Promise<unknown>): Promise<
   }
 }
 
-/** Says when the connection is lost, and when it is there again. */
+/** Reports when the connection drops and when it is restored. */
 export function onReconnect(
   redis: Redis,
   place: string,
@@ -149,14 +148,14 @@ export function onReconnect(
 ): void {
   let isLost = false;
   redis.on('close', () => {
-    // Each vain attempt closes a connection, too; the last one is closed by us.
+    // Every failed retry also emits `close`, and so does our own disconnect.
     if (isLost || redis.status === 'end') return;
     isLost = true;
-    onNote(`The connection to the Redis at ${place} is lost; it is tried again until it is there.`);
+    onNote(`Lost the connection to Redis at ${place}. Retrying until it is back.`);
   });
   redis.on('ready', () => {
     isLost = false;
-    onNote(`The Redis at ${place} is there again.`);
+    onNote(`Reconnected to Redis at ${place}.`);
     act();
   });
 }

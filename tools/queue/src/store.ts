@@ -6,23 +6,20 @@ import type { Redis } from 'ioredis';
 const compress = promisify(deflate);
 const decompress = promisify(inflate);
 
-/**
- * The time, in s, after which data is dropped that has not been needed: a grading that was killed leaves nothing behind
- * for long.
- */
+/** Unused data expires after this many seconds, so a killed grading leaves nothing behind for long. */
 export const KEEP_SECONDS = 3600;
 
-/** Texts in Redis, compressed, under the hashes of their contents: what many jobs need is there once. */
+/** Compressed texts in Redis, keyed by their hash. Code that many jobs share is stored once. */
 export class Store {
   readonly #redis: Redis;
-  /** The data that lies there by our doing, or was seen there, with the time. */
+  /** When we last wrote or refreshed each hash. */
   readonly #known = new Map<string, number>();
 
   constructor(redis: Redis) {
     this.#redis = redis;
   }
 
-  /** Puts a text there. @returns its hash, in hex. */
+  /** Stores a text and returns its hash in hex. */
   async put(text: string): Promise<string> {
     const hash = digest(text);
     const known = this.#known.get(hash);
@@ -32,18 +29,18 @@ export class Store {
     return hash;
   }
 
-  /** Puts a text there under a name of its own, such as that of the job whose result it is. */
+  /** Stores a text under a given name, such as a job's result key. */
   async putAs(name: string, text: string): Promise<void> {
     await this.#redis.set(keyOf(name), await compress(text), 'EX', KEEP_SECONDS);
   }
 
-  /** The text of this hash or name; `undefined` when it is not there any more. */
+  /** Returns the text with this hash or name, or `undefined` if it has expired. */
   async get(name: string): Promise<string | undefined> {
     const bytes = await this.#redis.getBuffer(keyOf(name));
     return bytes === null ? undefined : (await decompress(bytes)).toString();
   }
 
-  /** Keeps these for as long again. */
+  /** Resets the expiry time of these texts. */
   async keep(names: Iterable<string>): Promise<void> {
     const pipeline = this.#redis.pipeline();
     for (const name of names) {
@@ -58,7 +55,7 @@ export class Store {
     await this.#redis.unlink(...names.map(keyOf));
   }
 
-  /** Takes nothing for granted any more: Redis has lost something. */
+  /** Clears the cache of known hashes. Call this when Redis has lost data. */
   forget(): void {
     this.#known.clear();
   }

@@ -8,43 +8,43 @@ import type { Redis } from 'ioredis';
 import { differenceOf, identityHere, queueOf, type Identity } from './identity.ts';
 import { QUEUE_PREFIX, resultOf, unpackJob, type JobData, type QueuedOutcome } from './packed-job.ts';
 import { Presence, type Party } from './presence.ts';
-import { connect, onReconnect, placeOf, QueueProblem, whileThere } from './redis.ts';
+import { connect, onReconnect, placeOf, QueueProblem, untilDisconnect } from './redis.ts';
 import { Store } from './store.ts';
 
-/** A job whose worker has died so often is no worker's business any more: the grader does it. */
+/** If a job's worker dies more often than this, the grader runs the job itself. */
 const MAX_DEATHS = 2;
 
-/** Jobs in a row that could not be run here, for no reason of theirs: then the fault is this machine's. */
+/** After this many internal errors in a row, the worker assumes that its machine is broken. */
 const MAX_FAULTS = 3;
 
-/** Time between two looks for jobs whose worker gives no sign of life, in ms. */
+/** How often to check for jobs whose worker has stopped responding, in ms. */
 const STALLED_MS = 30_000;
 
-/** How {@link work} goes about it. */
+/** Options for {@link work}. */
 export interface WorkOptions {
   readonly url: string;
   readonly labs: readonly LabInfo[];
-  /** Jobs at the same time. */
+  /** How many jobs to run at once. */
   readonly jobs: number;
-  /** Ends the work: what is under way goes back to the queue. */
+  /** Stops the worker. Unfinished jobs go back to the queue. */
   readonly signal: AbortSignal;
-  /** Told what the person who started it should know, in sentences. */
+  /** Receives messages for the operator. */
   readonly onNote: (sentence: string) => void;
-  /** Told when it waits for jobs. */
+  /** Called once the worker is ready for jobs. */
   readonly onReady?: () => void;
-  /** Told of each job that is done. */
+  /** Called after each finished job. */
   readonly onDone?: (runs: number, wallMs: number) => void;
-  /** Default: what this machine is. */
+  /** Defaults to this machine's identity. */
   readonly identity?: Identity;
-  /** Time between two looks for jobs whose worker has died, in ms. */
+  /** How often to check for jobs whose worker has died, in ms. */
   readonly stalledMs?: number;
-  /** Time between two looks at who is there, in ms. */
+  /** The heartbeat interval, in ms. */
   readonly beatMs?: number;
 }
 
 /**
- * Makes runs for the gradings at a queue, until it is told to stop. Rejects with a `QueueProblem` when the queue can't
- * be used, or this machine can't run anything.
+ * Runs jobs from the queue until the signal aborts. Rejects with a `QueueProblem` if the queue is unusable or this
+ * machine can't run any job.
  */
 export async function work(engine: Engine, options: WorkOptions): Promise<void> {
   const redis = await connect(options.url, options.onNote);
@@ -60,7 +60,7 @@ export async function work(engine: Engine, options: WorkOptions): Promise<void> 
         const difference = role === 'grader' ? differenceOf(identity, wanted) : undefined;
         if (difference === undefined || said.has(host + difference)) continue;
         said.add(host + difference);
-        options.onNote(`This worker takes no jobs of the grading on ${host}: it has ${difference}.`);
+        options.onNote(`This worker can't take jobs from the grading on ${host}: it has ${difference}.`);
       }
     });
     onReconnect(redis, placeOf(options.url), options.onNote);
@@ -111,9 +111,9 @@ class QueueWorker {
     this.#options.onReady?.();
     await Promise.race([stopped, running]);
     const closed = this.#worker.close();
-    await whileThere(this.#redis, closed);
+    await untilDisconnect(this.#redis, closed);
     if (this.#redis.status !== 'ready') {
-      // Else it waits for a Redis that may never come back.
+      // Otherwise `close` waits for Redis to reconnect, possibly forever.
       this.#redis.disconnect();
       await this.#worker.disconnect();
     }
@@ -125,13 +125,13 @@ class QueueWorker {
   async #do(queued: Queued<JobData>, token: string | undefined): Promise<void> {
     const { id = '', data } = queued;
     const job = await unpackJob(this.#store, id, this.#options.labs, this.#folder);
-    if (job === undefined) throw new UnrecoverableError('its code is not in Redis any more');
+    if (job === undefined) throw new UnrecoverableError('its code has expired from Redis');
     const started = performance.now();
     const outcome = await this.#engine.runJob({ ...job, spentMs: data.spentMs }, () => undefined, {
       signal: this.#signal,
     });
     if (this.#signal.aborted) {
-      // If Redis is away, another worker finds it when its lock has run out.
+      // If Redis is down, another worker picks the job up when its lock expires.
       if (this.#redis.status === 'ready') await queued.moveToWait(token);
       throw new WaitingError();
     }
@@ -142,7 +142,7 @@ class QueueWorker {
     this.#options.onDone?.(outcome.search?.runs ?? outcome.rows.length, wallMs);
   }
 
-  /** Gives the job to others; and all further ones, if none can be run here. */
+  /** Fails the job so that another worker can try it. Repeated failures stop this worker. */
   #fail(reason: string): never {
     this.#faults++;
     if (this.#faults >= MAX_FAULTS) {

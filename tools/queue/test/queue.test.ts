@@ -17,12 +17,12 @@ const TESTS = [makeTest('toy/A/one', 10), makeTest('toy/A/two', 5, { split: { at
 const LAB = { ...makeLab(TESTS), searched: [makeTest('toy/search/worlds', 0)] };
 const SEARCH = { labs: { toy: { search: { runs: 30 } } } };
 const NAMES = ['ann', 'broken', 'cem', 'dot'];
-/** Some fail, some hang, and some never come to the situation, so that the reference is asked. */
+/** Some runs fail, some hang, and some miss their situation, which makes the grader run the reference. */
 const mixed: Script = ({ name, seed }) => {
   if (name === 'cem') return seed.startsWith('a') ? 'fail' : 'hang';
   return name === 'dot' ? 'pass' : { reached: ['split'] };
 };
-/** Workers that come, and that die, are noticed soon. */
+/** Short intervals, so that new and dead workers are noticed quickly. */
 const QUICK = { stalledMs: 100, beatMs: 50 };
 const HAS_REDIS = spawnSync('redis-server', ['--version']).status === 0;
 const WHY_NOT = HAS_REDIS ? '' : ' (left out: redis-server is not installed)';
@@ -76,7 +76,7 @@ describe.runIf(HAS_REDIS)(`runs made by workers at a queue${WHY_NOT}`, () => {
     return toJson(results);
   }
 
-  /** Grades by the queue; the grader's own engine does what no worker can. */
+  /** Grades through the queue. The local engine runs whatever the workers can't. */
   async function gradeByQueue(own = new ScriptedEngine([LAB], mixed), path = folder): Promise<string> {
     const onNote = (note: string): void => void notes.push(note);
     const queued = await queuedEngine(own, { url: server.url, labs: [LAB], onNote, beatMs: QUICK.beatMs });
@@ -87,7 +87,7 @@ describe.runIf(HAS_REDIS)(`runs made by workers at a queue${WHY_NOT}`, () => {
     }
   }
 
-  /** Has a worker begin, in this process. @returns its work, and the engine that it has. */
+  /** Starts a worker in this process. @returns its promise and its engine. */
   function startWorker(
     engine: Engine = new ScriptedEngine([LAB], mixed),
     options: Partial<WorkOptions> = {},
@@ -99,7 +99,7 @@ describe.runIf(HAS_REDIS)(`runs made by workers at a queue${WHY_NOT}`, () => {
     return done;
   }
 
-  /** A worker that calls this at the beginning of each job. */
+  /** A worker that calls the function at the start of each job. */
   function engineThat(onJob: (job: Job) => Promise<void>): ScriptedEngine {
     const engine = new ScriptedEngine([LAB], mixed);
     const runJob = engine.runJob.bind(engine);
@@ -110,7 +110,7 @@ describe.runIf(HAS_REDIS)(`runs made by workers at a queue${WHY_NOT}`, () => {
     return engine;
   }
 
-  test('give the results of a grading without a queue, and leave nothing there', async () => {
+  test('give the same results as a local grading, and leave nothing in Redis', async () => {
     const engines = [1, 2].map(() => new ScriptedEngine([LAB], mixed));
     for (const engine of engines) void startWorker(engine);
     const own = new ScriptedEngine([LAB], mixed);
@@ -123,7 +123,7 @@ describe.runIf(HAS_REDIS)(`runs made by workers at a queue${WHY_NOT}`, () => {
     redis.disconnect();
   });
 
-  test('a test that is at fault itself stops no worker, and is told of as without a queue', async () => {
+  test('a broken test stops no worker, and is reported as in a local grading', async () => {
     const faulty = (): ScriptedEngine => {
       const engine = new ScriptedEngine([LAB], mixed);
       engine.runJob = () => Promise.resolve({ rows: [], internalError: 'the harness failed', isOfRun: true });
@@ -135,7 +135,7 @@ describe.runIf(HAS_REDIS)(`runs made by workers at a queue${WHY_NOT}`, () => {
     await expect(working).resolves.toBeUndefined();
   });
 
-  /** A machine that dies of what it takes: nobody hears of it again. */
+  /** A worker that takes jobs and dies without a trace. */
   class DeadlyMachine {
     readonly #redis = new Redis(server.url, { maxRetriesPerRequest: null });
     readonly #worker = new Worker(queueOf(identity), null, {
@@ -146,13 +146,13 @@ describe.runIf(HAS_REDIS)(`runs made by workers at a queue${WHY_NOT}`, () => {
       maxStalledCount: 2,
     });
 
-    /** Dies of so many jobs. @returns how many it has taken. */
+    /** Dies on this many jobs. @returns how many it took. */
     async take(most: number): Promise<number> {
       await this.#worker.startStalledCheckTimer();
       for (let taken = 0; ;) {
         const job = await this.#worker.getNextJob('token');
         if (this.#worker.closing !== undefined) return taken;
-        // Of a job that has killed too many, BullMQ's workers say so without beginning it.
+        // BullMQ fails a job that has stalled too often without starting it.
         const { deferredFailure } = job ?? {};
         if (deferredFailure !== undefined)
           await job?.moveToFailed(new UnrecoverableError(deferredFailure), 'token').catch(() => undefined);
@@ -177,7 +177,7 @@ describe.runIf(HAS_REDIS)(`runs made by workers at a queue${WHY_NOT}`, () => {
     expect(own.jobs).toEqual([]);
   });
 
-  test('are given back by a worker that is interrupted', async () => {
+  test('go back to the queue when a worker is interrupted', async () => {
     const interrupt = new AbortController();
     const leaving = startWorker(
       engineThat(async () => interrupt.abort()),
@@ -191,7 +191,7 @@ describe.runIf(HAS_REDIS)(`runs made by workers at a queue${WHY_NOT}`, () => {
     expect(own.jobs).toEqual([]);
   });
 
-  test('are let go by a worker that is interrupted while Redis is away', async () => {
+  test('are abandoned by a worker that is interrupted while Redis is down', async () => {
     const away = await RedisServer.start();
     const interrupt = new AbortController();
     const engine = engineThat(async () => {
@@ -238,10 +238,10 @@ describe.runIf(HAS_REDIS)(`runs made by workers at a queue${WHY_NOT}`, () => {
     void startWorker(engine);
     expect(await gradeByQueue()).toBe(expected);
     expect(jobs).toBeGreaterThan(3);
-    expect(notes.join('\n')).toMatch(/is lost.*\n.*is there again/);
+    expect(notes.join('\n')).toMatch(/Lost the connection.*\n.*Reconnected/);
   });
 
-  test('are not given to a machine of another kind, and both are told', async () => {
+  test('are not sent to an incompatible machine, and both sides report it', async () => {
     const told = new Promise<string>((resolve) => {
       const other = { ...identity, nodeMajor: 18, processor: 'pdp11' };
       const engine = engineThat(() => Promise.reject(new Error('it has got a job')));
@@ -256,7 +256,7 @@ describe.runIf(HAS_REDIS)(`runs made by workers at a queue${WHY_NOT}`, () => {
     expect(notes.join('\n')).toContain(difference);
   });
 
-  test('go elsewhere when a machine can run nothing', async () => {
+  test('go to other workers when a machine is broken', async () => {
     const engine = new ScriptedEngine([LAB], mixed);
     engine.runJob = () => Promise.resolve({ rows: [], internalError: 'the disk is full' });
     const broken = startWorker(engine, { jobs: 1 });
@@ -275,7 +275,7 @@ describe.runIf(HAS_REDIS)(`runs made by workers at a queue${WHY_NOT}`, () => {
     },
   );
 
-  test('are refused without the right password, and made with it, whatever is in it', async () => {
+  test('need the right password, which may contain any character', async () => {
     const locked = await RedisServer.start({ requirepass: 'a/b#c%d?@' });
     const withPassword = (password: string): string => locked.url.replace('//', `//:${password}@`);
     await expect(startWorker(undefined, { url: withPassword('a%2Fb') })).rejects.toThrow(
@@ -303,13 +303,13 @@ describe.runIf(HAS_REDIS)(`runs made by workers at a queue${WHY_NOT}`, () => {
       ['maxmemory-policy', 'allkeys-lru', 'noeviction'],
       ['appendonly', 'no', 'yes'],
       ['appendfsync', 'no', 'everysec'],
-    ] as const)('whose %s is %s, also where only its report tells', async ([name, value, safe]) => {
+    ] as const)('whose %s is %s, even if only INFO shows it', async ([name, value, safe]) => {
       const tenant = connect(server.url.replace('//', '//tenant:rent@'), tell);
       (await tenant).disconnect();
       expect(notes).toEqual([expect.stringContaining('set appendfsync to everysec or always')]);
       await admin.config('SET', name, value);
       try {
-        const refusal = `set ${name} to ${safe}`;
+        const refusal = `Set ${name} to ${safe}`;
         await expect(connect(server.url, tell)).rejects.toThrow(refusal);
         if (name === 'appendfsync') return;
         await expect(connect(server.url.replace('//', '//tenant:rent@'), tell)).rejects.toThrow(refusal);

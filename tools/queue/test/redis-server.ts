@@ -6,10 +6,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 
-/** As in `redis.conf`; several words stand apart. */
+/** Settings as in `redis.conf`. Each word of a value is a separate item. */
 type Settings = Readonly<Record<string, string | readonly string[]>>;
 
-/** A Redis of a test's own, on a free port of this machine, with its files in a temporary folder. */
+/** A Redis server for one test, on a free local port and with its files in a temporary folder. */
 export class RedisServer {
   readonly port: number;
   readonly #folder = mkdtempSync(join(tmpdir(), 'lockstep-redis-'));
@@ -18,7 +18,7 @@ export class RedisServer {
 
   private constructor(port: number, settings: Settings) {
     this.port = port;
-    // A rewrite of the log is another process, which goes on to write when its server is killed.
+    // A log rewrite runs in a separate process that keeps writing after the server is killed.
     this.#settings = { appendonly: 'yes', 'auto-aof-rewrite-percentage': '0', ...settings };
   }
 
@@ -32,7 +32,7 @@ export class RedisServer {
     return `redis://127.0.0.1:${this.port}`;
   }
 
-  /** Takes the power away, and puts it on again. */
+  /** Kills the server and starts it again. */
   async restart(): Promise<void> {
     await this.stop();
     await this.#spawn();
