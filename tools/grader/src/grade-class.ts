@@ -14,8 +14,9 @@ import type { LabResult, Results, SubmissionResult, TestResult, Times } from './
 import type { TestScore } from './points/score.ts';
 import { checkLists } from './points/check-lists.ts';
 import { settle } from './points/settle.ts';
-import { locateEntry } from './class/entry.ts';
-import { matchClass, othersOf, type Identity, type MatchedClass } from './class/match.ts';
+import { locateEntry, misplacedWork } from './class/entry.ts';
+import { runningExtension } from './class/evidence.ts';
+import { matchClass, othersOf, type Absent, type Identity, type MatchedClass } from './class/match.ts';
 import { hashOfCode } from './class/plain-code.ts';
 import { placeOf } from './class/replacements.ts';
 import type { Submission } from './class/submissions.ts';
@@ -91,7 +92,7 @@ export async function gradeClass(
     Identity,
   ]): Promise<SubmissionResult> => {
     const began = Date.now();
-    const grader = new SubmissionGrader({ engine, references, grading, options, submission });
+    const grader = new SubmissionGrader({ engine, references, grading, options, submission, allLabs });
     const graded = await grader.grade();
     const notes = [...(submission.notes ?? []), ...grader.notes];
     const handin = { ...submission, notes, others: othersOf(identity, everybody.identities) };
@@ -104,8 +105,8 @@ export async function gradeClass(
   };
   options.progress?.begins?.(identities.size);
   const present = await queue.addAll([...identities].map((one) => () => gradeOne(one)));
-  const missing = absent.map(({ name, identity }) =>
-    settle(nothing(name, grading, everybody.doubt), identity, { notes: notesOnAbsent(identity) }, grading),
+  const missing = absent.map((one) =>
+    settle(nothing(one, grading, everybody.doubt), one.identity, {}, grading),
   );
   return {
     results: { ...describeGrading(grading), submissions: [...present, ...missing].sort(byName) },
@@ -135,6 +136,7 @@ export function describeGrading(grading: Grading): ResultsHeader {
 }
 
 interface SubmissionTask extends Pick<LabTask, 'engine' | 'references' | 'grading'> {
+  readonly allLabs: readonly LabInfo[];
   readonly options: GradeOptions;
   readonly submission: Submission;
 }
@@ -180,9 +182,12 @@ class SubmissionGrader {
     try {
       refuseFault(this.#task.options.signal, undefined);
       if (read instanceof Error) throw read;
-      if (!read.ok) return unscored(lab, 'refused', read.message);
+      if (!read.ok) return forReview(lab, 'refused', read.message);
       const { sources, folder, spelled, missing = '' } = locateEntry(lab, read.sources);
-      if (sources === undefined) return unscored(lab, 'missing', missing);
+      if (sources === undefined) {
+        const work = misplacedWork(lab, read.sources, this.#task.allLabs);
+        return work === undefined ? unscored(lab, 'missing', missing) : forReview(lab, 'missing', work);
+      }
       if (spelled !== undefined) this.notes.push(`${show(spelled)} was taken for ${lab.entry}.`);
       if (folder !== undefined) this.notes.push(`${lab.entry} was found in ${show(folder)}.`);
       this.code[lab.id] = hashOfCode(lab.entry, sources.files);
@@ -294,25 +299,23 @@ class SubmissionGrader {
 
 const NOTHING = 'Nothing was handed in.';
 
-/** If the platform knows a time, there was something: an export may have been made before, or unpacked in part. */
-function notesOnAbsent({ entries }: Identity): string[] {
-  return entries.some(({ handedIn = '' }) => /\d/.test(handedIn))
-    ? ['The class list says when something was handed in: is all here that was exported?']
-    : [];
+/**
+ * The result of a student without a submission. It is 0 only if nothing suggests that they handed in, or still may.
+ *
+ * @param doubt a reason that applies to the whole class.
+ */
+function nothing(absent: Absent, { plans, late }: Grading, doubt: string | undefined): SubmissionResult {
+  const { name, identity, evidence = doubt, isUnreadable } = absent;
+  const labs = plans.map(({ lab, late: own = late }) => {
+    const reason = evidence ?? runningExtension(identity.entries, own, Date.now());
+    if (reason === undefined) return unscored(lab, 'missing', NOTHING);
+    return forReview(lab, isUnreadable === true ? 'refused' : 'not-graded', reason);
+  });
+  return resultOf(name, labs);
 }
 
-/**
- * The result of a student who has handed in nothing.
- *
- * @param doubt why that is not certain: then nothing is held against them.
- */
-function nothing(name: string, { plans }: Grading, doubt: string | undefined): SubmissionResult {
-  return resultOf(
-    name,
-    plans.map(({ lab }) =>
-      doubt === undefined ? unscored(lab, 'missing', NOTHING) : unscored(lab, 'not-graded', doubt),
-    ),
-  );
+function forReview(lab: LabInfo, status: 'missing' | 'refused' | 'not-graded', reason: string): LabResult {
+  return { ...unscored(lab, status, reason), needsReview: true };
 }
 
 function resultOf(name: string, labs: LabResult[]): SubmissionResult {

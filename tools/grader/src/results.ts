@@ -82,6 +82,10 @@ const labResult = z.strictObject({
         '`not-graded`: our own fault, or interrupted, or the lists do not tell whether anything was handed in.',
     ),
   reason: z.string().exactOptional().describe('For every status but `graded`, in one sentence.'),
+  needsReview: z
+    .literal(true)
+    .exactOptional()
+    .describe('The student may have work that could not be found or read. Gradebooks get no score for it.'),
   hash: z.string().exactOptional().describe("SHA-256 over the submission's sources, in hex."),
   below: z
     .record(z.string(), z.string())
@@ -91,7 +95,7 @@ const labResult = z.strictObject({
   possible: z.number(),
   late: late
     .exactOptional()
-    .describe('Where the lab has a due date of its own; taken off the total, not here.'),
+    .describe('Present if any lab has its own due date. The penalty is taken off the total, not here.'),
   override: override.exactOptional(),
   tests: z.array(test).describe('Empty unless graded.'),
 });
@@ -110,7 +114,7 @@ const submission = z.strictObject({
     .describe('Whose it is, as the roster or the learning platform says; several for a group.'),
   status: z
     .enum(['graded', 'not-graded'])
-    .describe('`not-graded` when any of its labs is, and no override gives the total.'),
+    .describe('`not-graded` if a lab is not graded or needs review, unless an override sets the total.'),
   handedInAt: z.string().exactOptional().describe('ISO 8601, UTC.'),
   exportName: z
     .string()

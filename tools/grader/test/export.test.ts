@@ -55,8 +55,8 @@ beforeAll(async () => {
 /** The points of each student by the id of the platform; group mates have those of their group. */
 function pointsOf({ results }: GradedClass, scale: number): Record<string, number> {
   return Object.fromEntries(
-    results.submissions.flatMap(({ students = [], points }) =>
-      students.map(({ id }) => [id, points * scale]),
+    results.submissions.flatMap(({ students = [], status, points }) =>
+      status === 'graded' ? students.map(({ id }) => [id, points * scale]) : [],
     ),
   );
 }
@@ -77,7 +77,11 @@ describe('a gradebook that goes back', () => {
     );
     expect(rows.map((row) => row['Student'])).toContain("O'Connor, François");
     expect(rows.map((row) => row['Student'])).not.toContain('Student, Test');
-    expect(notes).toEqual(['Points are converted: 20 points here are 10 there.']);
+    expect(notes).toEqual([
+      'Points are converted: 20 points here are 10 there.',
+      expect.stringMatching(/^Not graded: 5012\. .*text\.html/),
+      expect.stringMatching(/^Not graded: 5013\. .*link\.html/),
+    ]);
   });
 
   test('to Canvas takes no excuse away, and tells old points and new ones', () => {
@@ -111,12 +115,12 @@ describe('a gradebook that goes back', () => {
   });
 
   test.each([
-    ['alone', () => moodle],
-    ['in teams', () => teams],
-  ])('to Moodle is its own worksheet, for those who work %s', (_, made) => {
+    ['alone', () => moodle, 39],
+    ['in teams', () => teams, 40],
+  ])('to Moodle is its own worksheet, for those who work %s', (_, made, count) => {
     const { results, roster } = made();
     const rows = rowsOf(write('moodle', { results, roster: roster.file }));
-    expect(rows).toHaveLength(40);
+    expect(rows).toHaveLength(count);
     expect(Object.keys(rows[0] ?? {})).toEqual(
       expect.arrayContaining(['Identifier', 'Last modified (grade)']),
     );

@@ -79,6 +79,7 @@ describe('a list that does not explain the submissions', () => {
   test('is doubted where most of them are of nobody, and nobody gets 0 points for that', async () => {
     const anonymous = [submission('aB3', 'anon'), submission('cD4', 'anon')];
     expect(match(GRADEBOOK, ...anonymous).doubt).toMatch(/^2 of 2 submissions are of nobody on the roster/);
+    for (const { name } of anonymous) toy.handIn(name);
     const grading = await makeToyGrading([TOY], { roster: { file: 'list.csv' } }, toy.folder);
     const engine = new ScriptedEngine([TOY], () => 'pass');
     const { results } = await gradeClass(engine, [TOY], anonymous, grading, { jobs: 1 });

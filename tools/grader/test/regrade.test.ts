@@ -201,8 +201,7 @@ describe('overrides and the roster', () => {
     toy.write('roster.csv', 'id,Handed in\nann,2026-10-01 20:00\nbob,-\ncyd,-\ndan,2026-10-01 20:00\n');
     toy.write('overrides.csv', 'student,test,points,reason\n');
     const graded = await grade(lists);
-    const noted = graded.results.submissions.filter(({ notes = [] }) => notes.join().includes('is all here'));
-    expect(noted.map(({ name }) => name)).toEqual(['dan']);
+    expect(['cyd', 'dan'].map((name) => rowOf(graded, name).status)).toEqual(['graded', 'not-graded']);
   });
 
   test('take off what lateness costs, after free days, and after overrides', async () => {

@@ -51,6 +51,8 @@ export interface Sources {
   readonly unread: ReadonlyMap<string, string>;
   /** Archives within, which are not unpacked: said only when there is no source. */
   readonly archives?: readonly string[];
+  /** Paths of the files that aren't sources, such as `raft.rar`. */
+  readonly ignored?: readonly string[];
   /** Of the files that come from elsewhere: libraries that may be imported by name. */
   readonly libraries?: Libraries;
 }
@@ -93,7 +95,7 @@ export class SourceCollector {
   readonly #files = new Map<string, string>();
   readonly #unread = new Map<string, string>();
   readonly #links = new Set<string>();
-  readonly #archives: string[] = [];
+  readonly #ignored: string[] = [];
   /** Paths as they were spelled. */
   readonly #spellings = new Set<string>();
   readonly #what: string;
@@ -119,7 +121,7 @@ export class SourceCollector {
 
   /** A file that is not read. */
   ignore(path: string): void {
-    if (ARCHIVE_NAME.test(path)) this.#archives.push(path);
+    this.#ignored.push(path);
   }
 
   /** Refuses a path that is too long, or that has a name in it that is. */
@@ -208,7 +210,9 @@ export class SourceCollector {
     };
     const links = [...this.#links].filter((path) => path.startsWith(prefix));
     const unread = new Map([...this.#unread, ...links.map((path) => [path, LINK] as const)]);
-    return { name, root, files: unwrap(this.#files), unread: unwrap(unread), archives: this.#archives };
+    const archives = this.#ignored.filter((path) => ARCHIVE_NAME.test(path));
+    const ignored = this.#ignored.map((path) => (path.startsWith(prefix) ? path.slice(prefix.length) : path));
+    return { name, root, files: unwrap(this.#files), unread: unwrap(unread), archives, ignored };
   }
 
   #wrapping(): string {

@@ -44,6 +44,7 @@ export function showClass(io: Io, { results: all, updated }: FolderGrade, out: s
   const others = all.submissions.length - results.submissions.length;
   if (others > 0) io.out(said(io, `${count(others, 'other result')} as before`));
   showNotes(io, results.submissions);
+  showReviews(io, results.submissions);
   io.out('');
   io.out(said(io, `Report:  ${join(out, 'report.html')}`));
   io.out(said(io, `Results: ${join(out, 'results.json')}`));
@@ -67,6 +68,20 @@ function showNotes(io: Io, submissions: readonly SubmissionResult[]): void {
     io.out(said(io, `${count(names.size - SHOWN.notes, 'further note')} in the report`));
 }
 
+/** Prints in full why students get no score, because the table cuts long reasons short. */
+function showReviews(io: Io, submissions: readonly SubmissionResult[]): void {
+  const names = new Map<string, string[]>();
+  for (const { name, status, labs } of submissions) {
+    const reason = labs.find(({ needsReview }) => needsReview === true)?.reason;
+    if (status === 'not-graded' && reason !== undefined)
+      names.set(reason, [...(names.get(reason) ?? []), name]);
+  }
+  if (names.size === 0) return;
+  io.out('');
+  io.out(said(io, 'These students get no score in the gradebook until you review them:'));
+  for (const [reason, all] of names) io.out(visibleText(`${all.join(', ')}: ${said(io, reason)}`));
+}
+
 /** One submission in a line, for progress. */
 export function scoreLine(io: Io, { status, points, possible, labs }: SubmissionResult): string {
   const reason = labs.find((lab) => lab.reason !== undefined)?.reason?.split('\n')[0];
@@ -75,9 +90,9 @@ export function scoreLine(io: Io, { status, points, possible, labs }: Submission
   return said(io, score) + (reason === undefined ? '' : ` (${visibleText(said(io, reason))})`);
 }
 
-function pointsOf(io: Io, { status, points, possible }: LabResult): string {
+function pointsOf(io: Io, { status, needsReview, points, possible }: LabResult): string {
   const { colors } = io;
-  if (status === 'not-graded') return colors.yellow('?');
+  if (status === 'not-graded' || needsReview === true) return colors.yellow('?');
   const text = outOf(io, formatPoints(points), formatPoints(possible));
   if (points === possible) return colors.green(text);
   return points === 0 ? colors.red(text) : colors.yellow(text);

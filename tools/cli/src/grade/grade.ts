@@ -283,7 +283,9 @@ function settle(
   }
   const differences = expected === undefined ? [] : compareWithExpected(results, expected);
   if (expected !== undefined) showDifferences(io, differences);
-  if (results.submissions.some(({ status }) => status === 'not-graded')) {
+  // A file that the student got wrong also leaves a row ungraded, but that is no failure of the command.
+  const ungraded = results.submissions.filter(({ status }) => status === 'not-graded');
+  if (ungraded.some(({ labs }) => labs.some(({ status }) => status === 'not-graded'))) {
     const what = 'some submissions could not be graded, and not for a reason of theirs; see the table.';
     io.err(`lockstep: ${said(io, what)}`);
     return EXIT.fault;

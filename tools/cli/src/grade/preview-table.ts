@@ -23,6 +23,8 @@ export function showPreview(io: Io, { submissions, runs, known, estimatedMs }: P
   io.out(
     said(io, `${ready} to grade, ${missing} missing, ${refused} refused, ${late} late; nothing was graded`),
   );
+  const open = submissions.filter(({ status }) => status === 'not-graded').length;
+  if (open > 0) io.out(said(io, `${open} will get no score in the gradebook until you review them`));
   const [more, time, beside] = [count(runs, 'run'), duration(estimatedMs / jobs), count(jobs, 'job')];
   io.out(
     known === 0

@@ -15,6 +15,7 @@ export function addResults(program: Command, io: Io, settle: (status: number) =>
     .option('--student <id>', 'only this student’s, by any name, number or address; may be repeated', collect)
     .option('--roster <file>', 'the gradebook that the platform gave out, which takes the points back')
     .option('--column <name>', 'the column of the gradebook that the points go into')
+    .option('--lab <lab>', 'export only this lab\'s points, or "all" for the total; repeatable', collect)
     .option('--encoding <name>', 'the encoding of the gradebook, where it is not in Unicode')
     .action(async (format: string | undefined, options: ExportOptions) => {
       const { exportCommand } = await import('./export.ts');

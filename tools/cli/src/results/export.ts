@@ -24,6 +24,7 @@ export interface ExportOptions {
   readonly student?: readonly string[];
   readonly roster?: string;
   readonly column?: string;
+  readonly lab?: readonly string[];
   readonly encoding?: string;
 }
 
@@ -73,12 +74,14 @@ function make(
         );
   }
   const results = student === undefined ? folder.results : only(folder.results, student);
-  const { roster, column, encoding } = options;
+  const { roster, column, lab, encoding } = options;
   try {
     return exportResults(format, {
       results,
       times: folder.times,
       env: process.env,
+      isExcerpt: results.submissions.length < folder.results.submissions.length,
+      ...(lab === undefined ? {} : { labs: lab }),
       ...(speech === undefined ? {} : { speech }),
       ...(roster === undefined ? {} : { roster }),
       ...(column === undefined ? {} : { column }),

@@ -5,7 +5,7 @@ import type { LabInfo } from '@lockstep/test-harness/runner';
 import { exportNameOf, readExportNames, type ExportName } from './export-names.ts';
 import { METADATA, readGradescope, type GradescopeEntry } from './gradescope.ts';
 import { looseFiles, type LooseFile } from './loose-files.ts';
-import { ownNames } from './renamed-files.ts';
+import { ownNames, withLowerExtension } from './renamed-files.ts';
 import type { Person, Submission } from './submission.ts';
 import { isUnpacked } from './class-archive.ts';
 
@@ -32,6 +32,7 @@ export class ClassFolder {
   readonly #entries: ReadonlySet<string>;
   readonly #gradescope: ReadonlyMap<string, GradescopeEntry>;
   readonly #piles = new Map<string, Pile>();
+  readonly #strays: string[] = [];
 
   constructor(folder: string, labs: readonly LabInfo[]) {
     this.#folder = folder;
@@ -62,7 +63,10 @@ export class ClassFolder {
 
   #sort(item: Dirent, known: ExportName | undefined): void {
     const isArchive = item.isFile() && ARCHIVE_NAME.test(item.name);
-    if (known === undefined && !item.isDirectory() && !isArchive) return;
+    if (known === undefined && !item.isDirectory() && !isArchive) {
+      this.#strays.push(item.name);
+      return;
+    }
     const name = known?.id ?? (isArchive ? item.name.replace(ARCHIVE_NAME, '') : item.name);
     // A folder and an archive of the same name are two submissions, unless a platform says whose they are.
     const key = known === undefined ? item.name : `${known.id} of ${known.platform}`;
@@ -70,7 +74,7 @@ export class ClassFolder {
     this.#piles.set(key, pile);
     if (known !== undefined) pile.exports.push(known);
     const path = join(this.#folder, item.name);
-    const file = known?.file ?? '';
+    const file = withLowerExtension(known?.file ?? '');
     // Moodle makes a folder for each way of handing in; that of typed text is there even when nothing was typed.
     if (known?.typed !== undefined) pile.typed.push(path);
     else if (item.isDirectory()) pile.folders.push(path);
@@ -98,6 +102,7 @@ export class ClassFolder {
       ...(known?.handedInAt === undefined ? {} : { handedInAt: known.handedInAt }),
       ...(pile.exports.some(({ isLate }) => isLate === true) ? { isMarkedLate: true as const } : {}),
       ...(notes.length === 0 ? {} : { notes }),
+      ...(this.#strays.length === 0 ? {} : { strays: this.#strays }),
       ...this.#handin(name, { ...pile, files }),
     };
   }
@@ -195,7 +200,7 @@ function list(paths: readonly string[]): string {
 export function archiveWithin(folder: string): string {
   const items = readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !isIgnored(name));
   const archives = items.filter((item) => item.isFile() && ARCHIVE_NAME.test(item.name));
-  const hasMore = items.some((item) => item.isDirectory() || /\.m?ts$/.test(item.name));
+  const hasMore = items.some((item) => item.isDirectory() || /\.m?ts$/i.test(item.name));
   const [archive] = archives;
   return archive !== undefined && archives.length === 1 && !hasMore ? join(folder, archive.name) : folder;
 }

@@ -1,7 +1,9 @@
-import { show } from '@lockstep/test-harness/load';
+import { ARCHIVE_NAME, show } from '@lockstep/test-harness/load';
 import type { Sources } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { posix } from 'node:path';
+import { UNREADABLE_WORK } from './evidence.ts';
+import { squeeze } from './names.ts';
 
 /** The folder that `lockstep new` makes for a lab in a clone of the course. */
 export function workFolder({ id }: Pick<LabInfo, 'id'>): string {
@@ -60,6 +62,36 @@ function locate(lab: LabInfo, sources: Sources): Located {
   if (names.length === 0 && archive !== undefined)
     return { missing: `There is no ${entry}, but another archive, ${show(archive)}: hand in what is in it.` };
   return { missing: describeMissing(entry, names, folder === undefined ? [] : [folder, ...others]) };
+}
+
+/** Files that a repository or an editor brings along. They are no sign of work. */
+const BOILERPLATE =
+  /(^|\/)(readme[^/]*|licen[cs]e[^/]*|thumbs\.db|desktop\.ini|[^/]*\.(config\.\w+|d\.ts|md|json|ya?ml|lock))$/i;
+
+/**
+ * For a submission without the lab's entry file, names the files that may contain the work all the same: `raft.rar`,
+ * `my-raft.ts`, or two `raft.ts`. Returns `undefined` if there are none.
+ *
+ * @param labs all labs. If the submission has work for another lab, most of its files belong to that lab.
+ */
+export function misplacedWork(lab: LabInfo, sources: Sources, labs: readonly LabInfo[]): string | undefined {
+  const code = [...sources.files.keys(), ...sources.unread.keys()];
+  const others = labs.filter((other) => locateEntry(other, sources).sources !== undefined);
+  const isOfLab = (path: string, { id }: LabInfo): boolean =>
+    squeeze(posix.basename(path)).includes(squeeze(id));
+  const isCandidate = (path: string): boolean => {
+    // The course's own files are in every clone of it.
+    if (COURSE.test(path) || path.startsWith('docs/') || BOILERPLATE.test(path)) return false;
+    if (others.length === 0) return true;
+    if (others.some((other) => isOfLab(path, other))) return false;
+    return isOfLab(path, lab) || ARCHIVE_NAME.test(path) || UNREADABLE_WORK.test(path);
+  };
+  const candidates = [...code, ...(sources.ignored ?? [])].filter(isCandidate);
+  if (candidates.length === 0) return undefined;
+  const { missing = '' } = locateEntry(lab, sources);
+  if (candidates.some((path) => missing.includes(show(path)))) return missing;
+  const names = candidates.slice(0, 3).map((path) => show(path));
+  return `There is no ${lab.entry}, but the submission has ${names.join(', ')}.`;
 }
 
 function within(sources: Sources, folder: string): Sources {

@@ -20,6 +20,8 @@ export const METADATA = 'submission_metadata.yml';
 export interface GradescopeEntry {
   readonly students: readonly Person[];
   readonly handedInAt?: string;
+  /** The end of an extension, in ISO 8601. For a group it is the latest of any member. */
+  readonly extendedTo?: string;
 }
 
 /**
@@ -75,10 +77,25 @@ function asText(value: string | number | null | undefined): string | undefined {
 /** The file that Gradescope puts beside the folder with the one submission that an autograder is to grade. */
 const ONE_METADATA = 'submission_metadata.json';
 
+const dates = z.looseObject({ due_date: z.string().nullish() }).nullish();
+
 const metadataSchema = z.looseObject({
   created_at: z.string(),
-  users: z.array(z.looseObject({ name: z.string().nullish(), email: z.string().nullish() })),
+  assignment: dates,
+  users: z.array(
+    z.looseObject({ name: z.string().nullish(), email: z.string().nullish(), assignment: dates }),
+  ),
 });
+
+/** Every student has a due date. It is an extension only if it is later than the assignment's. */
+function extensionIn({
+  assignment,
+  users,
+}: z.infer<typeof metadataSchema>): Pick<GradescopeEntry, 'extendedTo'> {
+  const dueMs = (of: z.infer<typeof dates>): number => Date.parse(of?.due_date ?? '') || 0;
+  const latest = Math.max(0, ...users.map((user) => dueMs(user.assignment)));
+  return latest > dueMs(assignment) ? { extendedTo: new Date(latest).toISOString() } : {};
+}
 
 /**
  * The students and the time of the submission that an autograder of Gradescope has; `undefined` when the folder is none
@@ -100,6 +117,7 @@ export function readAutograder(submission: string): GradescopeEntry | undefined 
       if (id === '') return [];
       return [{ id, ...(name ? { name } : {}), ...(email ? { email } : {}) }];
     }),
+    ...extensionIn(parsed.data),
     ...(Number.isNaN(time.getTime()) ? {} : { handedInAt: time.toISOString() }),
   };
 }

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { earlierName } from './renamed-files.ts';
+import { earlierName, withLowerExtension } from './renamed-files.ts';
 
 /** A file that lies in the class's folder by itself, without a platform's name. */
 export interface LooseFile {
@@ -10,7 +10,7 @@ export interface LooseFile {
   readonly file: string;
 }
 
-const CODE = /(?<!\.d|\.test|\.config)\.m?ts$/;
+const CODE = /(?<!\.d|\.test|\.config)\.m?ts$/i;
 /** The characters between a student's part of a name and the file's. */
 const BETWEEN = /^[-_. ]+/;
 
@@ -37,9 +37,10 @@ export function looseFiles(
   const owners = [...found.values()].map(({ owner }) => owner).sort((a, b) => b.length - a.length);
   const [only, ...others] = entries;
   for (const name of names) {
-    if (found.has(name) || !/\.(m?ts|json)$/.test(name)) continue;
+    if (found.has(name) || !/\.(m?ts|json)$/i.test(name)) continue;
     const owner = owners.find((one) => name.startsWith(one) && BETWEEN.test(name.slice(one.length)));
-    if (owner !== undefined) found.set(name, { owner, file: name.slice(owner.length).replace(BETWEEN, '') });
+    if (owner !== undefined)
+      found.set(name, { owner, file: withLowerExtension(name.slice(owner.length).replace(BETWEEN, '')) });
     else if (code.includes(name))
       found.set(name, {
         owner: name.replace(CODE, ''),

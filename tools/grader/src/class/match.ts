@@ -1,6 +1,8 @@
 import { show } from '@lockstep/test-harness/load';
 import { findInRoster, type Roster, type RosterEntry } from '../config/roster.ts';
 import { plainKey } from '../config/tables.ts';
+import { evidenceInList, mentions, UNREADABLE_WORK } from './evidence.ts';
+import { squeeze, withoutZeros, wordsOf } from './names.ts';
 import type { Person, Submission } from './submissions.ts';
 
 /*
@@ -22,6 +24,10 @@ export interface Identity {
 export interface Absent {
   readonly name: string;
   readonly identity: Identity;
+  /** Why the student may have handed something in after all. */
+  readonly evidence?: string;
+  /** The evidence is a file of theirs in a format that can't be graded. */
+  readonly isUnreadable?: true;
 }
 
 /** All students of a class. */
@@ -35,23 +41,119 @@ export interface MatchedClass {
 /** Finds the students of each submission, and those without one. */
 export function matchClass(submissions: readonly Submission[], roster: Roster): MatchedClass {
   const clones = matchClones(submissions, roster);
+  const groups = new Groups(submissions, roster);
+  const strays = [...new Set(submissions.map((one) => one.strays ?? NO_STRAYS))].flat();
+  const owners = new Map(strays.map((file) => [file, ownerOf(file, roster)]));
+  const work = strays.filter((file) => UNREADABLE_WORK.test(file));
+  const claimed = new Set<string>();
   const identities = new Map(
-    submissions.map((submission) => [submission, identify(submission, roster, clones.get(submission))]),
+    submissions.map((submission) => {
+      const found = identify(submission, roster, groups, clones.get(submission));
+      const own = work.filter(
+        (file) =>
+          found.entries.some((entry) => entry === owners.get(file)) || startsWith(file, submission.name),
+      );
+      for (const file of own) claimed.add(file);
+      const notes = own.map(
+        (file) => `${show(file)} was ignored: it isn't TypeScript, a zip or a tar archive.`,
+      );
+      return [submission, { ...found, notes: [...found.notes, ...notes] }];
+    }),
   );
   const present = new Set([...identities.values()].flatMap(({ entries }) => entries));
+  const missing = roster.filter((entry) => !present.has(entry));
   const taken = new Set(submissions.map(({ name }) => name));
-  const absent = roster
-    .filter((entry) => !present.has(entry))
-    .map((entry) => ({
+  const clues = cluesIn(identities, roster);
+  const absent = missing.map((entry): Absent => {
+    const isOwn = (file: string): boolean =>
+      owners.get(file) === undefined
+        ? !claimed.has(file) && mentions(stemOf(file), entry, UNREADABLE_WORK.test(file))
+        : owners.get(file) === entry;
+    const files = strays.filter(isOwn);
+    const evidence = files.length > 0 ? unreadable(files) : evidenceFor(entry, clues, missing);
+    return {
       name: taken.has(entry.id) ? `${entry.id} (${entry.name ?? 'absent'})` : entry.id,
       identity: { students: [personOf(entry)], keys: entry.keys, entries: [entry], notes: [] },
-    }));
-  const doubt = roster.length === 0 ? undefined : doubtOf(identities);
-  return { identities, absent, ...(doubt === undefined ? {} : { doubt }) };
+      ...(evidence === undefined ? {} : { evidence }),
+      ...(files.length > 0 ? { isUnreadable: true } : {}),
+    };
+  });
+  const isNamed = (file: string): boolean => absent.some(({ evidence }) => evidence?.includes(show(file)));
+  const unclaimed = work.filter((file) => !claimed.has(file) && !isNamed(file));
+  const doubt = roster.length === 0 ? undefined : doubtOf(identities, groups);
+  return {
+    identities,
+    absent: [...absent, ...rowsFor(unclaimed)],
+    ...(doubt === undefined ? {} : { doubt }),
+  };
+}
+
+const NO_STRAYS: readonly string[] = [];
+
+function stemOf(file: string): string {
+  return file.replace(/(\.(tar|ts))?\.\w+$/i, '');
+}
+
+function startsWith(file: string, name: string): boolean {
+  return file.startsWith(name) && /^[-_. ]/.test(file.slice(name.length));
+}
+
+function ownerOf(file: string, roster: Roster): RosterEntry | undefined {
+  return findInRoster(roster, [stemOf(file), ...numbersIn(stemOf(file))]);
+}
+
+function unreadable(files: readonly string[]): string {
+  const names = files.map((file) => show(file)).join(', ');
+  return `Only TypeScript files and zip or tar archives can be graded. This student handed in ${names}.`;
+}
+
+/** An unreadable file of an unknown student gets a row of its own, so that it isn't overlooked. */
+function rowsFor(files: readonly string[]): Absent[] {
+  return [...new Set(files.map(stemOf))].map((name) => ({
+    name,
+    identity: { students: [], keys: new Set([plainKey(name)]), entries: [], notes: [] },
+    evidence: unreadable(files.filter((file) => stemOf(file) === name)),
+    isUnreadable: true,
+  }));
+}
+
+/** A submission that may belong to a student who seems to have none. */
+interface Clue {
+  readonly submission: Submission;
+  /** The student whose number is on the submission, although it doesn't count for them. */
+  readonly sender: RosterEntry | undefined;
+  readonly isUnmatched: boolean;
+}
+
+function cluesIn(identities: ReadonlyMap<Submission, Identity>, roster: Roster): Clue[] {
+  return [...identities].flatMap(([submission, { entries }]) => {
+    const isUnmatched = entries.length === 0;
+    const ids = submission.students.map(({ id }) => id);
+    // Moodle numbers groups and students separately, so a matched group's number says nothing about a student.
+    const isTelling = isUnmatched || submission.platform === 'Canvas';
+    const sender = isTelling ? findInRoster(roster, ids) : undefined;
+    const isOutsider = sender !== undefined && !entries.includes(sender);
+    return isUnmatched || isOutsider ? [{ submission, sender, isUnmatched }] : [];
+  });
+}
+
+function evidenceFor(entry: RosterEntry, clues: readonly Clue[], missing: Roster): string | undefined {
+  const clue = clues.find(({ submission: { platform, students, handin }, sender, isUnmatched }) => {
+    const names = students.length === 0 ? [handin.name] : students.flatMap(namesOf);
+    return sender === entry || (isUnmatched && mentions(names.join(' '), entry, platform === undefined));
+  });
+  if (clue !== undefined) {
+    const name = show(clue.submission.exportName ?? clue.submission.name);
+    return clue.isUnmatched
+      ? `${name} may be this student's work, but the class list doesn't confirm it. Add the student's id to its name.`
+      : `${name} has this student's id, but the class list puts them in another group. Check the groups.`;
+  }
+  const mates = entry.group === undefined ? [] : missing.filter(({ group }) => group === entry.group);
+  return [entry, ...mates].map(evidenceInList).find((evidence) => evidence !== undefined);
 }
 
 /** The reason not to take those for absent whose work was not found. */
-function doubtOf(identities: ReadonlyMap<Submission, Identity>): string | undefined {
+function doubtOf(identities: ReadonlyMap<Submission, Identity>, known: Groups): string | undefined {
   const all = [...identities];
   const namesOfSome = (some: typeof all): string =>
     `${some
@@ -64,7 +166,20 @@ function doubtOf(identities: ReadonlyMap<Submission, Identity>): string | undefi
       `${unknown.length} of ${all.length} submissions are of nobody on the roster (${namesOfSome(unknown)}): ` +
       'is it the list of this class? Canvas names nobody as long as an assignment is anonymous.'
     );
-  const groups = all.filter(([submission, { entries }]) => isOfUnknownGroup(submission, entries));
+  const isGroupWork = all.some(([submission]) => known.membersOf(submission).length > 0);
+  const groups = all.filter(
+    ([submission, { entries }]) =>
+      known.membersOf(submission).length === 0 && isOfUnknownGroup(submission, entries),
+  );
+  const unlisted = [
+    ...(isGroupWork ? unknown : []),
+    ...groups.filter(([, { entries }]) => entries[0]?.group !== undefined),
+  ];
+  if (unlisted.length > 0)
+    return (
+      `The class list has no group for ${namesOfSome(unlisted)}. A group may have been renamed, or its members ` +
+      'may have moved. Correct the groups in the class list.'
+    );
   if (groups.length === 0) return undefined;
   return (
     `Canvas has work of groups here (${namesOfSome(groups)}), and no list says who is in them: export the group set ` +
@@ -79,8 +194,8 @@ function isOfUnknownGroup(
 ): boolean {
   const [only, ...others] = entries;
   if (platform !== 'Canvas' || only?.name === undefined || others.length > 0) return false;
-  if (only.group !== undefined || person?.name === undefined) return false;
-  const title = plain(person.name);
+  if (person?.name === undefined) return false;
+  const title = squeeze(person.name);
   return !wordsOf(only.name).some((word) => title.includes(word));
 }
 
@@ -91,10 +206,24 @@ export function othersOf(identity: Identity, all: ReadonlyMap<Submission, Identi
   );
 }
 
-function identify(submission: Submission, roster: Roster, clone: readonly RosterEntry[] = []): Identity {
+function identify(
+  submission: Submission,
+  roster: Roster,
+  groups: Groups,
+  clone: readonly RosterEntry[] = [],
+): Identity {
   const people = submission.students.length > 0 ? submission.students : [{ id: submission.handin.name }];
-  const group = clone.length > 0 ? clone : membersOf(submission, people, roster);
-  if (group.length > 0) return identityOf(submission, people, group.map(personOf), group, []);
+  const group = clone.length > 0 ? clone : groups.membersOf(submission);
+  if (group.length > 0) {
+    const sender = submission.platform === 'Canvas' ? findInRoster(roster, [people[0]?.id ?? '']) : undefined;
+    if (sender === undefined || group.includes(sender))
+      return identityOf(submission, people, group.map(personOf), group, []);
+    const who = sender.name ?? sender.id;
+    const note = `${who} handed this in, but has left the group. It counts for the current members.`;
+    // The sender's id must not select this row for --student or an override.
+    const keys = new Set(group.flatMap((entry) => [...entry.keys]));
+    return { students: group.map(personOf), entries: group, notes: [note], keys };
+  }
   const notes: string[] = [];
   const isNameless = submission.students.length === 0;
   const found = people.map((person) => {
@@ -142,22 +271,45 @@ function identityOf(
   };
 }
 
-/**
- * The members of the group that handed this in. Moodle calls the submission by the group's name and number. So does
- * Canvas, with the number of one member.
- */
-function membersOf(
-  { name, platform, students }: Submission,
-  [person]: readonly Person[],
-  roster: Roster,
-): readonly RosterEntry[] {
-  if (platform === 'Gradescope' || students.length > 1) return [];
-  const title = plain(person?.name ?? name);
-  const members = roster.filter(({ group }) => group !== undefined && plain(group) === title);
-  if (platform !== 'Canvas' || members.length === 0) return members;
-  const sender = findInRoster(roster, person === undefined ? [] : [person.id]);
-  // A student in no group hands in under their own name.
-  return sender !== undefined && !members.includes(sender) ? [] : members;
+/** Finds the members of the group that a submission is named after. */
+class Groups {
+  readonly #roster: Roster;
+  readonly #members = new Map<string, RosterEntry[]>();
+  readonly #titles: ReadonlySet<string>;
+
+  constructor(submissions: readonly Submission[], roster: Roster) {
+    this.#roster = roster;
+    this.#titles = new Set(submissions.map(titleOf));
+    for (const entry of roster) {
+      const title = squeeze(entry.group ?? '');
+      if (title !== '') this.#members.set(title, [...(this.#members.get(title) ?? []), entry]);
+    }
+  }
+
+  /** Moodle names a group's submission after the group. Canvas does too, and adds the number of one member. */
+  membersOf(submission: Submission): readonly RosterEntry[] {
+    const { platform, students } = submission;
+    if (platform === 'Gradescope' || students.length > 1) return [];
+    const title = titleOf(submission);
+    const members = this.#members.get(title) ?? this.#withoutZeros(title);
+    if (platform !== 'Canvas' || members.length === 0) return members;
+    const sender = findInRoster(this.#roster, [students[0]?.id ?? '']);
+    if (sender?.name === undefined || members.includes(sender)) return members;
+    // A student outside any group hands in under their own name, which a group may have too.
+    return wordsOf(sender.name).every((word) => title.includes(word)) ? [] : members;
+  }
+
+  /** A spreadsheet turns group 0429 into 429. A group that has a submission under its exact name is taken. */
+  #withoutZeros(title: string): readonly RosterEntry[] {
+    const [only, ...others] = [...this.#members].filter(
+      ([name]) => !this.#titles.has(name) && withoutZeros(name) === withoutZeros(title),
+    );
+    return only !== undefined && others.length === 0 ? only[1] : [];
+  }
+}
+
+function titleOf({ name, students: [person] }: Submission): string {
+  return squeeze(person?.name ?? name);
 }
 
 /** Moodle numbers groups, too: a number alone does not tell a student from a group. */
@@ -176,16 +328,6 @@ export function meantPerhaps(typed: string, identities: Iterable<Identity>): str
     .map(({ id, name }) => (name === undefined ? id : `${name} (${id})`));
   if (alike.length === 0) return '';
   return ` Did you mean ${alike.slice(0, 3).join(' or ')}?`;
-}
-
-function wordsOf(name: string): string[] {
-  const plainName = name.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
-  return plainName.split(/[^\p{L}\p{N}]+/u).filter((word) => word !== '');
-}
-
-/** A name as platforms write it into files: without spaces, marks and signs. */
-function plain(name: string): string {
-  return wordsOf(name).join('');
 }
 
 /**

@@ -17,6 +17,11 @@ export function earlierName(name: string): string | undefined {
   return base === '' ? undefined : `${base}${end}`;
 }
 
+/** Turns `raft.TS` into `raft.ts`. */
+export function withLowerExtension(name: string): string {
+  return name.replace(/\.(m?ts|json)$/i, (extension) => extension.toLowerCase());
+}
+
 /**
  * The files of one student by the names that their sources know them by; several paths where names say no more.
  *
@@ -32,7 +37,8 @@ export function ownNames(
   const wanted = isRenamed ? importedNames([...files.values()].flat()) : new Set<string>();
   for (const [name, paths] of files) {
     const before = earlierName(name);
-    const isOwn = before === undefined || wanted.has(name) || !(entries.has(before) || wanted.has(before));
+    const isOwn =
+      before === undefined || wanted.has(name) || !(entries.has(before.toLowerCase()) || wanted.has(before));
     const own = isOwn ? name : before;
     names.set(own, [...(names.get(own) ?? []), ...paths]);
   }
@@ -47,7 +53,7 @@ const MOST_BYTES = 1 << 20;
 function importedNames(paths: readonly string[]): Set<string> {
   const names = new Set<string>();
   for (const path of paths) {
-    if (!/\.m?ts$/.test(path) || (statSync(path, { throwIfNoEntry: false })?.size ?? Infinity) > MOST_BYTES)
+    if (!/\.m?ts$/i.test(path) || (statSync(path, { throwIfNoEntry: false })?.size ?? Infinity) > MOST_BYTES)
       continue;
     const decoded = decodeText(readFileSync(path));
     for (const [, , name = ''] of decoded.ok ? decoded.text.matchAll(IMPORT) : []) {

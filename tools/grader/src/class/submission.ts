@@ -21,6 +21,8 @@ export interface Submission {
   readonly students: readonly Person[];
   /** When it was handed in, ISO 8601, if the export says so. */
   readonly handedInAt?: string;
+  /** The end of an extension that the platform granted, in ISO 8601. */
+  readonly extendedTo?: string;
   /** The platform marked it as late, without a time. */
   readonly isMarkedLate?: true;
   /** Why it can't be graded as it is, in a sentence. */
@@ -29,6 +31,8 @@ export interface Submission {
   readonly platform?: ExportName['platform'];
   /** The platform's name for it, or for its first file; ends with `/` for a folder. */
   readonly exportName?: string;
+  /** Names of the files in the class folder that belong to no submission. The whole class shares one list. */
+  readonly strays?: readonly string[];
   /** The submission itself was named, not a class that it is in. */
   readonly isNamedAlone?: true;
   /** Notes for the teacher, in sentences. */

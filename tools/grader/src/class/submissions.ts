@@ -75,7 +75,7 @@ function submissionsIn(path: string, labs: readonly LabInfo[]): Submission[] {
       `${path} holds a whole class, as ${platform} exports it: unpack it, and name the folder.`,
     );
   }
-  if (stats.isFile() && /\.m?ts$/.test(path)) return [singleFile(absolute, labs)];
+  if (stats.isFile() && /\.m?ts$/i.test(path)) return [singleFile(absolute, labs)];
   if (!stats.isDirectory()) {
     throw new NothingToGrade(`${path} is neither a folder nor an archive: name what the submission is in.`);
   }
@@ -93,7 +93,14 @@ function singleFile(path: string, labs: readonly LabInfo[]): Submission {
   const own = all.find(({ handin }) => [...(handin.files?.values() ?? [])].includes(path));
   const name = own?.name ?? basename(folder);
   const files = new Map([...importsOf(path), ...(own?.handin.files ?? [[basename(path), path] as const])]);
-  return { students: [], ...own, name, handin: { name, path: folder, files }, isNamedAlone: true };
+  return {
+    students: [],
+    ...own,
+    name,
+    handin: { name, path: folder, files },
+    strays: [],
+    isNamedAlone: true,
+  };
 }
 
 function holdsWork(folder: string, { entry, id }: LabInfo): boolean {
@@ -152,6 +159,7 @@ function alone(path: string, work = path): Submission {
     isNamedAlone: true,
     ...(isKnown ? { platform: exported.platform, exportName: exportNameOf(path) } : {}),
     ...(exported?.isLate === true ? { isMarkedLate: true as const } : {}),
+    ...(gradescope?.extendedTo === undefined ? {} : { extendedTo: gradescope.extendedTo }),
     ...(gradescope?.handedInAt === undefined ? {} : { handedInAt: gradescope.handedInAt }),
   };
 }

@@ -76,6 +76,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
   const overrides =
     config.overrides === undefined ? [] : readOverrides(resolve(folder, config.overrides), config.encoding);
   const namedTests = [...overrides.map(({ target }) => target), ...testsNamedIn(input.expected)];
+  const zone = config.late?.zone === undefined ? {} : { zone: config.late.zone };
   const plans: LabPlan[] = [];
   for (const lab of labs) {
     const own = config.labs?.[lab.id] ?? {};
@@ -86,7 +87,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
       whole,
       suites: files,
       testsBySuite: await testsBySuite(lab, files, withSuites),
-      config: { layers: below, ...own },
+      config: { layers: below, ...own, ...(own.late && { late: { ...zone, ...own.late } }) },
       seeds,
       secret,
       namedTests,

@@ -45,7 +45,7 @@ export const GROUP = headers(`
 `);
 export const ROLE = headers('role');
 /** Moodle says here until when an extension was granted. */
-export const STATUS = headers('status, estado, statut, estat, stato');
+export const STATUS = headers('status, submission status, submitted, estado, statut, estat, stato, 状态');
 /** The names of repositories end with it. */
 export const GITHUB = headers('github username, github, github account, github handle, username');
 export const REPOSITORY = headers('student repository name, student repository url, review, review url');

@@ -20,6 +20,10 @@ export interface RosterEntry extends Person {
   readonly repository?: string;
   /** The platform's name for the submission; those who handed in together have the same. */
   readonly submissionTag?: string;
+  /** The submission's status, as the list words it. */
+  readonly status?: string;
+  /** A teacher entered a score for the student in Classroom 50. */
+  readonly hasTypedScore?: true;
   /** The account with which names of repositories end, in lower case. */
   readonly github?: string;
   /** The student's rows in the list: those under the header, from 0. */
@@ -59,6 +63,7 @@ export function readRoster(file: string, columns: RosterColumns = {}, encoding?:
     const entry = entryOf(where, row, at, i);
     if (entry === undefined) continue;
     const before = entries.get(entry.id);
+    if (before !== undefined) notes.push(...conflicts(where, before, entry));
     entries.set(entry.id, before === undefined ? entry : merged(where, before, entry));
   }
   // With an empty list, no student would be missed, and nothing be late.
@@ -178,21 +183,31 @@ function entryOf(where: string, row: TableRow, at: Places, index: number): Roste
   const rounded = ids.find((one) => /^\d([.,]\d+)?E\+\d+$/i.test(one));
   if (rounded !== undefined)
     throw new BadGrading(`${where}: a spreadsheet has rounded "${rounded}"; export the list anew.`);
-  const [group, github, repository] = [cell(row, at.group), cell(row, at.github), repositoryOf(row, at)];
-  const submissionTag = cell(row, at.submissionTag);
+  const [group, github] = [plainNumber(cell(row, at.group)), cell(row, at.github)];
+  const [repository, submissionTag] = [repositoryOf(row, at), cell(row, at.submissionTag)];
+  const [status = ''] = cell(row, at.status).split(' - ');
+  const { handedIn, ...extension } = timesOf(where, row, at);
+  const submitted = {
+    ...(handedIn === undefined ? {} : { handedIn }),
+    ...(repository === '' ? {} : { repository }),
+    ...(submissionTag === '' ? {} : { submissionTag }),
+    ...(status === '' ? {} : { status }),
+  };
   return {
     id,
     ...(name === '' ? {} : { name }),
     ...(email === '' ? {} : { email }),
     keys: new Set([...ids, name].flatMap(namesFor)),
-    ...timesOf(where, row, at),
+    ...extension,
     ...(group === '' || NO_GROUP.test(group) ? {} : { group }),
     ...(github === '' ? {} : { github: github.toLowerCase() }),
-    ...(repository === '' ? {} : { repository }),
-    ...(submissionTag === '' ? {} : { submissionTag }),
+    ...(submissionTag.startsWith(TYPED_SCORE) ? { hasTypedScore: true } : submitted),
     rows: [index],
   };
 }
+
+/** Classroom 50 adds a row with this tag when a teacher types a score. Its time is when the teacher typed it. */
+const TYPED_SCORE = 'submit/manual-';
 
 /** Moodle's words for those who cannot hand in as a team. */
 const NO_GROUP = /^(not a member of any group|member of more than one group)/i;
@@ -229,12 +244,44 @@ function repositoryOf(row: TableRow, { repository }: Places): string {
   return /^https?:\/\/[^/]+\/[^/]+\/([^/]+)/.exec(text)?.[1] ?? text.split('/').at(-1) ?? '';
 }
 
-/** One student on two lines, as for a student in two sections, or with several submissions, newest first. */
+/**
+ * Merges two lines of one student, who may have two sections, submissions or extensions. The latest submission counts,
+ * and the extension on the later line.
+ */
 function merged(where: string, one: RosterEntry, other: RosterEntry): RosterEntry {
   if (one.name !== undefined && other.name !== undefined && one.name !== other.name)
     throw new BadGrading(`${where}: ${one.name} and ${other.name} have the same id, "${one.id}".`);
-  const keys = new Set([...one.keys, ...other.keys]);
-  return { ...other, ...one, keys, rows: [...one.rows, ...other.rows] };
+  const timeOf = ({ handedIn = '' }: RosterEntry): number => parseMoment(handedIn, 'Z') ?? -Infinity;
+  const both = timeOf(other) > timeOf(one) ? { ...one, ...other } : { ...other, ...one };
+  const { extraDays: _, extendedTo: __, ...rest } = both;
+  const { extraDays, extendedTo } = extensionOf(other) === undefined ? one : other;
+  return {
+    ...rest,
+    ...(extraDays === undefined ? {} : { extraDays }),
+    ...(extendedTo === undefined ? {} : { extendedTo }),
+    keys: new Set([...one.keys, ...other.keys]),
+    rows: [...one.rows, ...other.rows],
+  };
+}
+
+function extensionOf({ extraDays, extendedTo }: RosterEntry): string | undefined {
+  return extendedTo ?? extraDays?.toString();
+}
+
+/** Notes for the teacher if two lines of one student disagree. */
+function conflicts(where: string, one: RosterEntry, other: RosterEntry): string[] {
+  const differ = (a: string | undefined, b: string | undefined): boolean =>
+    a !== undefined && b !== undefined && a !== b;
+  const [first, second] = [extensionOf(one), extensionOf(other)];
+  const notes: string[] = [];
+  if (differ(first, second))
+    notes.push(`${where}: ${one.id} has two extensions (${first}, then ${second}). The later line counts.`);
+  // Classroom 50 lists every submission, so there it is nothing to point out.
+  if (differ(one.handedIn, other.handedIn) && other.submissionTag === undefined)
+    notes.push(`${where}: ${one.id} has two submission times. The later time counts.`);
+  if (differ(one.group, other.group))
+    notes.push(`${where}: ${one.id} is in two groups (${one.group} and ${other.group}). Only one counts.`);
+  return notes;
 }
 
 /**

@@ -10,6 +10,10 @@ const pattern = 'by the id of a test, or a pattern with `*`; the last that fits 
 
 const late = z.strictObject({
   due: z.string().describe('Date and time with a zone, ISO 8601: `2026-10-01T23:59:00+02:00`.'),
+  zone: z
+    .string()
+    .exactOptional()
+    .describe("The course's time zone, such as `Europe/Berlin`. Default: the offset of `due`."),
   graceMinutes: amount.exactOptional().describe('Minutes after the due time that do not count. Default 0.'),
   freeDays: amount.exactOptional().describe('Late days that cost nothing. Default 0.'),
   penaltyPerDay: z

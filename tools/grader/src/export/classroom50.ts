@@ -2,7 +2,7 @@ import { BadGrading } from '../config/bad-grading.ts';
 import { toJson } from '../files.ts';
 import type { Results } from '../results.ts';
 import type { Exported, ExportInput } from './export-input.ts';
-import { explain, onlyRow, reportedTests } from './one-row.ts';
+import { explain, onlyRow, refuseUngraded, reportedTests } from './one-row.ts';
 
 /** Points are whole numbers there: a hundred for each of ours where there may be parts of them. */
 const PARTS = 100;
@@ -17,8 +17,10 @@ const IDENTITY = {
 } as const;
 
 /** One submission's results as Classroom 50 takes them (`classroom50/result/v1`). */
-export function toClassroom50({ results, env }: ExportInput): Exported {
-  const row = onlyRow(results, 'Classroom 50');
+export function toClassroom50(input: ExportInput): Exported {
+  const { results, env } = input;
+  const row = onlyRow(input, 'Classroom 50');
+  if (row.labs.some(({ status }) => status === 'not-graded')) refuseUngraded(row);
   const missing = Object.values(IDENTITY).filter((name) => (env[name] ?? '') === '');
   if (missing.length > 0) {
     throw new BadGrading(

@@ -59,6 +59,6 @@ function testOf(row: SubmissionResult, test: ReportedTest): CtrfTest {
     duration: 0,
     suite: [row.name, test.lab, `part ${test.part}`],
     ...(message === '' ? {} : { message: visibleLines(message) }),
-    extra: { points: test.points, possible: test.possible },
+    extra: { ...(row.status === 'graded' ? { points: test.points } : {}), possible: test.possible },
   };
 }

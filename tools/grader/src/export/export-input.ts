@@ -9,6 +9,10 @@ export interface ExportInput {
   readonly roster?: string;
   /** The column that the points go into, where the list does not leave only one. */
   readonly column?: string;
+  /** Export only these labs, or `['all']` for the total. By default, a gradebook's column decides. */
+  readonly labs?: readonly string[];
+  /** `results` holds some students of a larger class. */
+  readonly isExcerpt?: boolean;
   readonly encoding?: string;
   /** The language of students' pages, where that is not English. */
   readonly speech?: PageSpeech;

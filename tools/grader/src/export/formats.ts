@@ -4,7 +4,9 @@ import type { Exported, ExportInput } from './export-input.ts';
 import { toGradebookCsv } from './gradebook-csv.ts';
 import { toGradescope } from './gradescope.ts';
 import { toJUnit } from './junit.ts';
+import { notesOnUngraded } from './one-row.ts';
 import { fillCanvasGradebook, fillMoodleWorksheet } from './platform-gradebook.ts';
+import { selectLabs } from './select-labs.ts';
 import { toStudentPages } from './student-pages.tsx';
 
 interface Format {
@@ -34,7 +36,7 @@ export const EXPORT_FORMATS = {
   ctrf: { about: 'a CTRF report', write: plain(toCtrf) },
   pages: {
     about: 'a zip with a page for each student, which shows nobody else',
-    write: plain(toStudentPages),
+    write: toStudentPages,
   },
 } as const satisfies Readonly<Record<string, Format>>;
 
@@ -43,5 +45,9 @@ export type ExportFormat = keyof typeof EXPORT_FORMATS;
 
 /** Writes results in the format of another program. Throws `BadGrading` when something is missing for it. */
 export function exportResults(format: ExportFormat, input: ExportInput): Exported {
-  return EXPORT_FORMATS[format].write(input);
+  const results = input.labs === undefined ? input.results : selectLabs(input.results, input.labs);
+  const exported = EXPORT_FORMATS[format].write({ ...input, results });
+  // Gradebooks may narrow the results to one lab, so they write these notes themselves.
+  if (exported.changes !== undefined) return exported;
+  return { ...exported, notes: [...exported.notes, ...notesOnUngraded(results)] };
 }

@@ -1,5 +1,6 @@
 import { stringify } from 'csv-stringify/sync';
 import { shortPoints } from '../points/credit.ts';
+import { hasScore } from '../points/settle.ts';
 import type { SubmissionResult } from '../results.ts';
 import type { ExportInput } from './export-input.ts';
 
@@ -52,6 +53,6 @@ function pointsOf(
   return [
     status === 'graded' ? shortPoints(points) : '',
     shortPoints(possible),
-    ...own.map((lab) => (lab === undefined || lab.status === 'not-graded' ? '' : shortPoints(lab.points))),
+    ...own.map((lab) => (lab === undefined || !hasScore(lab) ? '' : shortPoints(lab.points))),
   ];
 }

@@ -11,10 +11,11 @@ import { explain, onlyRow, reportedTests, type ReportedTest } from './one-row.ts
  */
 
 /** One submission's results as Gradescope takes them. */
-export function toGradescope({ results, times }: ExportInput): string {
-  const row = onlyRow(results, 'A Gradescope autograder');
+export function toGradescope(input: ExportInput): string {
+  const { results, times } = input;
+  const row = onlyRow(input, 'A Gradescope autograder');
   // If time ran out, the labs before count.
-  if (row.status === 'not-graded' && row.labs.every(({ status }) => status !== 'graded'))
+  if (row.status === 'not-graded' && row.labs.every(({ status }) => status === 'not-graded'))
     return toJson({ score: 0, output: NOT_GRADED });
   const ms = times?.submissions.find(({ name }) => name === row.name)?.wallMs;
   const tests = reportedTests(results, row);
@@ -49,8 +50,10 @@ const NOT_GRADED = 'This could not be graded, and not for a reason of yours; tel
 /** The way from the tests' points to those that count, and why something could not be run. */
 export function summaryOf(row: SubmissionResult): string {
   return [
-    `${shortPoints(row.points)} of ${shortPoints(row.possible)} points`,
-    ...circumstancesOf(row, true),
+    row.status === 'graded'
+      ? `${shortPoints(row.points)} of ${shortPoints(row.possible)} points`
+      : 'Not graded.',
+    ...circumstancesOf(row, row.status === 'graded'),
   ].join('\n');
 }
 

@@ -1,16 +1,48 @@
 import { formatMs } from '@lockstep/test-harness/text';
 import { BadGrading } from '../config/bad-grading.ts';
 import { isSearch } from '../config/search-plan.ts';
+import { hasScore } from '../points/settle.ts';
+import type { ExportInput } from './export-input.ts';
 import type { Results, SubmissionResult, TestResult } from '../results.ts';
 
-/** The only row of the results. Throws {@link BadGrading} when there are more, or none. */
-export function onlyRow({ submissions }: Results, format: string): SubmissionResult {
+/**
+ * Returns the only row of the results, for a format that needs a score. An autograder gives 0 for a file that it can't
+ * read, because the student sees the reason at once and can hand in again.
+ *
+ * @throws {@link BadGrading} unless there is exactly one row, or if the teacher still has to review that row.
+ */
+export function onlyRow(
+  { results: { submissions }, isExcerpt }: ExportInput,
+  format: string,
+): SubmissionResult {
   const [only, ...others] = submissions;
-  if (only !== undefined && others.length === 0) return only;
-  const count = submissions.length;
-  throw new BadGrading(
-    `${format} has the results of one submission, and here are ${count}: name one of them with --student.`,
-  );
+  if (only === undefined || others.length > 0) {
+    const count = submissions.length;
+    throw new BadGrading(
+      `${format} has the results of one submission, and here are ${count}: name one of them with --student.`,
+    );
+  }
+  const isOpen = only.labs.some(({ status, needsReview }) => status === 'not-graded' && needsReview === true);
+  if (isOpen || isExcerpt === true) refuseUngraded(only);
+  return only;
+}
+
+/** Throws {@link BadGrading} if the row has no score. */
+export function refuseUngraded(row: SubmissionResult): void {
+  if (row.status === 'not-graded')
+    throw new BadGrading(`${row.name} has no score to export. ${whyUngraded(row)}`);
+}
+
+function whyUngraded({ labs }: SubmissionResult): string {
+  return labs.find((lab) => !hasScore(lab))?.reason ?? '';
+}
+
+/** Tells the teacher which students get no score, and why. */
+export function notesOnUngraded({ submissions }: Results): string[] {
+  const names = new Map<string, string[]>();
+  for (const row of submissions.filter(({ status }) => status === 'not-graded'))
+    names.set(whyUngraded(row), [...(names.get(whyUngraded(row)) ?? []), row.name]);
+  return [...names].map(([reason, all]) => `Not graded: ${all.join(', ')}. ${reason}`);
 }
 
 /** A test of a lab as others see it. */
@@ -57,7 +89,9 @@ export function reportedTests(results: Results, row: SubmissionResult): readonly
  */
 export function explain(row: SubmissionResult, { lab, result, isHidden }: ReportedTest): string {
   const own = row.labs.find((one) => one.lab === lab);
-  if (result === undefined) return own?.status === 'not-graded' ? 'Not graded.' : (own?.reason ?? '');
+  // The reason for an internal error may name hidden tests.
+  const isInternal = own?.status === 'not-graded' && own.needsReview !== true;
+  if (result === undefined) return isInternal ? 'Not graded.' : (own?.reason ?? '');
   if (isHidden && result.failure?.seed === undefined) return explainHidden(result);
   const { failure, note, override, passed, runs, skipped } = result;
   const lines = [

@@ -1,12 +1,15 @@
 import { stringify } from 'csv-stringify/sync';
-import { findInRoster, readRoster, type RosterEntry } from '../config/roster.ts';
+import { evidenceInList } from '../class/evidence.ts';
+import { findInRoster, readRoster, type Roster } from '../config/roster.ts';
 import { GRADE, MAXIMUM, ROSTER_HEADERS } from '../config/roster-columns.ts';
 import { BadGrading } from '../config/bad-grading.ts';
 import { parseAmount, plainHeader, readTable, type Table } from '../config/tables.ts';
-import { hasWork } from '../output/merge-rows.ts';
 import { roundPoints } from '../points/credit.ts';
-import type { SubmissionResult } from '../results.ts';
+import type { Results, SubmissionResult } from '../results.ts';
+import { labOfColumn, namesLab, type Column } from './column-lab.ts';
 import type { Exported, ExportInput, GradebookChange } from './export-input.ts';
+import { notesOnUngraded } from './one-row.ts';
+import { selectLabs } from './select-labs.ts';
 
 /*
  * Platforms take back the list that they gave out, with points in it. A student without points here is left out, for an
@@ -50,12 +53,13 @@ export function fillCanvasGradebook(input: ExportInput): Exported {
   );
   const isWork = (header: string): boolean =>
     /\(\d+\)$/.test(header) && !CANVAS_TOTAL.test(header) && !/read only/i.test(above[0]?.[header] ?? '');
-  const column = list.column(headers.filter(isWork));
+  const assignments = headers.filter(isWork);
+  const column = list.column(assignments);
   const possible = above[0]?.[column]?.trim() ?? '';
   const most = possible === '' ? 0 : parseAmount(possible);
   if (most === undefined)
     throw new BadGrading(`${list.file} has "${possible}" for the points possible of ${column}: no number.`);
-  const { rows, ...filled } = list.filled(column, most);
+  const { rows, ...filled } = list.filled(column, assignments, () => most);
   const cells = (row: Readonly<Record<string, string>>): string[] =>
     [...students, column].map((header) => row[header] ?? '');
   const lines = [[...students, column], ...above.map(cells), ...rows.map(cells)];
@@ -75,7 +79,7 @@ export function fillMoodleWorksheet(input: ExportInput): Exported {
     );
   const column = list.column(possible);
   const [mostColumn = ''] = named(MAXIMUM);
-  const { rows, ...filled } = list.filled(column, undefined, mostColumn);
+  const { rows, ...filled } = list.filled(column, [], (row) => list.amount(row, mostColumn));
   const lines = [list.table.titles, ...rows.map((row) => headers.map((header) => row[header] ?? ''))];
   return { ...filled, content: stringify(lines) };
 }
@@ -93,13 +97,10 @@ class ClassList {
   readonly file: string;
   readonly table: Table;
   readonly #input: ExportInput;
-  readonly #byRow = new Map<number, SubmissionResult>();
-  /** The list's names for its students, by their rows. */
-  readonly #names: ReadonlyMap<number, string>;
-  readonly #unknown: string[] = [];
+  readonly #roster: Roster;
 
   constructor(input: ExportInput, platform: string) {
-    const { roster: file, encoding, results } = input;
+    const { roster: file, encoding } = input;
     if (file === undefined)
       throw new BadGrading(
         `${platform} takes its own list back: export it there, and name it with --roster.`,
@@ -107,32 +108,25 @@ class ClassList {
     this.file = file;
     this.#input = input;
     this.table = readTable(file, { known: ROSTER_HEADERS, encoding });
-    const { roster } = readRoster(file, {}, encoding);
-    this.#names = new Map(roster.flatMap(({ id, name = id, rows }) => rows.map((row) => [row, name])));
-    for (const row of results.submissions) {
-      const entries = (row.students ?? [{ id: row.name }]).flatMap((person): RosterEntry[] => {
-        const { id, email, name } = { email: undefined, name: undefined, ...person };
-        const entry = findInRoster(
-          roster,
-          [id, email ?? '', name ?? ''].filter((key) => key !== ''),
-        );
-        if (entry === undefined) this.#unknown.push(name ?? id);
-        return entry === undefined ? [] : [entry];
-      });
-      for (const place of entries.flatMap(({ rows }) => rows)) this.#add(place, row);
-    }
+    this.#roster = readRoster(file, {}, encoding).roster;
   }
 
-  /** Of several submissions of one student there is no telling which counts. */
-  #add(place: number, row: SubmissionResult): void {
-    const before = this.#byRow.get(place);
-    if (before !== undefined && before.points !== row.points) {
-      throw new BadGrading(
-        `${before.name} and ${row.name} are of the same student, with different points; leave the one that counts, ` +
-          'and grade again.',
-      );
+  /** Finds the result for each row of the list, and the students who aren't in the list. */
+  #match({ submissions }: Results): { byRow: Map<number, SubmissionResult>; unknown: string[] } {
+    const byRow = new Map<number, SubmissionResult>();
+    const unknown: string[] = [];
+    for (const row of submissions) {
+      for (const person of row.students ?? [{ id: row.name }]) {
+        const { id, email, name } = { email: undefined, name: undefined, ...person };
+        const entry = findInRoster(
+          this.#roster,
+          [id, email ?? '', name ?? ''].filter((key) => key !== ''),
+        );
+        if (entry === undefined) unknown.push(name ?? id);
+        for (const place of entry?.rows ?? []) byRow.set(place, oneOf(byRow.get(place), row));
+      }
     }
-    this.#byRow.set(place, row);
+    return { byRow, unknown };
   }
 
   /** The column for the points: the one that was named, or the only one that it can be. */
@@ -155,37 +149,77 @@ class ClassList {
           : `${this.file} has several columns "${column}": name one whole, such as "${own}".`,
       );
     }
-    const [only, ...others] = possible;
+    const { labs } = this.#input.results;
+    const isOfLabs = (header: string): boolean => labs.every((lab) => namesLab(header, lab));
+    const named = this.#input.labs === undefined ? [] : possible.filter(isOfLabs);
+    const [only, ...others] = named.length > 0 ? named : possible;
     if (only !== undefined && others.length === 0) return only;
     const which = possible.length === 0 ? 'none that takes points' : `several: ${possible.join(', ')}`;
     throw new BadGrading(`Say with --column where the points go; ${this.file} has ${which}.`);
   }
 
   /** Points possible as the list has them; without any, ours are not converted. */
-  #amount(text: string, column: string): number {
+  amount(row: Row, column: string): number {
+    const text = row[column] ?? '';
     const amount = text === '' ? 0 : parseAmount(text);
     if (amount !== undefined) return amount;
     throw new BadGrading(`${this.file} has "${text}" under ${column}: no number.`);
   }
 
-  /** The rows of students who have points, with the points in this column. */
-  filled(column: string, most: number | undefined, mostColumn = ''): Filled {
-    // Else all would get 0 points for work that is theirs under another name.
-    if (![...this.#byRow.values()].some(hasWork))
+  /** The results that belong in this column: those of one lab, or the total. */
+  #resultsFor(column: Column): { results: Results; notes: string[] } {
+    const { results, labs } = this.#input;
+    if (labs !== undefined || results.labs.length === 1) return { results, notes: [] };
+    const lab = labOfColumn(results, column);
+    if (lab !== undefined)
+      return {
+        results: selectLabs(results, [lab.id]),
+        notes: [`The column gets only the points of ${lab.id}.`],
+      };
+    const all = results.labs.map(({ id }) => id).join(', ');
+    return { results, notes: [`The column gets the total of ${all}. To export one lab, use --lab.`] };
+  }
+
+  /**
+   * Puts the points into a column, and returns the rows that got points.
+   *
+   * @param assignments the titles of all columns that take points.
+   * @param possibleIn the column's points possible for a student.
+   */
+  filled(column: string, assignments: readonly string[], possibleIn: (row: Row) => number): Filled {
+    const entries = new Map(this.#roster.flatMap((entry) => entry.rows.map((row) => [row, entry])));
+    const [first = 0] = entries.keys();
+    const { results, notes } = this.#resultsFor({
+      title: column,
+      possible: possibleIn(this.table.rows[first] ?? {}),
+      others: assignments.filter((title) => title !== column),
+    });
+    const { byRow, unknown } = this.#match(results);
+    // Otherwise everyone would get 0 for work that is listed under another name.
+    if (
+      [...byRow.values()].every(
+        (row) => isAbsent(row) || row.labs.every(({ status }) => status === 'not-graded'),
+      )
+    )
       throw new BadGrading(
         `No work here is of a student in ${this.file}, so there is nothing to export: is it the list of this class?`,
       );
     const scales = new Set<string>();
     const changes: GradebookChange[] = [];
+    const contradicted: string[] = [];
     const rows = this.table.rows.flatMap((row, i): Row[] => {
-      const result = this.#byRow.get(i);
-      if (result === undefined || result.status !== 'graded') return [];
-      const [student, before] = [this.#names.get(i) ?? result.name, (row[column] ?? '').trim()];
+      const [result, entry] = [byRow.get(i), entries.get(i)];
+      if (result?.status !== 'graded' || entry === undefined) return [];
+      const [student, before] = [entry.name ?? entry.id, (row[column] ?? '').trim()];
       if (!NO_POINTS.test(before) && !POINTS.test(before)) {
         changes.push({ student, before });
         return [];
       }
-      const there = most ?? this.#amount(row[mostColumn] ?? '', mostColumn);
+      if (isAbsent(result) && (/[1-9]/.test(before) || evidenceInList(entry) !== undefined)) {
+        contradicted.push(student);
+        return [];
+      }
+      const there = possibleIn(row);
       const isScaled = there > 0 && result.possible > 0 && there !== result.possible;
       if (isScaled) scales.add(`${result.possible} points here are ${there} there`);
       const points = isScaled ? (result.points / result.possible) * there : result.points;
@@ -193,16 +227,31 @@ class ClassList {
       changes.push({ student, before, after });
       return [{ ...row, [column]: after }];
     });
-    const ungraded = this.#input.results.submissions.filter(({ status }) => status !== 'graded');
-    const notes = [
-      ...[...scales].map((scale) => `Points are converted: ${scale}.`),
-      ...(this.#unknown.length === 0
-        ? []
-        : [`Not in ${this.file}, and so without points there: ${this.#unknown.join(', ')}.`]),
-      ...(ungraded.length === 0
-        ? []
-        : [`Not graded, and left out: ${ungraded.map(({ name }) => name).join(', ')}.`]),
-    ];
-    return { rows, notes, changes };
+    notes.push(...[...scales].map((scale) => `Points are converted: ${scale}.`));
+    if (unknown.length > 0)
+      notes.push(`Not in ${this.file}, and so without points there: ${unknown.join(', ')}.`);
+    if (contradicted.length > 0) {
+      notes.push(
+        `Left unchanged: ${contradicted.join(', ')}. The results have no work of theirs, but the gradebook shows ` +
+          'points or a submission.',
+      );
+    }
+    return { rows, notes: [...notes, ...notesOnUngraded(results)], changes };
   }
+}
+
+/** True if the row says that the student handed in nothing, and no override gives them points. */
+function isAbsent({ status, labs, override, exportName }: SubmissionResult): boolean {
+  const isEmpty = labs.every((lab) => lab.status === 'missing' && lab.override === undefined);
+  return status === 'graded' && override === undefined && exportName === undefined && isEmpty;
+}
+
+/** Chooses between two results of one student. If either is still open, the gradebook gets no score. */
+function oneOf(first: SubmissionResult | undefined, second: SubmissionResult): SubmissionResult {
+  if (first === undefined || second.status === 'not-graded') return second;
+  if (first.status === 'not-graded' || first.points === second.points) return first;
+  throw new BadGrading(
+    `${first.name} and ${second.name} are of the same student, with different points; leave the one that counts, ` +
+      'and grade again.',
+  );
 }

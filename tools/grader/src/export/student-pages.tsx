@@ -1,35 +1,81 @@
 import { visibleText } from '@lockstep/test-harness/trace';
 import { strToU8, zipSync } from 'fflate/browser';
 import type { VNode } from 'preact';
+import { readExportNames } from '../class/export-names.ts';
 import { safeFolderName } from '../files.ts';
 import { renderDocument } from '../report/document.tsx';
 import { outOf, say, speaking, formatPoints, type PageSpeech } from '../report/language.ts';
 import type { Results, SubmissionResult } from '../results.ts';
-import type { ExportInput } from './export-input.ts';
+import { EPOCH, feedbackAs, PAGE } from './canvas-feedback.ts';
+import type { Exported, ExportInput } from './export-input.ts';
 import { summaryOf } from './gradescope.ts';
 import { explain, reportedTests, type ReportedTest } from './one-row.ts';
 
-/** The earliest time that a zip archive can have: the same results give the same bytes. */
-const EPOCH = new Date(1980, 0, 1);
-
 /**
- * A zip with a page for each student, under the names that the platform gave their work: Canvas takes it back as
+ * Makes a zip with a page for each student, named so that the platform can match it. Canvas imports the zip as
  * comments, Moodle as feedback files.
  */
-export function toStudentPages({ results, speech }: ExportInput): Uint8Array {
-  const pages = results.submissions.map(
-    (row) => [pageName(row), strToU8(renderStudentPage(results, row, speech))] as const,
-  );
-  return zipSync(Object.fromEntries(pages), { mtime: EPOCH });
+export function toStudentPages({ results, speech }: ExportInput): Exported {
+  const files = new Map<string, Uint8Array>();
+  const byHand: string[] = [];
+  for (const row of results.submissions) {
+    const html = renderStudentPage(results, row, speech);
+    const upload = canvasUpload(row);
+    const lines = upload === undefined ? [] : speaking(speech, () => renderText(results, row)).split('\n');
+    const feedback = upload === undefined ? undefined : feedbackAs(upload, { html, lines });
+    if (upload === undefined) files.set(pageName(row), strToU8(html));
+    else if (feedback !== undefined && !/_(text|link)\.html$/.test(upload)) files.set(upload, feedback);
+    else {
+      // Canvas ignores a file without numbers between underscores.
+      files.set(`by-hand/${safeFolderName(row.name).replaceAll('_', '-')}.html`, strToU8(html));
+      byHand.push(row.name);
+    }
+  }
+  const note =
+    `Canvas can't attach a readable page to the uploads of ${byHand.join(', ')}. ` +
+    'Their pages are in the folder by-hand. Add them as comments in SpeedGrader.';
+  return {
+    content: zipSync(Object.fromEntries(files), { mtime: EPOCH }),
+    notes: byHand.length === 0 ? [] : [note],
+  };
 }
 
-/** A folder stays one, with the page in it; a file gives its name to the page. */
+/** The name of the student's upload in a Canvas export. A folder is a zip that the teacher has unpacked. */
+function canvasUpload({ exportName = '' }: SubmissionResult): string | undefined {
+  const name = exportName.replace(/(\.zip)?\/$/i, '.zip');
+  return readExportNames([name]).get(name)?.platform === 'Canvas' && !name.includes('_assignsubmission_')
+    ? name
+    : undefined;
+}
+
+/** The page goes inside a submitted folder, or takes the name of a submitted file. */
 function pageName({ name, exportName }: SubmissionResult): string {
   if (exportName === undefined) return `${safeFolderName(name)}.html`;
   const isFolder = exportName.endsWith('/');
-  return isFolder
-    ? `${exportName}report.html`
-    : `${exportName.replace(/(\.[A-Za-z][A-Za-z0-9]{0,4})+$/, '')}.html`;
+  return isFolder ? `${exportName}${PAGE}` : `${exportName.replace(/(\.(tar|ts))?\.\w{1,5}$/i, '')}.html`;
+}
+
+/** The content of a student's page as plain text. */
+function renderText(results: Results, row: SubmissionResult): string {
+  const tests = reportedTests(results, row).flatMap((test) => {
+    if (test.result === undefined) return [];
+    const command = replayCommand(test);
+    const details = [...explain(row, test).split('\n').map(say), ...(command === undefined ? [] : [command])];
+    return [
+      `${say(test.title)}: ${outOf(formatPoints(test.possible), formatPoints(test.points))}`,
+      ...details.flatMap((line) => (line === '' ? [] : [`    ${line}`])),
+    ];
+  });
+  const title = results.labs.map((lab) => say(lab.title)).join(', ');
+  return [title, ...summaryOf(row).split('\n').map(say), '', ...tests]
+    .map((line) => visibleText(line))
+    .join('\n');
+}
+
+function replayCommand({ lab, id, result, isHidden }: ReportedTest): string | undefined {
+  const seed = result?.failure?.seed;
+  if (seed === undefined || isHidden) return undefined;
+  return `npx lockstep test ${lab} --impl FOLDER --test ${id} --seed ${seed}`;
 }
 
 /** One student's results, with nothing of others: what the teacher is told about others is left out, too. */
@@ -51,6 +97,7 @@ function StudentPage({ results, row, title }: Props): VNode {
   const who = mates.length > 0 ? say('Your group') : (student?.name ?? student?.id ?? row.name);
   const tests = reportedTests(results, row);
   const missed = tests.filter((test) => test.result?.status !== 'pass');
+  const isOpen = ({ result }: ReportedTest): boolean => result === undefined && row.status === 'not-graded';
   const isRun = row.labs.some(({ status }) => status === 'graded');
   return (
     <main>
@@ -70,7 +117,7 @@ function StudentPage({ results, row, title }: Props): VNode {
                 {say(test.title)}
               </th>
               <td class={test.result?.status === 'pass' ? 'pass' : test.points > 0 ? 'part-way' : 'fail'}>
-                {outOf(formatPoints(test.possible), formatPoints(test.points))}
+                {isOpen(test) ? '–' : outOf(formatPoints(test.possible), formatPoints(test.points))}
               </td>
             </tr>
           ))}
@@ -81,7 +128,7 @@ function StudentPage({ results, row, title }: Props): VNode {
 }
 
 function Missed({ row, test }: { readonly row: SubmissionResult; readonly test: ReportedTest }): VNode {
-  const seed = test.result?.failure?.seed;
+  const command = replayCommand(test);
   return (
     <div class="failure">
       <h4>{say(test.title)}</h4>
@@ -91,12 +138,9 @@ function Missed({ row, test }: { readonly row: SubmissionResult; readonly test: 
         .map((line) => (
           <p>{visibleText(say(line))}</p>
         ))}
-      {seed !== undefined && !test.isHidden && (
+      {command !== undefined && (
         <p class="soft">
-          {say('The same run again')}:{' '}
-          <code>
-            npx lockstep test {test.lab} --impl FOLDER --test {test.id} --seed {seed}
-          </code>
+          {say('The same run again')}: <code>{command}</code>
         </p>
       )}
     </div>

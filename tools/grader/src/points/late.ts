@@ -1,12 +1,14 @@
 import type { GradingConfig } from '../config/schema.ts';
 import { BadGrading } from '../config/bad-grading.ts';
-import { parseMoment } from './moments.ts';
+import type { RosterEntry } from '../config/roster.ts';
+import { localOffsetIn, parseExtension, parseMoment } from './moments.ts';
+import { addDays, DAY_MS, isZone, zoneWithChange } from './zones.ts';
 
 /** The cost of lateness. */
 export interface LatePolicy {
   /** ms since 1970. */
   readonly dueMs: number;
-  /** The zone in which times without one are read: that of the due date, such as `+02:00`. */
+  /** The course's zone, such as `Europe/Berlin` or `+02:00`. It applies to times that don't name a zone. */
   readonly zone: string;
   readonly graceMinutes: number;
   readonly freeDays: number;
@@ -26,13 +28,18 @@ export interface Lateness {
   readonly factor: number;
 }
 
-const DAY_MS = 24 * 3_600_000;
-const ZONE = /(Z|UTC|GMT|[+-]\d{2}:?\d{2})$/i;
+const OFFSET = /(Z|UTC|GMT|[+-]\d{2}:?\d{2})$/i;
+/** A zone's name after the time, with or without the brackets of RFC 9557. */
+const ZONE_NAME = /\s*\[([^\]]+)\]$|\s+([A-Za-z]+\/[\w/+-]+)$/;
 
-/** Reads a due date. Throws {@link BadGrading}. */
-export function parseDue(text: string): { dueMs: number; zone: string } {
-  const zone = ZONE.exec(text)?.[1];
-  const dueMs = zone === undefined ? undefined : parseMoment(text, 'Z');
+/** Parses a due date. A zone name in the text wins over `named`. Throws {@link BadGrading}. */
+export function parseDue(text: string, named?: string): { dueMs: number; zone: string } {
+  const [, bracketed, bare] = ZONE_NAME.exec(text) ?? [];
+  const time = text.replace(ZONE_NAME, '');
+  const zone = bracketed ?? bare ?? named ?? OFFSET.exec(time)?.[1];
+  if (zone !== undefined && !isZone(zone))
+    throw new BadGrading(`"${zone}" isn't a known time zone. Use a name such as Europe/Berlin.`);
+  const dueMs = zone === undefined ? undefined : parseMoment(time, zone);
   if (zone === undefined || dueMs === undefined) {
     throw new BadGrading(
       `"${text}" is no due date: write date, time and zone, such as 2026-10-01T23:59:00+02:00.`,
@@ -41,11 +48,32 @@ export function parseDue(text: string): { dueMs: number; zone: string } {
   return { dueMs, zone };
 }
 
-/** How late work is, and what that costs. */
+/**
+ * The deadline of a student or group, in ms since 1970: the latest due date of any member, plus the most extra days.
+ */
+export function deadlineOf(entries: readonly RosterEntry[], policy: LatePolicy): number {
+  const own = entries.flatMap(({ extendedTo = '' }) => parseExtension(extendedTo, policy) ?? []);
+  const extraDays = Math.max(0, ...entries.map((entry) => entry.extraDays ?? 0));
+  return addDays(Math.max(policy.dueMs, ...own), extraDays, policy.zone);
+}
+
+/**
+ * If the policy has only a fixed offset, the offset of a submission time can show that the clocks have changed since
+ * the due date. Returns the policy with a zone that has this change.
+ */
+export function withClockChange(policy: LatePolicy, handedIn: string): LatePolicy {
+  const [ms, offsetMs] = [parseMoment(handedIn, policy.zone), localOffsetIn(handedIn)];
+  if (ms === undefined || offsetMs === undefined || ms <= policy.dueMs) return policy;
+  return { ...policy, zone: zoneWithChange(policy.zone, policy.dueMs, ms, offsetMs) };
+}
+
+/** Calculates the late days and their cost. A late day ends at the same local time as the deadline. */
 export function lateness(handedInMs: number, extraDays: number, policy: LatePolicy): Lateness {
-  const { dueMs, graceMinutes, freeDays, penaltyPerDay, lastDay = Infinity } = policy;
-  const overMs = handedInMs - dueMs - extraDays * DAY_MS;
-  const days = overMs <= graceMinutes * 60_000 ? 0 : Math.ceil(overMs / DAY_MS);
+  const { zone, graceMinutes, freeDays, penaltyPerDay, lastDay = Infinity } = policy;
+  const dueMs = addDays(policy.dueMs, extraDays, zone);
+  const overMs = handedInMs - dueMs;
+  let days = overMs <= graceMinutes * 60_000 ? 0 : Math.max(1, Math.floor(overMs / DAY_MS));
+  while (days > 0 && handedInMs > addDays(dueMs, days, zone)) days++;
   const charged = Math.max(0, days - freeDays);
   const factor = days > lastDay ? 0 : Math.max(0, (100 - penaltyPerDay * charged) / 100);
   return { days, charged, factor };
@@ -54,7 +82,7 @@ export function lateness(handedInMs: number, extraDays: number, policy: LatePoli
 /** The cost of lateness, with the defaults filled in. */
 export function latePolicy(late: GradingConfig['late']): LatePolicy | undefined {
   if (late === undefined) return undefined;
-  const { due, graceMinutes = 0, freeDays = 0, penaltyPerDay = 10, lastDay } = late;
+  const { due, zone, graceMinutes = 0, freeDays = 0, penaltyPerDay = 10, lastDay } = late;
   const rest = { graceMinutes, freeDays, penaltyPerDay, ...(lastDay === undefined ? {} : { lastDay }) };
-  return { ...parseDue(due), ...rest };
+  return { ...parseDue(due, zone), ...rest };
 }

@@ -1,3 +1,5 @@
+import { DAY_MS, fromLocal, offsetAt, toLocal } from './zones.ts';
+
 /*
  * Times as platforms, spreadsheets and people write them, in the languages that Moodle is used in. What could be read
  * in two ways is not read: `10/2/2026` is in October or in February, unless the rest of its column tells. (Libraries
@@ -6,8 +8,6 @@
 
 /** The first number in a date of digits. */
 export type DayOrder = 'day' | 'month';
-
-const DAY_MS = 24 * 3_600_000;
 
 /** `9:14`, `09:14:30.5`, `9:14 PM`, with the zone after it, at the end. */
 const TIME = new RegExp(
@@ -26,8 +26,14 @@ const MONTH_SPELLED = /(\p{L}+)\.? (\d{1,2}),? (\d{4})(?!\d)/u;
 
 /** Reads a time, in ms since 1970; `undefined` when it is none. Without a zone it is in this one. */
 export function parseMoment(text: string, zone: string): number | undefined {
-  const { dayMs, timeMs, offsetMs = offsetOf(zone) } = read(text) ?? {};
-  return dayMs === undefined || timeMs === undefined ? undefined : dayMs + timeMs - offsetMs;
+  const { dayMs, timeMs, offsetMs } = read(text) ?? {};
+  if (dayMs === undefined || timeMs === undefined) return undefined;
+  return offsetMs === undefined ? fromLocal(dayMs + timeMs, zone) : dayMs + timeMs - offsetMs;
+}
+
+/** The offset that a time spells out, in ms. `Z` and `UTC` don't count: they say nothing about local clocks. */
+export function localOffsetIn(text: string): number | undefined {
+  return /(Z|UTC|GMT)$/i.test(text.trim()) ? undefined : read(text)?.offsetMs;
 }
 
 /** Reads until when something is put off: a day alone means the hour at which it was due before. */
@@ -35,9 +41,9 @@ export function parseExtension(
   text: string,
   { zone, dueMs }: { readonly zone: string; readonly dueMs: number },
 ): number | undefined {
-  const { dayMs, timeMs, offsetMs = offsetOf(zone) } = read(text) ?? {};
+  const dayMs = read(text)?.dayMs;
   if (dayMs === undefined) return undefined;
-  return dayMs + (timeMs ?? (dueMs + offsetMs) % DAY_MS) - offsetMs;
+  return parseMoment(text, zone) ?? fromLocal(dayMs + (toLocal(dueMs, zone) % DAY_MS), zone);
 }
 
 interface Parts {
@@ -59,7 +65,7 @@ function read(text: string): Parts | undefined {
   const timeMs = timeOf(Number(hour), Number(minute), Number(second), half);
   if (timeMs === undefined) return undefined;
   const zone = offset ?? universal;
-  return { dayMs, timeMs, ...(zone === undefined ? {} : { offsetMs: offsetOf(zone) }) };
+  return { dayMs, timeMs, ...(zone === undefined ? {} : { offsetMs: offsetAt(0, zone) }) };
 }
 
 function dayOf(
@@ -92,12 +98,6 @@ function timeOf(hour: number, minute: number, second: number, half: string | und
     return undefined;
   const hours = half === undefined ? hour : (hour % 12) + (isAfternoon ? 12 : 0);
   return Math.round(((hours * 60 + minute) * 60 + second) * 1000);
-}
-
-/** A zone such as `+02:00` in ms. */
-function offsetOf(zone: string): number {
-  const [, sign, hours = '0', minutes = '0'] = /^([+-])(\d{2}):?(\d{2})$/.exec(zone) ?? [];
-  return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
 }
 
 /** The first number in `one/two/2026`, where the numbers tell. */

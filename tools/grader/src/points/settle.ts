@@ -8,13 +8,13 @@ import { testsOf } from '../runs/implementation.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../results.ts';
 import { anyPolicy, overridesOf } from './check-lists.ts';
 import { roundPoints, shortPoints, sum } from './credit.ts';
-import { lateness, type Lateness, type LatePolicy } from './late.ts';
-import { parseExtension, parseMoment } from './moments.ts';
+import { deadlineOf, lateness, withClockChange, type Lateness, type LatePolicy } from './late.ts';
+import { parseMoment } from './moments.ts';
 
 /** A submission as it was handed in, beside its code. */
 export interface HandedIn extends Pick<
   Submission,
-  'handedInAt' | 'isMarkedLate' | 'notes' | 'exportName' | 'platform'
+  'handedInAt' | 'extendedTo' | 'isMarkedLate' | 'notes' | 'exportName' | 'platform'
 > {
   /** Other submissions of the same students. */
   readonly others?: readonly string[];
@@ -53,10 +53,10 @@ class Settlement {
     this.#time = times.length > 0 ? Math.max(...times) : exported;
   }
 
-  settle({ name, status, labs: given }: SubmissionResult): SubmissionResult {
+  settle({ name, labs: given }: SubmissionResult): SubmissionResult {
     const { students } = this.#identity;
     const { exportName } = this.#handin;
-    const labs = given.map((lab) => this.#withLateness(this.#settleLab(lab)));
+    const labs = given.map((lab) => this.#withLateness(reviewed(this.#settleLab(lab))));
     const before = roundPoints(sum(labs.map(({ points }) => points)));
     const late = this.#lateness(labs);
     const earned = roundPoints(before * (late?.factor ?? 1));
@@ -65,7 +65,7 @@ class Settlement {
     return {
       name,
       ...(students.length === 0 ? {} : { students: [...students] }),
-      status: final === undefined ? status : 'graded',
+      status: final !== undefined || labs.every(hasScore) ? 'graded' : 'not-graded',
       ...(this.#time === undefined ? {} : { handedInAt: new Date(this.#time).toISOString() }),
       ...(exportName === undefined ? {} : { exportName }),
       ...(late === undefined || late.days === 0 ? {} : { late: { ...late, before } }),
@@ -125,9 +125,10 @@ class Settlement {
     return { ...test, points: own.points, possible: this.#worth(test.id), override };
   }
 
-  /** A lab with a due date of its own has its own lateness; that of the class is taken off the total alone. */
+  /** If the labs have different due dates, each lab records its own lateness. */
   #withLateness(lab: LabResult): LabResult {
-    const late = this.#latenessBy(this.#policyOf(lab));
+    if (this.#grading.plans.every(({ late }) => late === undefined)) return lab;
+    const late = this.#latenessBy(this.#policyOf(lab) ?? this.#grading.late);
     return late === undefined || late.days === 0 ? lab : { ...lab, late: { ...late, before: lab.points } };
   }
 
@@ -156,9 +157,9 @@ class Settlement {
   #latenessBy(policy: LatePolicy | undefined): Lateness | undefined {
     if (policy === undefined || this.#time === undefined) return undefined;
     const { entries } = this.#identity;
-    const own = entries.flatMap(({ extendedTo = '' }) => parseExtension(extendedTo, policy) ?? []);
-    const extraDays = Math.max(0, ...entries.map((entry) => entry.extraDays ?? 0));
-    return lateness(this.#time, extraDays, { ...policy, dueMs: Math.max(policy.dueMs, ...own) });
+    const local = entries.reduce((own, { handedIn = '' }) => withClockChange(own, handedIn), policy);
+    const dueMs = Math.max(policy.dueMs, Date.parse(this.#handin.extendedTo ?? '') || policy.dueMs);
+    return lateness(this.#time, 0, { ...local, dueMs: deadlineOf(entries, { ...local, dueMs }) });
   }
 
   /** @param isGraded lateness has an effect only then. */
@@ -188,6 +189,18 @@ class Settlement {
     }
     return notes;
   }
+}
+
+/** True if the lab's points may go into a gradebook. */
+export function hasScore({ status, needsReview }: LabResult): boolean {
+  return status !== 'not-graded' && needsReview !== true;
+}
+
+/** An override is the teacher's decision on a lab that needed review. */
+function reviewed(lab: LabResult): LabResult {
+  const { needsReview, ...rest } = lab;
+  if (needsReview !== true || lab.override === undefined) return lab;
+  return { ...rest, status: lab.status === 'not-graded' ? 'missing' : lab.status };
 }
 
 /** Rounded only after all were added up: three thirds of 100 points are 100. */

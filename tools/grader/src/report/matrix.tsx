@@ -2,6 +2,7 @@ import { visibleText, worded } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { isSearch, SEARCH_PART } from '../config/search-plan.ts';
+import { hasScore } from '../points/settle.ts';
 import type { LabResult, Results, SubmissionResult, TestResult } from '../results.ts';
 import { outOf, say, anchorOf, formatInterval, formatPoints, peopleOf } from './language.ts';
 import { LARGE_CLASS, later } from './later.tsx';
@@ -118,7 +119,7 @@ function RowHead({ submission, result }: HeadProps): VNode {
         )}
       </th>
       <td class="total" title={isWhole ? finalTitle(submission) : undefined}>
-        {result === undefined || result.status === 'not-graded' ? '–' : formatPoints(total)}
+        {result === undefined || !hasScore(result) ? '–' : formatPoints(total)}
       </td>
     </>
   );

@@ -53,7 +53,7 @@ function Report({
       {ungraded !== '' && (
         <div class="failure odd">
           <p>
-            {say(`Not graded, for reasons that are not theirs: ${visibleText(ungraded)}. Grade them again.`)}
+            {say(`Not graded: ${visibleText(ungraded)}. Their rows say why. Fix the cause and grade again.`)}
           </p>
         </div>
       )}

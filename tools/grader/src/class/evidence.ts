@@ -1,0 +1,86 @@
+import { show } from '@lockstep/test-harness/load';
+import type { RosterEntry } from '../config/roster.ts';
+import { deadlineOf, type LatePolicy } from '../points/late.ts';
+import { parseExtension } from '../points/moments.ts';
+import { DAY_MS } from '../points/zones.ts';
+import { squeeze, withoutZeros, wordsOf } from './names.ts';
+
+/*
+ * A student without a submission gets 0 only if nothing suggests that they handed something in, or still may. The
+ * functions here look for such evidence and describe it in a sentence.
+ */
+
+/** Files that may well contain a student's work, in a format that we can't read. */
+export const UNREADABLE_WORK = /\.(rar|7z|zipx|gz|xz|bz2|zst|txz|tbz2?|ipynb|[mc]?js|tsx|ts\.\w+)$/i;
+
+/** Returns what the class list says about a submission of this student, if anything. */
+export function evidenceInList({
+  handedIn = '',
+  status,
+  hasTypedScore,
+  ...entry
+}: RosterEntry): string | undefined {
+  if (/\d{2}/.test(handedIn))
+    return `The class list says that work was handed in (${handedIn}), but it isn't here. Download it.`;
+  const mark = [status, handedIn].find((text) => text !== undefined && SUBMITTED.test(text));
+  if (mark !== undefined)
+    return `The class list says that work was handed in (${mark}), but it isn't here. Download it.`;
+  const name = entry.repository ?? entry.submissionTag;
+  if (name !== undefined) return `The class list names ${show(name)}, but it isn't here. Download it.`;
+  return hasTypedScore === true ? 'There is no submission, but a teacher has entered a score.' : undefined;
+}
+
+/** How a status begins if there is a submission, in the languages of the roster's headers. */
+const SUBMITTED = new RegExp(
+  '^(?:(?:yes|y|x|true|1|ja|oui|sí|是|✓)$|submitted|draft|graded|ungraded|needs grading|late|on time|turned in|' +
+    'handed in|zur bewertung|abgegeben|entwurf|remis|brouillon|enviado|entregado|borrador|rascunho|tramès|' +
+    'consegnato|bozza|ingestuurd|ingeleverd|inlämnad|inskickad|已提交|已交|草稿)',
+  'i',
+);
+
+/** Describes the student's extension if it hasn't ended yet. */
+export function runningExtension(
+  entries: readonly RosterEntry[],
+  policy: LatePolicy | undefined,
+  nowMs: number,
+): string | undefined {
+  const hasDays = entries.some(({ extraDays }) => extraDays !== undefined);
+  if (!hasDays && entries.every(({ extendedTo }) => extendedTo === undefined)) return undefined;
+  if (policy !== undefined) {
+    const untilMs = deadlineOf(entries, policy);
+    if (untilMs + policy.graceMinutes * 60_000 < nowMs) return undefined;
+    const until = new Date(untilMs).toISOString().slice(0, 16).replace('T', ' ');
+    return `The student has an extension until ${until} UTC. Grade again after that.`;
+  }
+  // Without a due date we know neither the zone nor the time of day, so allow two more days.
+  const isOver = ({ extendedTo = '' }: RosterEntry): boolean =>
+    (parseExtension(extendedTo, { zone: 'Z', dueMs: 0 }) ?? Infinity) + 2 * DAY_MS < nowMs;
+  if (!hasDays && entries.every(isOver)) return undefined;
+  return 'The student has an extension that may still be running. Set `late` in grading.yaml to check it.';
+}
+
+/**
+ * True if a file or folder name contains the student's id, login, group or full name.
+ *
+ * @param isTyped the student chose the name, so one part of their name is enough.
+ */
+export function mentions(
+  text: string,
+  { keys, name = '', group = '' }: RosterEntry,
+  isTyped: boolean,
+): boolean {
+  const words = wordsOf(text).flatMap((word) => word.match(/\d+|\D+/g) ?? []);
+  const line = ` ${words.map(withoutZeros).join(' ')} `;
+  const contains = (key: string): boolean => {
+    const parts = wordsOf(key).flatMap((word) => word.match(/\d+|\D+/g) ?? []);
+    // A short number is more likely part of "lab 2" than an id.
+    return parts.join('').length > 2 && line.includes(` ${parts.map(withoutZeros).join(' ')} `);
+  };
+  const logins = [...keys].map((key) => key.replace(/@.*/, ''));
+  if ([...logins, ...group.split(/[,;]/)].some(contains)) return true;
+  const own = wordsOf(name);
+  const squeezed = squeeze(text);
+  const isSpelledOut = own.every((word) => words.includes(word));
+  const isRunTogether = [own, own.toReversed()].some((order) => squeezed.includes(order.join('')));
+  return own.length > 0 && (isSpelledOut || isRunTogether || (isTyped && own.some(contains)));
+}

@@ -1,0 +1,15 @@
+/** Splits a name into lowercase words without accents. */
+export function wordsOf(name: string): string[] {
+  const plainName = name.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+  return plainName.split(/[^\p{L}\p{N}]+/u).filter((word) => word !== '');
+}
+
+/** Spells a name as platforms do in file names: without spaces, accents or punctuation. */
+export function squeeze(name: string): string {
+  return wordsOf(name).join('');
+}
+
+/** Removes the leading zeros of each number, as spreadsheets do. */
+export function withoutZeros(text: string): string {
+  return text.replace(/(?<!\d)0+(?=\d)/g, '');
+}

@@ -1,0 +1,49 @@
+import { gzipSync, strToU8, zipSync } from 'fflate/browser';
+
+/*
+ * "Re-Upload Submissions" in Canvas finds a submission by the two numbers in a file's name. It then shows our file
+ * under the name of the student's upload, whatever we called it. So the feedback must have the type of that upload.
+ */
+
+/** The earliest time that a zip can store. A fixed time keeps the bytes reproducible. */
+export const EPOCH = new Date(1980, 0, 1);
+
+/** The name of the page inside an archive or folder. */
+export const PAGE = 'report.html';
+
+/** A student's results in two forms. */
+export interface Feedback {
+  readonly html: string;
+  readonly lines: readonly string[];
+}
+
+/** Packs feedback so that it opens under this file name. Returns `undefined` for a type that we can't write. */
+export function feedbackAs(name: string, { html, lines }: Feedback): Uint8Array | undefined {
+  const page = strToU8(html);
+  if (/\.zip$/i.test(name)) return zipSync({ [PAGE]: page }, { mtime: EPOCH });
+  if (/\.(tgz|gz)$/i.test(name)) return gzipSync(tarOf(page), { mtime: 0 });
+  if (/\.tar$/i.test(name)) return tarOf(page);
+  if (/\.html?$/i.test(name)) return page;
+  if (/\.json$/i.test(name)) return strToU8(`${JSON.stringify(lines, null, 2)}\n`);
+  if (/\.(txt|md)$/i.test(name)) return strToU8(`${lines.join('\n')}\n`);
+  if (!/\.[mc]?[tj]sx?$/i.test(name)) return undefined;
+  return strToU8(lines.map((line) => `${`// ${line}`.trimEnd()}\n`).join(''));
+}
+
+const BLOCK = 512;
+
+/** A ustar archive that holds just the page. */
+function tarOf(page: Uint8Array): Uint8Array {
+  // A header block, the padded page, and two empty blocks that mark the end.
+  const tar = new Uint8Array((Math.ceil(page.length / BLOCK) + 3) * BLOCK);
+  const octal = (value: number, digits: number): string => `${value.toString(8).padStart(digits, '0')}\0`;
+  const [mode, owner, size, time] = [octal(0o644, 7), octal(0, 7), octal(page.length, 11), octal(0, 11)];
+  const [blankChecksum, regularFile] = [' '.repeat(8), '0'];
+  tar.set(strToU8(PAGE));
+  tar.set(strToU8([mode, owner, owner, size, time, blankChecksum, regularFile].join('')), 100);
+  tar.set(strToU8(['ustar', '00'].join('\0')), 257);
+  const checksum = tar.subarray(0, BLOCK).reduce((all, byte) => all + byte, 0);
+  tar.set(strToU8(octal(checksum, 6)), 148);
+  tar.set(page, BLOCK);
+  return tar;
+}

@@ -1,0 +1,49 @@
+import { wordsOf } from '../class/names.ts';
+import { BadGrading } from '../config/bad-grading.ts';
+import { sum } from '../points/credit.ts';
+import type { Results } from '../results.ts';
+
+type Lab = Results['labs'][number];
+
+/** A gradebook column that is to receive points. */
+export interface Column {
+  readonly title: string;
+  /** Its points possible, or 0 if the gradebook doesn't say. */
+  readonly possible: number;
+  /** The titles of the gradebook's other assignments. */
+  readonly others: readonly string[];
+}
+
+/** True if the title contains the lab's id or title as whole words. */
+export function namesLab(column: string, { id, title }: Lab): boolean {
+  const line = ` ${wordsOf(column).join(' ')} `;
+  return [id, title].some((name) => line.includes(` ${wordsOf(name).join(' ')} `));
+}
+
+/**
+ * Decides whether a column is for one of several labs. Returns that lab if the column's title and points both say so,
+ * and `undefined` if the column seems to be for the total.
+ *
+ * @throws {@link BadGrading} if the column could be for either.
+ */
+export function labOfColumn({ labs }: Results, { title, possible, others }: Column): Lab | undefined {
+  const named = labs.filter((lab) => namesLab(title, lab));
+  if (named.length === labs.length) return undefined;
+  const [only, ...more] = named;
+  if (only?.possible === possible && more.length === 0) return only;
+  const isTotal = Math.abs(sum(labs.map((lab) => lab.possible)) - possible) < 0.005;
+  const isLikeOneLab =
+    labs.some((lab) => lab.possible === possible) || others.some((one) => isSibling(one, title));
+  if (only === undefined && (isTotal || !isLikeOneLab)) return undefined;
+  const choices = (only === undefined ? labs : named).map(({ id }) => `--lab ${id}`).join(' or ');
+  throw new BadGrading(
+    `The results cover several labs, and the column "${title}" may be for just one. Export one lab's points with ` +
+      `${choices}, or the total with --lab all.`,
+  );
+}
+
+/** True for titles such as `Lab 1` and `Lab 2`. */
+function isSibling(one: string, other: string): boolean {
+  const [a, b] = [one, other].map((title) => /^(\D+)\d/.exec(title.replace(/ \(\d+\)$/, ''))?.[1]);
+  return a !== undefined && a === b;
+}

@@ -1,0 +1,115 @@
+import fc from 'fast-check';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { readRoster } from '../src/config/roster.ts';
+import type { GradingConfig } from '../src/index.ts';
+import { fromLocal, toLocal } from '../src/points/zones.ts';
+import { rowOf, ToyClass } from './helpers.ts';
+
+type Late = NonNullable<GradingConfig['late']>;
+const LATE: Late = { due: '2026-10-01T23:59:00+02:00' };
+
+let toy: ToyClass;
+beforeEach(() => {
+  toy = new ToyClass('ann');
+});
+
+async function lateDays(roster: string, config: Partial<GradingConfig> = { late: LATE }): Promise<number> {
+  toy.write('roster.csv', roster);
+  const graded = await toy.grade({ config: { roster: { file: 'roster.csv' }, ...config } });
+  return rowOf(graded, 'ann').late?.days ?? 0;
+}
+
+describe('when the clocks change', () => {
+  const zone = 'America/Los_Angeles';
+
+  test.each<[Late, string, string, number]>([
+    [{ due: '2026-10-31T20:00:00-07:00' }, '2026-11-01 19:30:00 -0800', '', 1],
+    [{ due: '2026-10-31T20:00:00-07:00' }, '2026-11-01 20:01:00 -0800', '', 2],
+    [{ due: '2026-03-07T20:00:00-08:00' }, '2026-03-08 20:30:00 -0700', '', 2],
+    [{ due: '2026-10-31T20:00:00', zone }, '2026-11-02T03:30:00Z', '', 1],
+    [{ due: `2026-10-31T20:00:00-07:00[${zone}]` }, '2026-11-01 19:30', '', 1],
+    [{ due: `2026-10-31 20:00 ${zone}` }, '2026-11-01 20:30', '', 2],
+    [{ due: '2026-10-31T20:00:00', zone }, '2026-11-02 19:30', '2', 0],
+    [{ due: '2026-10-31T20:00:00', zone }, '2026-11-03T03:30:00Z', '2026-11-02', 0],
+    // No zone changes its clocks in July, and UTC is nobody's local time.
+    [{ due: '2026-07-10T20:00:00-07:00' }, '2026-07-11 19:30:00 -0800', '', 2],
+    [{ due: '2026-10-24T20:00:00+01:00' }, '2026-10-25 19:30:00 UTC', '', 2],
+  ])('%j, handed in at %s with the extension "%s", is %i days late', async (late, time, extension, days) => {
+    expect(await lateDays(`id,handed in,extension\nann,${time},${extension}\n`, { late })).toBe(days);
+  });
+
+  test("a lab's own due date uses the zone of the class", async () => {
+    const config = { late: { ...LATE, zone }, labs: { toy: { late: { due: '2026-10-31 20:00' } } } };
+    expect(await lateDays('id,handed in\nann,2026-11-02T03:30:00Z\n', config)).toBe(1);
+  });
+
+  test('a misspelled zone is refused', async () => {
+    const late = { ...LATE, zone: 'Europe/Berln' };
+    await expect(lateDays('id\nann\n', { late })).rejects.toThrow('"Europe/Berln" isn\'t a known time zone');
+  });
+
+  test('converting to local time and back gives the same clock reading', () => {
+    const times = fc.integer({ min: Date.parse('2026-10-24'), max: Date.parse('2026-11-03') });
+    fc.assert(
+      fc.property(times, fc.constantFrom(zone, 'Europe/Berlin', 'Asia/Kolkata', '+05:45'), (ms, name) => {
+        const back = fromLocal(toLocal(ms, name), name);
+        expect(toLocal(back, name)).toBe(toLocal(ms, name));
+        expect([0, 3_600_000]).toContain(ms - back);
+      }),
+      { seed: 1, numRuns: 200 },
+    );
+  });
+});
+
+describe('a student on two lines of one list', () => {
+  test.each([
+    ['2', '4'],
+    ['2026-10-03', '4'],
+    ['9', '2026-10-05'],
+    ['4', ''],
+  ])('has the extension of the later line: "%s", then "%s"', async (first, second) => {
+    const lines = [first, second].map((extension) => `ann,2026-10-06 10:00,${extension}\n`);
+    expect(await lateDays(`id,handed in,extension\n${lines.join('')}`)).toBe(1);
+    const { notes } = readRoster(toy.in('roster.csv'));
+    expect(notes).toEqual(second === '' ? [] : [expect.stringContaining('line 3: ann has two extensions')]);
+  });
+
+  test('has the later submission time, in either order', async () => {
+    const lines = ['ann,2026-10-01 10:00\n', 'ann,2026-10-03 10:00\n'];
+    for (const order of [lines, lines.toReversed()])
+      expect(await lateDays(`id,handed in\n${order.join('')}`)).toBe(2);
+  });
+});
+
+test('a score typed into Classroom 50 is neither a submission time nor a group', async () => {
+  const typed = '2026-10-09T09:00:00Z,submit/manual-2026-10-09T09-00-00Z,submit/manual-2026-10-09T09-00-00Z';
+  const lines = [`ann,${typed}`, 'ann,2026-09-30T10:00:00Z,submit/a,', `bob,${typed}`, `cem,${typed}`];
+  toy.write('scores.csv', `username,datetime,submission_tag,review_url\n${lines.join('\n')}`);
+  for (const name of ['ann', 'bob', 'cem']) toy.handIn(`clones/lab-${name}`);
+  const { results } = await toy.grade({
+    paths: ['clones'],
+    config: { roster: { file: 'scores.csv' }, late: LATE },
+  });
+  expect(
+    results.submissions.map(({ students, points, handedInAt }) => [students?.length, points, handedInAt]),
+  ).toEqual([
+    [1, 15, '2026-09-30T10:00:00.000Z'],
+    [1, 15, undefined],
+    [1, 15, undefined],
+  ]);
+});
+
+test.each([
+  ['an extension', '10-01', ['10-08'], 0],
+  ['a shorter extension', '10-01', ['10-03'], 1],
+  ["a teammate's extension", '10-01', ['10-01', '10-08'], 0],
+  ['no extension, only a later due date than that in grading.yaml', '10-08', ['10-08'], 3],
+])('on Gradescope, a student has %s', async (_, due, own, days) => {
+  const dates = (day: string): object => ({ due_date: `2026-${day}T23:59:00.000000+02:00` });
+  const users = own.map((day, i) => ({ email: `s${i}@x.edu`, assignment: dates(day) }));
+  const metadata = { created_at: '2026-10-04T10:00:00.000000-07:00', assignment: dates(due), users };
+  toy.write('autograder/submission_metadata.json', JSON.stringify(metadata));
+  toy.handIn('autograder/submission');
+  const { results } = await toy.grade({ paths: ['autograder/submission'], config: { late: LATE } });
+  expect(results.submissions[0]?.late?.days ?? 0).toBe(days);
+});
