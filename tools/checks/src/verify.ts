@@ -9,13 +9,12 @@
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { COUNTS_FOLDER } from '../../nx-plugin/src/executors/test/counts.ts';
 import { addUp } from './add-up.ts';
-
-const root = join(dirname(fileURLToPath(import.meta.url)), '../../..');
+import { ROOT } from './files.ts';
 
 /** The targets that Nx runs for a step. */
 const STEPS: Readonly<Record<string, readonly string[]>> = {
@@ -53,20 +52,26 @@ function main(): number {
 function runNx(targets: readonly string[], isFull: boolean): number {
   // What an earlier run wrote says nothing about one that ends too early.
   for (const path of ['.nx/cache/run.json', COUNTS_FOLDER])
-    rmSync(join(root, path), { recursive: true, force: true });
-  const env = isFull ? { ...process.env, LOCKSTEP_FULL: '1' } : process.env;
+    rmSync(join(ROOT, path), { recursive: true, force: true });
+  const env = {
+    ...process.env,
+    ...(isFull ? { LOCKSTEP_FULL: '1' } : {}),
+    // If Node can't strip types, Nx loads our plugin with ts-node, and warns each time unless we ask for that.
+    ...('typescript' in process.features ? {} : { NX_PREFER_TS_NODE: 'true' }),
+  };
   const line = [
     'run-many',
     '--targets',
     targets.join(),
     ...(isFull ? ['--outputStyle', 'stream', '--skipNxCache'] : []),
   ];
-  const nx = join(root, 'node_modules/.bin/nx');
-  return spawnSync(nx, line, { cwd: root, env, stdio: 'inherit' }).status ?? 1;
+  // Not node_modules/.bin/nx, which is a shell script on Windows.
+  const nx = createRequire(import.meta.url).resolve('nx/bin/nx');
+  return spawnSync(process.execPath, [nx, ...line], { cwd: ROOT, env, stdio: 'inherit' }).status ?? 1;
 }
 
 function read(path: string): string | undefined {
-  const file = join(root, path);
+  const file = join(ROOT, path);
   return existsSync(file) ? readFileSync(file, 'utf8') : undefined;
 }
 

@@ -77,9 +77,20 @@ test('every file that runs with the tests of a package is among their inputs', (
   expect(missing).toEqual([]);
 });
 
+test('the input `labs`, which older generated labs use alone, covers the harness and the tools that run tests', () => {
+  const files = ['simulator/src/world/world.ts', 'runner/src/run/run-job.ts', 'src/suite.ts'];
+  // The target `lab` has this input too, and no dependencies that would bring the files in.
+  for (const path of [
+    ...files.map((file) => `test-harness/${file}`),
+    'vitest.config.ts',
+    'labs/raft/test/suite.test.ts',
+  ])
+    expect(changed(path), path).toContain('labs/raft:lab');
+});
+
 test('a document concerns the checks of documents, and only the tests that read it', () => {
-  const checks = ['.:documents', '.:format'];
-  expect(changed('docs/chain.md')).toEqual([...checks, 'tools/checks:test']);
+  const checks = ['.:documents', '.:format', '.:translations'];
+  expect(changed('docs/architecture.md')).toEqual([...checks, 'tools/checks:test']);
   expect(changed('libs/raft/README.md')).toEqual([...checks, 'tools/checks:test']);
   expect(changed('docs/grading.md')).toEqual([...checks, 'tools/checks:test', 'tools/grader:test']);
 });

@@ -32,8 +32,10 @@ const manifests = [...folders, 'test-harness', 'test-harness/simulator', 'test-h
 );
 
 test('packages are private modules without a version', () => {
-  for (const manifest of manifests)
-    expect(manifest).toMatchObject({ version: '0.0.0', private: true, type: 'module' });
+  for (const manifest of manifests) expect(manifest).toMatchObject({ version: '0.0.0', private: true });
+  // Nx loads its plugins with `require`.
+  const others = manifests.filter(({ type }) => type !== 'module');
+  expect(others.map(({ name }) => name)).toEqual(['@lockstep/nx-plugin']);
 });
 
 test('packages pin what they depend on', () => {

@@ -1,7 +1,7 @@
-import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutorContext } from 'nx/src/devkit-exports';
+import { runLockstep } from '../lockstep.ts';
 
 /** The options of `nx run <lab>:grade`; each one is the flag of `lockstep grade` that has its name. */
 export interface GradeOptions {
@@ -37,10 +37,5 @@ export async function grade(options: GradeOptions, context: ExecutorContext): Pr
   if (lab === undefined) throw new Error('Grade a lab: nx run <lab>:grade');
   const { root } = context;
   const args = gradeArguments(lab, options, (path) => existsSync(join(root, path)));
-  const status = await new Promise<number>((resolve, reject) => {
-    const child = spawn(join(root, 'node_modules/.bin/lockstep'), args, { cwd: root, stdio: 'inherit' });
-    child.on('error', reject);
-    child.on('close', (code) => resolve(code ?? 1));
-  });
-  return { success: status === 0 };
+  return runLockstep(root, args);
 }

@@ -1,10 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tree } from 'nx/src/devkit-exports';
+import { workspaceRoot } from 'nx/src/utils/workspace-root';
 import { format, type FormatConfig } from 'oxfmt';
 import { namesOf, render, type Names } from './names.ts';
 
-const TEMPLATES = join(import.meta.dirname, 'files');
+// Nx loads this file as CommonJS on Node 20 and as an ES module on Node 24, so it can't ask for its own path.
+const TEMPLATES = join(workspaceRoot, 'tools/nx-plugin/src/generators/lab/files');
 const CONTRACTS = 'libs/api/src/index.ts';
 
 /**

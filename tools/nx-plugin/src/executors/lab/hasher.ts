@@ -1,0 +1,53 @@
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import type { Hash, HasherContext, Task } from 'nx/src/devkit-exports';
+import { workspaceRoot } from 'nx/src/utils/workspace-root';
+
+/** Folders that are never part of an implementation. A run writes to `.lockstep`. */
+const SKIPPED = new Set(['node_modules', '.git', '.nx', '.lockstep']);
+
+/**
+ * Adds the code under test to a task's cache key. Nx's own inputs can't do that: the folder is named on the command
+ * line, and it may be ignored by git or lie outside the workspace.
+ */
+export async function hashLab(task: Task, context: HasherContext): Promise<Hash> {
+  const { hasher, taskGraph, projectsConfigurations } = context;
+  const { project, target, configuration = '' } = task.target;
+  const settings = projectsConfigurations.projects[project]?.targets?.[target];
+  const options: object = {
+    ...settings?.options,
+    ...settings?.configurations?.[configuration],
+    ...task.overrides,
+  };
+  const inputs = await hasher.hashTask(task, taskGraph, process.env);
+  const code = codePaths(options).map((path) => hashCode(resolve(workspaceRoot, path)));
+  // Nx's cache uses the key as a file name.
+  return { ...inputs, value: digest(JSON.stringify([inputs.value, code])).slice(0, 32) };
+}
+
+/** Lists the paths in `--impl PATH` and `--with LAYER=PATH`, as Nx has them before it applies the schema. */
+export function codePaths(options: { readonly impl?: unknown; readonly with?: unknown }): string[] {
+  const texts = (value: unknown): string[] => [value ?? []].flat().map(String);
+  const layers = texts(options.with).flatMap((list) => list.split(','));
+  return [...texts(options.impl), ...layers.map((layer) => layer.slice(layer.indexOf('=') + 1))];
+}
+
+/** Hashes an archive or a folder. A source file stands for its folder, because it may import its neighbours. */
+export function hashCode(path: string): string {
+  return hashEntry(/\.[cm]?[jt]sx?$/i.test(path) ? dirname(path) : path, new Set());
+}
+
+function hashEntry(path: string, visited: Set<string>): string {
+  const status = statSync(path, { throwIfNoEntry: false });
+  if (status?.isFile() === true) return digest(readFileSync(path));
+  // Symbolic links may form a cycle.
+  if (status?.isDirectory() !== true || visited.has(realpathSync(path))) return '';
+  visited.add(realpathSync(path));
+  const names = readdirSync(path).filter((name) => !SKIPPED.has(name));
+  return digest(JSON.stringify(names.toSorted().map((name) => [name, hashEntry(join(path, name), visited)])));
+}
+
+function digest(content: string | Uint8Array): string {
+  return createHash('sha256').update(content).digest('hex');
+}

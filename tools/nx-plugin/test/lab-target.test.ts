@@ -1,0 +1,49 @@
+import { mkdirSync, mkdtempSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { codePaths, hashCode } from '../src/executors/lab/hasher.ts';
+import { labArguments } from '../src/executors/lab/lab.ts';
+
+test('nx lab passes its options to lockstep test', () => {
+  const options = { impl: 'work/kv', with: ['raft=work/raft'], part: 'A', seeds: 2 };
+  expect(labArguments('kv', options).join(' ')).toBe(
+    'test kv --impl work/kv --with raft=work/raft --part A --seeds 2',
+  );
+  expect(labArguments('raft', {})).toEqual(['test', 'raft']);
+});
+
+describe('the cache key of nx lab', () => {
+  function makeWork(): string {
+    const folder = mkdtempSync(join(tmpdir(), 'work-'));
+    for (const name of ['parts', '.lockstep']) mkdirSync(join(folder, name));
+    for (const name of ['raft.ts', 'parts/log.ts']) writeFileSync(join(folder, name), '1');
+    return folder;
+  }
+
+  test('covers the implementation and each layer', () => {
+    expect(codePaths({ impl: 'a', with: ['raft=b', 'kv=c=d'] })).toEqual(['a', 'b', 'c=d']);
+    expect(codePaths({ with: 'raft=b' })).toEqual(['b']);
+    expect(codePaths({})).toEqual([]);
+  });
+
+  test.each<[string, (folder: string) => void]>([
+    ['edited', (folder) => writeFileSync(join(folder, 'parts/log.ts'), '2')],
+    ['added', (folder) => writeFileSync(join(folder, 'vote.ts'), '')],
+    ['renamed', (folder) => renameSync(join(folder, 'parts/log.ts'), join(folder, 'parts/old.ts'))],
+  ])('changes when a file is %s, also if --impl names the entry file', (_, change) => {
+    const folder = makeWork();
+    const before = hashCode(folder);
+    change(folder);
+    expect(hashCode(folder)).not.toBe(before);
+    expect(hashCode(join(folder, 'raft.ts'))).toBe(hashCode(folder));
+  });
+
+  test('ignores what a run writes, and survives a cycle of links', () => {
+    const folder = makeWork();
+    symlinkSync(folder, join(folder, 'self'));
+    const before = hashCode(folder);
+    writeFileSync(join(folder, '.lockstep/failure.json'), '{}');
+    expect(hashCode(folder)).toBe(before);
+  });
+});
