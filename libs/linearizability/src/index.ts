@@ -33,14 +33,14 @@ export type {
   ValuesFor,
   Words,
 } from './sentences.ts';
-export type { Decision, Model, Operation, SomeModel, Versions } from './model.ts';
+export type { Conflict, Decision, Model, Operation, SomeModel, Versions } from './model.ts';
 export { formatNamed, formats, modelNames } from './models/index.ts';
 export type { SomeFormat } from './models/index.ts';
 export type { Decoded, Format, RecordedOperation, Scalar } from './models/format.ts';
 export { counter } from './models/counter.ts';
 export { kv } from './models/kv.ts';
 export { lease, mutex } from './models/locks.ts';
-export type { Lease, LeaseInput, LeaseOutput, MutexInput } from './models/locks.ts';
+export type { Lease } from './models/locks.ts';
 export { queue } from './models/queue.ts';
 export { casRegister, register } from './models/register.ts';
 export { set } from './models/set.ts';
@@ -53,6 +53,9 @@ export type {
   Entries,
   KvInput,
   KvOutput,
+  LeaseInput,
+  LeaseOutput,
+  MutexInput,
   QueueInput,
   QueueOutput,
   RegisterInput,

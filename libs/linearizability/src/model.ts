@@ -67,8 +67,31 @@ export interface Model<State, Input, Output> {
   readonly decide?: (operations: readonly Operation<Input, Output>[], steps?: number) => Decision | undefined;
   /** For an object that counts the writes of each of its keys. Only an explanation asks. */
   readonly versions?: (input: Input, output: Output | undefined) => Versions;
+  /**
+   * Finds the operation that `failing` conflicts with, where `failing` is the first one whose return breaks the
+   * partition. Only explanations use this. Without it, they list a minimal contradiction, which for a lock or a queue
+   * includes every release.
+   */
+  readonly conflict?: (
+    operations: readonly Operation<Input, Output>[],
+    failing: Operation<Input, Output>,
+  ) => Conflict<Input, Output> | undefined;
   /** The operation for a reader, as in `get(x) = "a"`. Without it, input and output are shown as JSON. */
   readonly describe?: (input: Input, output: Output | undefined) => string | Sentence;
+}
+
+/** Why an operation can't have happened, and the other operation that shows it. */
+export interface Conflict<Input, Output> {
+  readonly kind:
+    | 'two holders'
+    | 'not locked'
+    | 'refused though free'
+    | 'same token'
+    | 'token out of order'
+    | 'lease lost'
+    | 'dequeued twice'
+    | 'value skipped';
+  readonly other: Operation<Input, Output>;
 }
 
 /** The versions of keys that an operation tells of, where each write makes the next one. */

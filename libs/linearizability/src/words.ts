@@ -23,6 +23,15 @@ const ENGLISH = {
   'never returned': '{operation} never returned',
   'at the same time': '{operation} ran at the same time',
   'more are involved': '{count} more operations are involved',
+  // Two operations that conflict.
+  'two holders': '{operation} got the lock while {other} still held it.',
+  'not locked': '{operation} released a lock that nobody held: {other} had already released it.',
+  'refused though free': '{operation} was refused, but the lock had been free since {other}.',
+  'same token': '{operation} got the same token as {other}.',
+  'token out of order': '{operation} did not get the next token: the latest one came from {other}.',
+  'lease lost': '{operation} succeeded, but that lease had ended with {other}.',
+  'dequeued twice': '{operation} and {other} took the same value.',
+  'value skipped': '{operation} skipped the value of {other}, which was still in the queue.',
   // The longest prefix.
   'first without order':
     'the first {count} to return can be put in order, but no order is left when {operation} returns.{changes}',

@@ -1,11 +1,13 @@
 import type { Partition } from '../history.ts';
 import type { Model, Operation } from '../model.ts';
 import type { Sentence } from '../sentences.ts';
-import { firstBroken, STEPS_PER_QUESTION, type ExplainOptions } from './broken.ts';
-import { findCore } from './core.ts';
+import { say } from '../words.ts';
+import { firstBroken, STEPS_PER_QUESTION, type Broken, type ExplainOptions } from './broken.ts';
+import { findCore, type Core } from './core.ts';
 import { growContradiction } from './grow.ts';
 import { judge, suspectsOf } from '../judge.ts';
 import { longestPrefix, type LongestPrefix } from './longest-prefix.ts';
+import { Names, type Clock } from './names.ts';
 import { prefixOf, returnsOf } from './prefix.ts';
 import { sentenceFor } from './sentence.ts';
 
@@ -18,6 +20,10 @@ export interface Explanation extends LongestPrefix {
   readonly core: readonly number[];
   /** False if a limit left in the core what may not be needed there. */
   readonly isMinimal: boolean;
+  /** True if the model found two operations that conflict, such as two holders of a lock. */
+  readonly hasConflict: boolean;
+  /** The operations that the sentence is about: the two that conflict, or else the core. */
+  readonly culprits: readonly number[];
   /** The contradiction in words. */
   readonly sentence: string;
   /** The same as data. */
@@ -35,14 +41,42 @@ export function explain<State, Input, Output>(
   history: readonly Operation<Input, Output>[],
   options: ExplainOptions = {},
 ): Explanation | undefined {
-  const steps = options.stepsPerQuestion ?? STEPS_PER_QUESTION;
   const broken = firstBroken(model, history, options);
   if (broken === undefined) return undefined;
-  const { partition, failing } = broken;
+  const { partition } = broken;
+  const conflict = explainConflict(model, broken, options.msAt);
+  // The core can take seconds to find, and most callers don't need it once there is a conflict.
+  let found: Core | undefined;
+  const core = (): Core => (found ??= coreOf(model, broken, options.stepsPerQuestion ?? STEPS_PER_QUESTION));
+  const culprits = conflict?.pair ?? core().indexes;
+  const operations = culprits.flatMap((index) => partition.operations[index] ?? []);
+  const phrase = conflict?.phrase ?? sentenceFor(model, operations, options.msAt);
+  const inHistory = (index: number): number => partition.indexes[index] ?? 0;
+  return {
+    ...longestPrefix(broken, history),
+    get core() {
+      return core().indexes.map(inHistory);
+    },
+    get isMinimal() {
+      return core().isMinimal;
+    },
+    hasConflict: conflict !== undefined,
+    culprits: culprits.map(inHistory),
+    sentence: String(phrase),
+    phrase,
+  };
+}
+
+/** Finds a minimal contradiction, in call order. */
+function coreOf<State, Input, Output>(
+  model: Model<State, Input, Output>,
+  { partition, failing, suspects }: Broken<Input, Output>,
+  steps: number,
+): Core {
   const returns = returnsOf(partition.operations);
   const prefix = prefixOf(partition.operations, returns, (returns.places[failing] ?? 0) + 1);
-  // A contradiction within the prefix is the one to show. It may need an operation from beyond: the write, say, of a
-  // value that was read before.
+  // Prefer a contradiction within the prefix. It may need a later operation, such as the write of a value that was
+  // read too early.
   const inPrefix = suspectsOf(judge(model, prefix.operations, steps)).map(
     (index) => prefix.indexes[index] ?? 0,
   );
@@ -50,18 +84,30 @@ export function explain<State, Input, Output>(
     () => inPrefix,
     () => growContradiction(model, partition.operations, failing, steps * STEPS_TO_GROW) ?? [],
     () => prefix.indexes,
-    () => broken.suspects,
+    () => suspects,
   ];
-  const core = findCore(model, partition.operations, candidates, steps);
-  const inPartition = core.indexes.toSorted((a, b) => callOf(partition, a) - callOf(partition, b) || a - b);
-  const operations = inPartition.flatMap((index) => partition.operations[index] ?? []);
-  const phrase = sentenceFor(model, operations, options.msAt);
+  const { indexes, isMinimal } = findCore(model, partition.operations, candidates, steps);
   return {
-    ...longestPrefix(broken, history),
-    core: inPartition.map((index) => partition.indexes[index] ?? 0),
-    isMinimal: core.isMinimal,
-    sentence: String(phrase),
-    phrase,
+    indexes: indexes.toSorted((a, b) => callOf(partition, a) - callOf(partition, b) || a - b),
+    isMinimal,
+  };
+}
+
+/** Names the two operations that conflict, if the model can tell them. `pair` has indexes in the partition. */
+function explainConflict<State, Input, Output>(
+  model: Model<State, Input, Output>,
+  { partition, failing, isEarliest }: Broken<Input, Output>,
+  msAt: Clock | undefined,
+): { readonly pair: readonly number[]; readonly phrase: Sentence } | undefined {
+  const operation = partition.operations[failing];
+  if (operation === undefined || !isEarliest) return undefined;
+  const conflict = model.conflict?.(partition.operations, operation);
+  if (conflict === undefined) return undefined;
+  const names = new Names(model, msAt);
+  const pair = [partition.operations.indexOf(conflict.other), failing];
+  return {
+    pair: pair.toSorted((a, b) => callOf(partition, a) - callOf(partition, b)),
+    phrase: say(conflict.kind, { operation: names.of(operation), other: names.of(conflict.other) }),
   };
 }
 

@@ -1,11 +1,7 @@
 import type { Model } from '../model.ts';
+import { leaseConflict, mutexConflict } from './conflicts.ts';
 import { show, unknownOperation, type Decoded, type Format, type RecordedOperation } from './format.ts';
-
-/** An operation on a mutex. It has no owner: what it promises is that between two locks lies an unlock. */
-export interface MutexInput {
-  readonly op: 'lock' | 'trylock' | 'unlock';
-  readonly key: string;
-}
+import type { LeaseInput, LeaseOutput, MutexInput } from './operations.ts';
 
 function stepMutex(isHeld: boolean, { op }: MutexInput, output: boolean | undefined): boolean | undefined {
   switch (op) {
@@ -23,6 +19,7 @@ export const mutex: Model<boolean, MutexInput, boolean> = {
   name: 'mutex',
   initial: false,
   step: stepMutex,
+  conflict: mutexConflict,
   partition: (input) => input.key,
   observes: (input, output) => input.op === 'trylock' && output === false,
   describe: ({ op, key }, output) =>
@@ -39,14 +36,6 @@ export const mutexFormat: Format<boolean, MutexInput, boolean> = {
     return { input: { op, key }, output: returned ? out === true : undefined };
   },
 };
-
-/** An operation on a lease: a lock that may be lost without notice, and numbers its holders with growing tokens. */
-export type LeaseInput =
-  | { readonly op: 'acquire'; readonly key: string }
-  | { readonly op: 'renew' | 'release'; readonly key: string; readonly token: number };
-
-/** The token that an acquire was given, null if it was refused; whether a renew or release was accepted. */
-export type LeaseOutput = { readonly token: number | null } | boolean;
 
 /** The newest token, and whether its holder may still hold it. */
 export interface Lease {
@@ -78,6 +67,7 @@ export const lease: Model<Lease, LeaseInput, LeaseOutput> = {
   name: 'lease',
   initial: { token: 0, isHeld: false },
   step: stepLease,
+  conflict: leaseConflict,
   partition: (input) => input.key,
   key: ({ token, isHeld }) => (isHeld ? token : -1 - token),
   observes: (input, output) =>

@@ -107,3 +107,17 @@ export function keysOf(input: TransactionsInput): readonly string[] {
   if (input.op !== 'transact') return [input.key];
   return [...new Set([...input.reads, ...input.writes.map(({ key }) => key)])];
 }
+
+/** An operation on a mutex. It has no owner: what it promises is that between two locks lies an unlock. */
+export interface MutexInput {
+  readonly op: 'lock' | 'trylock' | 'unlock';
+  readonly key: string;
+}
+
+/** An operation on a lease: a lock that may be lost without notice, and numbers its holders with growing tokens. */
+export type LeaseInput =
+  | { readonly op: 'acquire'; readonly key: string }
+  | { readonly op: 'renew' | 'release'; readonly key: string; readonly token: number };
+
+/** The token that an acquire was given, null if it was refused; whether a renew or release was accepted. */
+export type LeaseOutput = { readonly token: number | null } | boolean;

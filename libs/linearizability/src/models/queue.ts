@@ -1,5 +1,6 @@
 import { decideQueue } from '../fast/queue.ts';
 import type { Model } from '../model.ts';
+import { queueConflict } from './conflicts.ts';
 import {
   isScalar,
   show,
@@ -30,6 +31,7 @@ export const queue: Model<readonly Scalar[], QueueInput, QueueOutput> = {
   partition: (input) => input.key,
   observes: (input, output) => input.op === 'dequeue' && output === 'empty',
   decide: decideQueue,
+  conflict: queueConflict,
   describe(input, output) {
     const name = input.key === '' ? '' : `${input.key}, `;
     if (input.op === 'enqueue') return `enqueue(${name}${show(input.value)})`;

@@ -35,7 +35,7 @@ export function renderPicture<State, Input, Output>(
     (verdict.verdict === 'violated' ? explain(model, history, { verdict }) : undefined);
   const drawn = choose(history, explanation, options.maxOperations ?? MAX_OPERATIONS);
   const brokenAt = explanation === undefined ? undefined : history[explanation.failing]?.ret;
-  const core = new Set(explanation?.core);
+  const core = new Set(explanation?.culprits);
   const keys = partitionsOf(model, history).filter(({ indexes }) =>
     indexes.some((index) => drawn.has(index)),
   );
@@ -71,7 +71,7 @@ function choose(
   const byCall = [...history.keys()].toSorted((a, b) => callOf(a) - callOf(b) || a - b);
   const middle = explanation === undefined ? 0 : byCall.indexOf(explanation.failing);
   const start = Math.max(0, Math.min(byCall.length - limit, middle - Math.floor(limit * 0.75)));
-  return new Set([...(explanation?.core ?? []), ...byCall.slice(start, start + limit)]);
+  return new Set([...(explanation?.culprits ?? []), ...byCall.slice(start, start + limit)]);
 }
 
 function noteFor(total: number, drawn: number, explanation: Explanation | undefined): string {
@@ -81,7 +81,8 @@ function noteFor(total: number, drawn: number, explanation: Explanation | undefi
       ? 'The longest linearizable prefix holds'
       : 'A linearizable prefix holds';
     parts.push(`${which} ${explanation.prefixLength} of ${total} operations.`);
-    if (!explanation.isMinimal) parts.push('A limit kept the contradiction from being reduced any further.');
+    if (!explanation.hasConflict && !explanation.isMinimal)
+      parts.push('A limit kept the contradiction from being reduced any further.');
   }
   if (drawn < total) parts.push(`${drawn} of ${total} operations are drawn.`);
   return parts.join(' ');

@@ -150,8 +150,8 @@ function describe(found: Found): object {
       ? {}
       : {
           sentence: explanation.sentence,
-          contradiction: explanation.core.map((index) => describeOne(found, index)),
-          isMinimal: explanation.isMinimal,
+          contradiction: explanation.culprits.map((index) => describeOne(found, index)),
+          isMinimal: isMinimal(explanation),
           failing: describeOne(found, explanation.failing),
           isEarliest: explanation.isEarliest,
           prefixLength: explanation.prefixLength,
@@ -161,6 +161,10 @@ function describe(found: Found): object {
     steps: verdict.steps,
     milliseconds: Math.round(milliseconds * 10) / 10,
   };
+}
+
+function isMinimal(explanation: Explanation): boolean {
+  return explanation.hasConflict || explanation.isMinimal;
 }
 
 function describeOne({ model, reader, history }: Found, place: number): object {
@@ -194,7 +198,7 @@ function show(io: Io, found: Found, options: CheckOptions): void {
     );
   if (explanation !== undefined) {
     io.out(visibleText(said(io, explanation.phrase)));
-    for (const index of explanation.core) {
+    for (const index of explanation.culprits) {
       const operation = history[index];
       if (operation === undefined) continue;
       const { client, call, ret } = operation;
@@ -202,7 +206,7 @@ function show(io: Io, found: Found, options: CheckOptions): void {
       const who = `client ${visibleText(String(client))}, called at ${reader.timeOf(call)}, ${when}`;
       io.out(`  ${visibleText(describeOperation(model, operation))}  ${dim(who)}`);
     }
-    if (!explanation.isMinimal)
+    if (!isMinimal(explanation))
       io.out(dim(said(io, 'A limit kept this contradiction from being reduced any further.')));
     const { prefixLength } = explanation;
     io.out(
