@@ -24,7 +24,7 @@ export interface Made {
  */
 export async function keptApp(file: string, make: () => Promise<Made>): Promise<string> {
   // The bundler names files in its output, seen from the current folder, and jobs are known by the digest of that.
-  const key = digestOf([bundlerVersion(), process.cwd(), file].join('\n')).slice(0, 16);
+  const key = digestOf(['with hash', bundlerVersion(), process.cwd(), file].join('\n')).slice(0, 16);
   const known = readNote(`app-${key}`, (data) => {
     const { code, inputs } = data as Kept;
     return Object.entries(inputs).every(([path, hash]) => hashOf(path) === hash) ? code : undefined;

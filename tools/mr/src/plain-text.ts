@@ -6,6 +6,7 @@ import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 import { decodeText, type DecodedText } from '@lockstep/test-harness/load';
 import { JobRefused, reasonOf, type InputFile } from './job-spec.ts';
+import { findUtf8Damage, linesOf } from './utf8-file.ts';
 
 const GZIP = '\x1f\x8b';
 /** Files that are no text yet, and that Node can't unpack, by how they begin. */
@@ -22,7 +23,9 @@ const OTHERS: readonly (readonly [RegExp, string])[] = [
   [/^%PDF-/, 'a PDF document'],
 ];
 const START_BYTES = 512;
-const PIECE_BYTES = 1 << 20;
+const UTF8_MARK = '\xef\xbb\xbf';
+/** With this many valid characters per invalid byte, a code page applies only to the lines that aren't UTF-8. */
+const CLEARLY_UTF8 = 4;
 /** So much of the words beyond ASCII is enough to tell a code page. */
 const TELLING_BYTES = 200_000;
 
@@ -64,17 +67,47 @@ async function plainTextOf(
   const [, kind] = OTHERS.find(([beginning]) => beginning.test(start)) ?? [];
   if (kind !== undefined)
     throw new JobRefused(`${name} is ${kind}, and jobs read text and gzip: unpack it first.`);
-  const mayBeUtf16 = /^\xff\xfe|^\xfe\xff|\0/.test(start);
-  if (!mayBeUtf16 && (await isUtf8File(path))) return path;
-  const bytes = await readFile(path);
-  const decoded = mayBeUtf16 ? decodeText(bytes) : decodeCodePage(bytes, encoding);
-  if (!decoded.ok && mayBeUtf16) throw new JobRefused(`${name} is no text that can be read.`);
-  if (!decoded.ok) {
-    const reason = decoded.reason.replace(/ \(in a spreadsheet: .*\)$/, '');
-    throw new JobRefused(`${name} ${reason}, or say what it is in, such as --encoding windows-1252.`);
-  }
-  await writeFile(place, decoded.text);
+  const text = /^\xff\xfe|^\xfe\xff|\0/.test(start)
+    ? decodeUtf16(name, await readFile(path))
+    : await decodeUnlessUtf8(name, path, start.startsWith(UTF8_MARK), encoding);
+  if (text === undefined) return path;
+  await writeFile(place, text);
   return place;
+}
+
+function decodeUtf16(name: string, bytes: Buffer): string {
+  const decoded = decodeText(bytes);
+  if (decoded.ok) return decoded.text;
+  throw new JobRefused(`${name} is not a readable text file (line ${decoded.line}).`);
+}
+
+/** Returns undefined if the workers can read the file as it is. */
+async function decodeUnlessUtf8(
+  name: string,
+  path: string,
+  isMarked: boolean,
+  encoding?: string,
+): Promise<string | undefined> {
+  // The workers read invalid bytes as U+FFFD.
+  const damage = encoding === 'utf-8' ? undefined : await findUtf8Damage(path);
+  if (damage === undefined) return undefined;
+  const { line, valid, invalid } = damage;
+  if (encoding === undefined && (isMarked || valid >= invalid))
+    throw new JobRefused(
+      `${name} is UTF-8, but line ${line} has an invalid byte (${invalid} in the whole file). ` +
+        'Fix the file, or pass --encoding utf-8 to read such bytes as U+FFFD.',
+    );
+  const bytes = await readFile(path);
+  if (encoding !== undefined && (isMarked || valid >= CLEARLY_UTF8 * invalid)) {
+    const decoder = new TextDecoder(encoding);
+    return Array.from(linesOf(bytes), (one) => (isUtf8(one) ? one.toString() : decoder.decode(one))).join('');
+  }
+  const decoded = decodeCodePage(bytes, encoding);
+  if (decoded.ok) return decoded.text;
+  const reason = decoded.reason.replace(/ \(in a spreadsheet: .*\)$/, '');
+  // A code page would garble the characters that are valid UTF-8.
+  const example = valid > 0 ? '--encoding NAME' : '--encoding windows-1252';
+  throw new JobRefused(`${name}, line ${line}, ${reason}, or name its encoding with ${example}.`);
 }
 
 /** How a file begins, a character for each byte. */
@@ -86,31 +119,6 @@ async function startOf(path: string): Promise<string> {
   } finally {
     await file.close();
   }
-}
-
-async function isUtf8File(path: string): Promise<boolean> {
-  const file = await open(path);
-  const piece = Buffer.allocUnsafe(PIECE_BYTES);
-  try {
-    for (let kept = 0; ;) {
-      const { bytesRead } = await file.read(piece, kept, PIECE_BYTES - kept);
-      const length = kept + bytesRead;
-      // Of the last character not all may be there.
-      const end = bytesRead === 0 ? length : lastCharacterIn(piece, length);
-      if (!isUtf8(piece.subarray(0, end))) return false;
-      if (bytesRead === 0) return true;
-      piece.copyWithin(0, end, length);
-      kept = length - end;
-    }
-  } finally {
-    await file.close();
-  }
-}
-
-function lastCharacterIn(bytes: Uint8Array, length: number): number {
-  let place = length - 1;
-  while (place > length - 4 && place > 0 && ((bytes[place] ?? 0) & 0xc0) === 0x80) place--;
-  return place;
 }
 
 /** A code page shows in the words that are not English: those are few, however long the text. */

@@ -11,7 +11,10 @@ import { CONTROL } from './workspace.ts';
 /** An application as one piece of JavaScript. */
 interface BuiltApp {
   readonly code: string;
+  /** Identifies the application, whatever its comments say and wherever its files are. */
   readonly digest: string;
+  /** The digest that releases up to eecf59b6 would compute. */
+  readonly bareHash: string;
 }
 
 /**
@@ -30,8 +33,11 @@ export async function buildApp(nameOrFile: string): Promise<BuiltApp> {
     );
   }
   try {
-    const code = await keptApp(file, () => bundleApp(file));
-    return { code, digest: digestOf(code.replace(SOURCE_MAP, '')) };
+    const kept = await keptApp(file, () => bundleApp(file));
+    const start = kept.indexOf('\n');
+    const [hash, code] = [kept.slice(0, start), kept.slice(start + 1)];
+    const name = isFile ? 'file' : nameOrFile;
+    return { code, digest: `${name}:${hash}`, bareHash: digestOf(code.replace(SOURCE_MAP, '')) };
   } catch (error) {
     const [first = ''] = reasonOf(error).split('\n').slice(1);
     throw new JobRefused(
@@ -43,8 +49,9 @@ export async function buildApp(nameOrFile: string): Promise<BuiltApp> {
 /** The comment that the bundler adds for error messages; a job is the same one without it. */
 const SOURCE_MAP = /^\/\/# sourceMappingURL=.*\n?$/m;
 
+/** Returns the bundle after a first line with its hash, so that both are cached together. */
 async function bundleApp(file: string): Promise<Made> {
-  const { build } = await import('esbuild');
+  const { build, transform } = await import('esbuild');
   const { outputFiles, metafile } = await build({
     entryPoints: [file],
     bundle: true,
@@ -59,7 +66,9 @@ async function bundleApp(file: string): Promise<Made> {
     alias: { '@lockstep/api': join(REPO_ROOT, 'libs/api/src/index.ts') },
     tsconfigRaw: {},
   });
-  return { code: outputFiles[0]?.text ?? '', inputs: Object.keys(metafile.inputs) };
+  const code = outputFiles[0]?.text ?? '';
+  const bare = await transform(code, { minifyWhitespace: true, legalComments: 'none' });
+  return { code: `${digestOf(bare.code)}\n${code}`, inputs: Object.keys(metafile.inputs) };
 }
 
 /** The hash that tells one text from another. */

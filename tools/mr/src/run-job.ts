@@ -31,6 +31,8 @@ export interface RunJobOptions {
 export interface JobEvents {
   /** The output folder is ready. */
   started?(found: Found, committed: number): void;
+  /** Another version of Lockstep wrote the outputs, so the whole job runs again to check them. */
+  verifying?(): void;
   progress?(progress: JobProgress): void;
   /** A process has ended, and is started again. */
   died?(id: string, ending: Ending): void;
@@ -75,14 +77,21 @@ export async function runJob(options: RunJobOptions): Promise<JobOutcome> {
     ...(encoding === undefined ? {} : { encoding }),
     out,
   };
-  const workspace = await Workspace.open(out, fingerprint(spec), reduceTasks);
+  const workspace = await Workspace.open(out, {
+    fingerprint: fingerprint(spec),
+    bareHash: app.bareHash,
+    reduceTasks,
+  });
   try {
     const committed = await workspace.committed();
     options.events?.started?.(workspace.found, committed);
-    if (workspace.found === 'finished') return { end: 'finished-before', committed };
+    const { found, relation } = workspace;
+    if (found === 'finished' && relation !== 'unverified') return { end: 'finished-before', committed };
+    if (relation !== 'same') options.events?.verifying?.();
     const texts = await toPlainText(inputs, workspace.makeFolder('inputs'), encoding);
     const placed: JobSpec = {
       ...spec,
+      out: relation === 'same' ? out : workspace.scratch(),
       inputs: texts,
       sample: sampleLines(texts),
       app: { ...spec.app, path: await workspace.place('app.mjs', app.code) },
@@ -92,6 +101,10 @@ export async function runJob(options: RunJobOptions): Promise<JobOutcome> {
         ? {}
         : { code: { ...spec.code, path: await workspace.place('mapreduce.cjs', options.code) } };
     const outcome = await new JobRun({ ...placed, ...code }, options, workspace, program).run();
+    if (relation !== 'same' && outcome.end === 'succeeded') {
+      await workspace.adopt();
+      if (found === 'finished') return { end: 'finished-before', committed };
+    }
     return { ...outcome, committed: await workspace.committed() };
   } finally {
     await workspace.close();

@@ -1,10 +1,12 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { createReadStream, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DiskError, outputPath } from '@lockstep/api';
 import { lockDirectory, MAX_SOCKET_PATH_BYTES, type DirectoryLock, type PeerAddress } from '@lockstep/host';
 import { JobRefused } from './job-spec.ts';
+import { relate, type Relation } from './same-job.ts';
 
 /** The version of the file that says which job an output folder belongs to. */
 const VERSION = 'lockstep-mr/1';
@@ -13,6 +15,7 @@ const VERSION = 'lockstep-mr/1';
 export const CONTROL = '.mr';
 const MANIFEST = 'job.json';
 const NODES = 'nodes';
+const SCRATCH = 'outputs';
 /** The application, and the implementation where it is not ours. */
 const CODE = ['app.mjs', 'mapreduce.cjs'] as const;
 /** An output of any job. */
@@ -22,6 +25,14 @@ const LONGEST_SOCKET_NAME = '/coordinator.sock';
 interface Manifest {
   readonly version: string;
   readonly job: string;
+}
+
+/** The job that wants a folder. */
+interface Claim {
+  readonly fingerprint: string;
+  /** See {@link relate}. */
+  readonly bareHash: string;
+  readonly reduceTasks: number;
 }
 
 /** How a folder was found. */
@@ -36,49 +47,79 @@ export class Workspace {
   readonly #control: string;
   readonly #reduceTasks: number;
   readonly #lock: DirectoryLock;
+  readonly #job: string;
   readonly found: Found;
+  /** If this isn't `same`, the job must write to {@link scratch}, and then call {@link adopt}. */
+  readonly relation: Relation;
   #sockets: string | undefined;
 
-  private constructor(out: string, reduceTasks: number, lock: DirectoryLock, found: Found) {
+  private constructor(out: string, job: Claim, lock: DirectoryLock, found: Found, relation: Relation) {
     this.#out = out;
     this.#control = join(out, CONTROL);
-    this.#reduceTasks = reduceTasks;
+    this.#reduceTasks = job.reduceTasks;
+    this.#job = job.fingerprint;
     this.#lock = lock;
     this.found = found;
+    this.relation = relation;
   }
 
   /**
-   * Takes the folder for a job, and makes it if need be.
+   * Locks the folder for a job, creating it if necessary.
    *
-   * @param job tells jobs apart; see `fingerprint`.
-   * @throws {@link JobRefused} when it holds anything else, or a command is at work there.
+   * @throws {@link JobRefused} if the folder holds anything else, or another command is using it.
    */
-  static async open(out: string, job: string, reduceTasks: number): Promise<Workspace> {
+  static async open(out: string, job: Claim): Promise<Workspace> {
     const control = join(out, CONTROL);
     const names = await namesIn(out);
     if (names.length > 0 && !names.includes(CONTROL))
       throw new JobRefused(`${out} is not empty, and what it holds is of no job: choose another --out.`);
     const lock = await lockFor(control, out);
     try {
-      const found = await readManifest(control);
-      // If nothing is committed, nothing is lost: an earlier command may have had a mistake in it.
-      const manifest = found?.job === job || names.some((name) => COMMITTED.test(name)) ? found : undefined;
-      if (manifest !== undefined && manifest.job !== job) {
-        throw new JobRefused(
-          `${out} holds the outputs of another job (application, options, inputs, --reduce or --split differ): ` +
-            'remove it, or choose another --out.',
-        );
-      }
-      if (manifest === undefined) await writeManifest(control, { version: VERSION, job });
-      const done = await committedIn(out, reduceTasks);
-      const state = manifest === undefined ? 'new' : done === reduceTasks ? 'finished' : 'unfinished';
-      const workspace = new Workspace(out, reduceTasks, lock, state);
+      const stored = await readManifest(control);
+      const related = stored === undefined ? 'different' : relate(stored.job, job.fingerprint, job.bareHash);
+      // Without committed outputs there is nothing to lose, and the earlier command may have had a typo.
+      const isNew =
+        stored === undefined || (related !== 'same' && !names.some((name) => COMMITTED.test(name)));
+      const relation = isNew ? 'same' : related;
+      if (relation === 'different') throw anotherJob(out);
+      if (relation === 'same' && stored?.job !== job.fingerprint)
+        await writeManifest(control, job.fingerprint);
+      const isComplete = (await committedIn(out, job.reduceTasks)) === job.reduceTasks;
+      const found = isNew ? 'new' : isComplete ? 'finished' : 'unfinished';
+      const workspace = new Workspace(out, job, lock, found, relation);
       await workspace.clean();
       return workspace;
     } catch (error) {
       await lock.release();
       throw error;
     }
+  }
+
+  /** An empty folder for outputs that must not be mixed with the committed ones yet. */
+  scratch(): string {
+    return this.makeFolder(SCRATCH);
+  }
+
+  /**
+   * Moves the outputs from the scratch folder into place. Committed outputs with the same bytes stay untouched.
+   *
+   * @throws {@link JobRefused} if an output differs, unless the job is known to be this one.
+   */
+  async adopt(): Promise<void> {
+    const scratch = join(this.#control, NODES, SCRATCH);
+    const committed = new Set(await namesIn(this.#out));
+    const moved: string[] = [];
+    for (const name of (await namesIn(scratch)).filter((one) => COMMITTED.test(one))) {
+      if (committed.has(name)) {
+        if ((await hashOf(join(scratch, name))) === (await hashOf(join(this.#out, name)))) continue;
+        if (this.relation === 'unverified') throw anotherJob(this.#out);
+      }
+      moved.push(name);
+    }
+    // Replacements go first: after a crash in between, the job must still count as unfinished.
+    moved.sort((a, b) => Number(committed.has(b)) - Number(committed.has(a)));
+    for (const name of moved) await rename(join(scratch, name), join(this.#out, name));
+    await writeManifest(this.#control, this.#job);
   }
 
   /** Outputs that are committed. */
@@ -131,6 +172,19 @@ export class Workspace {
   }
 }
 
+function anotherJob(out: string): JobRefused {
+  return new JobRefused(
+    `${out} holds the outputs of another job (application, options, inputs, --reduce or --split differ): ` +
+      'remove it, or choose another --out.',
+  );
+}
+
+async function hashOf(file: string): Promise<string> {
+  const hash = createHash('sha256');
+  for await (const piece of createReadStream(file)) hash.update(piece as Buffer);
+  return hash.digest('hex');
+}
+
 async function lockFor(control: string, out: string): Promise<DirectoryLock> {
   try {
     return await lockDirectory(control);
@@ -155,7 +209,8 @@ async function readManifest(control: string): Promise<Manifest | undefined> {
   );
 }
 
-async function writeManifest(control: string, manifest: Manifest): Promise<void> {
+async function writeManifest(control: string, job: string): Promise<void> {
+  const manifest: Manifest = { version: VERSION, job };
   const temporary = join(control, `${MANIFEST}.new`);
   await writeFile(temporary, `${JSON.stringify(manifest, null, 2)}\n`);
   await rename(temporary, join(control, MANIFEST));

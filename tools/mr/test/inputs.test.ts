@@ -30,10 +30,28 @@ describe('the input of a job', () => {
 
   it('is in the code page that was said, where that cannot be told', async () => {
     await expect(count(latin('Pe\xf1a\n'))).rejects.toThrow(
-      /text\.txt is not UTF-8 text: it could say "Peña" \(windows-1252\) or "Peńa" .* --encoding windows-1252\.$/,
+      /text\.txt, line 1, .* it could say "Peña" \(windows-1252\) or "Peńa".*--encoding windows-1252\.$/,
     );
     expect(await count(latin('Pe\xf1a\n'), 'windows-1250')).toEqual(['Peńa 1']);
     expect(await count('Peña\n', 'windows-1250')).toEqual(['Peña 1']);
+  });
+
+  it.each([
+    ['in the middle', `${'Caf\xc3\xa9\n'.repeat(200)}bad \xff\n${'Caf\xc3\xa9\n'.repeat(200)}`, 201],
+    ['after the first megabyte', `${'Caf\xc3\xa9 au lait\n'.repeat(80_000)}\xff`, 80_001],
+    ['in the only line with accents', 'one\nCaf\xc3\xa9\xff\n', 2],
+    ['at the end, where a character is cut off', 'Caf\xc3\xa9\r\nCaf\xc3', 2],
+    ['in ASCII with a byte order mark', '\xef\xbb\xbfone\n\xff\xff\xff', 2],
+  ])('is rejected with the line of an invalid byte %s', async (_, text, line) => {
+    const refusal = await count(latin(text)).catch(String);
+    expect(refusal).toContain(`is UTF-8, but line ${line} has an invalid byte`);
+    expect(refusal).not.toContain('windows');
+  });
+
+  it('keeps its valid UTF-8 whichever encoding is named for the invalid bytes', async () => {
+    const text = latin(`${'Caf\xc3\xa9\n'.repeat(9)}Caf\xe9\n`);
+    expect(await count(text, 'utf-8')).toEqual(['Caf 1', 'Café 9']);
+    expect(await count(text, 'windows-1252')).toEqual(['Café 10']);
   });
 
   it('is UTF-8 also where a character lies across the pieces that are looked at', async () => {
@@ -45,7 +63,7 @@ describe('the input of a job', () => {
     ['compressed with xz', latin('\xfd7zXZ\0\0'), /text\.txt is compressed with xz/],
     ['a packed tar archive', gzipSync(`${'a'.repeat(257)}ustar\0`), /text\.txt is a tar archive/],
     ['cut off', gzipSync(TEXT).subarray(0, 20), /text\.txt can't be read: unexpected end of file/],
-    ['a picture', latin('\x89PNG\r\n\x1a\n\0\0\0\rIHDR'), /text\.txt is no text that can be read/],
+    ['a picture', latin('\x89PNG\r\n\x1a\n\0\0\0\rIHDR'), /text\.txt is not a readable text file/],
   ])('is refused by name when it is %s', async (_, bytes, why) => {
     await expect(count(bytes)).rejects.toThrow(why);
   });

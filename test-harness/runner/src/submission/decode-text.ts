@@ -34,7 +34,8 @@ export function decodeText(bytes: Uint8Array, encoding?: string): DecodedText {
   if (known === undefined) return decodeLegacy(bytes);
   const text = decodeAs(known, bytes);
   if (text !== undefined) return { ok: true, text, encoding: known };
-  return { ok: false, line: firstBadLine(bytes), reason: `is not in ${known}; ${REMEDY}` };
+  const line = known.startsWith('utf-16') ? firstBadLineIn(known, bytes) : firstBadLine(bytes);
+  return { ok: false, line, reason: `is not in ${known}; ${REMEDY}` };
 }
 
 /** UTF-8, or UTF-16 whose text is mostly ASCII: every other byte is 0 then. */
@@ -54,6 +55,8 @@ function decodeLegacy(bytes: Uint8Array): DecodedText {
   const hasUtf8 = linesOf(bytes).some((one) => isUtf8(one) && one.some((byte) => byte > 0x7f));
   if (hasUtf8)
     return { ok: false, line, reason: `is not in the encoding of the other lines, UTF-8; ${REMEDY}` };
+  if (isMostlyUtf8(bytes))
+    return { ok: false, line, reason: `has a byte that is not valid UTF-8; ${REMEDY}` };
   const readings = legacyReadings(bytes);
   const [only, ...others] = readings;
   if (only !== undefined && others.length === 0) return { ok: true, ...only };
@@ -70,6 +73,18 @@ function wordsApart(readings: readonly Reading[]): string[] {
   return readings.map(
     ({ encoding }, i) => `${JSON.stringify((words[i]?.[place] ?? '').slice(0, 40))} (${encoding})`,
   );
+}
+
+/** Text in a code page rarely forms valid UTF-8 sequences, so these are a damaged UTF-8 file. */
+function isMostlyUtf8(bytes: Uint8Array): boolean {
+  const beyondAscii = new TextDecoder().decode(bytes).match(/[^\x00-\x7f]/gu) ?? [];
+  const invalid = beyondAscii.filter((character) => character === '\ufffd').length;
+  return beyondAscii.length >= 3 * invalid;
+}
+
+function firstBadLineIn(encoding: string, bytes: Uint8Array): number {
+  const lines = new TextDecoder(encoding).decode(bytes).split('\n');
+  return lines.findIndex((line) => line.includes('\ufffd')) + 1 || 1;
 }
 
 function firstBadLine(bytes: Uint8Array): number {

@@ -57,3 +57,13 @@ describe('text as people save it', () => {
     });
   });
 });
+
+it('names the line of one invalid byte in Unicode text, and suggests no code page', () => {
+  const utf8 = Buffer.concat([Buffer.from('name\nJosé Müller'), Buffer.from([0xff])]);
+  expect(decodeText(utf8)).toMatchObject({
+    ok: false,
+    line: 2,
+    reason: expect.stringContaining('not valid UTF-8'),
+  });
+  expect(decodeText(Buffer.from('\ufeffa\nb\n\ud800c', 'utf16le'))).toMatchObject({ ok: false, line: 3 });
+});

@@ -1,11 +1,13 @@
+import { isUtf8 } from 'node:buffer';
+
 const LINE_END = 0x0a;
+const UTF8_SEQUENCE = /[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}/g;
 
 const utf8 = new TextDecoder('utf-8', { fatal: true });
 
 /**
- * The text of a file that comes in pieces, also where a shell has written UTF-16 (as `>` does in Windows PowerShell).
- * Lines that are not UTF-8 are in some code page: each of their bytes becomes a character of its own, so that names
- * which differ stay apart.
+ * Decodes a file piece by piece, as UTF-8 or as UTF-16 (which `>` writes in Windows PowerShell). A byte that isn't
+ * valid UTF-8 is read as Latin-1, so names in a code page stay distinct and the rest of the line stays intact.
  */
 export async function* textPieces(source: AsyncIterable<Uint8Array>): AsyncGenerator<string, void> {
   let utf16: TextDecoder | undefined;
@@ -38,25 +40,10 @@ function decodeLines(bytes: Uint8Array): string {
   try {
     return utf8.decode(bytes);
   } catch {
-    return linesOf(bytes).map(decodeLine).join('');
+    const decodeIfValid = (sequence: string): string => {
+      const encoded = Buffer.from(sequence, 'latin1');
+      return isUtf8(encoded) ? encoded.toString() : sequence;
+    };
+    return Buffer.from(bytes).toString('latin1').replace(UTF8_SEQUENCE, decodeIfValid);
   }
-}
-
-function decodeLine(bytes: Uint8Array): string {
-  try {
-    return utf8.decode(bytes);
-  } catch {
-    return Buffer.from(bytes).toString('latin1');
-  }
-}
-
-/** Each with its end. */
-function linesOf(bytes: Uint8Array): Uint8Array[] {
-  const lines: Uint8Array[] = [];
-  for (let start = 0; start < bytes.length;) {
-    const end = bytes.indexOf(LINE_END, start) + 1 || bytes.length;
-    lines.push(bytes.subarray(start, end));
-    start = end;
-  }
-  return lines;
 }

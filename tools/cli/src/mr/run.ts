@@ -64,6 +64,10 @@ export async function mrRun(
                 said(io, `goes on in ${options.out}: ${committed} of ${options.reduce} outputs are there`),
               );
           },
+          verifying: () =>
+            progress.line(
+              said(io, 'another version wrote these outputs; running the job again to check them'),
+            ),
           progress: (news) => progress.show(news),
           died: (id, ending) => progress.line(said(io, `${id} is started again: ${describeEnding(ending)}`)),
         },

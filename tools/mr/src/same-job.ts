@@ -1,0 +1,56 @@
+/*
+ * A job names its application by `NAME:HASH`. The name is that of a shipped application, or `file`; the hash leaves out
+ * comments and paths. Releases up to eecf59b6 stored a bare hash of the bundle, which depended on both.
+ */
+
+/** How the job that wrote an output folder relates to the job that is about to run. */
+export type Relation =
+  | 'same'
+  | 'different'
+  /** The same shipped application, as an earlier release had it. Its outputs may differ in corner cases. */
+  | 'earlier-release'
+  /** Only the code differs, perhaps because Lockstep was upgraded. The outputs have to decide. */
+  | 'unverified';
+
+/** How the bare hashes start for the applications of de04aba, cd46579 and eecf59b6, run from the root of a clone. */
+const RELEASED: Readonly<Record<string, readonly string[]>> = {
+  'word-count': ['73b291ad4787e971', '1d96371aed1ea0f7'],
+  indexer: ['9bac4f3346b43491', '2417e422668769c4'],
+  grep: ['05abb0dedb28d309', '5038cbf7b3a2f696'],
+  'inverted-links': ['525330a3745e0f27'],
+  sort: ['0fbf42715d6f0af8', '877037bc8db0c503'],
+  'top-k': ['df35362594156e57'],
+};
+
+interface Fingerprint {
+  readonly app: string;
+  readonly code?: string;
+}
+
+/**
+ * Compares the fingerprints of two jobs.
+ *
+ * @param bareHash the hash that earlier releases would compute for the current application.
+ */
+export function relate(stored: string, current: string, bareHash: string): Relation {
+  const { app: oldApp, code: oldCode, ...oldRest } = JSON.parse(stored) as Fingerprint;
+  const { app, code, ...rest } = JSON.parse(current) as Fingerprint;
+  if (JSON.stringify(oldRest) !== JSON.stringify(rest)) return 'different';
+  const isBare = !oldApp.includes(':');
+  const relation = relateApps(oldApp, app, bareHash);
+  if (oldCode === code || relation === 'different') return relation;
+  // The bundle of an implementation includes parts of Lockstep.
+  return isBare && oldCode !== undefined && code !== undefined ? 'unverified' : 'different';
+}
+
+function relateApps(stored: string, current: string, bareHash: string): Relation {
+  if (stored === current || stored === bareHash) return 'same';
+  const [name] = current.split(':');
+  if (stored.includes(':'))
+    return name !== 'file' && stored.startsWith(`${name}:`) ? 'unverified' : 'different';
+  const released = Object.keys(RELEASED).find((app) =>
+    RELEASED[app]?.some((start) => stored.startsWith(start)),
+  );
+  if (released === undefined || name === 'file') return 'unverified';
+  return released === name ? 'earlier-release' : 'different';
+}
