@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 
-/** Writes a file with its folders; a reader sees the old contents or the new ones, never half of them. */
+/** Writes a file atomically, creating its folders. Readers see either the old or the new contents. */
 export function writeWhole(path: string, contents: string | Uint8Array): void {
   mkdirSync(dirname(path), { recursive: true });
   const temporary = `${path}.${process.pid}.part`;
@@ -10,12 +10,15 @@ export function writeWhole(path: string, contents: string | Uint8Array): void {
   renameSync(temporary, path);
 }
 
-/** JSON as our files have it: indented, with a final line break. */
+/** Formats JSON with indentation and a final newline. */
 export function toJson(value: unknown): string {
   return `${JSON.stringify(value, null, 2)}\n`;
 }
 
-/** A name as a folder on every system; names that would become the same get a few digits of a hash. */
+/**
+ * Turns a name into a folder name that is valid on every system. If the name has to change, a short hash keeps it
+ * unique.
+ */
 export function safeFolderName(name: string): string {
   const safe = name.replace(/[^A-Za-z0-9_-]+/g, '-').replace(/^-+|-+$/g, '');
   if (safe === name) return safe;
@@ -23,7 +26,7 @@ export function safeFolderName(name: string): string {
   return `${safe === '' ? 'submission' : safe}-${digits}`;
 }
 
-/** Puts rows, submissions and students in the order of their names. */
+/** Sorts rows, submissions or students by name. */
 export function byName(one: { readonly name: string }, other: { readonly name: string }): number {
   return one.name < other.name ? -1 : one.name > other.name ? 1 : 0;
 }

@@ -69,7 +69,7 @@ describe('a list as people save it', () => {
     const points = (text: string): number | undefined =>
       readOverrides(file(`student;test;points;reason\n1;total;${text};x\n`))[0]?.points;
     expect(['4,5', '4.5', '4.5E+00', '1000,25'].map(points)).toEqual([4.5, 4.5, 4.5, 1000.25]);
-    expect(() => points('1,250')).toThrow('"1,250" is no number of points');
+    expect(() => points('1,250')).toThrow('"1,250" is not a number of points');
   });
 
   test('has no student made of a sum, a drawn line, or decimals that a program has added', () => {

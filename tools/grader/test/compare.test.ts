@@ -45,10 +45,10 @@ describe('two gradings of a class', () => {
         name: 'bob',
         before: 5,
         after: 10,
-        causes: ['toy/A/one: 5 → 10, 2 of 2 seeds pass, and 1 of 2 seeds did (then one leader a term)'],
+        causes: ['toy/A/one: 5 → 10, 2 of 2 seeds pass instead of 1 of 2 (before: one leader a term)'],
       },
-      { name: 'eve', before: 10, after: 9, causes: ['1 d late, which leaves 90 % (then: in time)'] },
-      { name: 'gone', before: 5, causes: ['not in the class any more'] },
+      { name: 'eve', before: 10, after: 9, causes: ['1 d late, keeps 90 % (before: on time)'] },
+      { name: 'gone', before: 5, causes: ['no longer in the class'] },
       { name: 'new', after: 10, causes: ['new in the class'] },
     ]);
     expect(comparePoints(before, before)).toEqual([]);
@@ -63,7 +63,7 @@ describe('two gradings of a class', () => {
       { name: 'ann', before: 5, after: 8, causes: ['toy: 5 → 8, by hand: shown in person'] },
     ]);
     expect(comparePoints(after, before)).toEqual([
-      { name: 'ann', before: 8, after: 5, causes: ['toy: 8 → 5, not by hand any more'] },
+      { name: 'ann', before: 8, after: 5, causes: ['toy: 8 → 5, no longer overridden'] },
     ]);
   });
 

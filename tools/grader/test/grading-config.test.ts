@@ -153,17 +153,17 @@ describe('grading.yaml', () => {
     ['roster: class.csv', 'at "roster": expected settings, each as `name: value`;'],
     ['labs: [toy]', 'at "labs": expected settings, each as `name: value`;'],
     ['labs: { toy: { tests: toy/A/one } }', 'at "labs.toy.tests": expected a list, such as `[one, two]`;'],
-    ['overrides: { file: a.csv }', 'at "overrides": expected a text;'],
+    ['overrides: { file: a.csv }', 'at "overrides": expected text;'],
     ['credit: half', 'at "credit"'],
-    ['labs: [toy', 'is no YAML'],
-    ['labs:\n\ttoy: 1', 'is no YAML: Tabs are not allowed as indentation at line 3, column 1.'],
+    ['labs: [toy', 'is not valid YAML'],
+    ['labs:\n\ttoy: 1', 'is not valid YAML: Tabs are not allowed as indentation at line 3, column 1.'],
     ['labs: { toy: { points: { toy/A/four: 1 } } }', 'has no test "toy/A/four"'],
     ['labs: { toy: { parts: { Z: 1 } } }', 'has no part "Z"; it has A'],
     ['labs: { toy: { tests: [] } }', 'no test is left'],
     ['labs: { toy: { suites: [nowhere.ts] } }', 'There is no suite nowhere.ts'],
     ['secret: { env: NOT_SET }', 'There is no course secret in the variable NOT_SET'],
     ['secret: { file: nowhere }', 'There is no file'],
-    ['secret: { file: grading.yaml, env: X }', 'at "secret": this has none of its forms;'],
+    ['secret: { file: grading.yaml, env: X }', 'at "secret": this value has the wrong form;'],
     ['roster: { file: nowhere.csv }', 'There is no file'],
     ['late: { due: tomorrow }', '"tomorrow" is no due date'],
     ['late: { due: 2026-10-01T23:59:00 }', 'no due date'],
@@ -237,10 +237,13 @@ describe('a roster', () => {
 describe('overrides', () => {
   test.each([
     ['student,test,points\nann,toy/A/one,5\n', 'has no column "reason"'],
-    ['student,test,points,reason\nann,toy/A/one,five,x\n', 'line 2: "five" is no number of points'],
+    ['student,test,points,reason\nann,toy/A/one,five,x\n', 'line 2: "five" is not a number of points'],
     ['student,test,points,reason\nann,toy/A/one,5,\n', 'needs a reason'],
     ['student,test,points,reason\n,toy/A/one,5,x\n', 'line 2: an override needs a student'],
-    ['student,test,points,reason\nann,total,5,x\nAnn,total,6,y\n', 'line 3: there is an override for total'],
+    [
+      'student,test,points,reason\nann,total,5,x\nAnn,total,6,y\n',
+      'line 3: there is already an override of total',
+    ],
   ])('are refused when they are incomplete: %j', async (text, message) => {
     write('overrides.csv', text);
     await expect(gradingOf('overrides: overrides.csv')).rejects.toThrow(message);

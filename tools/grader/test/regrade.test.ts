@@ -246,7 +246,7 @@ describe('overrides and the roster', () => {
     const graded = await grade(rest);
     expect([rowOf(graded, 'ann').points, rowOf(graded, 'bob').points]).toEqual([3, 4]);
     toy.write('overrides.csv', 'student,test,points,reason\nAnna Ames,total,3,x\n');
-    await expect(grade(rest)).rejects.toThrow('who is nobody in the class. Did you mean Ames, Ann (ann)?');
+    await expect(grade(rest)).rejects.toThrow('who is not in the class. Did you mean Ames, Ann (ann)?');
   });
 
   test('give points to whose work could not be run', async () => {
@@ -258,9 +258,9 @@ describe('overrides and the roster', () => {
   });
 
   test.each([
-    ['student,test,points,reason\ndan,total,1,x\n', 'for "dan", who is nobody in the class'],
-    ['student,test,points,reason\nann,toy/A/three,1,x\n', 'for "toy/A/three", which is no test or lab'],
-    ['student,test,points,reason\nann,toy/A,1,x\n', 'It may be for toy/A/one, toy/A/two …'],
+    ['student,test,points,reason\ndan,total,1,x\n', 'for "dan", who is not in the class'],
+    ['student,test,points,reason\nann,toy/A/three,1,x\n', 'for "toy/A/three", which is not a test or lab'],
+    ['student,test,points,reason\nann,toy/A,1,x\n', 'Try toy/A/one, toy/A/two …'],
   ])('are refused before anything is run when they mean nothing: %j', async (text, message) => {
     toy.write('overrides.csv', text);
     await expect(grade(lists)).rejects.toThrow(message);
@@ -300,9 +300,9 @@ describe('overrides and the roster', () => {
 
   test.each([
     ['yesterday', '; write times as 2026-10-01 23:59:00'],
-    ['12/10/2026 20:30', ', and nothing tells the day from the month; write'],
-    ['#######', ', as its column was too narrow for a time when it was saved; write'],
-    ['46372.854167', ', a time as a spreadsheet counts it; write'],
+    ['12/10/2026 20:30', ' (day and month are ambiguous); write'],
+    ['#######', ' (the column was too narrow when the file was saved); write'],
+    ['46372.854167', ' (a spreadsheet date serial number); write'],
   ])('are refused with a time that nobody can read: %s', async (time, why) => {
     toy.write('roster.csv', `ID,Handed in\nann,${time}\n`);
     toy.write('overrides.csv', 'student,test,points,reason\n');

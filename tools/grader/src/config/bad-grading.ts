@@ -1,4 +1,4 @@
-/** A mistake in what a teacher wrote: the message is one sentence for them. */
+/** A mistake in the teacher's configuration or lists. The message is meant for the teacher. */
 export class BadGrading extends Error {
   override readonly name = 'BadGrading';
 }

@@ -2,10 +2,10 @@ import type { Results } from '../results.ts';
 import type { LabPlan } from './plan.ts';
 
 /**
- * The plan with the seeds of each test in another order: after the first, those that most submissions failed in an
- * earlier grading. Where a test has no more runs once a seed has failed, most of those that fail it are then soon
- * through. They stay the same seeds, so the points do, too; and as the first stays where it is, a submission that takes
- * its process down in three tests has shown before whether it passes the others.
+ * Reorders each test's seeds so that those that failed most often in an earlier grading come right after the first.
+ * With `--until-decided`, failing submissions then finish sooner. The set of seeds is the same, so the points are
+ * too. The first seed stays first: a submission must get the chance to pass the other tests before three lost runs
+ * end its grading.
  */
 export function hardestFirst(plan: LabPlan, earlier: Results): LabPlan {
   const failures = countFailures(earlier, plan.lab.id);
@@ -26,13 +26,13 @@ export function hardestFirst(plan: LabPlan, earlier: Results): LabPlan {
   };
 }
 
-/** True if there is a seed in these results: not if all have passed, nor where seeds come from a secret. */
+/** True if the results name a failing seed. They don't if everyone passed or the seeds are secret. */
 export function namesSeeds({ submissions }: Results): boolean {
   const tests = submissions.flatMap(({ labs }) => labs).flatMap((lab) => lab.tests);
   return tests.some(({ failure }) => failure?.seed !== undefined);
 }
 
-/** How many submissions failed each seed. Only the first that a submission failed is in the results. */
+/** Counts the submissions that failed each seed. The results record only one failing seed per test. */
 function countFailures({ submissions }: Results, lab: string): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   const tests = submissions.flatMap(({ labs }) => labs).flatMap((own) => (own.lab === lab ? own.tests : []));

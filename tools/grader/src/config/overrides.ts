@@ -3,17 +3,17 @@ import { headerFor, ID } from './roster-columns.ts';
 import { BadGrading } from './bad-grading.ts';
 import { parseAmount, plainKey, plainNumber, readTable } from './tables.ts';
 
-/** Points that a teacher gives in place of the grader's. */
+/** Points that a teacher sets by hand. */
 export interface Override {
-  /** An id, name or address of the student, or the name of the submission. */
+  /** The student's id, name or email, or the submission's name. */
   readonly student: string;
-  /** A test's or a lab's id, or `total`. */
+  /** A test id, a lab id or `total`. */
   readonly target: string;
   readonly points: number;
   readonly reason: string;
 }
 
-/** Under which headers each column is found: our own come first. */
+/** The accepted headers of each column, ours first. */
 const COLUMNS = {
   student: ['student', ...ID, 'email', 'email address', 'name'],
   test: ['test', 'lab'],
@@ -38,7 +38,7 @@ export function readOverrides(file: string, encoding?: string): Override[] {
     const where = `${file}, line ${lines[i] ?? i + 2}`;
     const points = parseAmount(cell('points'));
     if (points === undefined || points < 0) {
-      throw new BadGrading(`${where}: "${cell('points')}" is no number of points.`);
+      throw new BadGrading(`${where}: "${cell('points')}" is not a number of points.`);
     }
     if (cell('student') === '') throw new BadGrading(`${where}: an override needs a student.`);
     if (cell('reason') === '') throw new BadGrading(`${where}: an override needs a reason.`);
@@ -51,7 +51,7 @@ export function readOverrides(file: string, encoding?: string): Override[] {
     const key = `${plainKey(override.student)} ${override.target.toLowerCase()}`;
     if (seen.has(key)) {
       throw new BadGrading(
-        `${where}: there is an override for ${override.target} of ${override.student} already.`,
+        `${where}: there is already an override of ${override.target} for ${override.student}.`,
       );
     }
     seen.add(key);
@@ -60,8 +60,8 @@ export function readOverrides(file: string, encoding?: string): Override[] {
 }
 
 /**
- * Overrides as the class and its tests are called: spreadsheets take the zeros away with which a number begins, and
- * people write `Total`.
+ * Matches the overrides' spelling to the roster and the test ids. Spreadsheets strip leading zeros, and people write
+ * `Total`.
  */
 export function asNamed(
   overrides: readonly Override[],

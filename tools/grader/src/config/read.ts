@@ -6,7 +6,7 @@ import { gradingSchema, type GradingConfig } from './schema.ts';
 import { BadGrading } from './bad-grading.ts';
 import { readBytes, readText } from './tables.ts';
 
-/** A `grading.yaml` that was read, with the folder from which its paths start. */
+/** A parsed `grading.yaml`, and the folder that its paths are relative to. */
 export interface ReadConfig {
   readonly config: GradingConfig;
   readonly folder: string;
@@ -20,22 +20,22 @@ export function readGradingConfig(file: string): ReadConfig {
   } catch (error) {
     if (error instanceof BadGrading) throw error;
     const [what = ''] = (error as Error).message.split('\n');
-    throw new BadGrading(`${file} is no YAML: ${what.replace(/:$/, '')}.`);
+    throw new BadGrading(`${file} is not valid YAML: ${what.replace(/:$/, '')}.`);
   }
   const parsed = gradingSchema.safeParse(data);
   if (parsed.success) return { config: parsed.data, folder: dirname(resolve(file)) };
   const [issue] = parsed.error.issues;
   const place = issue?.path.join('.') ?? '';
-  const what = issue === undefined ? 'it has no valid form' : sentenceOn(issue);
+  const what = issue === undefined ? 'the format is invalid' : sentenceOn(issue);
   throw new BadGrading(`${file}: ${place === '' ? '' : `at "${place}": `}${what}.`);
 }
 
-/** The words of a YAML file for what a program calls by these names. */
+/** Describes zod's type names in terms of YAML. */
 const KINDS: Readonly<Record<string, string>> = {
   object: 'settings, each as `name: value`',
   record: 'settings, each as `name: value`',
   array: 'a list, such as `[one, two]`',
-  string: 'a text',
+  string: 'text',
   number: 'a number, without quotes or a unit',
   int: 'a whole number',
 };
@@ -43,11 +43,11 @@ const KINDS: Readonly<Record<string, string>> = {
 function sentenceOn(issue: $ZodIssue): string {
   const kind = issue.code === 'invalid_type' ? KINDS[issue.expected] : undefined;
   if (kind !== undefined) return `expected ${kind}; docs/grading.md has an example`;
-  if (issue.code === 'invalid_union') return 'this has none of its forms; docs/grading.md has an example';
+  if (issue.code === 'invalid_union') return 'this value has the wrong form; docs/grading.md has an example';
   return issue.message;
 }
 
-/** The course's secret. Throws {@link BadGrading} when it is not there, or too short. */
+/** Reads the course secret. Throws {@link BadGrading} if it is missing or too short. */
 export function readSecret(
   secret: GradingConfig['secret'],
   folder: string,
@@ -56,7 +56,7 @@ export function readSecret(
   if (secret === undefined) return undefined;
   const isFile = 'file' in secret;
   const where = isFile ? resolve(folder, secret.file) : `the variable ${secret.env}`;
-  // A secret is bytes, whatever they say: read otherwise, they would make other seeds.
+  // Don't detect the encoding here: a different decoding would change the seeds.
   const text = (
     isFile ? readBytes(resolve(folder, secret.file)).toString('utf8') : (env[secret.env] ?? '')
   ).trim();

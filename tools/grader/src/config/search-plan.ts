@@ -2,36 +2,36 @@ import type { LabInfo, PartInfo, TestInfo } from '@lockstep/test-harness/runner'
 import { BadGrading } from './bad-grading.ts';
 import type { LabConfig } from './schema.ts';
 
-/** The part of a lab under which results have what a search finds. */
+/** The name of the part that holds a search's row in the results. */
 export const SEARCH_PART = 'search';
 
-/** The search that each submission goes through beside a lab's tests. */
+/** A search that runs for each submission in addition to the lab's tests. */
 export interface SearchPlan {
-  /** The row that it has among the tests. */
+  /** The search's row among the tests. */
   readonly test: TestInfo;
-  /** Runs for each submission, at the most. */
+  /** The maximum number of runs per submission. */
   readonly runs: number;
 }
 
-/** The id of a lab's search, as results and overrides name it. Tests that are searched begin with it. */
+/** The id of a lab's search in results and overrides. The ids of searched tests start with it. */
 export function searchOf(lab: string): string {
   return `${lab}/${SEARCH_PART}`;
 }
 
-/** True if the row of this id is a search's. */
+/** True if the id belongs to a search. */
 export function isSearch(id: string): boolean {
   return id.split('/').length === 2 && id.endsWith(`/${SEARCH_PART}`);
 }
 
-/** Plans the search that the configuration asks for, if it does. Throws {@link BadGrading}. */
+/** Plans the search, if the configuration asks for one. Throws {@link BadGrading}. */
 export function planSearch(lab: LabInfo, { search }: LabConfig): SearchPlan | undefined {
   if (search === undefined) return undefined;
   if ((lab.searched ?? []).length === 0)
-    throw new BadGrading(`${lab.title} has no drawn worlds to search: leave out "search" there.`);
+    throw new BadGrading(`${lab.title} has no random scenarios to search. Remove "search" for this lab.`);
   const test: TestInfo = {
     id: searchOf(lab.id),
     title: 'a search finds no violation',
-    about: 'Varies worlds and faults, and looks for what no test describes.',
+    about: 'Varies scenarios and faults to find bugs that no test targets.',
     points: search.points ?? 0,
     servers: 0,
     course: [],
@@ -40,7 +40,7 @@ export function planSearch(lab: LabInfo, { search }: LabConfig): SearchPlan | un
   return { test, runs: search.runs };
 }
 
-/** The part of the lab that the search's row is in. */
+/** The part that holds the search's row. */
 export function searchPart({ test }: SearchPlan): PartInfo {
   return { id: SEARCH_PART, title: 'Search', tests: [test] };
 }

@@ -2,7 +2,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { BadGrading } from './bad-grading.ts';
 
-/** The suite files that are meant: files as they are, and those in folders. Absolute, in a stable order. */
+/** Expands files and folders into absolute paths of suite files, in a stable order. */
 export function suiteFiles(paths: readonly string[], folder: string): string[] {
   return paths.flatMap((path) => {
     const absolute = resolve(folder, path);

@@ -4,13 +4,13 @@ import { renderRunPage, viewOfFailure } from '@lockstep/viewer';
 import { toJson, writeWhole } from '../files.ts';
 import type { PageSpeech } from '../report/language.ts';
 
-/** The class's page, in any folder with results. */
+/** The file name of the class report in a results folder. */
 export const REPORT = 'report.html';
 
-/** The folder of failure files in one with results. */
+/** The subfolder for failure files. */
 export const FAILURES = 'failures';
 
-/** Writes a failure file, and its page beside it. */
+/** Writes a failure file and its HTML page. */
 export async function writeFailure(
   folder: string,
   path: string,
@@ -30,7 +30,7 @@ export async function writeFailure(
   writeWhole(join(folder, pageOf(path)), page);
 }
 
-/** The page of a failure file. */
+/** The path of a failure file's HTML page. */
 export function pageOf(path: string): string {
   return path.replace(/\.json$/, '.html');
 }

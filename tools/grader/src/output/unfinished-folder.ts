@@ -7,15 +7,17 @@ import { renderReport } from '../report/page.tsx';
 import type { Results } from '../results.ts';
 import { pageOf, REPORT, writeFailure } from './failure-pages.ts';
 
-/** The page is made anew when so many times what it took last time has passed: a large class costs seconds. */
+/**
+ * Between updates of the report, wait this many times as long as the last update took. A large class takes seconds.
+ */
 const PAUSE = 30;
 
-/** And not before so many ms: it is not read faster. */
+/** The minimum time between updates. */
 const LEAST_PAUSE_MS = 5000;
 
 /**
- * The results of a grading under way, beside those of before, which stay whole until it is done: the failure files, so
- * that a large class need not be held in memory, and the class's page.
+ * Holds the output of a grading in progress, so that the previous results stay intact until it finishes. Failure
+ * files go to disk right away, because a large class wouldn't fit in memory.
  */
 export class UnfinishedFolder {
   readonly path: string;
@@ -28,7 +30,7 @@ export class UnfinishedFolder {
     this.#speech = speech;
   }
 
-  /** The failure that a grading which was interrupted has left at this path. */
+  /** Reads a failure file that an interrupted grading left behind. */
   failure(path: string): Failure | undefined {
     try {
       return parseFailure(readFileSync(join(this.path, path), 'utf8'));
@@ -37,13 +39,13 @@ export class UnfinishedFolder {
     }
   }
 
-  /** Writes a failure file, and its page. */
+  /** Writes a failure file and its page. */
   async keep(path: string, failure: Failure): Promise<void> {
     await writeFailure(this.path, path, failure, this.#speech);
     this.#kept.add(path);
   }
 
-  /** Writes the class's page with what is there, unless it was done just now. */
+  /** Updates the partial report, unless the last update was recent. */
   show(soFar: () => Results, all: number): void {
     const started = performance.now();
     if (started < this.#nextPageAt) return;
@@ -52,7 +54,7 @@ export class UnfinishedFolder {
     this.#nextPageAt = now + Math.max(LEAST_PAUSE_MS, PAUSE * (now - started));
   }
 
-  /** Moves the failure files to the folder of the results, and is gone. */
+  /** Moves the failure files into the results folder and deletes this folder. */
   moveTo(folder: string): void {
     for (const path of this.#kept) {
       mkdirSync(dirname(join(folder, path)), { recursive: true });

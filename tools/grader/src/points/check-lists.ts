@@ -8,10 +8,10 @@ import type { LatePolicy } from './late.ts';
 import { parseExtension, parseMoment } from './moments.ts';
 
 /**
- * Refuses lists that would be without effect in part, before anything is run: an override for a student who is not
- * there, or for no test, and a time that cannot be read. Throws {@link BadGrading}.
+ * Checks the roster and the overrides before anything runs. Throws {@link BadGrading} for an override of an unknown
+ * student or test, and for an unreadable time.
  *
- * @param hasUnknownOthers an override may be for a student who is not here.
+ * @param hasUnknownOthers allows overrides for students who aren't part of this grading.
  */
 export function checkLists(
   identities: readonly Identity[],
@@ -25,14 +25,14 @@ export function checkLists(
     if (meant.length !== 1 && !(meant.length === 0 && hasUnknownOthers)) {
       const [why, who] =
         meant.length === 0
-          ? ['nobody in the class', meantPerhaps(student, identities)]
-          : ['more than one in the class', ''];
-      throw new BadGrading(`An override is for "${student}", who is ${why}.${who}`);
+          ? ['who is not in the class', meantPerhaps(student, identities)]
+          : ['which matches several students', ''];
+      throw new BadGrading(`An override is for "${student}", ${why}.${who}`);
     }
     if (!targets.includes(target))
       throw new BadGrading(
-        `An override of ${student} is for "${target}", which is no test or lab of this grading.` +
-          ` It may be for ${nearestOf(target, targets).join(', ')} …`,
+        `An override of ${student} is for "${target}", which is not a test or lab in this grading.` +
+          ` Try ${nearestOf(target, targets).join(', ')} …`,
       );
   }
   for (const identity of identities) refuseContradiction(overridesOf(identity, grading));
@@ -44,42 +44,42 @@ export function checkLists(
       if (time === undefined || parseMoment(time, late.zone) !== undefined) continue;
       throw new BadGrading(
         `The roster has "${time}" for ${id}${whyUnclear(time)}; ` +
-          'write times as 2026-10-01 23:59:00, perhaps with a zone.',
+          'write times as 2026-10-01 23:59:00, optionally with a time zone.',
       );
     }
   }
 }
 
-/** The targets that a typed one may mean. */
+/** Suggestions for a mistyped target. */
 function nearestOf(typed: string, targets: readonly string[]): readonly string[] {
   const alike = targets.filter((one) => one.toLowerCase().includes(typed.toLowerCase()));
   return (typed === '' || alike.length === 0 ? targets : alike).slice(0, 3);
 }
 
-/** The reason why a time cannot be read, as spreadsheets have it. */
+/** Explains the usual ways in which a spreadsheet mangles a time. */
 function whyUnclear(time: string): string {
-  if (/^#+$/.test(time)) return ', as its column was too narrow for a time when it was saved';
-  if (/^\d{1,2}[/-]\d{1,2}[/-]\d/.test(time)) return ', and nothing tells the day from the month';
-  return /^\d{5}([.,]\d+)?$/.test(time) ? ', a time as a spreadsheet counts it' : '';
+  if (/^#+$/.test(time)) return ' (the column was too narrow when the file was saved)';
+  if (/^\d{1,2}[/-]\d{1,2}[/-]\d/.test(time)) return ' (day and month are ambiguous)';
+  return /^\d{5}([.,]\d+)?$/.test(time) ? ' (a spreadsheet date serial number)' : '';
 }
 
-/** A group has one submission, and so has one student who was named twice. */
+/** Two overrides can apply to one submission through a group, or through two names of one student. */
 function refuseContradiction(overrides: readonly Override[]): void {
   for (const { student, target, points } of overrides) {
     const other = overrides.find((one) => one.target === target && one.points !== points);
     if (other !== undefined)
       throw new BadGrading(
-        `The overrides of ${target} for "${student}" and "${other.student}" are for the same submission: leave one.`,
+        `The overrides of ${target} for "${student}" and "${other.student}" are for the same submission. Keep one.`,
       );
   }
 }
 
-/** The overrides that are for this submission. */
+/** The overrides that apply to a submission. */
 export function overridesOf({ keys }: Identity, { overrides }: Grading): Override[] {
   return overrides.filter(({ student }) => keys.has(plainKey(student)));
 }
 
-/** A policy on lateness, of the class or of a lab: all of them have their due dates in the course's zone. */
+/** Any late policy, from the class or a lab. They all use the course's time zone. */
 export function anyPolicy({ late, plans }: Grading): LatePolicy | undefined {
   return late ?? plans.find((plan) => plan.late !== undefined)?.late;
 }

@@ -3,18 +3,18 @@ import { shortPoints } from './credit.ts';
 import { isSameRow } from '../output/merge-rows.ts';
 import type { LabResult, Results, SubmissionResult, TestResult } from '../results.ts';
 
-/** A student whose points are not what they were. */
+/** A student whose points changed. */
 export interface PointsChange {
   readonly name: string;
-  /** Absent when there was no such row. */
+  /** Absent if the row is new. */
   readonly before?: number;
-  /** Absent when there is no such row any more. */
+  /** Absent if the row is gone. */
   readonly after?: number;
-  /** The causes of the change, in short sentences, the tests first. */
+  /** Short descriptions of the causes, tests first. */
   readonly causes: readonly string[];
 }
 
-/** The students whose points differ between two gradings of a class, by which tests, and why. */
+/** Lists the students whose points differ between two gradings, with the causes. */
 export function comparePoints(before: Results, after: Results): PointsChange[] {
   const left = new Set(before.submissions);
   const changes: PointsChange[] = [];
@@ -30,22 +30,22 @@ export function comparePoints(before: Results, after: Results): PointsChange[] {
     changes.push({ name: row.name, before: old.points, after: row.points, causes: causesOf(old, row) });
   }
   for (const { name, points } of left)
-    changes.push({ name, before: points, causes: ['not in the class any more'] });
+    changes.push({ name, before: points, causes: ['no longer in the class'] });
   return changes.sort(byName);
 }
 
-/** A cause that many have, such as a test that is new. */
+/** A cause that many students share, such as a new test. */
 export interface CommonCause {
   readonly cause: string;
   readonly names: readonly string[];
-  /** By how much the points of all of them have changed, if it is the same. */
+  /** The change in points, if it is the same for all of them. */
   readonly difference?: number;
 }
 
-/** A cause of so many is said once. */
+/** A cause that this many students share is reported once. */
 const MANY = 4;
 
-/** The causes that many have in common, said once, and those of single students. */
+/** Separates common causes from individual ones. */
 export function groupChanges(changes: readonly PointsChange[]): {
   readonly common: readonly CommonCause[];
   readonly single: readonly PointsChange[];
@@ -73,36 +73,36 @@ function causesOf(before: SubmissionResult, after: SubmissionResult): string[] {
   const causes = after.labs.flatMap((lab) => {
     const old = before.labs.find((one) => one.lab === lab.lab);
     return old === undefined
-      ? [`${lab.lab} was not graded then`]
-      : [...labCauses(old, lab), ...handCauses(old, lab)];
+      ? [`${lab.lab} was not graded before`]
+      : [...labCauses(old, lab), ...overrideCauses(old, lab)];
   });
   const factor = ({ late }: SubmissionResult): string =>
-    late === undefined ? 'in time' : `${late.days} d late, which leaves ${Math.round(late.factor * 100)} %`;
-  if (factor(before) !== factor(after)) causes.push(`${factor(after)} (then: ${factor(before)})`);
+    late === undefined ? 'on time' : `${late.days} d late, keeps ${Math.round(late.factor * 100)} %`;
+  if (factor(before) !== factor(after)) causes.push(`${factor(after)} (before: ${factor(before)})`);
   if (before.override?.reason !== after.override?.reason || after.override !== undefined) {
     const { override } = after;
-    causes.push(override === undefined ? 'the total is not given by hand' : `by hand: ${override.reason}`);
+    causes.push(override === undefined ? 'the total is no longer overridden' : `by hand: ${override.reason}`);
   }
   return causes;
 }
 
-/** Sums of shares may differ in their last decimals between releases. */
+/** Releases may round sums differently in the last decimals. */
 function isSame(before: number, after: number): boolean {
   return shortPoints(before) === shortPoints(after);
 }
 
-/** The part that an override of the whole lab, or of tests that could not be run, has in it. */
-function handCauses(before: LabResult, after: LabResult): string[] {
+/** Describes a change caused by an override of the whole lab, or of tests that couldn't run. */
+function overrideCauses(before: LabResult, after: LabResult): string[] {
   if (isSame(before.points, after.points)) return [];
   const change = `${after.lab}: ${shortPoints(before.points)} → ${shortPoints(after.points)}`;
   if (after.override !== undefined) return [`${change}, by hand: ${after.override.reason}`];
-  return before.override === undefined ? [] : [`${change}, not by hand any more`];
+  return before.override === undefined ? [] : [`${change}, no longer overridden`];
 }
 
 function labCauses(before: LabResult, after: LabResult): string[] {
   if (before.status !== after.status) {
     const reason = after.reason ?? before.reason ?? '';
-    return [`${after.lab} is ${after.status}, and was ${before.status}: ${reason.split('\n')[0] ?? ''}`];
+    return [`${after.lab} is now ${after.status} (before: ${before.status}): ${reason.split('\n')[0] ?? ''}`];
   }
   const ids = [...new Set([...after.tests, ...before.tests].map(({ id }) => id))];
   const causes = ids.flatMap((id) => {
@@ -111,7 +111,7 @@ function labCauses(before: LabResult, after: LabResult): string[] {
     return cause === undefined ? [] : [cause];
   });
   const isOther = before.hash !== undefined && after.hash !== undefined && before.hash !== after.hash;
-  return isOther ? [`${after.lab}: other sources`, ...causes] : causes;
+  return isOther ? [`${after.lab}: the code changed`, ...causes] : causes;
 }
 
 function testCause(
@@ -119,17 +119,17 @@ function testCause(
   before: TestResult | undefined,
   after: TestResult | undefined,
 ): string | undefined {
-  if (after === undefined) return before === undefined ? undefined : `${id} does not count any more`;
+  if (after === undefined) return before === undefined ? undefined : `${id} no longer counts`;
   if (before === undefined) return `${id} is new: ${after.points} of ${after.possible}`;
   if (isSame(before.points, after.points)) return undefined;
   const change = `${id}: ${shortPoints(before.points)} → ${shortPoints(after.points)}`;
   if (after.override !== undefined) return `${change}, by hand: ${after.override.reason}`;
-  if (before.override !== undefined) return `${change}, not by hand any more`;
+  if (before.override !== undefined) return `${change}, no longer overridden`;
   if (before.possible !== after.possible)
-    return `${change}, as it is worth ${after.possible} and not ${before.possible}`;
-  const seeds = (test: TestResult): string => `${test.passed} of ${test.runs + test.skipped} seeds`;
+    return `${change}, now worth ${after.possible} instead of ${before.possible}`;
+  const seeds = (test: TestResult): string => `${test.passed} of ${test.runs + test.skipped}`;
   const failure = after.failure ?? before.failure;
   const why =
-    failure === undefined ? '' : ` (${after.failure === undefined ? 'then ' : ''}${failure.property})`;
-  return `${change}, ${seeds(after)} pass, and ${seeds(before)} did${why}`;
+    failure === undefined ? '' : ` (${after.failure === undefined ? 'before: ' : ''}${failure.property})`;
+  return `${change}, ${seeds(after)} seeds pass instead of ${seeds(before)}${why}`;
 }

@@ -11,25 +11,25 @@ const points = z.union([
 ]);
 
 const expectation = z.strictObject({
-  points: points.describe('A number, `all`, `none`, `some` (more than none, fewer than all), or bounds.'),
+  points: points.describe('A number, `all`, `none`, `some` (neither all nor none), or a range.'),
   status: z.enum(['graded', 'missing', 'refused']).exactOptional().describe('Default: graded.'),
   fails: z
     .record(z.string(), z.array(z.string()))
     .exactOptional()
-    .describe('Tests that must fail, by id, each with the kinds or properties of failure that are right.'),
+    .describe('Tests that must fail, by id, each with the accepted kinds or properties of failure.'),
   passes: z.array(z.string()).exactOptional().describe('Tests that must pass, by id.'),
   reason: z
     .string()
     .exactOptional()
-    .describe('Text that must occur in the reason for a refusal, or in every failure.'),
+    .describe('Text that must appear in the reason for a refusal, or in every failure.'),
 });
 
-/** Scores that a class is expected to get: what `lockstep grade --expect` checks. */
+/** The expected scores of a class, which `lockstep grade --expect` checks. */
 export const expectedSchema = z.strictObject({
   version: z.literal(EXPECTED_VERSION),
   submissions: z
     .record(z.string(), z.record(z.string(), expectation))
-    .describe('By name of the submission, then by lab. Every submission of the class must be here.'),
+    .describe('By submission name, then by lab. Every submission in the class must be listed.'),
 });
 
 /** See {@link expectedSchema}. */
@@ -43,7 +43,7 @@ export function testsNamedIn(expected: Expected | undefined): string[] {
     .flatMap(({ fails = {}, passes = [] }) => [...Object.keys(fails), ...passes]);
 }
 
-/** A difference between a result and the expected one. */
+/** A difference between an actual and an expected result. */
 export interface Difference {
   readonly submission: string;
   readonly lab: string;
@@ -51,7 +51,7 @@ export interface Difference {
   readonly actual: string;
 }
 
-/** All differences, in the order of the results; none when every score is as expected. */
+/** Lists all differences in the order of the results. Empty if every score is as expected. */
 export function compareWithExpected(results: Results, expected: Expected): Difference[] {
   const differences: Difference[] = [];
   const add = (submission: string, lab: string, wanted: string, actual: string): void => {
@@ -60,7 +60,7 @@ export function compareWithExpected(results: Results, expected: Expected): Diffe
   for (const { name, labs } of results.submissions) {
     for (const result of labs) {
       const own = expected.submissions[name]?.[result.lab];
-      if (own === undefined) add(name, result.lab, 'nothing is said', describeScore(result));
+      if (own === undefined) add(name, result.lab, 'no expectation', describeScore(result));
       else for (const [wanted, actual] of differencesIn(result, own)) add(name, result.lab, wanted, actual);
     }
   }

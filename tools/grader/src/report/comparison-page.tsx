@@ -3,15 +3,15 @@ import { renderDocument } from './document.tsx';
 
 /** The contents of a comparison's page. */
 export interface Comparison {
-  /** Each with one value for each run below, in their order. */
+  /** Each figure has one value per entry of `runs`, in the same order. */
   readonly figures: readonly { readonly name: string; readonly values: readonly (number | undefined)[] }[];
-  /** One run for each algorithm: the same test, and the same seed. */
+  /** One run per algorithm, all with the same test and seed. */
   readonly runs: readonly { readonly title: string; readonly page: string }[];
-  /** The events in these runs. */
+  /** Describes what happens in these runs. */
   readonly about: string;
 }
 
-/** The page of several algorithms: their costs for the same tasks, and runs that show them at work. */
+/** Renders a page that compares algorithms: their costs for the same tasks, and a sample run of each. */
 export function renderComparisonPage(comparison: Comparison): string {
   const title = `${comparison.runs.map((run) => run.title).join(', ')} compared`;
   return renderDocument(title, <Page title={title} {...comparison} />, { hasFrames: true });
@@ -22,8 +22,8 @@ function Page({ title, figures, runs, about }: Comparison & { readonly title: st
     <main>
       <h1>{title}</h1>
       <p>
-        The same test with the same seeds: the same network and the same faults. The figures are medians. A
-        call is a request and its answer; ms are milliseconds of the simulated network.
+        Every algorithm runs the same test with the same seeds, network and faults. The figures are medians. A
+        call is a request and its reply. Times are in simulated milliseconds.
       </p>
       <table class="figures">
         <thead>

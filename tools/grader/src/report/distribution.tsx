@@ -3,13 +3,13 @@ import { say, formatPoints } from './language.ts';
 
 const BARS = 10;
 
-/** A student's points, and how many there were to earn. */
+/** A student's earned and possible points. */
 export interface Earned {
   readonly points: number;
   readonly possible: number;
 }
 
-/** How the points of a class are distributed: mean, median, and a bar for each tenth of all points. */
+/** A histogram of the class's points in steps of 10 %, with mean and median. */
 export function Distribution({ earned }: { readonly earned: readonly Earned[] }): VNode | null {
   if (earned.length === 0) return null;
   const points = earned.map((one) => one.points).sort((a, b) => a - b);

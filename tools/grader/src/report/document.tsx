@@ -4,21 +4,21 @@ import { renderToString } from 'preact-render-to-string';
 import { languageTag } from './language.ts';
 import { STYLE } from './style.ts';
 
-/** The parts that a page may hold beside text. */
+/** What a page may contain besides text. */
 interface Contents {
-  /** Other pages, which lie beside it. */
+  /** The page embeds other pages from its folder. */
   readonly hasFrames?: boolean;
-  /** A program of ours, which runs when the page is there. */
+  /** Our own script, which runs after the page loads. */
   readonly script?: string;
 }
 
-/** A whole page, without anything from elsewhere. */
+/** Renders a complete, self-contained HTML page. */
 export function renderDocument(
   title: string,
   body: VNode,
   { hasFrames = false, script }: Contents = {},
 ): string {
-  // A page that was opened as a file is of no origin, so 'self' does not name the files beside it.
+  // A page opened from disk has no origin, so 'self' doesn't match the files next to it.
   const frames = hasFrames ? "; frame-src 'self' file:" : '';
   const hash = createHash('sha256')
     .update(script ?? '')
@@ -46,7 +46,7 @@ function Document({
       <head>
         <meta charset="utf-8" />
         <meta name="viewport" content="width=device-width, initial-scale=1" />
-        {/* Nothing else may be loaded or run, whatever a submission's text may look like. */}
+        {/* Blocks all other scripts and resources, whatever a submission's text contains. */}
         <meta http-equiv="Content-Security-Policy" content={policy} />
         <title>{title}</title>
         <style dangerouslySetInnerHTML={{ __html: STYLE }} />

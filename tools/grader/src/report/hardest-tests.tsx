@@ -5,9 +5,9 @@ import { outOf, say } from './language.ts';
 
 type LabColumn = Results['labs'][number];
 
-/** Tests that are shown: more would be the table below once more. */
+/** How many tests to list. The table below has the rest. */
 const SHOWN = 8;
-/** Reasons for each. */
+/** How many reasons to list per test. */
 const REASONS = 3;
 
 interface Hard {
@@ -16,7 +16,7 @@ interface Hard {
   readonly reasons: readonly (readonly [reason: string, times: number])[];
 }
 
-/** The tests that most of the class fail, and for which reasons: teachers look for them first. */
+/** The tests that the most students fail, and why. */
 export function HardestTests({
   results,
   lab,
@@ -32,7 +32,7 @@ export function HardestTests({
     .filter(({ failed }) => failed > 0)
     .sort((a, b) => b.failed - a.failed);
   if (graded.length === 0) return <p class="soft">{say('Nothing could be graded.')}</p>;
-  if (hard.length === 0) return <p>{say('Everybody passes all tests.')}</p>;
+  if (hard.length === 0) return <p>{say('Everyone passed every test.')}</p>;
   const rest = hard.length - SHOWN;
   return (
     <>
@@ -54,7 +54,7 @@ export function HardestTests({
           </li>
         ))}
       </ol>
-      {rest > 0 && <p class="soft">{say(`${rest} more tests are failed by somebody.`)}</p>}
+      {rest > 0 && <p class="soft">{say(`${rest} more tests have failures.`)}</p>}
     </>
   );
 }

@@ -4,19 +4,19 @@ import { visibleText } from '@lockstep/test-harness/trace';
 import { createHash } from 'node:crypto';
 import type { SubmissionResult, TestResult } from '../results.ts';
 
-/** The language of pages, where that is not English. */
+/** A language for pages other than English. */
 export interface PageSpeech {
-  /** As HTML has it: `zh-CN`. */
+  /** The HTML language tag, such as `zh-CN`. */
   readonly tag: string;
   readonly say: (text: string | Sentence) => string;
-  /** Puts the page of a run into the language. */
+  /** Translates the page of a run. */
   readonly sayRun: (view: RunView) => RunView;
 }
 
-/** Set while a page is made, which nothing can interrupt: its components need not hand it to each other. */
+/** The language of the page being rendered. Rendering is synchronous, so a module variable is safe. */
 let speech: PageSpeech | undefined;
 
-/** Makes a page in a language. */
+/** Renders a page in the given language. */
 export function speaking(given: PageSpeech | undefined, makePage: () => string): string {
   speech = given;
   try {
@@ -26,39 +26,39 @@ export function speaking(given: PageSpeech | undefined, makePage: () => string):
   }
 }
 
-/** A sentence of ours, in the language of the page that is being made. */
+/** Translates a sentence into the language of the page being rendered. */
 export function say(text: string | Sentence): string {
   return speech?.say(text) ?? String(text);
 }
 
-/** `3 of 5`, or `of 5`; in other languages figures alone, which need no grammar. */
+/** `3 of 5`, or `of 5`. Other languages get `3/5`, which needs no grammar. */
 export function outOf(all: string | number, n?: string | number): string {
   if (speech !== undefined) return `${n ?? ''}/${all}`;
   return n === undefined ? `of ${all}` : `${n} of ${all}`;
 }
 
-/** The language of the page that is being made, as HTML has it. */
+/** The HTML language tag of the page being rendered. */
 export function languageTag(): string {
   return speech?.tag ?? 'en';
 }
 
-/** Points without needless decimals. */
+/** Formats points with at most two decimals. */
 export function formatPoints(points: number): string {
   return String(Number(points.toFixed(2)));
 }
 
-/** The students of a submission, by name where one is known. */
+/** The names of a submission's students, if any are known. */
 export function peopleOf({ students = [] }: SubmissionResult): string | undefined {
   const names = students.flatMap(({ name }) => name ?? []);
   return names.length === 0 ? undefined : visibleText(names.join(', '));
 }
 
-/** An interval of shares, for people: `39–89 %`. */
+/** Formats an interval as percentages: `39–89 %`. */
 export function formatInterval({ low, high }: TestResult['interval']): string {
   return `${Math.round(low * 100)}–${Math.round(high * 100)} %`;
 }
 
-/** An anchor for a name of any characters. */
+/** A valid HTML anchor for any name. */
 export function anchorOf(name: string): string {
   return `s-${createHash('sha256').update(name).digest('hex').slice(0, 10)}`;
 }

@@ -1,6 +1,6 @@
 /**
- * The script of a class's page: it finds and sorts students, and makes parts of the page of what stands in it as
- * comments, when they are looked at. Plain JavaScript, for the page is opened as a file.
+ * The report's script. It searches and sorts students, and expands deferred markup (see `later`) when it comes into
+ * view. It is plain JavaScript because the page is opened straight from disk.
  */
 export const SCRIPT = `
 const all = (selector, from = document) => [...from.querySelectorAll(selector)];

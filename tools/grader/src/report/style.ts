@@ -1,4 +1,4 @@
-/** The pages' look: no fonts or pictures from elsewhere, light and dark, and a version for paper. */
+/** The style sheet of all pages, for light mode, dark mode and print. It loads no fonts or images. */
 export const STYLE = `
 :root {
   color-scheme: light dark;

@@ -1,7 +1,7 @@
-/** Events that a run of each test takes, as far as it is known. */
+/** The number of events in a run of each test, where known. */
 export type Costs = ReadonlyMap<string, number>;
 
-/** Distributes the runs among so many children that all are done at about the same time. Keeps their order. */
+/** Splits the runs among child processes so that all finish at about the same time. Keeps the runs in order. */
 export function deal<Run extends { readonly test: string }>(
   runs: readonly Run[],
   children: number,
@@ -12,7 +12,7 @@ export function deal<Run extends { readonly test: string }>(
   const costOf = ({ test }: Run): number => costs.get(test) ?? usual;
   const loads = Array.from({ length: children }, () => 0);
   const owners = new Map<Run, number>();
-  // The costliest first: what comes last is small enough to make up for the differences.
+  // Assign expensive runs first, so that the cheap ones can even out the load.
   for (const run of [...runs].sort((a, b) => costOf(b) - costOf(a))) {
     const least = loads.indexOf(Math.min(...loads));
     owners.set(run, least);

@@ -10,19 +10,16 @@ import type {
   RunJobOptions,
 } from '@lockstep/test-harness/runner';
 
-/** The functions of the harness that the grader needs; the harness's own fit. */
+/** The harness functions that the grader calls. Tests and the queue substitute their own. */
 export interface Engine {
   discoverLabs(): Promise<readonly LabInfo[]>;
-  /** Reads what was handed in, once. */
+  /** Reads a submission's files. */
   readSubmission(handin: Handin): Promise<ReadOutcome>;
-  /** Bundles for a lab what was read, in a child process. */
+  /** Bundles the sources for a lab in a child process. */
   buildSources(sources: Sources, lab: LabInfo): Promise<BuildOutcome>;
-  /** Bundles the lab's reference, with a bug file applied if one is named. */
+  /** Bundles the lab's reference, optionally with a bug file applied. */
   buildReference(lab: LabInfo, patchFile?: string): Promise<BuildOutcome>;
-  /**
-   * The identity of all that decides runs beside the implementation, the test and the seed; equal for equal sources of
-   * ours.
-   */
+  /** A hash of the simulator, judges and suites. With the implementation, test and seed, it determines a run. */
   runIdentity(lab: LabInfo, suites: readonly string[]): Promise<string>;
   runJob(
     job: Job,
@@ -33,6 +30,6 @@ export interface Engine {
 
 /** The outcome of a job. */
 export interface EngineOutcome extends JobOutcome {
-  /** How long its runs took, in ms, where that is less than the time until the answer: the job may have waited. */
+  /** How long the runs took, in ms, excluding time in a queue. Absent if the job didn't wait. */
   readonly wallMs?: number;
 }

@@ -3,26 +3,26 @@ import type { Failure, FailureContext } from '@lockstep/test-harness/trace';
 import type { Engine } from './engine.ts';
 import type { RunsOutcome } from './run-many.ts';
 
-/** The place of an implementation's code: the lab's reference, perhaps with a bug, or a folder. */
+/** Where an implementation's code comes from: a folder, or the lab's reference with an optional bug. */
 export type Source = Failure['source'];
 
-/** An implementation that can be run, with what lies below it. */
+/** An implementation that is ready to run, with the layers it builds on. */
 export interface Loaded {
   readonly lab: LabInfo;
   readonly source: Source;
   readonly bundle: Bundle;
   readonly layers: Readonly<Record<string, LoadedLayer>>;
-  /** Further suite files, absolute. */
+  /** Absolute paths of additional suite files. */
   readonly suites: readonly string[];
 }
 
-/** One implementation below; without a path it is a reference. */
+/** A lower layer. Without a path, it is a reference. */
 export interface LoadedLayer {
   readonly bundle: Bundle;
   readonly path?: string;
-  /** The lab whose reference it is, when that is not the layer's own. */
+  /** Set if the layer is another lab's reference, such as Paxos in place of Raft. */
   readonly lab?: string;
-  /** The layer's reference, if this is another implementation. */
+  /** The layer's reference, if the bundle is some other implementation. */
   readonly reference?: Bundle;
 }
 
@@ -31,7 +31,7 @@ export function testsOf(lab: LabInfo): TestInfo[] {
   return lab.parts.flatMap(({ tests }) => tests);
 }
 
-/** The part of a job that is the same for all runs of an implementation. */
+/** The job fields that all runs of an implementation share. */
 export function jobBase({ lab, bundle, layers, suites }: Loaded): Omit<Job, 'runs'> {
   const below = Object.entries(layers);
   const references = below.flatMap(([id, { reference }]) =>
@@ -46,7 +46,7 @@ export function jobBase({ lab, bundle, layers, suites }: Loaded): Omit<Job, 'run
   };
 }
 
-/** The description of an implementation in failure files. */
+/** Describes an implementation for failure files. */
 export async function failureContext(
   engine: Pick<Engine, 'runIdentity'>,
   loaded: Loaded,
@@ -73,12 +73,12 @@ export async function failureContext(
   };
 }
 
-/** Major version of the Node that runs this. */
+/** The major version of the running Node. */
 export function nodeMajor(): number {
   return Number(process.versions.node.split('.')[0]);
 }
 
-/** The references of the labs below, by lab. */
+/** Builds each lab's reference once and caches it. */
 export class ReferenceShelf {
   readonly #engine: Engine;
   readonly #labs: readonly LabInfo[];
@@ -90,14 +90,14 @@ export class ReferenceShelf {
     this.#labs = labs;
   }
 
-  /** The lab's reference, bundled once. Throws when it cannot be: that is our own fault. */
+  /** The lab's bundled reference. Throws if it doesn't build, which is a bug in Lockstep. */
   async bundle(labId: string): Promise<Bundle> {
     const outcome = await this.#build(labId);
     if (!outcome.ok) throw new Error(`the reference of ${labId} cannot be built: ${outcome.message}`);
     return outcome.bundle;
   }
 
-  /** Like {@link bundle}; `undefined` in an edition for students, which has no reference of this lab. */
+  /** Like {@link bundle}, but returns `undefined` in a students' edition, which lacks the reference. */
   async bundleIfThere(labId: string): Promise<Bundle | undefined> {
     const outcome = await this.#build(labId);
     return !outcome.ok && outcome.code === 'no-folder' ? undefined : this.bundle(labId);
@@ -109,28 +109,27 @@ export class ReferenceShelf {
     return building;
   }
 
-  /** The outcome of runs of a reference that are made once for a whole class. */
+  /** Runs the reference once per key, so that the whole class shares the outcome. */
   once(key: string, run: () => Promise<RunsOutcome>): Promise<RunsOutcome> {
     const outcome = this.#outcomes.get(key) ?? run();
     this.#outcomes.set(key, outcome);
     return outcome;
   }
 
-  /** The lab of this id. */
   lab(id: string): LabInfo {
     const lab = this.#labs.find((one) => one.id === id);
-    if (lab === undefined) throw new Error(`there is no lab ${id}, though another one builds on it`);
+    if (lab === undefined) throw new Error(`another lab builds on the lab ${id}, which does not exist`);
     return lab;
   }
 
-  /** References for every layer below a lab. */
+  /** The references of all layers that a lab builds on. */
   async layersOf(lab: LabInfo): Promise<Record<string, LoadedLayer>> {
     const layers: Record<string, LoadedLayer> = {};
     for (const id of lab.layers) layers[id] = { bundle: await this.bundle(id) };
     return layers;
   }
 
-  /** The lab's reference on references. */
+  /** Loads the lab's reference on top of reference layers. */
   async load(lab: LabInfo): Promise<Loaded> {
     const [bundle, layers] = [await this.bundle(lab.id), await this.layersOf(lab)];
     return { lab, source: { kind: 'reference' }, bundle, layers, suites: [] };

@@ -2,7 +2,7 @@ import type { ChildKeeper, Job, Limits, Row, RunDefect } from '@lockstep/test-ha
 import { deal, type Costs } from './deal.ts';
 import type { Engine } from './engine.ts';
 
-/** One run to make. */
+/** A test and a seed to run. */
 export interface RunRequest {
   readonly test: string;
   readonly seed: string;
@@ -10,41 +10,41 @@ export interface RunRequest {
 
 /** The outcome of a list of runs. */
 export interface RunsOutcome {
-  /** Runs that were made. */
+  /** The runs that were executed. */
   readonly rows: readonly Row[];
-  /** Runs that were not, because others had taken their process down, or all the time. */
+  /** Runs that count as failed without executing, because earlier runs killed the process or used up the time. */
   readonly charged: readonly Row[];
   /** Wall time that the runs took, in ms. */
   readonly spentMs: number;
-  /** Our own fault, in a sentence: some runs have no row and were not graded. */
+  /** Describes an error in Lockstep itself. Some runs then have no row and weren't graded. */
   readonly internalError?: string;
-  /** Runs in which a test has thrown; with `isOfRuns`, there is no other fault. */
+  /** Runs in which the test itself threw. `isOfRuns` means that these are the only errors. */
   readonly defects: readonly RunDefect[];
   readonly isOfRuns?: true;
 }
 
-/** How {@link runMany} goes about it. */
+/** Options for {@link runMany}. */
 export interface RunManyOptions {
-  /** Children at the same time. Default 1. */
+  /** How many child processes to use. Default 1. */
   readonly parallel?: number | undefined;
   readonly signal?: AbortSignal | undefined;
-  /** Called with each row, made or charged. */
+  /** Called with each row, whether executed or charged. */
   readonly onRow?: ((row: Row) => void) | undefined;
   /** Stop as soon as a run fails. */
   readonly bail?: boolean;
-  /** Children for the first of the parallel lists, kept afterwards. For code of the person who runs it. */
+  /** Reusable child processes, one for each parallel job. Use them only for the user's own code. */
   readonly keepers?: readonly ChildKeeper[];
-  /** The costs of the tests earlier; each child gets as much work as the others. */
+  /** Earlier costs of the tests, used to balance the work. */
   readonly costs?: Costs;
 }
 
 /**
- * If all seeds of a test have to pass, one that took its process down decides it, and each further one would cost
- * seconds. When that has happened to three tests, those without a single pass are given up as well.
+ * If every seed must pass, one run that kills its process decides the test, and each further run would cost seconds.
+ * Once that has happened in three tests, we also give up on tests that haven't passed any run.
  */
 const ALL_SEEDS_COUNT: Partial<Limits> = { lostRuns: 1, lostTests: 3 };
 
-/** Makes the runs, in children of the harness. What a job does not say of its limits is as if all seeds had to pass. */
+/** Executes runs in child processes. Limits that the job omits default to those for all-or-nothing credit. */
 export async function runMany(
   engine: Engine,
   base: Omit<Job, 'runs'>,
@@ -67,9 +67,9 @@ class Runs {
   readonly #bailed = new AbortController();
   readonly #defects: RunDefect[] = [];
   #internalError: string | undefined;
-  /** The text of the first run with a defect. */
+  /** The error message of the first run whose test threw. */
   #defectText: string | undefined;
-  /** The time of the longest of the parallel jobs, where their engine says it. */
+  /** The longest parallel job's time, if the engine reports it. */
   #jobMs: number | undefined;
 
   constructor(engine: Engine, base: Omit<Job, 'runs'>, options: RunManyOptions) {
@@ -78,7 +78,7 @@ class Runs {
     this.#options = options;
   }
 
-  /** @param passedMs wall time since the runs were asked for. */
+  /** @param passedMs wall time since the runs were requested. */
   outcome(passedMs: number): RunsOutcome {
     const error = this.#internalError ?? this.#defectText;
     return {
@@ -91,7 +91,7 @@ class Runs {
     };
   }
 
-  /** Makes these runs, one after the other. */
+  /** Executes the runs in sequence, as one job. */
   async work(requests: readonly RunRequest[], keeper?: ChildKeeper): Promise<void> {
     const done = new Set<string>();
     const { signal } = this.#options;
@@ -116,7 +116,7 @@ class Runs {
     for (const defect of defects) done.add(keyOf(defect));
     this.#defects.push(...defects);
     const missing = requests.find((request) => !done.has(keyOf(request)));
-    // Every job makes all of its runs, or says why not; this guards against neither.
+    // A job must return every row or report an error. Catch a job that does neither.
     if (isOfRun === true && missing === undefined) this.#defectText ??= internalError;
     else {
       this.#internalError =
@@ -142,7 +142,7 @@ class Runs {
   }
 }
 
-/** Tells one run of a job from its others. */
+/** Identifies a run within a job. */
 export function keyOf({ test, seed }: RunRequest): string {
   return `${test} ${seed}`;
 }

@@ -1,24 +1,21 @@
 import { createHash, createHmac } from 'node:crypto';
 
-/** The fewest characters of a course secret: one that can be guessed hides nothing. */
+/** The minimum length of a course secret. A shorter one could be guessed. */
 export const MIN_SECRET_LENGTH = 16;
 
 /** 64 bits in hex. */
 const SEED_DIGITS = 16;
 
 /**
- * The seeds that a grader without a secret draws: not those that people run at home, and the same for the whole class,
- * so that a second grading gives the same scores.
+ * The grader's seeds when there is no secret. They differ from the seeds that students run at home. They are fixed,
+ * so a regrade gives the same scores.
  */
 export function graderSeed(index: number): string {
   const digest = createHash('sha256').update(JSON.stringify(['lockstep grader seed', index]));
   return digest.digest('hex').slice(0, SEED_DIGITS);
 }
 
-/**
- * A seed that only the holder of the course's secret can know (HMAC-SHA-256). Each test has a stream of its own: to
- * know one test's seeds, or some of them, says nothing of any other.
- */
+/** Derives a seed from the course secret with HMAC-SHA-256. Knowing one seed reveals nothing about any other. */
 export function secretSeed(secret: string, test: string, index: number): string {
   const code = createHmac('sha256', secret).update(JSON.stringify(['lockstep hidden seed', test, index]));
   return code.digest('hex').slice(0, SEED_DIGITS);

@@ -3,13 +3,13 @@ import { shrink, type Candidate, type Shrunk, type ShrinkProgress } from '@locks
 import type { Failure } from '@lockstep/test-harness/trace';
 import { jobBase, type Loaded } from './implementation.ts';
 
-/** Runs that a shrinking may take. */
+/** The most runs that one shrink may use. */
 const MAX_RUNS = 4_000;
 
-/** A run that is larger than wanted ends by itself; real time is for code that does not give back control. */
+/** The event budget stops runs that grow too long. This wall-time limit catches code that never yields. */
 const SLICE_MS = 5_000;
 
-/** The facts that determine a failing run, and how it fails. */
+/** The inputs that reproduce a failing run, and its verdict. */
 export interface FailingRun {
   readonly test: string;
   readonly seed: string;
@@ -18,18 +18,18 @@ export interface FailingRun {
   readonly verdict: Pick<Failure['verdict'], 'kind' | 'property'>;
 }
 
-/** How {@link shrinkFailure} goes about it. */
+/** Options for {@link shrinkFailure}. */
 export interface ShrinkFailureOptions {
-  /** Children at the same time. The outcome does not depend on it. */
+  /** How many child processes to use. This doesn't affect the result. */
   readonly jobs: number;
-  /** Ends it early, with the smallest run so far. */
+  /** Stops early and returns the smallest run so far. */
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: ShrinkProgress) => void;
 }
 
 /**
- * Makes a failure smaller, in children that live as long as it takes. `undefined` when it does not fail in the same way
- * any more, or was ended before that could be seen.
+ * Shrinks a failing run, reusing the same child processes throughout. Returns `undefined` if the run no longer fails
+ * the same way, or if the signal aborts before the failure is reproduced.
  */
 export async function shrinkFailure(
   loaded: Loaded,
@@ -51,7 +51,7 @@ export async function shrinkFailure(
   }
 }
 
-/** The rows of the candidates; none for one that our own machinery could not run. */
+/** Returns a row for each candidate, or `undefined` for a candidate that hit an internal error. */
 async function runCandidates(
   test: string,
   loaded: Loaded,
@@ -83,11 +83,11 @@ async function runPart(
   });
   const job = { ...jobBase(loaded), runs, recordChoices: true, limits: { sliceMs: SLICE_MS } };
   const { rows } = await runJob(job, () => undefined, { keeper, signal });
-  // After an interrupt it is not known whose rows are missing.
+  // After an interrupt, we can't tell which rows are missing.
   if (signal?.aborted === true) return candidates.map(() => undefined);
   if (rows.length === runs.length) return [...rows];
-  // A plan that the test can't follow is a fault of the suite in that run, and costs its row; one by one they all get
-  // theirs.
+  // A test throws on a plan it can't follow, and that run has no row. Run the candidates singly to match rows to
+  // candidates.
   if (candidates.length === 1) return [undefined];
   const single: (Row | undefined)[] = [];
   for (const candidate of candidates)

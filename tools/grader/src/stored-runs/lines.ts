@@ -2,7 +2,7 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type * as z from 'zod';
 
-/** The lines of a file that are whole: those that an interruption cut off, or somebody has changed, are made again. */
+/** Reads a file of JSON lines. Skips truncated or invalid lines, so their runs are repeated. */
 export function readLines<Line>(file: string, schema: z.ZodType<Line>): Line[] {
   if (!existsSync(file)) return [];
   return readFileSync(file, 'utf8')
@@ -16,7 +16,7 @@ export function readLines<Line>(file: string, schema: z.ZodType<Line>): Line[] {
     });
 }
 
-/** Adds a line to a file, which is made if need be. */
+/** Appends a JSON line, creating the file if necessary. */
 export function appendLine(file: string, line: object): void {
   mkdirSync(dirname(file), { recursive: true });
   appendFileSync(file, `${JSON.stringify(line)}\n`);

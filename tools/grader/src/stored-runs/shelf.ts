@@ -18,13 +18,13 @@ const lineSchema = z.strictObject({
   traceHash: z.string(),
   simulatedMs: z.number(),
   wallMs: z.number(),
-  /** Under which limits, and beside which tests, it was charged without being run. */
+  /** For a run that was charged without executing: the limits and the other tests of its job. */
   limits: z.string().exactOptional(),
-  /** This is what a search has come to, in so many runs. */
+  /** Present if this line is the result of a search. */
   search: z
     .strictObject({
       runs: z.int(),
-      /** Of the run that broke the code. */
+      /** Identifies the failing run. */
       found: z.strictObject({ number: z.int(), overrides: z.record(z.string(), z.number()) }).exactOptional(),
     })
     .exactOptional(),
@@ -33,7 +33,7 @@ const lineSchema = z.strictObject({
 type StoredRun = z.infer<typeof lineSchema>;
 type SearchRequest = NonNullable<Job['search']>;
 
-/** The stand-in for the run of a search that has found none. */
+/** A placeholder row for a search that found nothing. */
 const NO_ROW = {
   test: '',
   verdict: { status: 'pass' },
@@ -43,18 +43,18 @@ const NO_ROW = {
   wallMs: 0,
 } as const;
 
-/** The origin of a stored run, beside the test and the seed. */
+/** Everything that determines a run besides its test and seed. */
 export interface Origin {
   readonly lab: string;
-  /** The identity of our own programs, as far as they decide runs. */
+  /** See `Engine.runIdentity`. */
   readonly identity: string;
   /** Hash of the implementation's sources. */
   readonly implementation: string;
-  /** Hashes of all code that lies below, and of what stands in for it, by lab. */
+  /** Hashes of the lower layers and of their fallback references, by lab. */
   readonly below: readonly (readonly [lab: string, hash: string])[];
 }
 
-/** The runs of one implementation by one edition of the suite. */
+/** The stored runs of one implementation under one version of the suite. */
 export class Shelf {
   readonly #file: string;
   readonly #origin: string;
@@ -67,7 +67,7 @@ export class Shelf {
     this.#runs = new Map(readLines(this.#file, lineSchema).map((run) => [run.key, run]));
   }
 
-  /** The run, if it was made; one that was only charged counts in the same circumstances. */
+  /** Returns a stored run. A run that was only charged is valid only under the same circumstances. */
   get(
     { test, seed }: { readonly test: string; readonly seed: string },
     circumstances: readonly string[],
@@ -86,7 +86,7 @@ export class Shelf {
     return this.#runs.has(this.#keyOf(test, seed));
   }
 
-  /** The outcome of this search, if it was made. */
+  /** Returns the stored result of a search. */
   getSearch(search: SearchRequest): Searched | undefined {
     const run = this.#runs.get(this.#keyOfSearch(search));
     if (run?.search === undefined) return undefined;
@@ -95,7 +95,7 @@ export class Shelf {
     return { runs, found: { ...found, row: rowOf(run, searchedSeed(search.seed, found.number)) } };
   }
 
-  /** Keeps what a search came to. */
+  /** Stores the result of a search. */
   putSearch(search: SearchRequest, { runs, found }: Searched): void {
     const { test, verdict, reached, traceHash, simulatedMs, wallMs } = found?.row ?? NO_ROW;
     const own = { test, verdict, reached: [...reached], traceHash, simulatedMs, wallMs };
@@ -104,7 +104,7 @@ export class Shelf {
     this.#keep({ key: this.#keyOfSearch(search), ...own, search: { runs, ...what } });
   }
 
-  /** Keeps a run. */
+  /** Stores a run. */
   put(row: Row, limits: string): void {
     const { test, verdict, reached, traceHash, simulatedMs, wallMs } = row;
     const key = this.#keyOf(test, row.seed);
@@ -136,7 +136,7 @@ function rowOf(
   return { test, seed, verdict, reached, traceHash, simulatedMs, wallMs, ...unknown, ...charged };
 }
 
-/** A hash of these. */
+/** The SHA-256 of the parts as JSON, in hex. */
 export function digest(...parts: readonly unknown[]): string {
   return createHash('sha256').update(JSON.stringify(parts)).digest('hex');
 }

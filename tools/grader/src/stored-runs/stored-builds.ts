@@ -9,15 +9,15 @@ import { digest } from './shelf.ts';
 const lineSchema = z.strictObject({ key: z.string(), hash: z.string() });
 
 /**
- * The hashes of submissions after they were bundled: a regrade looks for their runs by the hash of what they reach, and
- * needs the code itself only where a run is missing.
+ * Caches the hash of each submission's bundle. A regrade finds stored runs by that hash, so it bundles the code only
+ * if a run is missing.
  */
 export class StoredBuilds {
   readonly #engine: Engine;
   readonly #folder: string;
   readonly #isReadOnly: boolean;
   #hashes: Map<string, string> | undefined;
-  /** How to come by the code of those that have none yet. */
+  /** Deferred builds of the bundles that have no code yet. */
   readonly #pending = new WeakMap<Bundle, () => Promise<BuildOutcome>>();
 
   constructor(engine: Engine, folder: string, isReadOnly: boolean) {
@@ -26,7 +26,7 @@ export class StoredBuilds {
     this.#isReadOnly = isReadOnly;
   }
 
-  /** Bundles sources, or only tells their hash, if it is known: {@link whole} has the code. */
+  /** Bundles sources. If the hash is cached, returns a bundle without code, which {@link whole} fills in. */
   async build(sources: Sources, lab: LabInfo): Promise<BuildOutcome> {
     const key = await this.#keyOf(sources, lab);
     this.#hashes ??= new Map(readLines(this.#file, lineSchema).map(({ key: one, hash }) => [one, hash]));
@@ -42,7 +42,7 @@ export class StoredBuilds {
     return { ok: true, bundle };
   }
 
-  /** The job with all of its code. */
+  /** Returns the job with the code of all its bundles. */
   async whole(job: Job): Promise<Job> {
     const { implementation, layers, references } = job;
     return {
@@ -62,7 +62,7 @@ export class StoredBuilds {
   async #wholeBundle(bundle: Bundle): Promise<Bundle> {
     const built = await this.#pending.get(bundle)?.();
     if (built === undefined) return bundle;
-    if (!built.ok) throw new Error(`${bundle.name} was bundled before, and cannot be now: ${built.message}`);
+    if (!built.ok) throw new Error(`${bundle.name} built earlier, but fails to build now: ${built.message}`);
     return built.bundle;
   }
 
@@ -76,7 +76,7 @@ export class StoredBuilds {
     appendLine(this.#file, { key, hash });
   }
 
-  /** All that the bundler is given, and the bundler itself. */
+  /** Hashes the bundler and all of its input. */
   async #keyOf({ name, files, unread }: Sources, lab: LabInfo): Promise<string> {
     const identity = await this.#engine.runIdentity(lab, []);
     const parts = [identity, name, lab.entry, digestSources(files), digestSources(unread)];

@@ -7,29 +7,30 @@ import { digest, Shelf } from './shelf.ts';
 import { StoredBuilds } from './stored-builds.ts';
 
 /*
- * A run is a pure function of the implementation, of our own programs, of the test and the seed; so one that was made
- * once need not be made again. What a grading has run lies beside its results, and a regrade with other points, another
- * policy or more students runs only what is new. Seeds are not in the files: a run goes by a hash of what it was.
+ * A run is a pure function of the implementation, Lockstep's programs, the test and the seed, so it can be cached.
+ * Runs are stored next to the results, and a regrade executes only the new ones. The files identify runs by hash and
+ * never contain a seed.
  */
 
-/** How {@link withStoredRuns} finds runs. */
+/** Options for {@link withStoredRuns}. */
 export interface StoredRunsOptions {
   /**
-   * The private suite files that a test is in: when another one changes, its runs stay. Default: all that the job has.
+   * The private suite files that define a test. Changes to other files don't invalidate its runs. Default: all of the
+   * job's suites.
    */
   readonly suitesOf?: (lab: string, test: string) => readonly string[] | undefined;
-  /** Keeps nothing that is made. */
+  /** Don't store new runs. */
   readonly isReadOnly?: boolean;
-  /** Released versions whose runs count. */
+  /** The releases whose stored runs are accepted. */
   readonly released?: readonly ReleasedEdition[];
-  /** Told of each run that had to be made. */
+  /** Called for each run that had to be executed. */
   readonly onMade?: () => void;
 }
 
-/** Implementations whose runs are held in memory from one job to the next; those of others are read again. */
+/** How many implementations' runs stay in memory between jobs. */
 const MOST_OPEN = 4;
 
-/** The engine, which makes no run that lies in this folder already, and puts there what it makes. */
+/** Wraps an engine so that it reuses the runs stored in a folder, and stores new runs there. */
 export function withStoredRuns(engine: Engine, folder: string, options: StoredRunsOptions = {}): Engine {
   const builds = new StoredBuilds(engine, folder, options.isReadOnly === true);
   const stored = new StoredRuns(engine, folder, builds, options);
@@ -44,12 +45,12 @@ export function withStoredRuns(engine: Engine, folder: string, options: StoredRu
   };
 }
 
-/** A run that a released version has made: this one may have other events in it. */
+/** A run that a released version stored. The current version may produce a different trace for it. */
 interface ReleasedRow extends Row {
   readonly isOfRelease: true;
 }
 
-/** True if a run was made by an earlier version, and need not be the same when it is repeated. */
+/** True if a released version stored the run, so repeating it may give a different trace. */
 export function isOfRelease(row: Row): row is ReleasedRow {
   return 'isOfRelease' in row;
 }
@@ -65,7 +66,7 @@ function stillValidSearch(search: Searched, job: Job): Searched | undefined {
   return row && { ...search, found: { ...search.found, row } };
 }
 
-/** True if the job's rows are a function of code, test and seed alone, and nothing but their verdicts is wanted. */
+/** True if the job's rows depend only on code, test and seed, and the caller needs only their verdicts. */
 function isPlain({ record, recordChoices, explore, inspect, debug, untilFailure, runs }: Job): boolean {
   const isSpecial = [record, recordChoices, explore, inspect, untilFailure].includes(true);
   return !isSpecial && debug === undefined && runs.every((run) => Object.keys(run).length === 2);
@@ -73,7 +74,7 @@ function isPlain({ record, recordChoices, explore, inspect, debug, untilFailure,
 
 type RunOptions = Parameters<Engine['runJob']>[2];
 
-/** The runs of each implementation, by the folder that they lie in. */
+/** Looks up and stores the runs in one folder. */
 class StoredRuns {
   readonly #engine: Engine;
   readonly #folder: string;
@@ -91,7 +92,8 @@ class StoredRuns {
   async runMissing(job: Job, onRow: (row: Row) => void, how: RunOptions): Promise<EngineOutcome> {
     const { isReadOnly, onMade } = this.#options;
     const limits = JSON.stringify(job.limits ?? {});
-    // The cost of one test for another is no longer true without it. Released versions wrote the limits alone.
+    // A run may be charged because of another test, so the charge holds only for the same set of tests. Older
+    // releases stored just the limits.
     const circumstances = `${limits} ${digest([...new Set(job.runs.map(({ test }) => test))].sort())}`;
     const valid = [circumstances, limits];
     const known: Row[] = [];
@@ -122,7 +124,7 @@ class StoredRuns {
     return { ...outcome, rows: [...known, ...outcome.rows] };
   }
 
-  /** Of a search, the end is kept, and not its runs: they are many, and all follow from its seed. */
+  /** Stores only a search's result. Its many runs all follow from its seed. */
   async search(
     job: Job,
     search: NonNullable<Job['search']>,
@@ -145,7 +147,9 @@ class StoredRuns {
     return outcome;
   }
 
-  /** Gives the shelf for a test's runs, and those of released versions. They stay open for as long as the job takes. */
+  /**
+   * Returns a lookup of each test's shelves: the current one, then those of releases. They stay open during the job.
+   */
   #shelvesFor(job: Job): (test: string) => Promise<readonly Shelf[]> {
     const own = new Map<string, Promise<readonly Shelf[]>>();
     return (test) => {
@@ -159,7 +163,7 @@ class StoredRuns {
 
   #of(key: string, job: Job, suites: readonly string[]): Promise<readonly Shelf[]> {
     const shelves = this.#open.get(key) ?? this.#openFor(job, suites);
-    // The implementation that was used last stands last.
+    // Reinsert the key to keep the map in least-recently-used order.
     this.#open.delete(key);
     this.#open.set(key, shelves);
     for (const oldest of this.#open.keys()) {
@@ -187,7 +191,7 @@ class StoredRuns {
     return [current, ...earlier].map((origin) => new Shelf(this.#folder, origin));
   }
 
-  /** By its sources: a submission may have any name. */
+  /** Compares hashes, because a submission could be named "reference" too. */
   async #isReference({ lab, implementation }: Job): Promise<boolean> {
     if (implementation.name !== 'reference') return false;
     const built = await this.#engine.buildReference(lab);
@@ -196,9 +200,9 @@ class StoredRuns {
 }
 
 /**
- * All code that lies below, and what stands in for it.
+ * The hashes of the lower layers and of their fallback references.
  *
- * @param released hashes of a released version's references, in place of the current ones.
+ * @param released a release's reference hashes, which replace the current ones.
  */
 function belowOf(
   { layers, references = {} }: Job,
