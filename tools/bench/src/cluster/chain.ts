@@ -1,6 +1,6 @@
 /**
  * `nx run bench:chain`: what performance, sharding, failures, replication and consistency cost one another, measured on
- * clusters of our own on this machine. With the name of a figure, that one alone. docs/chain.md explains them.
+ * clusters of our own on this machine. With the name of a figure, that one alone. docs/cluster.md explains them.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
