@@ -143,6 +143,16 @@ describe('a roster', () => {
     expect(() => roster('id,name\n1,Jane\n1,Omar\n')).toThrow('line 3: Jane and Omar have the same id, "1"');
   });
 
+  test('treats ids that differ only in case or width as one student, unless the names differ', () => {
+    expect(rows('id,name\nann,Ann\nANN,Ann\nａｎｎ,Ann\n')).toEqual([['ann', 'Ann', undefined]]);
+    expect(rows('id,name\naB3,Ann\nAb3,Bob\n')).toHaveLength(2);
+  });
+
+  test('may have one column for extra days and another for dates', () => {
+    const list = 'id,extra days,extended due date\n1,2,\n2,0,2026-10-14\n';
+    expect(roster(list).roster).toMatchObject([{ extraDays: 2 }, { extendedTo: '2026-10-14' }]);
+  });
+
   test('takes extensions as days, as a date, and as Moodle has them', () => {
     const extensions = (text: string): unknown[] =>
       roster(text).roster.map(({ extraDays, extendedTo }) => extraDays ?? extendedTo);

@@ -84,6 +84,17 @@ describe('a gradebook that goes back', () => {
     ]);
   });
 
+  test('to Canvas has the same points if "Points Possible" is translated', () => {
+    const file = join(root, 'translated.csv');
+    writeFileSync(
+      file,
+      readFileSync(canvas.roster.file, 'utf8').replace('Points Possible', 'Mögliche Punkte'),
+    );
+    const points = (roster: string): unknown =>
+      rowsOf(write('canvas', { results: canvas.results, roster })).slice(1);
+    expect(points(file)).toEqual(points(canvas.roster.file));
+  });
+
   test('to Canvas takes no excuse away, and tells old points and new ones', () => {
     const file = join(root, 'excused.csv');
     const cells = { '5020': 'EX', '5021': 'N/A', '5022': '"7,50"', '5023': '' };

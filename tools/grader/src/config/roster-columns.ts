@@ -40,6 +40,8 @@ export const HANDED_IN = headers(`
 export const EXTRA_DAYS = headers(`
   extra days, extension, extension days, late days granted, extended due date
 `);
+/** A list may have a column for days and another for dates. */
+export const EXTENDED_TO = headers('extended due date, extended to, extended until, new due date');
 export const GROUP = headers(`
   group, group name, team, team name, groups, gruppe, grupo, groupe, grup, gruppo, groep, grupp
 `);
@@ -74,6 +76,7 @@ export const ROSTER_HEADERS = [
   LAST,
   HANDED_IN,
   EXTRA_DAYS,
+  EXTENDED_TO,
   GROUP,
   ROLE,
   STATUS,

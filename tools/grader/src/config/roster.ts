@@ -52,7 +52,7 @@ export function readRoster(file: string, columns: RosterColumns = {}, encoding?:
   const notes = unusedColumns(file, table, at);
   const entries = new Map<string, RosterEntry>();
   const left: string[] = [];
-  for (const [i, row] of datesTold(table.rows, [at.handedIn, at.extraDays]).entries()) {
+  for (const [i, row] of datesTold(table.rows, [at.handedIn, at.extraDays, at.extendedTo]).entries()) {
     const where = `${file}, line ${table.lines[i] ?? i + 2}`;
     const name = nameOf(row, at);
     if (isNoStudent(row, name, at)) {
@@ -62,9 +62,13 @@ export function readRoster(file: string, columns: RosterColumns = {}, encoding?:
     }
     const entry = entryOf(where, row, at, i);
     if (entry === undefined) continue;
-    const before = entries.get(entry.id);
+    // `ANN` and `ann` are one student, unless their names differ.
+    const alike = entries.get(plainKey(entry.id));
+    const isOther = alike !== undefined && alike.id !== entry.id && alike.name !== entry.name;
+    const key = isOther ? `\0${entry.id}` : plainKey(entry.id);
+    const before = entries.get(key);
     if (before !== undefined) notes.push(...conflicts(where, before, entry));
-    entries.set(entry.id, before === undefined ? entry : merged(where, before, entry));
+    entries.set(key, before === undefined ? entry : merged(where, before, entry));
   }
   // With an empty list, no student would be missed, and nothing be late.
   if (entries.size === 0)
@@ -95,6 +99,7 @@ interface Places {
   readonly last: string | undefined;
   readonly handedIn: string | undefined;
   readonly extraDays: string | undefined;
+  readonly extendedTo: string | undefined;
   readonly group: string | undefined;
   readonly role: string | undefined;
   readonly status: string | undefined;
@@ -131,6 +136,7 @@ function placesIn(file: string, { headers }: Table, columns: RosterColumns): Pla
     last: find(usual.LAST),
     handedIn: find(usual.HANDED_IN, columns.handedIn),
     extraDays: find(usual.EXTRA_DAYS, columns.extraDays),
+    extendedTo: columns.extraDays === undefined ? find(usual.EXTENDED_TO) : undefined,
     group: find(usual.GROUP, columns.group),
     role: find(usual.ROLE),
     status: find(usual.STATUS),
@@ -220,7 +226,8 @@ function timesOf(
   row: TableRow,
   at: Places,
 ): Pick<RosterEntry, 'handedIn' | 'extraDays' | 'extendedTo'> {
-  const [handedIn, extra] = [cell(row, at.handedIn), cell(row, at.extraDays)];
+  const [handedIn, days] = [cell(row, at.handedIn), cell(row, at.extraDays)];
+  const extra = NO_TIME.test(days) || days === '0' ? cell(row, at.extendedTo) : days;
   const isDate = /\d{4}/.test(extra);
   const extraDays = NO_TIME.test(extra) || isDate ? 0 : parseAmount(extra.replace(/ days?$/i, ''));
   if (extraDays === undefined || extraDays < 0)

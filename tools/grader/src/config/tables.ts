@@ -145,6 +145,7 @@ export function parseAmount(text: string): number | undefined {
 export function plainKey(key: string): string {
   return key
     .normalize()
+    .replace(/[\uff01-\uff5e]/g, (fullWidth) => fullWidth.normalize('NFKC'))
     .replace(/[’‘ʼ`´]/g, "'")
     .toLowerCase()
     .replace(/^([^,]+), *([^,]+)$/, '$2 $1');

@@ -1,7 +1,7 @@
 import { stringify } from 'csv-stringify/sync';
 import { evidenceInList } from '../class/evidence.ts';
 import { findInRoster, readRoster, type Roster } from '../config/roster.ts';
-import { GRADE, MAXIMUM, ROSTER_HEADERS } from '../config/roster-columns.ts';
+import { GRADE, headerFor, ID, MAXIMUM, ROSTER_HEADERS } from '../config/roster-columns.ts';
 import { BadGrading } from '../config/bad-grading.ts';
 import { parseAmount, plainHeader, readTable, type Table } from '../config/tables.ts';
 import { roundPoints } from '../points/credit.ts';
@@ -48,11 +48,19 @@ export function fillCanvasGradebook(input: ExportInput): Exported {
     throw new BadGrading(
       `${list.file} is no gradebook of Canvas: export one there, and name it with --roster.`,
     );
-  const above = list.table.rows.filter((row) =>
-    Object.values(row).some((cell) => /points possible/i.test(cell)),
-  );
+  // Canvas may translate "Points Possible". It is the row without a student's id that has numbers.
+  const above = list
+    .otherRows()
+    .filter((row) =>
+      headers.some(
+        (header) =>
+          /points possible/i.test(row[header] ?? '') || (!isStudent(header) && /^\d/.test(row[header] ?? '')),
+      ),
+    );
   const isWork = (header: string): boolean =>
-    /\(\d+\)$/.test(header) && !CANVAS_TOTAL.test(header) && !/read only/i.test(above[0]?.[header] ?? '');
+    /\(\d+\)$/.test(header.normalize('NFKC')) &&
+    !CANVAS_TOTAL.test(header) &&
+    !/read only/i.test(above[0]?.[header] ?? '');
   const assignments = headers.filter(isWork);
   const column = list.column(assignments);
   const possible = above[0]?.[column]?.trim() ?? '';
@@ -109,6 +117,14 @@ class ClassList {
     this.#input = input;
     this.table = readTable(file, { known: ROSTER_HEADERS, encoding });
     this.#roster = readRoster(file, {}, encoding).roster;
+  }
+
+  /** The rows that describe the columns: those above the first student, and the points possible. */
+  otherRows(): readonly Row[] {
+    const id = headerFor(this.table.headers, ID) ?? '';
+    const first = this.#roster[0]?.rows[0] ?? 0;
+    const isLabeled = (row: Row): boolean => Object.values(row).some((cell) => /points possible/i.test(cell));
+    return this.table.rows.filter((row, i) => isLabeled(row) || (i < first && (row[id] ?? '') === ''));
   }
 
   /** Finds the result for each row of the list, and the students who aren't in the list. */
@@ -211,7 +227,7 @@ class ClassList {
       const [result, entry] = [byRow.get(i), entries.get(i)];
       if (result?.status !== 'graded' || entry === undefined) return [];
       const [student, before] = [entry.name ?? entry.id, (row[column] ?? '').trim()];
-      if (!NO_POINTS.test(before) && !POINTS.test(before)) {
+      if (!NO_POINTS.test(before) && !POINTS.test(before) && parseAmount(before) === undefined) {
         changes.push({ student, before });
         return [];
       }
