@@ -27,15 +27,13 @@ export async function bundleCommandLine(options = {}) {
   const esbuild = await import('esbuild');
   const { outputFiles, metafile } = await esbuild.build({
     // What starts a package asks for its places before anything else.
-    entryPoints: {
-      main: join(root, 'tools/cli/src/main.ts'),
-      places: join(root, 'test-harness/runner/src/places.mjs'),
-    },
+    // The paths are relative because esbuild would read a `*` in the root's path as a wildcard.
+    entryPoints: { main: './tools/cli/src/main.ts', places: './test-harness/runner/src/places.mjs' },
     bundle: true,
     splitting: true,
     write: false,
     metafile: true,
-    outdir: '/out',
+    outdir: 'out',
     outExtension: { '.js': '.mjs' },
     absWorkingDir: root,
     platform: 'node',

@@ -27,6 +27,13 @@ describe('the language of the terminal', () => {
     ['C', 'en'],
   ])('LANG=%s gives %s', (LANG, language) => expect(languageOf({ LANG })).toBe(language));
 
+  test('is that of the system on Windows, unless a variable is set', () => {
+    expect(languageOf({}, 'win32', () => 'zh-Hans-CN')).toBe('zh-CN');
+    expect(languageOf({}, 'win32', () => 'zh-TW')).toBe('en');
+    expect(languageOf({ LANG: 'en_US.UTF-8' }, 'win32', () => 'zh-CN')).toBe('en');
+    expect(languageOf({}, 'linux', () => 'zh-CN')).toBe('en');
+  });
+
   test('LC_ALL comes first, and what is empty counts as not set', () => {
     expect(languageOf({ LC_ALL: '', LC_MESSAGES: 'zh_CN', LANG: 'en_US' })).toBe('zh-CN');
     expect(languageOf({ LC_ALL: 'C', LANG: 'zh_CN' })).toBe('en');

@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join, dirname } from 'node:path';
+import { entryFile } from '@lockstep/test-harness/programs';
 import {
   replaceFile,
   type Bundle,
@@ -172,7 +173,7 @@ async function bundle(path: string): Promise<string> {
   // Imported lazily: esbuild is large, and most classes have no hidden tests.
   const esbuild = await import('esbuild');
   const { outputFiles } = await esbuild.build({
-    entryPoints: [path],
+    ...entryFile(path),
     bundle: true,
     write: false,
     packages: 'external',

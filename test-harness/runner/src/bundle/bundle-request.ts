@@ -1,5 +1,6 @@
 import type * as Bundler from 'esbuild';
 import type { BuildFailure, BuildOptions, Location, Message, PartialMessage, Plugin } from 'esbuild';
+import nodePath from 'node:path';
 import {
   API_GLOBAL,
   EXPORTS_NAME,
@@ -41,14 +42,23 @@ export async function bundleRequest(request: BuildRequest): Promise<BuildReply> 
   }
 }
 
+/** esbuild requires absolute folders even though it never touches them. On Windows, `/` isn't absolute. */
+export function bundlerFolders(
+  paths: nodePath.PlatformPath = nodePath,
+  absolute: string = process.execPath,
+): { absWorkingDir: string; outdir: string } {
+  const { root } = paths.parse(absolute);
+  return { absWorkingDir: root, outdir: paths.join(root, 'out') };
+}
+
 function optionsFor(request: BuildRequest): BuildOptions & { write: false; metafile: true } {
   return {
-    entryPoints: [request.entry],
+    // The plugin supplies the real name, in which esbuild would read a `*` as a wildcard.
+    entryPoints: ['entry'],
     bundle: true,
     write: false,
     metafile: true,
-    outdir: '/out',
-    absWorkingDir: '/',
+    ...bundlerFolders(),
     format: 'iife',
     globalName: EXPORTS_NAME,
     target: 'es2022',

@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
-import { basename, isAbsolute, join, relative, resolve } from 'node:path';
+import nodePath, { basename, join, relative, resolve } from 'node:path';
 import type { BuildFailure, BuildOptions, Plugin } from 'esbuild';
 import {
   cacheFolderHere,
@@ -89,8 +89,13 @@ function whyFailed(error: unknown): string {
 }
 
 function repoPath(path: string): string {
-  const short = relative(REPO_ROOT, path);
-  return short.startsWith('..') || isAbsolute(short) ? path : short;
+  return isBelow(REPO_ROOT, path) ? relative(REPO_ROOT, path) : path;
+}
+
+/** Reports whether `path` is `folder` or lies inside it. */
+export function isBelow(folder: string, path: string, paths: nodePath.PlatformPath = nodePath): boolean {
+  const way = paths.relative(folder, path);
+  return way.split(paths.sep)[0] !== '..' && !paths.isAbsolute(way);
 }
 
 /** How a program is bundled. */
@@ -138,8 +143,7 @@ const fromThisRepository: Plugin = {
     build.onResolve({ filter: /^[^./]/ }, ({ path, kind, resolveDir, pluginData }) => {
       const own = ownModule(path);
       if (own !== undefined) return { path: own };
-      const isInside = resolveDir === REPO_ROOT || resolveDir.startsWith(`${REPO_ROOT}/`);
-      if (isInside || pluginData === fromThisRepository) return undefined;
+      if (isBelow(REPO_ROOT, resolveDir) || pluginData === fromThisRepository) return undefined;
       return build.resolve(path, { kind, resolveDir: REPO_ROOT, pluginData: fromThisRepository });
     });
   },

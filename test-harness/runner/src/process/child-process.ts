@@ -61,7 +61,7 @@ const system = systemOf();
 const MAX_ERROR_TEXT = 16_384;
 
 /** Leaders of the process groups that are alive. */
-const alive = new Set<number>();
+const alive = new Set<ChildProcess>();
 let watchesExit = false;
 
 /**
@@ -140,17 +140,16 @@ export class Child {
   /** Ends the child, which has nothing more to say. */
   stop(): Promise<ChildEnd> {
     this.#killed ??= 'aborted';
-    killGroup(this.#process.pid);
+    killGroup(this.#process);
     return this.#ended;
   }
 
   #kill(reason: KillReason): void {
     this.#killed ??= reason;
-    killGroup(this.#process.pid);
+    killGroup(this.#process);
   }
 
   async #untilEnded(errorText: () => string, walls: readonly OsWall[]): Promise<ChildEnd> {
-    const { pid } = this.#process;
     try {
       const [exitCode, signal] = readStatus(await ended(this.#process), walls);
       const killed = this.#killed;
@@ -158,8 +157,8 @@ export class Child {
       return { exitCode, signal, errorText: errorText(), ...(killed === undefined ? {} : { killed }) };
     } finally {
       // Whatever the child has left behind in its group ends with it.
-      killGroup(pid);
-      if (pid !== undefined) alive.delete(pid);
+      killGroup(this.#process);
+      alive.delete(this.#process);
     }
   }
 }
@@ -214,11 +213,11 @@ async function tryStart(options: ChildOptions, walls: readonly OsWall[]): Promis
     child.once('spawn', resolve);
     child.once('error', reject);
   });
-  if (child.pid !== undefined) alive.add(child.pid);
+  alive.add(child);
   if (!watchesExit) {
     watchesExit = true;
     process.on('exit', () => {
-      for (const pid of alive) killGroup(pid);
+      for (const one of alive) killGroup(one);
     });
   }
   // A child that dies early closes the pipe; how it died says more than this would.
@@ -242,10 +241,11 @@ function readStatus([exitCode, signal]: Status, walls: readonly OsWall[]): Statu
   return name === undefined ? [exitCode, signal] : [null, name];
 }
 
-function killGroup(pid: number | undefined): void {
-  if (pid === undefined) return;
+function killGroup(child: ChildProcess): void {
+  // Once a child is gone, its id may belong to another program.
+  if (!alive.has(child)) return;
   try {
-    system.end(pid);
+    system.end(child);
   } catch {
     // The group is empty.
   }

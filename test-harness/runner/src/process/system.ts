@@ -1,11 +1,11 @@
-import type { SpawnOptions } from 'node:child_process';
+import type { ChildProcess, SpawnOptions } from 'node:child_process';
 
 /** The differences between operating systems when a child is started and ended. */
 export interface System {
   /** For a child that knows nothing of this process: neither its environment nor its folder. */
   readonly spawnOptions: Pick<SpawnOptions, 'cwd' | 'detached' | 'env' | 'windowsHide'>;
-  /** Ends a child at once, and what it has started, where the system groups processes. Throws when it has ended. */
-  end(pid: number): void;
+  /** Kills a child, and its process group where the system has groups. May throw if they have already exited. */
+  end(child: Pick<ChildProcess, 'pid' | 'kill'>): void;
 }
 
 /** The system that this process runs on, or another one as it would be seen from here. */
@@ -18,7 +18,7 @@ export function systemOf(
   if (platform !== 'win32') {
     return {
       spawnOptions: { cwd: '/', env: own, detached: true },
-      end: (pid) => void kill(-pid, 'SIGKILL'),
+      end: ({ pid }) => void (pid !== undefined && kill(-pid, 'SIGKILL')),
     };
   }
   // Without it, programs there find neither the system's libraries nor its random numbers.
@@ -26,6 +26,7 @@ export function systemOf(
   return {
     // A detached process would open a window of its own.
     spawnOptions: { cwd: `${root.slice(0, 2)}\\`, env: { ...own, SystemRoot: root }, windowsHide: true },
-    end: (pid) => void kill(pid, 'SIGKILL'),
+    // By its handle: Windows soon gives the id of a child that has exited to another program.
+    end: (child) => void child.kill('SIGKILL'),
   };
 }

@@ -1,4 +1,5 @@
 /** Programs of our own for child processes, and where they are kept: apart from all that runs suites. */
+export { entryFile } from '../bundle/entry-file.ts';
 export { replaceFile } from '../bundle/kept-output.mjs';
 export { bundleOf, bundlerVersion } from '../bundle/program-cache.ts';
 export type { Program } from '../bundle/program-cache.ts';

@@ -11,13 +11,15 @@ describe('a child process', () => {
     expect(cwd).toBe(platform === 'win32' ? 'D:\\' : '/');
   });
 
-  it('is ended with its whole group where there are groups, and alone on Windows', () => {
+  it('is ended with its whole group where there are groups, and on Windows by its handle, never by its id', () => {
     const kill = vi.fn<(pid: number, signal: string) => void>();
-    for (const platform of ['linux', 'darwin', 'win32'] as const) systemOf(platform, secrets, kill).end(42);
+    const child = { pid: 42, kill: vi.fn<() => boolean>() };
+    for (const platform of ['linux', 'darwin', 'win32'] as const)
+      systemOf(platform, secrets, kill).end(child);
+    expect(child.kill).toHaveBeenCalledOnce();
     expect(kill.mock.calls).toEqual([
       [-42, 'SIGKILL'],
       [-42, 'SIGKILL'],
-      [42, 'SIGKILL'],
     ]);
   });
 

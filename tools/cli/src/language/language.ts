@@ -4,14 +4,18 @@ export const LANGUAGES = ['en', 'zh-CN'] as const;
 /** One of {@link LANGUAGES}. */
 export type Language = (typeof LANGUAGES)[number];
 
-/** The language that the terminal is set to, as POSIX has it; English where we do not speak that one. */
-export function languageOf({
-  LC_ALL,
-  LC_MESSAGES,
-  LANG,
-}: Readonly<Record<string, string | undefined>>): Language {
-  const [set = ''] = [LC_ALL, LC_MESSAGES, LANG].filter((value) => value !== undefined && value !== '');
-  return languageNamed(set.replace(/[.@].*$/, '')) ?? 'en';
+/**
+ * Returns the language of the terminal, or English if Lockstep doesn't have that language. Windows doesn't set the
+ * POSIX variables, so there the system's locale is the fallback.
+ */
+export function languageOf(
+  { LC_ALL, LC_MESSAGES, LANG }: Readonly<Record<string, string | undefined>>,
+  platform: NodeJS.Platform = process.platform,
+  systemLocale = (): string => new Intl.DateTimeFormat().resolvedOptions().locale,
+): Language {
+  const set = [LC_ALL, LC_MESSAGES, LANG].find((value) => value !== undefined && value !== '');
+  const tag = set ?? (platform === 'win32' ? systemLocale() : '');
+  return languageNamed(tag.replace(/(?:[.@]|-u-).*$/, '')) ?? 'en';
 }
 
 /**
