@@ -2,7 +2,7 @@ import { writeWhole } from '@lockstep/grader/files';
 import { ReferenceShelf, type Loaded } from '@lockstep/grader/runs/implementation';
 import type { Bundle, LabInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
-import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import * as z from 'zod';
 import { UsageError } from './exit.ts';
@@ -19,18 +19,22 @@ const MOST = 40;
 
 const bundleSchema = z.strictObject({ name: z.string(), hash: z.string(), js: z.string(), map: z.string() });
 
-/** Keeps the code that has failed, so that it can be run when it has changed since. */
-export function keepCode(failures: string, { bundle, layers }: Loaded): void {
+/** Saves the code that failed, so that it can still be replayed after the student has changed it. */
+export function keepCode(failures: string, { bundle, layers }: Pick<Loaded, 'bundle' | 'layers'>): void {
   const own = Object.values(layers).flatMap((layer) => (layer.path === undefined ? [] : [layer.bundle]));
   const folder = resolve(failures, FOLDER);
-  for (const one of [bundle, ...own]) {
-    const { name, hash, js, map } = one;
-    const path = join(folder, `${hash}.json`);
-    if (!existsSync(path)) writeWhole(path, JSON.stringify({ name, hash, js, map }));
-  }
-  const age = (name: string): number => statSync(join(folder, name)).mtimeMs;
-  const newest = readdirSync(folder).sort((a, b) => age(b) - age(a));
-  for (const name of newest.slice(MOST)) rmSync(join(folder, name), { force: true });
+  // Rewrite files that exist, too: their time says when the code last failed.
+  const written = [bundle, ...own].map(({ name, hash, js, map }) => {
+    writeWhole(join(folder, `${hash}.json`), JSON.stringify({ name, hash, js, map }));
+    return `${hash}.json`;
+  });
+  // Another `lockstep test` may be writing its temporary files here, or deleting old ones.
+  const others = readdirSync(folder)
+    .filter((name) => name.endsWith('.json') && !written.includes(name))
+    .map((name) => join(folder, name))
+    .map((path) => ({ path, time: statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 }))
+    .sort((a, b) => b.time - a.time);
+  for (const { path } of others.slice(MOST - written.length)) rmSync(path, { force: true });
 }
 
 /** The code that a failure was recorded with, whatever has become of its folder. */
