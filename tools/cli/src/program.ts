@@ -28,6 +28,16 @@ import { addWorker } from './worker/command.ts';
 /** Tells the status that a command ends with. */
 type Settle = (status: number) => void;
 
+/** The commands, in the order of `--help`. */
+const GROUPS = [
+  [
+    'For students:',
+    [addDemo, addLabs, addNew, addTest, addReplay, addView, addExplore, addSubmit, addCompare, addGuest],
+  ],
+  ['For teachers:', [addCourse, addGrade, addWorker, addResults, addBugs, addMutants]],
+  ['For real clusters:', [addRun, addBackup, addChaos, addCheck, addMr]],
+] as const;
+
 /**
  * The commands and their options. What a command does is loaded when it is called: the help is there at once.
  */
@@ -50,27 +60,11 @@ export function makeProgram(io: Io, settle: Settle): Command {
     .addOption(languageOption())
     .configureHelp(helpIn(say))
     .addHelpText('after', exitHelp(say));
-  addLabs(program, io, settle);
-  addDemo(program, io, settle);
-  addTest(program, io, settle);
-  addGrade(program, io, settle);
-  addWorker(program, io, settle);
-  addResults(program, io, settle);
-  addReplay(program, io, settle);
-  addView(program, io, settle);
-  addBugs(program, io, settle);
-  addMutants(program, io, settle);
-  addExplore(program, io, settle);
-  addCompare(program, io, settle);
-  addNew(program, io, settle);
-  addSubmit(program, io, settle);
-  addCourse(program, io, settle);
-  addCheck(program, io, settle);
-  addGuest(program, io, settle);
-  addMr(program, io, settle);
-  addRun(program, io, settle);
-  addBackup(program, io, settle);
-  addChaos(program, io, settle);
+  for (const [heading, commands] of GROUPS) {
+    program.commandsGroup(heading);
+    for (const add of commands) add(program, io, settle);
+  }
+  program.commandsGroup('Help:').helpCommand('help [command]', 'Show the help for a command.');
   for (const command of program.commands.flatMap((command) => [command, ...command.commands]))
     command.copyInheritedSettings(program).addHelpText('after', exitHelp(say));
   return program;

@@ -5,6 +5,7 @@ import { makeProgram } from './program.ts';
 import { EXIT, UsageError } from './shared/exit.ts';
 import { InternalError, writeErrorDetails } from './shared/internal-error.ts';
 import { said, type Io } from './shared/io.ts';
+import { listHint } from './shared/list-hint.ts';
 
 /** Runs one command. Resolves with the exit status; never rejects, and never shows a stack of ours. */
 export async function run(args: readonly string[], given: Io): Promise<number> {
@@ -20,7 +21,10 @@ export async function run(args: readonly string[], given: Io): Promise<number> {
     await program.parseAsync([...args], { from: 'user' });
     return status;
   } catch (error) {
-    return statusFor(error, io);
+    const failed = statusFor(error, io);
+    const hint = failed === EXIT.usage ? listHint(args) : undefined;
+    if (hint !== undefined) io.err(said(io, `To name several, use commas without spaces: ${hint}`));
+    return failed;
   }
 }
 

@@ -60,6 +60,12 @@ describe('choosing tests', () => {
     expect(chosen('raft/B/figure-8')).toEqual(['raft/B/figure-8']);
   });
 
+  test('takes the start of an id if no test has exactly that id', () => {
+    expect(chosen('raft/B/fig')).toEqual(['raft/B/figure-8', 'raft/B/figure-8-unreliable']);
+    expect(chosen('raft/a/re-')).toEqual(['raft/A/re-election']);
+    expect(() => chosen('raft/A/lection')).toThrow('has no test');
+  });
+
   test('takes a part of an id for all that contain it, and * for anything', () => {
     expect(chosen('figure')).toEqual(['raft/B/figure-8', 'raft/B/figure-8-unreliable']);
     expect(chosen('raft/*/*election')).toEqual(['raft/A/election', 'raft/A/re-election']);

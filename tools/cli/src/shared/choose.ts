@@ -80,6 +80,11 @@ function matching(lab: LabInfo, tests: readonly TestInfo[], pattern: string): Te
   if (named !== undefined) return [named];
   const chosen = tests.filter(({ id }) => matches(id, pattern));
   if (chosen.length > 0) return chosen;
+  // It looks like a whole id but isn't one, so it may be the start of one.
+  const begun = tests.filter(
+    ({ id }) => pattern !== '' && id.toLowerCase().startsWith(pattern.toLowerCase()),
+  );
+  if (begun.length > 0) return begun;
   const ids = tests.map(({ id }) => id);
   throw new UsageError(`${lab.title} has no test "${pattern}". ${suggest(pattern, ids)}`);
 }
