@@ -3,13 +3,24 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { tarballManifest } from '../../cli/src/shared/manifest.ts';
 
 /** Writes the tarball of the package `lockstep` into a folder. @returns its path. */
 export async function packLockstep(root: string, target: string): Promise<string> {
   // In a process that has bundled something already, the cache has its place, and the programs would go there.
   const script = join(root, 'tools/editions/src/prepare.ts');
   await promisify(execFile)(process.execPath, ['--import', 'tsx', script], { cwd: root });
-  return pack(root, target);
+  const stage = mkdtempSync(join(tmpdir(), 'lockstep-pack-'));
+  try {
+    for (const { path } of npmPack(root, ['--dry-run']).files) cpSync(join(root, path), join(stage, path));
+    writeFileSync(
+      join(stage, 'package.json'),
+      `${JSON.stringify(tarballManifest(readManifest(root)), undefined, 2)}\n`,
+    );
+    return pack(stage, target);
+  } finally {
+    rmSync(stage, { recursive: true, force: true });
+  }
 }
 
 /** Writes the tarball of `@lockstep/linearizability`, as JavaScript with types, into a folder. @returns its path. */
@@ -60,17 +71,20 @@ function readManifest(folder: string): Record<string, unknown> {
 
 function pack(folder: string, target: string): string {
   mkdirSync(target, { recursive: true });
-  // On Windows, npm is a batch file, which needs a shell, and there a path with spaces needs quotes.
-  const isForShell = process.platform === 'win32';
-  const place = isForShell ? `"${target}"` : target;
-  const args = ['pack', '--json', '--ignore-scripts', '--pack-destination', place];
-  const output = execFileSync('npm', args, {
-    cwd: folder,
-    encoding: 'utf8',
-    shell: isForShell,
-    maxBuffer: 2 ** 26,
-  });
-  const [packed] = Object.values(JSON.parse(output) as Record<string, { readonly filename: string }>);
-  if (packed === undefined) throw new Error(`npm has packed nothing of ${folder}`);
-  return join(target, packed.filename);
+  return join(target, npmPack(folder, ['--pack-destination', target]).filename);
+}
+
+interface Packed {
+  readonly filename: string;
+  readonly files: readonly { readonly path: string }[];
+}
+
+function npmPack(folder: string, options: readonly string[]): Packed {
+  // On Windows, npm is a batch file. That needs a shell, and the shell needs quotes around paths with spaces.
+  const shell = process.platform === 'win32';
+  const args = ['pack', '--json', '--ignore-scripts', ...options.map((word) => (shell ? `"${word}"` : word))];
+  const output = execFileSync('npm', args, { cwd: folder, encoding: 'utf8', shell, maxBuffer: 2 ** 26 });
+  const [packed] = Object.values(JSON.parse(output) as Record<string, Packed>);
+  if (packed === undefined) throw new Error(`npm packed nothing in ${folder}`);
+  return packed;
 }

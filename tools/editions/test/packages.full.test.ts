@@ -70,6 +70,9 @@ describe('the package, installed in an empty folder', { timeout: PATIENCE_MS }, 
     writeFileSync(join(project, 'package.json'), JSON.stringify({ type: 'module', scripts: { test } }));
     expect(await run(project, 'npm', ['test'])).toMatchObject({ status: 0 });
     expect(Object.keys(hashesIn(join(project, 'results.json')))).toContain('raft/A/re-election');
+    expect(await run(project, 'npx', ['--no-install', 'lockstep-cli', '--version'])).toMatchObject({
+      status: 0,
+    });
   });
 });
 

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join, sep } from 'node:path';
 import { create } from 'tar';
 import { importedLabs } from '../shared/imported-labs.ts';
+import { tarballManifest, type Manifest } from '../shared/manifest.ts';
 
 /** The subject of a course, in terms of the package that its students get. */
 export interface Edition {
@@ -51,7 +52,7 @@ export async function packEdition(root: string, edition: Edition, target: string
     const shared = importedLabs(root, [...edition.own, ...edition.below]);
     const files = packageFiles(root, manifest.files).filter((path) => isInEdition(path, edition, shared));
     for (const path of files) place(join(stage, 'package', path), readFileSync(join(root, path)));
-    const { files: _, workspaces: __, devDependencies: ___, scripts: ____, ...kept } = manifest;
+    const { files: _, ...kept } = tarballManifest(manifest);
     place(join(stage, 'package', 'package.json'), `${JSON.stringify(kept, undefined, 2)}\n`);
     const contents = [...files, 'package.json'].sort().map((path) => `package/${path}`);
     const hash = createHash('sha256');
@@ -68,16 +69,13 @@ export async function packEdition(root: string, edition: Edition, target: string
   }
 }
 
-interface Manifest {
+interface RootManifest extends Manifest {
   readonly version: string;
   readonly files: readonly string[];
-  readonly workspaces?: unknown;
-  readonly devDependencies?: unknown;
-  readonly scripts?: unknown;
 }
 
-function manifestOf(root: string): Manifest {
-  return JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Manifest;
+function manifestOf(root: string): RootManifest {
+  return JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as RootManifest;
 }
 
 /** The files that the package consists of, by the list in its package.json; so a checkout gives the same. */
