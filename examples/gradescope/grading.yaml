@@ -1,5 +1,6 @@
 version: lockstep-grading/1
 credit: share
+safetyCeiling: 60 # code that violates a safety property earns at most 60 % of the lab
 labs:
   raft:
     tests: [raft/A/*, raft/B/*]

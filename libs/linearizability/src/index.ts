@@ -33,7 +33,7 @@ export type {
   ValuesFor,
   Words,
 } from './sentences.ts';
-export type { Conflict, Decision, Model, Operation, SomeModel, Versions } from './model.ts';
+export type { Conflict, Decision, Model, Operation, SomeModel, TextModel, Versions } from './model.ts';
 export { formatNamed, formats, modelNames } from './models/index.ts';
 export type { SomeFormat } from './models/index.ts';
 export type { Decoded, Format, RecordedOperation, Scalar } from './models/format.ts';

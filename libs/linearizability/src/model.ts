@@ -80,6 +80,11 @@ export interface Model<State, Input, Output> {
   readonly describe?: (input: Input, output: Output | undefined) => string | Sentence;
 }
 
+/** A model that describes its operations as plain strings. */
+export interface TextModel<State, Input, Output> extends Model<State, Input, Output> {
+  readonly describe: (input: Input, output: Output | undefined) => string;
+}
+
 /** Why an operation can't have happened, and the other operation that shows it. */
 export interface Conflict<Input, Output> {
   readonly kind:

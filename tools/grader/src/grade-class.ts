@@ -12,6 +12,7 @@ import { nodeMajor, ReferenceShelf, testsOf, type Loaded, type LoadedLayer } fro
 import { RESULTS_VERSION, TIMES_VERSION } from './results.ts';
 import type { LabResult, Results, SubmissionResult, TestResult, Times } from './results.ts';
 import type { TestScore } from './points/score.ts';
+import { findCeiling } from './points/ceiling.ts';
 import { checkLists } from './points/check-lists.ts';
 import { settle } from './points/settle.ts';
 import { locateEntry, misplacedWork } from './class/entry.ts';
@@ -46,7 +47,7 @@ export interface GradeOptions {
   /** Tells when it is more or fewer of them. */
   readonly watchJobs?: ((onChange: (jobs: number) => void) => void) | undefined;
   /** Walls of the operating system that stand, for the record; asked for at the end. */
-  readonly walls?: (() => readonly string[]) | undefined;
+  readonly walls?: readonly string[] | (() => readonly string[]) | undefined;
   readonly progress?: GradeProgress | undefined;
   readonly signal?: AbortSignal | undefined;
   /** The failure file of an earlier grading, by its path in the output folder. */
@@ -63,6 +64,8 @@ export interface GradeOptions {
 export interface Graded {
   readonly results: Results;
   readonly times: Times;
+  /** The failure files by their paths in the output folder. Empty if `onFailure` received them. */
+  readonly failures: ReadonlyMap<string, Failure>;
 }
 
 /**
@@ -87,12 +90,21 @@ export async function gradeClass(
     queue.concurrency = jobs;
   });
   const times: Times['submissions'] = [];
+  const failures = new Map<string, Failure>();
+  const { onFailure = (path, failure) => Promise.resolve(void failures.set(path, failure)) } = options;
   const gradeOne = async ([submission, identity]: readonly [
     Submission,
     Identity,
   ]): Promise<SubmissionResult> => {
     const began = Date.now();
-    const grader = new SubmissionGrader({ engine, references, grading, options, submission, allLabs });
+    const grader = new SubmissionGrader({
+      engine,
+      references,
+      grading,
+      options: { ...options, onFailure },
+      submission,
+      allLabs,
+    });
     const graded = await grader.grade();
     const notes = [...(submission.notes ?? []), ...grader.notes];
     const handin = { ...submission, notes, others: othersOf(identity, everybody.identities) };
@@ -115,9 +127,10 @@ export async function gradeClass(
       startedAt: started.toISOString(),
       wallMs: Date.now() - started.getTime(),
       jobs: options.jobs,
-      walls: [...(options.walls?.() ?? [])],
+      walls: [...(typeof options.walls === 'function' ? options.walls() : (options.walls ?? []))],
       submissions: times.sort(byName),
     },
+    failures,
   };
 }
 
@@ -206,32 +219,35 @@ class SubmissionGrader {
     const { options, submission, ...rest } = this.#task;
     const { lab, suites } = plan;
     const { progress, signal } = options;
-    const task: LabTask = {
+    const task = {
       ...rest,
       plan,
       loaded: { lab, source: { kind: 'folder', path: this.#path }, bundle, layers, suites },
       signal,
-      known: (row) => this.#earlierFailure(bundle.hash, row),
-      onPlanned: (runs) => progress?.planned(runs, submission.name),
+      known: (row: Row) => this.#earlierFailure(bundle.hash, row),
+      onPlanned: (runs: number) => progress?.planned(runs, submission.name),
       onRun: () => progress?.ran(submission.name),
-    };
+    } satisfies LabTask;
     const tested = await scoreLab(task);
     const searched = await scoreSearch(task, tested);
     this.spentMs += tested.spentMs + searched.spentMs;
     this.runs += tested.runs + searched.runs;
     const failures = [...tested.failures, ...searched.failures];
     const tests: TestResult[] = [];
-    for (const score of [...tested.scores, ...searched.scores])
-      tests.push(await this.#testResult(plan, score, failures));
+    const scores = [...tested.scores, ...searched.scores];
+    for (const score of scores) tests.push(await this.#testResult(plan, score, failures));
     const own = Object.entries(layers).flatMap(([id, { bundle: below, path }]) =>
       path === undefined ? [] : [[id, below.hash] as const],
     );
+    const points = sum(tests.map((test) => test.points));
+    const ceiling = findCeiling(plan, scores, [...tested.rows, ...searched.rows]);
     return {
       lab: lab.id,
       status: 'graded',
       hash: bundle.hash,
-      points: sum(tests.map(({ points }) => points)),
+      points,
       possible: sum(tests.map(({ possible }) => possible)),
+      ...(ceiling === undefined ? {} : { ceiling: { ...ceiling, before: points } }),
       tests,
       ...(own.length === 0 ? {} : { below: Object.fromEntries(own) }),
     };
@@ -348,7 +364,7 @@ function unscored(
 }
 
 function describeLab(plan: LabPlan, usual: number): Results['labs'][number] {
-  const { lab, hidden, edition, laterTests } = plan;
+  const { lab, hidden, edition, laterTests, safetyCeiling } = plan;
   return {
     id: lab.id,
     title: lab.title,
@@ -368,6 +384,7 @@ function describeLab(plan: LabPlan, usual: number): Results['labs'][number] {
         };
       }),
     ),
+    ...(safetyCeiling === undefined ? {} : { safetyCeiling }),
     ...(edition === 1 ? {} : { edition }),
     ...(laterTests.length === 0 ? {} : { laterTests: [...laterTests] }),
   };

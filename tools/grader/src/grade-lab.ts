@@ -21,7 +21,9 @@ export interface LabTask {
   readonly known: (row: Row) => Failure | undefined;
   /** Told when more runs are planned than were so far. */
   readonly onPlanned: (runs: number) => void;
-  readonly onRun: () => void;
+  readonly onRun: (row: Row) => void;
+  /** How many child processes to use. Default 1. */
+  readonly parallel?: number | undefined;
 }
 
 /** An implementation's scores, with the files of its failures. */
@@ -31,6 +33,8 @@ export interface LabScores {
   /** The tests that failed, from which a search learns which cost bounds are charged already. */
   readonly undivided?: readonly UndividedScore[];
   readonly failures: readonly Failure[];
+  /** The runs, under the ids of their scores. For a search, only the failing run. */
+  readonly rows: readonly Row[];
   readonly runs: number;
   /** Wall time that the runs took, in ms. */
   readonly spentMs: number;
@@ -126,7 +130,7 @@ class Scoring {
       suitesOf,
     });
     refuseFault(signal, defect);
-    return { scores, undivided, failures, runs: rows.length, spentMs: this.#spentMs };
+    return { scores, undivided, failures, rows, runs: rows.length, spentMs: this.#spentMs };
   }
 
   #draw(progress: Progress): RunRequest {
@@ -135,10 +139,10 @@ class Scoring {
   }
 
   async #make(requests: readonly RunRequest[]): Promise<void> {
-    const { engine, loaded, plan, grading, signal, onRun } = this.#task;
+    const { engine, loaded, plan, grading, signal, parallel, onRun } = this.#task;
     const earlier = this.#tests.flatMap(({ runs }) => runs);
     const base = { ...jobBase(loaded), earlier, spentMs: this.#spentMs, limits: grading.limits };
-    const outcome = await runMany(engine, base, requests, { signal, onRow: onRun });
+    const outcome = await runMany(engine, base, requests, { signal, parallel, onRow: onRun });
     // Where a test of the teacher's own throws, that costs at most its own points.
     const areAdded = outcome.defects.every(({ test }) => plan.hidden.has(test));
     refuseFault(signal, outcome.isOfRuns === true && areAdded ? undefined : outcome.internalError);

@@ -11,10 +11,13 @@ import { jobBase } from './runs/implementation.ts';
  * @param tested the outcome of the submission's tests in this lab.
  * @throws `Error` after an interruption, and when our own machinery is at fault.
  */
-export async function scoreSearch(task: LabTask, tested: LabScores): Promise<LabScores> {
+export async function scoreSearch(
+  task: LabTask & { readonly onRun: () => void },
+  tested: LabScores,
+): Promise<LabScores> {
   const { spentMs, undivided = [] } = tested;
   const { engine, plan, grading, signal, known, onPlanned, onRun } = task;
-  if (plan.search === undefined) return { scores: [], failures: [], runs: 0, spentMs: 0 };
+  if (plan.search === undefined) return { scores: [], failures: [], rows: [], runs: 0, spentMs: 0 };
   const { test, runs: most } = plan.search;
   // A private suite has no part in it.
   const loaded = { ...task.loaded, suites: [] };
@@ -52,5 +55,6 @@ export async function scoreSearch(task: LabTask, tested: LabScores): Promise<Lab
     known,
   });
   refuseFault(signal, fault);
-  return { scores: [score], failures, runs, spentMs: wallMs ?? performance.now() - started };
+  const finding = found === undefined ? [] : [{ ...found.row, test: test.id }];
+  return { scores: [score], failures, rows: finding, runs, spentMs: wallMs ?? performance.now() - started };
 }

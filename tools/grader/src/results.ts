@@ -73,6 +73,15 @@ const test = z.strictObject({
   note: z.string().exactOptional(),
 });
 
+const ceiling = z
+  .strictObject({
+    percent: z.number().describe("The cap, as a percentage of the lab's possible points."),
+    test: z.string().describe('A test in which a run violated a safety property.'),
+    property: z.string().describe('That property.'),
+    before: z.number().describe('The points without the cap.'),
+  })
+  .describe("Present if `safetyCeiling` lowered the lab's points.");
+
 const labResult = z.strictObject({
   lab: z.string(),
   status: z
@@ -93,6 +102,7 @@ const labResult = z.strictObject({
     .describe("Hashes of the submission's own layers below that it was graded on, by lab."),
   points: z.number(),
   possible: z.number(),
+  ceiling: ceiling.exactOptional(),
   late: late
     .exactOptional()
     .describe('Present if any lab has its own due date. The penalty is taken off the total, not here.'),
@@ -166,6 +176,7 @@ export const resultsSchema = z.strictObject({
           hidden: z.literal(true).exactOptional().describe('Students do not have this test.'),
         }),
       ),
+      safetyCeiling: z.number().exactOptional().describe('As set in `grading.yaml`.'),
       edition: z
         .int()
         .exactOptional()

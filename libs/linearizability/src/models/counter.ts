@@ -1,10 +1,10 @@
 import { decideCounter } from '../fast/counter.ts';
-import type { Model } from '../model.ts';
+import type { TextModel } from '../model.ts';
 import { unknownOperation, type Decoded, type Format, type RecordedOperation } from './format.ts';
 import type { CounterInput } from './operations.ts';
 
 /** Counters that start at 0. */
-export const counter: Model<number, CounterInput, number> = {
+export const counter: TextModel<number, CounterInput, number> = {
   name: 'counter',
   initial: 0,
   step(state, input, output) {

@@ -1,5 +1,5 @@
 import { decideKv } from '../fast/kv.ts';
-import type { Model, Operation } from '../model.ts';
+import type { TextModel, Operation } from '../model.ts';
 import {
   hasShape,
   show,
@@ -65,7 +65,7 @@ function describe(input: KvInput, output: KvOutput | undefined): string {
 }
 
 /** A key/value store with get, put, append and compare-and-set, judged key by key. */
-export const kv: Model<string, KvInput, KvOutput> = {
+export const kv: TextModel<string, KvInput, KvOutput> = {
   name: 'kv',
   initial: '',
   step,

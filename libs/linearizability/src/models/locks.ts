@@ -1,4 +1,4 @@
-import type { Model } from '../model.ts';
+import type { TextModel } from '../model.ts';
 import { leaseConflict, mutexConflict } from './conflicts.ts';
 import { show, unknownOperation, type Decoded, type Format, type RecordedOperation } from './format.ts';
 import type { LeaseInput, LeaseOutput, MutexInput } from './operations.ts';
@@ -15,7 +15,7 @@ function stepMutex(isHeld: boolean, { op }: MutexInput, output: boolean | undefi
 }
 
 /** Mutexes: `lock` waits, `trylock` says whether it got the lock, `unlock` of a free mutex is a violation. */
-export const mutex: Model<boolean, MutexInput, boolean> = {
+export const mutex: TextModel<boolean, MutexInput, boolean> = {
   name: 'mutex',
   initial: false,
   step: stepMutex,
@@ -63,7 +63,7 @@ function stepLease(state: Lease, input: LeaseInput, output: LeaseOutput | undefi
  * may succeed while another client believes that it holds the lease; but it gets the next token, the client that lost
  * the lease can't renew or release it from then on, and an `acquire` is refused only while there is a holder.
  */
-export const lease: Model<Lease, LeaseInput, LeaseOutput> = {
+export const lease: TextModel<Lease, LeaseInput, LeaseOutput> = {
   name: 'lease',
   initial: { token: 0, isHeld: false },
   step: stepLease,

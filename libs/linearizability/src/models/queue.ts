@@ -1,5 +1,5 @@
 import { decideQueue } from '../fast/queue.ts';
-import type { Model } from '../model.ts';
+import type { TextModel } from '../model.ts';
 import { queueConflict } from './conflicts.ts';
 import {
   isScalar,
@@ -24,7 +24,7 @@ function step(
 }
 
 /** First-in-first-out queues. `dequeue` never waits: an empty queue is an answer. */
-export const queue: Model<readonly Scalar[], QueueInput, QueueOutput> = {
+export const queue: TextModel<readonly Scalar[], QueueInput, QueueOutput> = {
   name: 'queue',
   initial: [],
   step,

@@ -1,5 +1,5 @@
 import { decideRegister } from '../fast/register.ts';
-import type { Model } from '../model.ts';
+import type { TextModel } from '../model.ts';
 import {
   hasShape,
   isScalar,
@@ -39,7 +39,7 @@ function describe(input: RegisterInput, output: RegisterOutput | undefined): str
 }
 
 /** Registers with read and write. */
-export const register: Model<Scalar, RegisterInput, RegisterOutput> = {
+export const register: TextModel<Scalar, RegisterInput, RegisterOutput> = {
   name: 'register',
   initial: null,
   step,
@@ -51,7 +51,7 @@ export const register: Model<Scalar, RegisterInput, RegisterOutput> = {
 };
 
 /** Registers with read, write and compare-and-set. */
-export const casRegister: Model<Scalar, RegisterInput, RegisterOutput> = {
+export const casRegister: TextModel<Scalar, RegisterInput, RegisterOutput> = {
   ...register,
   name: 'cas-register',
 };

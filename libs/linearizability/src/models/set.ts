@@ -1,5 +1,5 @@
 import { decideSet } from '../fast/set.ts';
-import type { Model } from '../model.ts';
+import type { TextModel } from '../model.ts';
 import {
   isScalar,
   show,
@@ -16,7 +16,7 @@ function step(isIn: boolean, { op }: SetInput, output: boolean | undefined): boo
 }
 
 /** Sets, judged element by element: elements come and go independently of each other. */
-export const set: Model<boolean, SetInput, boolean> = {
+export const set: TextModel<boolean, SetInput, boolean> = {
   name: 'set',
   initial: false,
   step,

@@ -104,7 +104,7 @@ function testsOf(io: Io, { status, tests }: LabResult): string {
 }
 
 /** Why points are missing: the reason for all of it, or the most frequent properties that broke. */
-function whatHappened(io: Io, { status, reason, tests }: LabResult): string {
+function whatHappened(io: Io, { status, reason, ceiling, tests }: LabResult): string {
   if (status === 'not-graded') return `${said(io, 'not graded')}: ${said(io, reason ?? '')}`;
   if (reason !== undefined) return said(io, reason);
   const faults = tests.filter((test) => test.status === 'suite-fault').length;
@@ -117,6 +117,7 @@ function whatHappened(io: Io, { status, reason, tests }: LabResult): string {
   const reasons = [...counts]
     .sort(([, a], [, b]) => b - a)
     .map(([what, n]) => (n === 1 ? said(io, what) : `${said(io, what)} (${n})`));
+  if (ceiling !== undefined) reasons.unshift(said(io, `capped at ${ceiling.percent} %`));
   if (faults > 0) reasons.push(said(io, `${count(faults, 'test')} left out, for the suite is at fault`));
   return reasons.join(', ');
 }

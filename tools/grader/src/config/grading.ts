@@ -71,7 +71,8 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
   const { config, folder } = read;
   const secret = readSecret(config.secret, folder, env);
   const credit = config.credit ?? 'all-seeds';
-  const untilDecided = input.untilDecided === true && credit === 'all-seeds';
+  const needsAllSeeds = input.untilDecided === true ? whyAllSeedsRun(config, labs) : undefined;
+  const untilDecided = input.untilDecided === true && needsAllSeeds === undefined;
   const earlier = untilDecided ? input.hardestFirst : undefined;
   const overrides =
     config.overrides === undefined ? [] : readOverrides(resolve(folder, config.overrides), config.encoding);
@@ -87,7 +88,12 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
       whole,
       suites: files,
       testsBySuite: await testsBySuite(lab, files, withSuites),
-      config: { layers: below, ...own, ...(own.late && { late: { ...zone, ...own.late } }) },
+      config: {
+        layers: below,
+        safetyCeiling: config.safetyCeiling ?? 100,
+        ...own,
+        ...(own.late && { late: { ...zone, ...own.late } }),
+      },
       seeds,
       secret,
       namedTests,
@@ -112,9 +118,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
       ...plans.flatMap(noteOnLater),
       ...plans.flatMap(noteOnRestored),
       ...plans.flatMap(noteOnLeftOut),
-      ...(input.untilDecided === true && !untilDecided
-        ? [`With "credit: ${credit}", every seed counts, so all of them are run.`]
-        : []),
+      ...(needsAllSeeds === undefined ? [] : [needsAllSeeds]),
       ...(earlier !== undefined && !namesSeeds(earlier)
         ? ['The earlier results name no seed that failed, so the seeds have their usual order.']
         : []),
@@ -131,6 +135,16 @@ export function isShown(
   { hasSecret, showsHiddenFailures }: Grading,
 ): boolean {
   return showsHiddenFailures || (!hasSecret && !hidden.has(test));
+}
+
+/** Explains why one failing seed doesn't decide a test's effect on the grade, if that is so. */
+function whyAllSeedsRun(config: GradingConfig, labs: readonly LabInfo[]): string | undefined {
+  const { credit = 'all-seeds', safetyCeiling = 100 } = config;
+  if (credit !== 'all-seeds') return `With "credit: ${credit}", every seed counts, so all of them are run.`;
+  const hasCeiling = labs.some(({ id }) => (config.labs?.[id]?.safetyCeiling ?? safetyCeiling) < 100);
+  return hasCeiling
+    ? 'With "safetyCeiling", any seed may reveal a violation, so all of them are run.'
+    : undefined;
 }
 
 function noteOnLater({ lab, laterTests }: LabPlan): string[] {

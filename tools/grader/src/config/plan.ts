@@ -19,6 +19,8 @@ export interface LabPlan {
   readonly late?: LatePolicy;
   /** The search for what no test describes, if there is one; its row is in `lab`, after the tests. */
   readonly search?: SearchPlan;
+  /** The percentage of the lab's points that code with a safety violation can earn at most. */
+  readonly safetyCeiling?: number;
   /** Ids of tests that students do not have. */
   readonly hidden: ReadonlySet<string>;
   /** The release whose tests the class has. */
@@ -72,6 +74,7 @@ export function planLab(input: PlanInput): LabPlan {
   const all = testsOf(whole);
   checkNames(whole, [...all, ...(whole.replaced ?? [])], config);
   const late = latePolicy(config.late);
+  const { safetyCeiling = 100 } = config;
   const known = new Set(testsOf(lab).map(({ id }) => id));
   const restoredTests = restored.map(({ id }) => id);
   const later = laterTests(known, patterns, knownThen).filter((id) => !restoredTests.includes(id));
@@ -89,6 +92,7 @@ export function planLab(input: PlanInput): LabPlan {
     suites,
     layers: config.layers ?? 'reference',
     ...(late === undefined ? {} : { late }),
+    ...(safetyCeiling === 100 ? {} : { safetyCeiling }),
     ...(search === undefined ? {} : { search: { ...search, test: weighted ?? search.test } }),
     hidden: new Set(all.map(({ id }) => id).filter((id) => !known.has(id))),
     edition,

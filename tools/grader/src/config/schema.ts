@@ -25,6 +25,12 @@ const late = z.strictObject({
   lastDay: amount.exactOptional().describe('The last late day on which work counts at all. Default: any.'),
 });
 
+const safetyCeiling = z
+  .number()
+  .min(0)
+  .max(100)
+  .refine((percent) => percent === 0 || percent > 1, 'expected a percentage, such as 60, not a fraction');
+
 const labConfig = z.strictObject({
   weight: amount
     .exactOptional()
@@ -49,6 +55,7 @@ const labConfig = z.strictObject({
     })
     .exactOptional()
     .describe('A search for faults that no test describes, in worlds that it varies; a row of its own.'),
+  safetyCeiling: safetyCeiling.exactOptional().describe("This lab's own safety ceiling. 100 turns it off."),
   layers: z
     .enum(['reference', 'own'])
     .exactOptional()
@@ -97,6 +104,11 @@ export const gradingSchema = z.strictObject({
     .describe(
       'What passing seeds give. `all-seeds` (default): all points or none. `share`: the share of seeds that pass. ' +
         '`share-confident`: what is certain of that share, by its 95 % interval.',
+    ),
+  safetyCeiling: safetyCeiling
+    .exactOptional()
+    .describe(
+      'If any run violates a safety property, the lab earns at most this percentage of its points. Default: no cap.',
     ),
   secret: z
     .union([z.strictObject({ file: z.string() }), z.strictObject({ env: z.string() })])

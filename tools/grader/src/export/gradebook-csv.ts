@@ -16,6 +16,7 @@ const FORMULA = /(^|[;|\t\r\n])(?=["\s]*[=+\-@＝＋－＠])/g;
 /** A line for each student, with points for each lab; what a spreadsheet would take for a formula stays text. */
 export function toGradebookCsv({ results }: ExportInput): string {
   const labs = results.labs.map(({ id }) => id);
+  const hasCeiling = results.labs.some(({ safetyCeiling }) => safetyCeiling !== undefined);
   const header = [
     'id',
     'name',
@@ -26,6 +27,7 @@ export function toGradebookCsv({ results }: ExportInput): string {
     ...labs,
     'days late',
     'handed in',
+    ...(hasCeiling ? ['capped for safety'] : []),
   ];
   const lines = results.submissions.flatMap((row) => {
     const people = row.students ?? [{ id: row.name }];
@@ -39,6 +41,7 @@ export function toGradebookCsv({ results }: ExportInput): string {
       ...pointsOf(row, labs),
       row.late?.days ?? '',
       row.handedInAt ?? '',
+      ...(hasCeiling ? [row.labs.flatMap(({ lab, ceiling }) => (ceiling ? lab : [])).join(' ')] : []),
     ]);
   });
   return MARK + stringify([header, ...lines]);

@@ -1,4 +1,5 @@
 import { visibleLines } from '@lockstep/test-harness/trace';
+import { describeCappedPoints, describeCeiling } from '../points/ceiling.ts';
 import { shortPoints } from '../points/credit.ts';
 import { toJson } from '../files.ts';
 import type { SubmissionResult } from '../results.ts';
@@ -64,6 +65,11 @@ function circumstancesOf({ labs, late, override }: SubmissionResult, withPoints 
       if (status === 'not-graded') return [`${lab}: ${NOT_GRADED}`];
       return reason === undefined ? [] : [`${lab}: ${reason}`];
     }),
+    ...labs.flatMap((lab) =>
+      lab.ceiling === undefined || !withPoints
+        ? []
+        : [describeCeiling(lab.ceiling), describeCappedPoints(lab, lab.ceiling)],
+    ),
     ...(late === undefined ? [] : [describeLate(late, withPoints)]),
     ...(override === undefined ? [] : [`The total is given by hand: ${override.reason}`]),
   ];

@@ -92,7 +92,13 @@ export function explain(row: SubmissionResult, { lab, result, isHidden }: Report
   // The reason for an internal error may name hidden tests.
   const isInternal = own?.status === 'not-graded' && own.needsReview !== true;
   if (result === undefined) return isInternal ? 'Not graded.' : (own?.reason ?? '');
-  if (isHidden && result.failure?.seed === undefined) return explainHidden(result);
+  const why = isHidden && result.failure?.seed === undefined ? explainHidden(result) : explainShown(result);
+  if (own?.ceiling?.test !== result.id) return why;
+  const { property, percent } = own.ceiling;
+  return `${why}\nThe safety violation in this test (${property}) caps the lab at ${percent} % of its points.`;
+}
+
+function explainShown(result: TestResult): string {
   const { failure, note, override, passed, runs, skipped } = result;
   const lines = [
     ...(override === undefined ? [] : [`Points given by hand: ${override.reason}`]),

@@ -26,6 +26,8 @@ export function differenceOf(before: ResultsHeader, now: ResultsHeader): string 
     return `were graded ${before.untilDecided === true ? 'with' : 'without'} --until-decided`;
   const [old, own] = [before, now].map(({ labs }) => labs.map(({ id }) => id).join(', '));
   if (old !== own) return `are for ${old}, and these for ${own}`;
+  if (before.labs.some(({ safetyCeiling }, i) => safetyCeiling !== now.labs[i]?.safetyCeiling))
+    return 'were graded with another "safetyCeiling"';
   const worth = ({ labs }: ResultsHeader): Map<string, string> =>
     new Map(
       labs.flatMap(({ tests }) => tests.map(({ id, points, seeds: n }) => [id, `${points} ${n ?? ''}`])),

@@ -110,7 +110,10 @@ export class ResultsFolder {
    *
    * @param updated the rows that this grading made; those of others keep their failure files. Default: all.
    */
-  async write({ results, times }: Graded, updated?: ReadonlySet<string>): Promise<void> {
+  async write(
+    { results, times }: Pick<Graded, 'results' | 'times'>,
+    updated?: ReadonlySet<string>,
+  ): Promise<void> {
     try {
       this.#removeFailures(updated);
       this.unfinished.moveTo(this.path);

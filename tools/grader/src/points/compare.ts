@@ -74,7 +74,7 @@ function causesOf(before: SubmissionResult, after: SubmissionResult): string[] {
     const old = before.labs.find((one) => one.lab === lab.lab);
     return old === undefined
       ? [`${lab.lab} was not graded before`]
-      : [...labCauses(old, lab), ...overrideCauses(old, lab)];
+      : [...labCauses(old, lab), ...ceilingCauses(old, lab), ...overrideCauses(old, lab)];
   });
   const factor = ({ late }: SubmissionResult): string =>
     late === undefined ? 'on time' : `${late.days} d late, keeps ${Math.round(late.factor * 100)} %`;
@@ -97,6 +97,15 @@ function overrideCauses(before: LabResult, after: LabResult): string[] {
   const change = `${after.lab}: ${shortPoints(before.points)} → ${shortPoints(after.points)}`;
   if (after.override !== undefined) return [`${change}, by hand: ${after.override.reason}`];
   return before.override === undefined ? [] : [`${change}, no longer overridden`];
+}
+
+function ceilingCauses({ ceiling: before }: LabResult, { lab, ceiling: after }: LabResult): string[] {
+  if (before?.percent === after?.percent) return [];
+  return [
+    after === undefined
+      ? `${lab} is no longer capped`
+      : `${lab} is capped at ${after.percent} % for a safety violation`,
+  ];
 }
 
 function labCauses(before: LabResult, after: LabResult): string[] {

@@ -6,6 +6,7 @@ import type { Override } from '../config/overrides.ts';
 import { plainKey } from '../config/tables.ts';
 import { testsOf } from '../runs/implementation.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../results.ts';
+import { applyCeiling } from './ceiling.ts';
 import { anyPolicy, overridesOf } from './check-lists.ts';
 import { roundPoints, shortPoints, sum } from './credit.ts';
 import { deadlineOf, lateness, withClockChange, type Lateness, type LatePolicy } from './late.ts';
@@ -102,20 +103,20 @@ class Settlement {
       ({ target }) => target.startsWith(`${lab.lab}/`) && !tests.some(({ id }) => id === target),
     );
     const earned = roundPoints(sum([...exact, ...given].map(({ points }) => points)));
-    const whole = this.#overrideOf(lab.lab);
-    if (whole !== undefined) {
-      const override = { earned, reason: whole.reason };
-      return { ...lab, tests, possible: roundPoints(this.#worth(lab.lab)), points: whole.points, override };
-    }
     const leftOut = sum(exact.map((test, i) => test.possible - (lab.tests[i]?.possible ?? 0)));
     const reason = given.map((one) => `${one.target}: ${one.reason}`).join('; ');
-    return {
+    const settled = applyCeiling({
       ...lab,
       tests,
       possible: roundPoints(lab.possible + leftOut),
       points: earned,
       ...(given.length === 0 ? {} : { override: { earned: roundPoints(lab.points), reason } }),
-    };
+    });
+    const whole = this.#overrideOf(lab.lab);
+    if (whole === undefined) return settled;
+    const { ceiling: _, ...uncapped } = settled;
+    const override = { earned: settled.points, reason: whole.reason };
+    return { ...uncapped, possible: roundPoints(this.#worth(lab.lab)), points: whole.points, override };
   }
 
   #settleTest(test: TestResult): TestResult {

@@ -111,6 +111,12 @@ function RowHead({ submission, result }: HeadProps): VNode {
       <th class="student" scope="row">
         <a href={`#${anchorOf(submission.name)}`}>{people ?? visibleText(submission.name)}</a>
         {people !== undefined && <span class="soft id"> {visibleText(submission.name)}</span>}
+        {result?.ceiling !== undefined && (
+          <>
+            {' '}
+            <span class="tag">{say(`capped at ${result.ceiling.percent} %`)}</span>
+          </>
+        )}
         {submission.late !== undefined && (
           <>
             {' '}

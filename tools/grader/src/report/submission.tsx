@@ -2,6 +2,7 @@ import { formatMs } from '@lockstep/test-harness/text';
 import { firstBroken, headline, visibleText, worded } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import { isSearch } from '../config/search-plan.ts';
+import { describeCappedPoints, describeCeiling } from '../points/ceiling.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../results.ts';
 import { outOf, say, anchorOf, formatInterval, formatPoints, peopleOf } from './language.ts';
 import { later } from './later.tsx';
@@ -105,6 +106,12 @@ function LabSection({
       {result.reason !== undefined && (
         <div class="failure odd">
           <p>{visibleText(say(result.reason))}</p>
+        </div>
+      )}
+      {result.ceiling !== undefined && (
+        <div class="failure">
+          <p>{visibleText(say(describeCeiling(result.ceiling)))}</p>
+          <p>{say(describeCappedPoints(result, result.ceiling))}</p>
         </div>
       )}
       {byHand.map((text) => (

@@ -1,0 +1,56 @@
+import type { Row } from '@lockstep/test-harness/runner';
+import type { LabPlan } from '../config/plan.ts';
+import type { LabResult } from '../results.ts';
+import { roundPoints, shortPoints } from './credit.ts';
+import type { TestScore } from './score.ts';
+
+/*
+ * Only a few tests see a rare safety bug, so an unsafe implementation can keep nearly all of its points. With
+ * `safetyCeiling`, one violation in any run caps the lab's points.
+ */
+
+/** The cap on a lab's points, and the violation that triggered it. */
+export type Ceiling = NonNullable<LabResult['ceiling']>;
+
+/** Judges report misuse of a lab's API, such as a malformed reply, under this property. It isn't a safety property. */
+const API_MISUSE = 'contract';
+
+/**
+ * The ceiling that these runs trigger, if any. It names a public test where possible, because students can rerun those.
+ *
+ * @param rows all runs, not just the failure that each test reports.
+ */
+export function findCeiling(
+  { safetyCeiling: percent, hidden }: Pick<LabPlan, 'safetyCeiling' | 'hidden'>,
+  scores: readonly TestScore[],
+  rows: readonly Pick<Row, 'test' | 'verdict'>[],
+): Omit<Ceiling, 'before'> | undefined {
+  if (percent === undefined) return undefined;
+  const counted = new Set(scores.flatMap(({ id, status }) => (status === 'suite-fault' ? [] : id)));
+  const ceilings = rows.flatMap(({ test, verdict }) =>
+    verdict.status === 'fail' &&
+    verdict.kind === 'safety' &&
+    verdict.property !== API_MISUSE &&
+    counted.has(test)
+      ? { percent, test, property: verdict.property }
+      : [],
+  );
+  return ceilings.find(({ test }) => !hidden.has(test)) ?? ceilings[0];
+}
+
+/** Caps the lab's points. The result keeps its `ceiling` only if that lowers them. */
+export function applyCeiling({ ceiling, ...lab }: LabResult): LabResult {
+  if (ceiling === undefined) return lab;
+  const most = roundPoints((lab.possible * ceiling.percent) / 100);
+  return lab.points <= most ? lab : { ...lab, points: most, ceiling: { ...ceiling, before: lab.points } };
+}
+
+/** Explains a ceiling to the student. */
+export function describeCeiling({ percent, test, property }: Ceiling): string {
+  return `The code violated a safety property (${property}) in ${test}, so the lab is capped at ${percent} %.`;
+}
+
+/** Says how many points a ceiling cost. */
+export function describeCappedPoints({ lab, points }: LabResult, { before }: Ceiling): string {
+  return `The safety ceiling lowers ${lab} from ${shortPoints(before)} to ${shortPoints(points)} points.`;
+}

@@ -1,0 +1,109 @@
+import type { Limits, Row, TestInfo } from '@lockstep/test-harness/runner';
+import type { Failure } from '@lockstep/test-harness/trace';
+import type { Grading } from './config/grading.ts';
+import type { LabPlan } from './config/plan.ts';
+import { scoreLab as scorePlan } from './grade-lab.ts';
+import type { Credit } from './points/credit.ts';
+import type { TestScore } from './points/score.ts';
+import type { Engine } from './runs/engine.ts';
+import type { Loaded, ReferenceShelf } from './runs/implementation.ts';
+import { CURRENT_EDITION } from './stored-runs/released-editions.ts';
+
+/** Options for {@link scoreLab}. */
+export interface ScoringOptions {
+  readonly tests: readonly TestInfo[];
+  /** The minimum number of seeds for a test. */
+  readonly seedsOf: (test: string) => number;
+  /** A test's seed at this index, which may exceed `seedsOf`. */
+  readonly seedAt: (test: string, index: number) => string;
+  readonly credit: Credit;
+  /** Stop running a test once its points are decided. */
+  readonly untilDecided?: boolean;
+  readonly limits?: Partial<Limits>;
+  /** True for the teacher's own tests. If one of them throws, only its own points are affected. */
+  readonly isAdded?: (test: string) => boolean;
+  /** The additional suite files that define a test. Default: all. */
+  readonly suitesOf?: (test: string) => readonly string[];
+  /** True if the test's failure file may be returned. Default: always. */
+  readonly isRecorded?: (test: string) => boolean;
+  /** Returns an earlier recording of this run, if there is one. */
+  readonly known?: (row: Row) => Failure | undefined;
+  readonly references: ReferenceShelf;
+  /** How many child processes to use. */
+  readonly parallel?: number;
+  readonly signal?: AbortSignal;
+  readonly onRow?: (row: Row) => void;
+  /** Called with the number of runs that were added to the plan. */
+  readonly onPlanned?: (runs: number) => void;
+}
+
+/** An implementation's scores in one lab, with its failure files. */
+export interface LabScores {
+  /** In the order of the tests. Empty after an `internalError` or an interrupt. */
+  readonly scores: readonly TestScore[];
+  readonly rows: readonly Row[];
+  readonly failures: readonly Failure[];
+  /** Wall time that the runs took, in ms. */
+  readonly spentMs: number;
+  readonly internalError?: string;
+}
+
+/** Scores one implementation on a list of tests, without a class or a `grading.yaml`. */
+export async function scoreLab(engine: Engine, loaded: Loaded, options: ScoringOptions): Promise<LabScores> {
+  const { references, signal, parallel, known = () => undefined, isRecorded = () => true } = options;
+  const plan = planOf(loaded, options);
+  const seen: Row[] = [];
+  const started = performance.now();
+  try {
+    const { scores, rows, failures, spentMs } = await scorePlan({
+      engine,
+      references,
+      loaded,
+      plan,
+      grading: gradingOf(plan, options),
+      signal,
+      parallel,
+      known,
+      onPlanned: (runs) => options.onPlanned?.(runs),
+      onRun: (row) => {
+        seen.push(row);
+        options.onRow?.(row);
+      },
+    });
+    return { scores, rows, failures: failures.filter(({ test }) => isRecorded(test.id)), spentMs };
+  } catch (error) {
+    const internalError = error instanceof Error ? error.message : String(error);
+    const partial = { scores: [], rows: seen, failures: [], spentMs: performance.now() - started };
+    return signal?.aborted === true ? partial : { ...partial, internalError };
+  }
+}
+
+function planOf({ lab, suites }: Loaded, options: ScoringOptions): LabPlan {
+  const { tests, seedsOf, seedAt, isAdded = () => false, suitesOf = () => suites } = options;
+  return {
+    lab: { ...lab, parts: [{ id: '', title: '', tests }] },
+    suites,
+    layers: 'reference',
+    hidden: new Set(tests.map(({ id }) => id).filter((id) => isAdded(id))),
+    edition: CURRENT_EDITION,
+    laterTests: [],
+    suitesOf,
+    seedsOf,
+    seedAt,
+  };
+}
+
+function gradingOf(plan: LabPlan, { credit, untilDecided = false, limits = {} }: ScoringOptions): Grading {
+  return {
+    plans: [plan],
+    credit,
+    seeds: 1,
+    hasSecret: false,
+    untilDecided: untilDecided && credit === 'all-seeds',
+    showsHiddenFailures: true,
+    limits,
+    roster: [],
+    notes: [],
+    overrides: [],
+  };
+}
