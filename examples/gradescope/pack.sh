@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Makes autograder.zip, to upload under "Configure Autograder". Called from anywhere in a clone of the course.
+# Builds autograder.zip for "Configure Autograder". Run it from anywhere in a clone of the course.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 out=$PWD/autograder.zip
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 git -C "$(git -C "$here" rev-parse --show-toplevel)" archive --format=tar.gz -o "$work/lockstep.tar.gz" HEAD
-# Suites and rosters that grading.yaml names lie beside it.
+# Include the suites and rosters next to grading.yaml.
 tar -C "$here" --exclude=autograder.zip --exclude=README.md -cf - . | tar -C "$work" -xf -
 rm -f "$out"
 cd "$work" && zip -qr "$out" .

@@ -14,8 +14,7 @@ mkdir -p "$root/lockstep"
 tar -xzf "$root/source/lockstep.tar.gz" -C "$root/lockstep"
 cd "$root/lockstep"
 npm ci --no-audit --no-fund
-# The starters are graded once: a mistake in grading.yaml shows here, and what a first run makes is made before students
-# wait for it.
+# Grade the starters once. This reveals mistakes in grading.yaml and fills the caches, so students don't wait for that.
 trial=$(mktemp -d)
 cp -R labs/*/starter/. "$trial"
 npx lockstep grade "$trial" --config "$root/source/grading.yaml" --seeds 1 --jobs 1 --out "$trial/graded"
