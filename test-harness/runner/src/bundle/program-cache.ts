@@ -9,6 +9,7 @@ import {
   PREBUILT_FOLDER,
   REPO_ROOT,
 } from '../repo.ts';
+import { literalImports } from './entry-file.ts';
 import { digest, keepOutput, keptOutput, readIndex, replaceFile } from './kept-output.mjs';
 
 /** A program of our own that children run: one file, made from sources of this repository. */
@@ -116,8 +117,9 @@ export function optionsFor(program: Program): BuildOptions & { write: false; met
     // Fields by assignment: in this V8, defining them costs a call into an initializer for each object of the hot path.
     tsconfigRaw: { compilerOptions: { useDefineForClassFields: false } },
     nodePaths: [],
-    alias: { ses: join(dependencyFolder('ses'), 'dist/ses.umd.min.js') },
-    plugins: [fromThisRepository],
+    // Relative, because the repository's own path may have a `*` in it.
+    alias: { ses: `./${relative(REPO_ROOT, dependencyFolder('ses'))}/dist/ses.umd.min.js` },
+    plugins: [literalImports, fromThisRepository],
     ...(program.isForBrowsers === true ? FOR_BROWSERS : {}),
     ...program.options,
   };

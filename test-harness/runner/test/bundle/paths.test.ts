@@ -5,7 +5,7 @@ import { dirname, join, posix, win32 } from 'node:path';
 import { expect, test } from 'vitest';
 import { bundlerFolders } from '../../src/bundle/bundle-request.ts';
 import { entryFile } from '../../src/bundle/entry-file.ts';
-import { isBelow } from '../../src/bundle/program-cache.ts';
+import { isBelow, optionsFor } from '../../src/bundle/program-cache.ts';
 
 test.each(['a*b/app.ts', 'ab/a*.ts', '**/app.ts', '[a]{b,c}?!/app.ts'])(
   '%s names one file, not a pattern',
@@ -29,6 +29,20 @@ test.each(['a*b/app.ts', 'ab/a*.ts', '**/app.ts', '[a]{b,c}?!/app.ts'])(
     expect(outputFiles.map(({ text }) => /"(meant|other)"/.exec(text)?.[1])).toEqual(['meant']);
   },
 );
+
+test('a suite or an alias may lie in a folder with a * in its name', async () => {
+  const file = join(mkdtempSync(join(tmpdir(), 'a*b-')), 'suite.ts');
+  writeFileSync(file, "console.log('meant');");
+  const entry = join(mkdtempSync(join(tmpdir(), 'entry-')), 'app.ts');
+  writeFileSync(entry, "import 'aliased';");
+  for (const options of [
+    optionsFor({ name: 'suite', source: `import ${JSON.stringify(file)};` }),
+    entryFile(entry, { aliased: file }),
+  ]) {
+    const { outputFiles } = await build({ ...options, bundle: true, write: false });
+    expect(outputFiles[0]?.text).toContain('"meant"');
+  }
+});
 
 test('the folders that the bundler gets are absolute, with a drive on Windows', () => {
   expect(bundlerFolders(win32, 'D:\\nodejs\\node.exe')).toEqual({ absWorkingDir: 'D:\\', outdir: 'D:\\out' });
