@@ -24,7 +24,7 @@ describe('bad usage is one sentence with the nearest names', () => {
     [['test', 'raft', '--with', 'kv=x'], 'nothing lies below it'],
     [['test', 'raft', '--watch'], '--watch needs --impl'],
     [['grade', 'nowhere'], 'There is no folder or archive nowhere.'],
-    [['grade', '.'], 'There is no submission in .: no folder or archive there holds'],
+    [['grade', '.'], 'There is no submission in .: no folder or archive there contains'],
     [['replay', 'nowhere.json'], 'There is no file nowhere.json'],
     [['replay', 'raft-A-1.json'], 'Did you mean .lockstep/failures/raft-A-1.json?'],
     [['replay', '.lockstep/failures/raft-A-1.html'], 'its file is .lockstep/failures/raft-A-1.json'],

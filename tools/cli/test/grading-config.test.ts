@@ -72,7 +72,7 @@ describe('lockstep grade --config', () => {
     });
     const args = ['grade', 'ann', '--config', 'grading.yaml', '--lab', 'raft', '--dry-run'];
     const { status, err } = await lockstep(args, { cwd });
-    expect(err).toContain('a lab "Raft", too, which there is not. Did you mean raft?');
+    expect(err).toContain('an unknown lab, "Raft". Did you mean raft?');
     expect(status).toBe(0);
   });
 

@@ -34,7 +34,7 @@ describe('lockstep grade', () => {
     const { status, out, err } = await lockstep([...args, '--jobs', '1'], { cwd });
     expect(err).toContain('Every score is as expected.');
     expect(status).toBe(0);
-    expect(out).toContain('There is no raft.ts, nor any other');
+    expect(out).toContain('There is no raft.ts or any other');
     expect(out).toMatch(/raft\.ts:1.*Unexpected/);
     expect(out + err).not.toMatch(/^\s+at /m);
     const results = readResults(cwd);

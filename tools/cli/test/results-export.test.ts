@@ -37,6 +37,6 @@ test('old points and new ones are shown before an import, and who stays as they 
   const rows = ['"Doe, Jane",1,jdoe,A,0', '"Khan, Omar",2,okhan,A,', '"Reza, Ali",3,ali,A,EX'];
   const header = 'Student,ID,SIS Login ID,Section,Raft (7)';
   const { out, err } = exported('canvas', { 'gradebook.csv': [header, ...rows].join('\n') });
-  expect(err).toMatch(/Doe, Jane +0 +1\n.*Khan, Omar +– +36\n.*Left as they are: Reza, Ali \(EX\)\./s);
+  expect(err).toMatch(/Doe, Jane +0 +1\n.*Khan, Omar +– +36\n.*Left unchanged: Reza, Ali \(EX\)\./s);
   expect(out).not.toContain('Reza');
 });

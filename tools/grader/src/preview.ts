@@ -12,26 +12,26 @@ import { sum } from './points/credit.ts';
 import type { SubmissionResult } from './results.ts';
 import { withStoredRuns } from './stored-runs/stored-runs.ts';
 
-/** The effects that a grading would have. */
+/** The outcome of a dry run. */
 export interface Preview {
-  /** As their results will be, but for the points: whose they are, what can be graded, how late they are. */
+  /** The rows that grading would produce. Students, statuses and late days are accurate, but points are not. */
   readonly submissions: readonly SubmissionResult[];
-  /** Runs to make, at most: a submission that fails early needs fewer. */
+  /** An upper bound on the runs to execute. A submission that fails early needs fewer. */
   readonly runs: number;
-  /** Runs that were made before, and need not be made again. */
+  /** The number of runs that are already stored. */
   readonly known: number;
-  /** Processor time of the runs to make, in ms, from a few runs of the reference on this machine. */
+  /** The estimated CPU time in ms, based on a few runs of the reference on this machine. */
   readonly estimatedMs: number;
 }
 
-/** Tests of each lab that are timed for the estimate. */
+/** How many tests of each lab are timed for the estimate. */
 const TIMED = 6;
-/** Runs of a search that are timed: they are short, and the first ones are slow. */
+/** How many runs of a search are timed. They are short, and the first few are slow. */
 const TIMED_OF_SEARCH = 32;
 
 /**
- * Finds out what a grading would do, without running anything of a submission or writing anything. Throws `BadGrading`
- * as the grading would.
+ * Previews a grading without running any submission or writing any file. Throws `BadGrading` in the same cases as a
+ * real grading.
  */
 export async function previewClass(
   engine: Engine,
@@ -49,7 +49,7 @@ export async function previewClass(
     isReadOnly: true,
   });
   let all = 0;
-  // With seeds that may not be seen, no failure is recorded.
+  // Treat the seeds as secret, so that no failure gets recorded.
   const unseen = { ...grading, hasSecret: true, showsHiddenFailures: false };
   const progress = {
     planned: (runs: number) => void (all += runs),
@@ -77,7 +77,7 @@ export async function previewClass(
   return { submissions: results.submissions, runs, known: Math.max(0, all - runs), estimatedMs };
 }
 
-/** The engine, which makes no run, and counts those that it was asked for, by lab; those of searches apart. */
+/** Wraps the engine to count runs instead of executing them. Each lab and each search has its own count. */
 function countRuns(engine: Engine, asked: Map<string, number>): Engine {
   return {
     ...engine,
@@ -95,14 +95,14 @@ function countRuns(engine: Engine, asked: Map<string, number>): Engine {
 
 const NO_COUNTERS = { calls: 0, messages: 0, bytes: 0, events: 0, timers: 0, diskWrites: 0, diskBytes: 0 };
 
-/** A run that came to all that its test is about, so that no further seeds are drawn. */
+/** Fakes a passing run that reached all of its situations, so no extra seeds are drawn. */
 function passed(test: string, seed: string, info: TestInfo | undefined): Row {
   const reached = Object.keys(info?.situations ?? {});
   const nothing = { counters: NO_COUNTERS, faults: {}, bounds: [], plan: null, simulatedMs: 0, wallMs: 0 };
   return { test, seed, verdict: { status: 'pass' }, reached, traceHash: '0', ...nothing };
 }
 
-/** Some runs of the lab's own tests. */
+/** Picks a sample of the lab's own tests. */
 function timedTests(labs: readonly LabInfo[], lab: LabInfo): AskedRun[] {
   const known = new Set(testsOf(labs.find(({ id }) => id === lab.id) ?? lab).map(({ id }) => id));
   const tests = testsOf(lab).filter(({ id }) => known.has(id));
@@ -110,14 +110,14 @@ function timedTests(labs: readonly LabInfo[], lab: LabInfo): AskedRun[] {
   return tests.filter((_, i) => i % step === 0).map(({ id }) => ({ test: id, seed: '1' }));
 }
 
-/** Some runs as a search makes them. */
+/** Picks a sample of the runs that a search would make. */
 function timedSearch({ searched = [] }: LabInfo): AskedRun[] {
   return Array.from({ length: TIMED_OF_SEARCH }, (_, i) =>
     searched.map(({ id }) => ({ test: id, seed: String(i) })),
   ).flat();
 }
 
-/** How long a run of a lab takes here, in ms, on average of these. */
+/** Measures the average time of these runs on the reference, in ms. */
 async function timeOfRun(
   engine: Engine,
   labs: readonly LabInfo[],

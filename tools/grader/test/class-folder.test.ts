@@ -128,8 +128,8 @@ describe('a folder from Canvas', () => {
     put('doejane_5_2_other.zip', makeZip([ENTRY]));
     expect(await contents()).toEqual({
       '5':
-        'There is more than one submission of this student: "doejane_5_1_toy.zip", "doejane_5_2_other.zip"; ' +
-        'leave the one that counts.',
+        'This student has more than one submission: "doejane_5_1_toy.zip", "doejane_5_2_other.zip". ' +
+        'Delete all but the right one.',
     });
   });
 });
@@ -163,7 +163,7 @@ describe.each([
     put(jane('toy.js'));
     expect(await contents()).toEqual({
       '111':
-        'There is neither a TypeScript file nor an archive of this student, only ' +
+        'Only TypeScript files and zip or tar archives can be graded. This student handed in ' +
         `"${jane('toy.js')}", "${jane('toy.pdf')}".`,
     });
   });
@@ -173,7 +173,7 @@ describe.each([
     put(jane('toy.json').replace(/^\D+/, 'x_'), '{}');
     const found = await contents();
     expect(Object.keys(found)).toEqual(['111']);
-    expect(found['111']).toMatch(/^This number stands beside names of different people: .*x_111_.*toy.json/);
+    expect(found['111']).toMatch(/^These files have the same id but different names: .*x_111_.*toy.json/);
   });
 });
 
@@ -183,8 +183,8 @@ describe('files of one student', () => {
     put('doejane_5_2_toy-1.ts', 'b');
     expect(await contents()).toEqual({
       '5':
-        'There is more than one "toy.ts" of this student: "doejane_5_1_toy.ts", "doejane_5_2_toy-1.ts"; ' +
-        'leave the one that counts.',
+        'This student has more than one "toy.ts": "doejane_5_1_toy.ts", "doejane_5_2_toy-1.ts". ' +
+        'Delete all but the right one.',
     });
   });
 
@@ -315,10 +315,10 @@ test("a platform's archive of the whole class is not taken for the work of one s
     return (await findSubmissions(engine, [toy.in('class/submissions.zip')], [LAB], [LAB])).submissions;
   };
   await expect(find(zip('doejane_1_2_toy.ts', 'khanomar_3_4_toy.ts'))).rejects.toThrow(
-    'holds a whole class, as Canvas exports it: unpack it, and name the folder',
+    'is a whole class exported from Canvas. Unpack it',
   );
   await expect(find(zip('assignment_1_export/submission_metadata.yml'))).rejects.toThrow(
-    'as Gradescope exports',
+    'exported from Gradescope',
   );
   expect(await find(zip('doejane_1_2_toy.ts', 'doejane_1_3_log.ts'))).toHaveLength(1);
 });
@@ -363,7 +363,7 @@ describe('a folder with a class in it, beside its lists', () => {
     expect((await find()).map(({ name }) => name)).toEqual(['clones']);
     put('clones/lab-bob/work/toy/toy.ts');
     await expect(find()).rejects.toThrow(
-      /holds but one folder, with several submissions in it: name .*clones if/,
+      /single folder with several submissions\. If that is the class, grade .*clones\./,
     );
     put('lab-eve/toy.ts');
     expect((await find()).map(({ name }) => name)).toEqual(['clones', 'lab-eve']);

@@ -78,12 +78,12 @@ describe('a list as people save it', () => {
   });
 
   test('is refused where a spreadsheet has rounded the numbers', () => {
-    expect(() => roster('id,name\n1.23457E+11,Jane\n')).toThrow('has rounded "1.23457E+11"');
+    expect(() => roster('id,name\n1.23457E+11,Jane\n')).toThrow('has rounded the id "1.23457E+11"');
   });
 });
 
 test('a spreadsheet that was not saved as CSV is refused', () => {
-  expect(() => roster(Buffer.from('PK\x03\x04\x14', 'latin1'))).toThrow('save it there as "CSV UTF-8"');
+  expect(() => roster(Buffer.from('PK\x03\x04\x14', 'latin1'))).toThrow('save it as "CSV UTF-8"');
 });
 
 describe('a roster', () => {
@@ -109,8 +109,8 @@ describe('a roster', () => {
     ].join('\n');
     expect(roster(gradebook).roster).toMatchObject([{ id: '11', name: 'Jane Doe' }]);
     expect(roster(gradebook).notes).toEqual([
-      expect.stringContaining('columns that are not used: Section, Lab 2 (4711).'),
-      expect.stringContaining('not taken for students: Test Student.'),
+      expect.stringContaining('unused columns: Section, Lab 2 (4711).'),
+      expect.stringContaining('skipped as non-students: Test Student.'),
     ]);
   });
 

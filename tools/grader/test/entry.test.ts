@@ -6,11 +6,11 @@ const raft = { id: 'raft', entry: 'raft.ts' } as LabInfo;
 
 describe('a submission without the entry file', () => {
   it.each([
-    [[], undefined, 'There is no raft.ts, nor any other TypeScript file.'],
+    [[], undefined, 'There is no raft.ts or any other TypeScript file.'],
     [
       [],
       ['work/hand-in.zip'],
-      'There is no raft.ts, but another archive, "work/hand-in.zip": hand in what is in it.',
+      'There is no raft.ts, only another archive, "work/hand-in.zip". Hand in its contents instead.',
     ],
     [['log.ts'], ['old.zip'], 'There is no raft.ts; there is only "log.ts".'],
   ])('with the files %j and the archives %j is told so', (files, archives, missing) => {

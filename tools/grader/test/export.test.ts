@@ -78,7 +78,7 @@ describe('a gradebook that goes back', () => {
     expect(rows.map((row) => row['Student'])).toContain("O'Connor, François");
     expect(rows.map((row) => row['Student'])).not.toContain('Student, Test');
     expect(notes).toEqual([
-      'Points are converted: 20 points here are 10 there.',
+      'Points are converted: 20 points in Lockstep are 10 in the gradebook.',
       expect.stringMatching(/^Not graded: 5012\. .*text\.html/),
       expect.stringMatching(/^Not graded: 5013\. .*link\.html/),
     ]);
@@ -122,7 +122,7 @@ describe('a gradebook that goes back', () => {
       return write('canvas', { results: canvas.results, roster: file });
     };
     expect(rowsOf(points('10,00')).slice(1)).toEqual(rowsOf(points('10')).slice(1));
-    expect(() => points('ten')).toThrow('has "ten" for the points possible of Lab 2 (811): no number');
+    expect(() => points('ten')).toThrow('has "ten" as the points possible of Lab 2 (811)');
   });
 
   test.each([
@@ -144,7 +144,7 @@ describe('a gradebook that goes back', () => {
     const file = join(root, 'maximum.csv');
     writeFileSync(file, readFileSync(moodle.roster.file, 'utf8').replace('10.00', '#####'));
     expect(() => write('moodle', { results: moodle.results, roster: file })).toThrow(
-      'has "#####" under Maximum grade: no number',
+      'has "#####" under Maximum grade',
     );
   });
 
@@ -158,11 +158,11 @@ describe('a gradebook that goes back', () => {
       expect(write('canvas', { results, roster: file, column })).toContain('Lab 2 (2)');
     writeFileSync(file, readFileSync(file, 'utf8').replace('Lab 1', 'Lab 2'));
     expect(() => write('canvas', { results, roster: file, column: 'Lab 2' })).toThrow(
-      'several columns "Lab 2": name one whole, such as "Lab 2 (1)"',
+      'several columns "Lab 2". Use the full title, such as "Lab 2 (1)"',
     );
     expect(write('canvas', { results, roster: file, column: 'Lab 2 (2)' })).toContain('Lab 2 (2)');
-    expect(() => write('canvas', { results })).toThrow('name it with --roster');
-    expect(() => write('moodle', { results, roster: file })).toThrow('is no grading worksheet of Moodle');
+    expect(() => write('canvas', { results })).toThrow('pass it with --roster');
+    expect(() => write('moodle', { results, roster: file })).toThrow('a Moodle grading worksheet');
   });
 });
 
@@ -283,8 +283,8 @@ describe('one submission', () => {
       const text = write('gradescope', { results: { ...rest, labs: own, submissions: rows } });
       return gradescopeSchema.parse(JSON.parse(text)).output;
     };
-    expect(outputOf(true)).toBe('1 late day: 90 % of the points are left.');
-    expect(outputOf(false)).toBe('15 of 20 points\n1 late day: 90 % of 16.66 points are left.');
+    expect(outputOf(true)).toBe('1 late day: you keep 90 % of the points.');
+    expect(outputOf(false)).toBe('15 of 20 points\n1 late day: you keep 90 % of 16.66 points.');
   });
 
   test('is what Classroom 50 takes: whole numbers, and the identity that its runner gives', () => {
@@ -320,7 +320,7 @@ describe('one submission', () => {
     const results = { ...rest, submissions: submissions.map((row) => ({ ...row, points: 25 })) };
     const { content, notes } = exportResults('classroom50', { results, env });
     expect(JSON.parse(content as string)).toMatchObject({ score: 20, 'max-score': 20 });
-    expect(notes).toEqual(['Classroom 50 takes no more than all points: 25 became 20.']);
+    expect(notes).toEqual(["Classroom 50 doesn't allow extra credit, so 25 points became 20."]);
   });
 });
 

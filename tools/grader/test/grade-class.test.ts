@@ -76,7 +76,7 @@ describe('finding submissions', () => {
   test('says what it was looking for when there is nothing', async () => {
     await expect(find(toy.in('class'))).rejects.toThrow(NothingToGrade);
     await expect(find(toy.in('class'))).rejects.toThrow(
-      'no folder or archive there holds toy.ts or other.ts',
+      'no folder or archive there contains toy.ts or other.ts',
     );
     await expect(find(toy.in('class/nowhere'))).rejects.toThrow('There is no folder');
   });
@@ -113,7 +113,7 @@ describe('grading a class', () => {
     const { results } = await grade(perfect);
     expect(results.submissions.map(({ labs: [lab] }) => [lab?.status, lab?.points, lab?.reason])).toEqual([
       ['graded', 16, undefined],
-      ['missing', 0, 'There is no toy.ts, nor any other TypeScript file.'],
+      ['missing', 0, 'There is no toy.ts or any other TypeScript file.'],
       ['refused', 0, 'toy.ts:1:3: Expected ";".'],
     ]);
   });

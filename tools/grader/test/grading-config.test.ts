@@ -165,8 +165,8 @@ describe('grading.yaml', () => {
     ['secret: { file: nowhere }', 'There is no file'],
     ['secret: { file: grading.yaml, env: X }', 'at "secret": this value has the wrong form;'],
     ['roster: { file: nowhere.csv }', 'There is no file'],
-    ['late: { due: tomorrow }', '"tomorrow" is no due date'],
-    ['late: { due: 2026-10-01T23:59:00 }', 'no due date'],
+    ['late: { due: tomorrow }', 'valid due date'],
+    ['late: { due: 2026-10-01T23:59:00 }', 'valid due date'],
   ])('refuses %j in a sentence', async (text, message) => {
     await expect(gradingOf(text)).rejects.toThrow(BadGrading);
     await expect(gradingOf(text)).rejects.toThrow(message);
@@ -182,10 +182,10 @@ describe('a roster', () => {
   test('without any student is refused, with who else is on it', async () => {
     write('roster.csv', 'id,name\n');
     await expect(gradingOf('roster: { file: roster.csv }')).rejects.toThrow(
-      /no student under its header \(id, name\)\.$/,
+      /no students under its header \(id, name\)\.$/,
     );
     write('roster.csv', 'id,name,role\n1,Ada,TA\n');
-    await expect(gradingOf('roster: { file: roster.csv }')).rejects.toThrow('not taken for students: Ada.');
+    await expect(gradingOf('roster: { file: roster.csv }')).rejects.toThrow('skipped as non-students: Ada.');
   });
 
   test.each([
@@ -227,7 +227,7 @@ describe('a roster', () => {
     const columns = '{ id: Matrikel, name: Wer, handedIn: Abgabe }';
     const { roster } = await gradingOf(`roster: { file: roster.csv, columns: ${columns} }`);
     expect(roster[0]).toMatchObject({ id: '77', name: 'Jane', handedIn: '2026-10-02 09:14' });
-    await expect(gradingOf('roster: { file: roster.csv }')).rejects.toThrow('no column that could be an id');
+    await expect(gradingOf('roster: { file: roster.csv }')).rejects.toThrow('no id column');
     await expect(gradingOf('roster: { file: roster.csv, columns: { id: Nummer } }')).rejects.toThrow(
       'has no column "Nummer"; it has Matrikel, Wer, Abgabe',
     );

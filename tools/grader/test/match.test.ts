@@ -72,13 +72,13 @@ describe('a list that does not explain the submissions', () => {
     const own = match(GRADEBOOK, submission('1', 'doejane'), submission('3', 'åsøystein'));
     expect(own.doubt).toBeUndefined();
     expect(match(GRADEBOOK, submission('1', 'teamred')).doubt).toMatch(
-      /work of groups here \("teamred_1_1_toy.ts"\)/,
+      /come from groups \("teamred_1_1_toy.ts"\)/,
     );
   });
 
   test('is doubted where most of them are of nobody, and nobody gets 0 points for that', async () => {
     const anonymous = [submission('aB3', 'anon'), submission('cD4', 'anon')];
-    expect(match(GRADEBOOK, ...anonymous).doubt).toMatch(/^2 of 2 submissions are of nobody on the roster/);
+    expect(match(GRADEBOOK, ...anonymous).doubt).toMatch(/^2 of 2 submissions match nobody on the roster/);
     for (const { name } of anonymous) toy.handIn(name);
     const grading = await makeToyGrading([TOY], { roster: { file: 'list.csv' } }, toy.folder);
     const engine = new ScriptedEngine([TOY], () => 'pass');
@@ -92,7 +92,7 @@ describe('a list that does not explain the submissions', () => {
     ]);
     const roster = toy.in('list.csv');
     expect(() => exportResults('canvas', { results, roster, column: 'Section', env: {} })).toThrow(
-      /^No work here is of a student in .*list.csv/,
+      /^No submission belongs to a student in .*list.csv/,
     );
   });
 });

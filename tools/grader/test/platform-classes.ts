@@ -98,7 +98,7 @@ export function canvasClass(root: string): PlatformClass {
     const late = student.i % 10 === 8 ? '_LATE' : '';
     put(`${own}${late}_${id}_${file++}_toy${again}.ts`);
     put(`${own}${late}_${id}_${file++}_log${again}.ts`, '');
-    const renamed = again === '' ? {} : { says: /was taken for "toy.ts"/ };
+    const renamed = again === '' ? {} : { says: /was graded as "toy.ts"/ };
     return {
       id,
       status: 'graded',
@@ -198,7 +198,7 @@ export function moodleClass(root: string): PlatformClass {
       status: 'graded',
       files: ['log.ts', 'toy.ts'],
       ...late,
-      ...(student.i === 4 ? { says: /Typed text was left aside/ } : {}),
+      ...(student.i === 4 ? { says: /Typed text was ignored/ } : {}),
     };
   });
   const roster = moodleWorksheet(folder, undefined);

@@ -3,15 +3,15 @@ import { visibleText } from '@lockstep/test-harness/text';
 import { said, type Io } from '../shared/io.ts';
 import { count, formatPoints, renderTable } from '../shared/table.ts';
 
-/** As many names as are said of a cause that many have. */
+/** How many names to print for a cause that many students share. */
 const SHOWN = 3;
 
-/** Whose points are not those of an earlier grading, and why. */
+/** Prints whose points differ from an earlier grading, and why. */
 export function showChanges(io: Io, before: Results, after: Results): void {
   const changes = comparePoints(before, after);
   io.out('');
   if (changes.length === 0) {
-    io.out(said(io, 'All points are as they were.'));
+    io.out(said(io, 'No points changed.'));
     return;
   }
   const points = (value: number | undefined): string => (value === undefined ? '–' : formatPoints(value));

@@ -9,12 +9,12 @@ import { Pace } from './pace.ts';
 
 const BAR_EVERY_MS = 1000;
 
-/** Time between two lines in a log: at first, and when it takes hours. */
+/** The time between log lines: at the start, and once grading has run for a long time. */
 const LINE_EVERY_MS = [10_000, 60_000] as const;
 
 /**
- * Shows how far the grading of a class has come, how long it still takes, and who takes longest: as a bar on a
- * terminal, and as lines in a log, where each submission has one of its own, too.
+ * Shows progress, the time left and the slowest submission. A terminal gets a progress bar. A log gets periodic
+ * lines, plus one line per submission.
  */
 export class ClassProgress implements GradeProgress {
   readonly #io: Io;
@@ -25,14 +25,14 @@ export class ClassProgress implements GradeProgress {
   readonly #startedAt: number;
   #saidAt: number;
 
-  /** @param clock in ms. */
+  /** @param clock returns the time in ms. */
   constructor(io: Io, clock: () => number = () => performance.now()) {
     this.#io = io;
     this.#clock = clock;
     this.#pace = new Pace(clock);
     this.#startedAt = clock();
     this.#saidAt = this.#startedAt;
-    // Also while nothing is done: then people want to know that it goes on.
+    // Keep updating while nothing finishes, so the user can see that grading hasn't stalled.
     this.#timer = setInterval(() => this.#show(), BAR_EVERY_MS);
     if (!io.isLive) return;
     this.#bar = new SingleBar(
@@ -73,12 +73,12 @@ export class ClassProgress implements GradeProgress {
     this.#show();
   }
 
-  /** A line that stays. On a terminal the bar says enough. */
+  /** Prints a line to the log. A terminal shows only the bar. */
   line(text: string): void {
     if (this.#bar === undefined) this.#io.err(visibleText(text));
   }
 
-  /** How far it has come. */
+  /** Describes the progress so far. */
   sentence(): string {
     const { all, done, runs, slowest } = this.#pace;
     const leftMs = this.#pace.leftMs();

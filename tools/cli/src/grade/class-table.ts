@@ -5,13 +5,13 @@ import { said, type Io } from '../shared/io.ts';
 import { count, formatPoints, outOf, renderTable } from '../shared/table.ts';
 import { whose } from './preview-table.ts';
 
-/** The results of a grading on the terminal: a line a submission and lab, with what went wrong. */
+/** Prints the results table, with one line per submission and lab. */
 export function showClass(io: Io, { results: all, updated }: FolderGrade, out: string): void {
   const own = all.submissions.filter(({ name }) => updated.has(name));
   const results = own.length === 0 ? all : { ...all, submissions: own };
   const hasLabs = results.labs.length > 1;
   const nameColumns = Math.min(32, Math.max(10, ...results.submissions.map(({ name }) => name.length)));
-  // A platform's numbers alone do not say who it is.
+  // Show names too, because nobody recognizes a student by a platform id.
   const students = results.submissions.map((row) =>
     row.students?.some(({ name }) => name !== undefined) === true ? fit(visibleText(whose(row)), 24) : '',
   );
@@ -20,7 +20,7 @@ export function showClass(io: Io, { results: all, updated }: FolderGrade, out: s
   const rows = results.submissions.flatMap((submission, row) =>
     submission.labs.map((lab, i) => {
       const name = i === 0 ? fit(visibleText(submission.name), nameColumns) : '';
-      // Where there is but one lab, what counts in the end: after overrides and lateness.
+      // With a single lab, show the final points, after overrides and late penalties.
       const points = hasLabs ? lab.points : submission.points;
       return [
         name,
@@ -42,7 +42,7 @@ export function showClass(io: Io, { results: all, updated }: FolderGrade, out: s
   ];
   io.out(renderTable(io, columns, rows));
   const others = all.submissions.length - results.submissions.length;
-  if (others > 0) io.out(said(io, `${count(others, 'other result')} as before`));
+  if (others > 0) io.out(said(io, `${count(others, 'other result')} unchanged`));
   showNotes(io, results.submissions);
   showReviews(io, results.submissions);
   io.out('');
@@ -50,10 +50,10 @@ export function showClass(io: Io, { results: all, updated }: FolderGrade, out: s
   io.out(said(io, `Results: ${join(out, 'results.json')}`));
 }
 
-/** As many notes, and names beside each, as fit on a terminal; the report has all. */
+/** How many notes to print, and how many names per note. The report has the rest. */
 const SHOWN = { notes: 10, names: 3 };
 
-/** The notes on single submissions, each sentence once. */
+/** Prints each distinct note once, with the submissions it applies to. */
 function showNotes(io: Io, submissions: readonly SubmissionResult[]): void {
   const names = new Map<string, string[]>();
   for (const { name, notes = [] } of submissions)
@@ -82,7 +82,7 @@ function showReviews(io: Io, submissions: readonly SubmissionResult[]): void {
   for (const [reason, all] of names) io.out(visibleText(`${all.join(', ')}: ${said(io, reason)}`));
 }
 
-/** One submission in a line, for progress. */
+/** Summarizes a submission in one line of the progress log. */
 export function scoreLine(io: Io, { status, points, possible, labs }: SubmissionResult): string {
   const reason = labs.find((lab) => lab.reason !== undefined)?.reason?.split('\n')[0];
   const score =
@@ -103,7 +103,7 @@ function testsOf(io: Io, { status, tests }: LabResult): string {
   return outOf(io, tests.filter((test) => test.status === 'pass').length, tests.length);
 }
 
-/** Why points are missing: the reason for all of it, or the most frequent properties that broke. */
+/** Explains lost points: why the lab didn't run, or which properties failed most often. */
 function whatHappened(io: Io, { status, reason, ceiling, tests }: LabResult): string {
   if (status === 'not-graded') return `${said(io, 'not graded')}: ${said(io, reason ?? '')}`;
   if (reason !== undefined) return said(io, reason);
@@ -118,6 +118,7 @@ function whatHappened(io: Io, { status, reason, ceiling, tests }: LabResult): st
     .sort(([, a], [, b]) => b - a)
     .map(([what, n]) => (n === 1 ? said(io, what) : `${said(io, what)} (${n})`));
   if (ceiling !== undefined) reasons.unshift(said(io, `capped at ${ceiling.percent} %`));
-  if (faults > 0) reasons.push(said(io, `${count(faults, 'test')} left out, for the suite is at fault`));
+  if (faults > 0)
+    reasons.push(said(io, `${count(faults, 'test')} not counted because of a problem in the suite`));
   return reasons.join(', ');
 }

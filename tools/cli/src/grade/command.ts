@@ -5,41 +5,55 @@ import type { GradeOptions } from './grade.ts';
 
 /** Adds `lockstep grade`. */
 export function addGrade(program: Command, io: Io, settle: (status: number) => void): void {
-  program
+  const command = program
     .command('grade')
     .description(
       'Grade submissions: folders or archives (.zip, .tgz, .tar.gz) with an entry file such as raft.ts.',
     )
     .argument(
       '<path...>',
-      'submissions, or folders with one in each sub-folder or archive, as Canvas, Moodle and Gradescope export them',
+      'submissions, or class folders such as an unpacked export from Canvas, Moodle or Gradescope',
     )
-    .option('--config <file>', 'a grading.yaml: points, policy, secret, roster … (see docs/grading.md)')
-    .option('--lab <lab>', 'grade this lab (default: all labs that were handed in); may be repeated', collect)
-    .option('--seeds <n>', `seeds for each test (default: ${GRADER_SEEDS}, or as --config says)`, parseCount)
+    .option(
+      '--config <file>',
+      'the grading.yaml with points, late policy, secret and roster (see docs/grading.md)',
+    )
+    .option('--lab <lab>', 'grade this lab (default: every lab that was handed in); repeatable', collect)
+    .option('--seeds <n>', `seeds per test (default: ${GRADER_SEEDS}, or the value in --config)`, parseCount)
     .option(
       '--suite <[lab=]path>',
-      'hidden tests: a suite file, or a folder with such; may be repeated',
+      'add hidden tests from a suite file or a folder of them; repeatable',
       collect,
     )
-    .option('--jobs <n>', 'submissions at the same time (default: one a core)', parseCount)
+    .option('--jobs <n>', 'how many submissions to grade at once (default: one per core)', parseCount)
     .option(
       '--queue <redis://…>',
-      'have "lockstep worker" make the runs, on as many machines as you like (see docs/grading.md)',
+      'send the runs to "lockstep worker" processes on other machines (see docs/grading.md)',
     )
     .option(
       '--out <folder>',
-      'where results.json, report.html, the failure files and the runs made so far go',
+      'the folder for results.json, report.html, failure files and stored runs',
       '.lockstep/grade',
     )
     .option(
       '--student <id>',
-      'only this student, by any name, number or address; the others keep their results; may be repeated',
+      'grade only this student (name, id or email) and keep the other results; repeatable',
       collect,
     )
-    .option('--dry-run', 'say what would be graded, what is missing, late or refused, and how long it takes')
-    .option('--sources <folder>', 'also write all sources there, laid out for JPlag and Dolos')
-    .option('--fresh', 'make every run again, also those that lie in the --out folder')
+    .option(
+      '--dry-run',
+      'list what is ready, missing, late or refused, and estimate the time, without grading',
+    )
+    .option('--sources <folder>', 'also copy all sources to this folder, for JPlag or Dolos')
+    .option('--fresh', 'repeat every run, including those stored in the --out folder');
+  addResultOptions(command).action(async (paths: string[], options: GradeOptions) => {
+    const { grade } = await import('./grade.ts');
+    settle(await grade(io, paths, options));
+  });
+}
+
+function addResultOptions(command: Command): Command {
+  return command
     .option(
       '--json',
       'print results.json instead of the table (lockstep-results/2, see docs/results-schema.md)',
@@ -47,28 +61,24 @@ export function addGrade(program: Command, io: Io, settle: (status: number) => v
     .addOption(
       new Option(
         '--ndjson',
-        "print each submission's result as a line of JSON, as soon as it is there",
+        "print each submission's result as a line of JSON as soon as it's ready",
       ).conflicts('json'),
     )
-    .option('--until-decided', 'run no more seeds of a test once one has failed, where all have to pass')
+    .option('--until-decided', 'stop a test at its first failing seed, if all seeds must pass')
     .addOption(
       new Option(
         '--hardest-first <results.json>',
-        'after the first seed, take those that most submissions failed in an earlier grading; implies --until-decided',
+        'after the first seed, run the seeds that failed most often in these results; implies --until-decided',
       ).implies({ untilDecided: true }),
     )
     .addOption(
       new Option(
         '--below <which>',
-        "what lies below, unless grading.yaml says it: the references, or the student's own",
+        "run each lab on the reference layers or the student's own, unless grading.yaml chooses",
       )
         .choices(['reference', 'own'])
         .default('reference'),
     )
-    .option('--compare <results.json>', 'say whose points are not those of an earlier grading, and why')
-    .option('--expect <file>', 'compare with a file of expected scores (lockstep-expected/1)')
-    .action(async (paths: string[], options: GradeOptions) => {
-      const { grade } = await import('./grade.ts');
-      settle(await grade(io, paths, options));
-    });
+    .option('--compare <results.json>', 'show whose points differ from these earlier results, and why')
+    .option('--expect <file>', 'compare with a file of expected scores (lockstep-expected/1)');
 }

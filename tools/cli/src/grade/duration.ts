@@ -1,6 +1,6 @@
 import { count } from '../shared/table.ts';
 
-/** A time that people plan with, such as `40 minutes`. */
+/** Formats a rough duration, such as `40 minutes`. */
 export function duration(ms: number): string {
   const seconds = Math.ceil(ms / 1000);
   if (seconds < 90) return count(seconds, 'second');

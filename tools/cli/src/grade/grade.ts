@@ -73,10 +73,10 @@ export interface GradeOptions {
 export async function grade(io: Io, paths: readonly string[], options: GradeOptions): Promise<number> {
   const labs = await engine.discoverLabs();
   const expected = options.expect === undefined ? undefined : readExpected(options.expect);
-  // Read before anything is written: it may be the very file that this grading replaces.
+  // Read this first, because this grading may overwrite the same file.
   const before = options.compare === undefined ? undefined : earlierResults(options.compare);
   const folder = new ResultsFolder(options.out, speechOf(io).speech);
-  const [list, grading] = await sayWhatIsWrong(() => prepare(paths, labs, folder, options, expected));
+  const [list, grading] = await withUsageErrors(() => prepare(paths, labs, folder, options, expected));
   if (options.sources !== undefined) {
     const graded = grading.plans.map(({ lab }) => lab);
     const written = await copySources(engine, list.submissions, graded, resolve(options.sources));
@@ -85,17 +85,18 @@ export async function grade(io: Io, paths: readonly string[], options: GradeOpti
   if (options.dryRun === true) {
     if (options.queue !== undefined) {
       throw new UsageError(
-        '--dry-run reckons for this machine alone: leave out --queue, and say with --jobs how many run at a time.',
+        '--dry-run can only estimate for this machine. Leave out --queue, and use --jobs to set the number ' +
+          'of parallel jobs.',
       );
     }
     const jobs = options.jobs ?? defaultJobs();
     for (const note of grading.notes) io.err(visibleText(said(io, note)));
-    const preview = await sayWhatIsWrong(() => previewOf(labs, list, grading, folder, options, jobs));
+    const preview = await withUsageErrors(() => previewOf(labs, list, grading, folder, options, jobs));
     showPreview(io, preview, jobs);
     return EXIT.ok;
   }
   const [graded, isInterrupted] = await interruptible(async (signal) => {
-    const result = await sayWhatIsWrong(() => run(io, labs, list, grading, folder, options, signal));
+    const result = await withUsageErrors(() => run(io, labs, list, grading, folder, options, signal));
     return [result, signal.aborted] as const;
   });
   if (graded.faults.length > 0) writeErrorDetails(graded.faults.join('\n\n'));
@@ -118,7 +119,7 @@ function previewOf(
   return previewClass(engine, labs, submissions, grading, folder, { jobs, ...students });
 }
 
-/** The submissions that are to be graded, and the settings. */
+/** Finds the submissions and reads the settings. */
 async function prepare(
   paths: readonly string[],
   labs: readonly LabInfo[],
@@ -156,23 +157,21 @@ async function prepare(
   return [graded, { ...grading, notes }];
 }
 
-/** With --lab, settings for a lab that there is not would be without effect, and without a word. */
+/** With --lab, the settings for a misspelled lab would otherwise be ignored silently. */
 function notesOnLabs(config: ReadConfig['config'], labs: readonly LabInfo[]): string[] {
   const known = labs.map(({ id }) => id);
   const others = Object.keys(config.labs ?? {}).filter((id) => !known.includes(id));
-  return others.map(
-    (id) => `grading.yaml is about a lab "${id}", too, which there is not. ${suggest(id, known)}`,
-  );
+  return others.map((id) => `grading.yaml names an unknown lab, "${id}". ${suggest(id, known)}`);
 }
 
-/** Submissions that are graded again are graded in all labs of the class, also those without work of theirs. */
+/** A regrade covers all labs of the class, even those that the submission has no work for. */
 function withLabsOf(before: Results | undefined, list: ClassList, labs: readonly LabInfo[]): ClassList {
   const ids = before?.labs.map(({ id }) => id) ?? [];
   const isPart = list.labs.every(({ id }) => ids.includes(id));
   return isPart ? { ...list, labs: labs.filter(({ id }) => ids.includes(id)) } : list;
 }
 
-/** `--suite PATH`, where one lab is graded, or `--suite LAB=PATH`. */
+/** Parses `--suite LAB=PATH`. With a single lab, `--suite PATH` is enough. */
 function suitesOf(choices: readonly string[], labs: readonly LabInfo[]): Record<string, string[]> {
   const suites: Record<string, string[]> = {};
   for (const choice of choices) {
@@ -180,7 +179,7 @@ function suitesOf(choices: readonly string[], labs: readonly LabInfo[]): Record<
     const lab = named ?? (labs.length === 1 ? labs[0] : undefined);
     if (lab === undefined) {
       const ids = labs.map(({ id }) => id).join(', ');
-      throw new UsageError(`--suite ${choice} does not say for which lab (${ids}): write LAB=PATH.`);
+      throw new UsageError(`Which lab is --suite ${choice} for (${ids})? Write it as LAB=PATH.`);
     }
     const path = named === undefined ? choice : choice.slice(named.id.length + 1);
     (suites[lab.id] ??= []).push(...suiteFiles([path], process.cwd()));
@@ -197,21 +196,21 @@ async function run(
   options: GradeOptions,
   signal: AbortSignal,
 ): Promise<FolderGrade> {
-  // Node lets garbage grow to a multiple of what is in use; the memory is for the runs' own processes.
+  // Node lets the heap grow to several times the live data. The child processes need that memory.
   setFlagsFromString('--heap-growing-percent=30');
   const progress = new ClassProgress(io);
   const say = (sentence: string): void => io.err(`lockstep: ${visibleText(said(io, sentence))}`);
   progress.line(
     said(
       io,
-      `grading ${count(submissions.length, 'submission')} with ${count(grading.seeds, 'seed')} a test`,
+      `grading ${count(submissions.length, 'submission')} with ${count(grading.seeds, 'seed')} per test`,
     ),
   );
-  // Each worker says its own.
+  // With a queue, each worker prints its own sandbox.
   if (options.queue === undefined) progress.line(said(io, wallsHere()));
   for (const note of grading.notes) io.err(visibleText(said(io, note)));
   if (submissions.length > 1)
-    io.err(said(io, `what is there so far: ${join(options.out, 'unfinished/report.html')}`));
+    io.err(said(io, `results so far: ${join(options.out, 'unfinished/report.html')}`));
   try {
     return await withRunsWhere(options, labs, say, (engine, pace) =>
       gradeIntoFolder(engine, labs, submissions, grading, folder, {
@@ -230,8 +229,8 @@ async function run(
   }
 }
 
-/** A fault that the person at the keyboard can put right is described in a sentence. */
-async function sayWhatIsWrong<T>(work: () => Promise<T>): Promise<T> {
+/** Turns errors that the user can fix into usage errors. */
+async function withUsageErrors<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
@@ -244,10 +243,10 @@ function earlierResults(file: string): Results {
   const isFolder = statSync(file, { throwIfNoEntry: false })?.isDirectory() === true;
   const results = readResults(isFolder ? join(file, 'results.json') : file);
   if (results !== undefined) return results;
-  throw new UsageError(`${file} cannot be read as results: name the results.json of an earlier grading.`);
+  throw new UsageError(`Can't read results from ${file}. Pass the results.json of an earlier grading.`);
 }
 
-/** If the output is for programs, people read the errors. */
+/** Sends messages to stderr, for when stdout carries JSON. */
 function toErrors(io: Io): Io {
   return { ...io, out: (text) => io.err(text) };
 }
@@ -257,13 +256,14 @@ function readExpected(file: string): Expected {
   try {
     json = JSON.parse(readFileSync(resolve(file), 'utf8'));
   } catch (error) {
-    throw new UsageError(`${file} cannot be read as expected scores: ${(error as Error).message}`);
+    throw new UsageError(`Can't read expected scores from ${file}: ${(error as Error).message}`);
   }
   const parsed = expectedSchema.safeParse(json);
   if (parsed.success) return parsed.data;
   const [issue] = parsed.error.issues;
   throw new UsageError(
-    `${file} is no file of expected scores: at "${issue?.path.join('.') ?? ''}", ${issue?.message ?? ''}`,
+    `${file} isn't a valid file of expected scores: at "${issue?.path.join('.') ?? ''}", ` +
+      `${issue?.message ?? ''}`,
   );
 }
 
@@ -276,17 +276,17 @@ function settle(
   if (isInterrupted) {
     const what =
       hasKeptEarlier === true
-        ? 'interrupted; the results are those of before. The same command goes on from here.'
-        : 'interrupted; what was graded until then has been written.';
+        ? 'interrupted; the earlier results are unchanged. Run the same command to continue.'
+        : 'interrupted; the results so far have been saved.';
     io.err(`lockstep: ${said(io, what)}`);
     return EXIT.interrupted;
   }
   const differences = expected === undefined ? [] : compareWithExpected(results, expected);
   if (expected !== undefined) showDifferences(io, differences);
-  // A file that the student got wrong also leaves a row ungraded, but that is no failure of the command.
+  // An unreadable file also leaves a row ungraded, but that isn't a failure of the command.
   const ungraded = results.submissions.filter(({ status }) => status === 'not-graded');
   if (ungraded.some(({ labs }) => labs.some(({ status }) => status === 'not-graded'))) {
-    const what = 'some submissions could not be graded, and not for a reason of theirs; see the table.';
+    const what = "some students weren't graded, through no fault of their own; see the table.";
     io.err(`lockstep: ${said(io, what)}`);
     return EXIT.fault;
   }
@@ -298,8 +298,8 @@ function showDifferences(io: Io, differences: readonly Difference[]): void {
     io.err(said(io, 'Every score is as expected.'));
     return;
   }
-  io.err(said(io, 'These scores are not as expected:'));
-  const columns = ['submission', 'lab', 'expected', 'what came out'].map((title) => ({
+  io.err(said(io, 'These scores differ from the expected ones:'));
+  const columns = ['submission', 'lab', 'expected', 'actual'].map((title) => ({
     title: said(io, title),
   }));
   const rows = differences.map(({ submission, lab, expected, actual }) =>

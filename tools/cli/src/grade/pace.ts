@@ -1,6 +1,6 @@
 import type { GradeProgress } from '@lockstep/grader';
 
-/** Before so many ms of making runs, nobody can tell how long the others take. */
+/** An estimate is unreliable until runs have been going for this long. */
 const LEAST_MS = 3000;
 
 interface UnderWay {
@@ -8,24 +8,24 @@ interface UnderWay {
   ran: number;
 }
 
-/** How far the grading of a class has come, and how long it still takes. */
+/** Tracks the progress of a grading and estimates the time left. */
 export class Pace implements GradeProgress {
   readonly #clock: () => number;
   readonly #underWay = new Map<string, UnderWay>();
   #ranByDone = 0;
   #firstMadeAt: number | undefined;
-  /** Submissions in all. */
+  /** The total number of submissions. */
   all = 0;
-  /** Submissions that are done. */
+  /** The number of finished submissions. */
   done = 0;
-  /** Runs that are done, made now or before. */
+  /** The number of finished runs, including stored ones. */
   runs = 0;
-  /** Runs that had to be made. */
+  /** The number of runs that weren't stored and had to be executed. */
   runsMade = 0;
-  /** Whose runs have taken longest so far. */
+  /** The submission that has taken longest so far. */
   slowest: { readonly name: string; readonly ms: number } | undefined;
 
-  /** @param clock in ms. */
+  /** @param clock returns the time in ms. */
   constructor(clock: () => number) {
     this.#clock = clock;
   }
@@ -56,8 +56,8 @@ export class Pace implements GradeProgress {
   }
 
   /**
-   * Time until the class is done, in ms: the runs that are left at the pace of those that were made. Runs that are
-   * known from an earlier grading take no time, so where some are still to come, it will be less.
+   * Estimates the remaining time in ms from the pace so far. Stored runs take no time, so the estimate is too high if
+   * some are still to come.
    */
   leftMs(): number | undefined {
     const passedMs = this.#clock() - (this.#firstMadeAt ?? Infinity);
@@ -65,7 +65,7 @@ export class Pace implements GradeProgress {
     return (this.#leftRuns() * passedMs) / this.runsMade;
   }
 
-  /** Those whose runs are still to be planned are taken to be like the others. */
+  /** Assumes that the remaining submissions need as many runs as the others. */
   #leftRuns(): number {
     const underWay = [...this.#underWay.values()];
     const planned = underWay.reduce((sum, one) => sum + one.planned, 0);

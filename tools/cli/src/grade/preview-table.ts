@@ -4,7 +4,7 @@ import { said, type Io } from '../shared/io.ts';
 import { count, renderTable } from '../shared/table.ts';
 import { duration } from './duration.ts';
 
-/** The plan of a grading: a line for each submission and each absent student, and what it costs. */
+/** Prints a dry run: one line per submission or absent student, then the estimated time. */
 export function showPreview(io: Io, { submissions, runs, known, estimatedMs }: Preview, jobs: number): void {
   const rows = submissions.map((row) => [
     fit(visibleText(row.name), 32),
@@ -12,7 +12,7 @@ export function showPreview(io: Io, { submissions, runs, known, estimatedMs }: P
     stateOf(io, row),
     visibleText([...reasonsOf(row), ...(row.notes ?? [])].map((text) => said(io, text)).join(' ')),
   ]);
-  const columns = ['submission', 'student', 'state', 'what to know'].map((title) => ({
+  const columns = ['submission', 'student', 'state', 'notes'].map((title) => ({
     title: said(io, title),
   }));
   io.out(renderTable(io, columns, rows));
@@ -28,17 +28,17 @@ export function showPreview(io: Io, { submissions, runs, known, estimatedMs }: P
   const [more, time, beside] = [count(runs, 'run'), duration(estimatedMs / jobs), count(jobs, 'job')];
   io.out(
     known === 0
-      ? said(io, `${more} to make: about ${time} with ${beside}`)
-      : said(io, `${more} to make, and ${count(known, 'run')} made before: about ${time} with ${beside}`),
+      ? said(io, `${more} to do: about ${time} with ${beside}`)
+      : said(io, `${more} to do and ${count(known, 'run')} already stored: about ${time} with ${beside}`),
   );
 }
 
-/** The students of a submission, by name where one is known. */
+/** Lists a submission's students by name, or by id if the name is unknown. */
 export function whose({ students = [] }: SubmissionResult): string {
   return students.length === 0 ? '?' : students.map(({ id, name }) => name ?? id).join(', ');
 }
 
-/** Rows that may ask for something from the teacher come first. */
+/** The status of the lab that most needs the teacher's attention. */
 function worst({ labs }: SubmissionResult): string {
   const statuses = labs.map(({ status }) => status);
   return (

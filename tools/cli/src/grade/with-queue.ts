@@ -4,16 +4,16 @@ import { UsageError } from '../shared/exit.ts';
 import { engine } from '../shared/harness.ts';
 import { defaultJobs } from '../shared/options.ts';
 
-/** The maker of the runs, and the number of submissions at the same time. */
+/** The engine that executes the runs, and how many submissions it takes at once. */
 export type RunsWhere = readonly [engine: Engine, pace: Pick<FolderOptions, 'jobs' | 'watchJobs' | 'walls'>];
 
-/** The place of a grading: this machine, or those of the workers at a queue. */
+/** Where to grade: on this machine, or on the workers of a queue. */
 export interface Where {
   readonly queue?: string;
   readonly jobs?: number;
 }
 
-/** Grades on this machine, or has the workers at a queue make the runs. */
+/** Calls `grade` with the local engine, or with one that sends the runs to a queue. */
 export async function withRunsWhere<T>(
   { queue, jobs }: Where,
   labs: readonly LabInfo[],
@@ -21,7 +21,7 @@ export async function withRunsWhere<T>(
   grade: (...where: RunsWhere) => Promise<T>,
 ): Promise<T> {
   if (queue === undefined) return grade(engine, { jobs: jobs ?? defaultJobs(), walls: osWalls });
-  // The client is large, and other gradings have no use for it.
+  // The Redis client is large, so load it only when it's needed.
   const { queuedEngine } = await import('@lockstep/queue');
   const queued = await sayWhatIsWrongWithQueue(() => queuedEngine(engine, { url: queue, labs, onNote }));
   const watchJobs = (onChange: (jobs: number) => void): void => queued.watchJobs(onChange);
@@ -36,7 +36,7 @@ export async function withRunsWhere<T>(
   }
 }
 
-/** A fault that can be put right is described in a sentence. */
+/** Turns queue errors that the user can fix into usage errors. */
 export async function sayWhatIsWrongWithQueue<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();
@@ -46,8 +46,8 @@ export async function sayWhatIsWrongWithQueue<T>(work: () => Promise<T>): Promis
   }
 }
 
-/** Says what the operating system of this machine does to hold submissions. */
+/** Lists the sandbox layers that this machine's operating system provides. */
 export function wallsHere(): string {
   const walls = osWalls();
-  return `walls of the system around each process: ${walls.length === 0 ? 'none on this machine' : walls.join(', ')}`;
+  return `operating system sandbox: ${walls.length === 0 ? 'none on this machine' : walls.join(', ')}`;
 }

@@ -3,7 +3,7 @@ import { fit, visibleText } from '@lockstep/test-harness/text';
 import { said, type Io } from '../shared/io.ts';
 import { renderTable } from '../shared/table.ts';
 
-/** Shows what an import will do to the points that a platform has. */
+/** Shows how an import will change the points in the gradebook. */
 export function showChanges(io: Io, changes: readonly GradebookChange[]): void {
   const changed = changes.filter((one) => one.after !== undefined && !isSame(one));
   const left = changes.filter(({ after }) => after === undefined);
@@ -21,10 +21,10 @@ export function showChanges(io: Io, changes: readonly GradebookChange[]): void {
     ]);
     io.err(renderTable({ ...io, colors: io.errColors }, columns, rows));
   }
-  if (rest > 0) io.err(said(io, `The same points as before: ${rest}.`));
+  if (rest > 0) io.err(said(io, `Students whose points stay the same: ${rest}.`));
   if (left.length === 0) return;
   const people = left.map(({ student, before }) => `${student} (${before})`).join(', ');
-  io.err(said(io, `Left as they are: ${visibleText(people)}.`));
+  io.err(said(io, `Left unchanged: ${visibleText(people)}.`));
 }
 
 function isSame({ before, after }: GradebookChange): boolean {

@@ -32,12 +32,12 @@ export interface ExportOptions {
 export function exportCommand(io: Io, format: string | undefined, options: ExportOptions): number {
   if (format === undefined) {
     const rows = Object.entries(EXPORT_FORMATS).map(([name, { about }]) => [name, said(io, about)]);
-    io.out(renderTable(io, [{ title: said(io, 'format') }, { title: said(io, 'what it is') }], rows));
+    io.out(renderTable(io, [{ title: said(io, 'format') }, { title: said(io, 'description') }], rows));
     return EXIT.ok;
   }
   if (!isFormat(format)) {
     throw new UsageError(
-      `There is no format ${format}; there are ${Object.keys(EXPORT_FORMATS).join(', ')}.`,
+      `There is no format ${format}. Choose one of ${Object.keys(EXPORT_FORMATS).join(', ')}.`,
     );
   }
   const { content, notes, changes } = make(format, { ...options, ...speechOf(io) });
@@ -45,11 +45,11 @@ export function exportCommand(io: Io, format: string | undefined, options: Expor
   for (const note of notes) io.err(visibleText(said(io, note)));
   if (options.to !== undefined) write(options.to, content);
   else if (typeof content === 'string') io.out(forTerminal(content));
-  else throw new UsageError(`The format ${format} is no text: name a file with --to.`);
+  else throw new UsageError(`The format ${format} is binary. Choose an output file with --to.`);
   return EXIT.ok;
 }
 
-/** The mark at the beginning stays, for a shell may be writing this to a file: it tells spreadsheets the encoding. */
+/** Keeps the byte order mark. The output may be redirected to a file, and spreadsheets need the mark. */
 function forTerminal(content: string): string {
   const [, mark = '', text = ''] = /^(\ufeff?)([^]*)$/.exec(content.trimEnd()) ?? [];
   return mark + visibleLines(text);
@@ -66,12 +66,8 @@ function make(
   const folder = new ResultsFolder(from);
   if (folder.results === undefined) {
     throw folder.isUnreadable
-      ? new UsageError(
-          `${from} has no results: results.json there cannot be read. \`lockstep grade\` writes them.`,
-        )
-      : new UsageError(
-          `${from} has no results: there is no results.json there. \`lockstep grade\` writes them.`,
-        );
+      ? new UsageError(`Can't read results.json in ${from}. Run \`lockstep grade\` to write it again.`)
+      : new UsageError(`There is no results.json in ${from}. Run \`lockstep grade\` first.`);
   }
   const results = student === undefined ? folder.results : only(folder.results, student);
   const { roster, column, lab, encoding } = options;
@@ -93,7 +89,7 @@ function make(
   }
 }
 
-/** The rows of these students. */
+/** Keeps only the rows of these students. */
 function only(results: Results, students: readonly string[]): Results {
   const rows = students.flatMap((student) => {
     const own = results.submissions.filter(({ name, students: people = [] }) =>
@@ -111,6 +107,6 @@ function write(file: string, content: string | Uint8Array): void {
   try {
     writeWhole(resolve(file), content);
   } catch (error) {
-    throw new UsageError(`${file} cannot be written: ${(error as Error).message}`);
+    throw new UsageError(`Can't write ${file}: ${(error as Error).message}`);
   }
 }

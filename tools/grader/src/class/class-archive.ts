@@ -4,7 +4,7 @@ import { unzipSync, type UnzipFileInfo } from 'fflate/browser';
 import { readExportNames } from './export-names.ts';
 import { METADATA } from './gradescope.ts';
 
-/** The platform whose export of a whole class an archive is; `undefined` when it may be the work of one student. */
+/** If the archive is the export of a whole class, returns the platform that made it. */
 export function platformOfArchive(path: string): string | undefined {
   const names = filesIn(path).map(({ name }) => name.split('/'));
   if (names.some((parts) => parts.at(-1) === METADATA)) return 'Gradescope';
@@ -14,8 +14,8 @@ export function platformOfArchive(path: string): string | undefined {
 }
 
 /**
- * True if a zip lies beside the folder that it was unpacked to: one with all of its files, or the export of a class
- * from which some were deleted.
+ * True if the folder is the unpacked zip. It must contain all of the zip's files, unless the zip is a class export:
+ * teachers delete files from those.
  */
 export function isUnpacked(zip: string, folder: string): boolean {
   const files = filesIn(zip).filter(({ name }) => !name.endsWith('/'));
@@ -25,7 +25,7 @@ export function isUnpacked(zip: string, folder: string): boolean {
   return (files.length > 0 && isWhole) || platformOfArchive(zip) !== undefined;
 }
 
-/** The files in a zip, as far as it can be read; a damaged one is reported where it is graded. */
+/** Lists the files in a zip. A damaged zip counts as empty here, and is reported when it's graded. */
 function filesIn(path: string): UnzipFileInfo[] {
   const files: UnzipFileInfo[] = [];
   if (!path.toLowerCase().endsWith('.zip')) return files;

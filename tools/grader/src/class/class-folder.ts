@@ -9,16 +9,16 @@ import { ownNames, withLowerExtension } from './renamed-files.ts';
 import type { Person, Submission } from './submission.ts';
 import { isUnpacked } from './class-archive.ts';
 
-/** All that one student has in a class's folder; absolute paths. */
+/** One student's files and folders in the class folder, as absolute paths. */
 interface Pile {
   readonly name: string;
-  /** The platform's name for each. */
+  /** The parsed platform name of each item. */
   readonly exports: ExportName[];
   readonly folders: string[];
   readonly archives: string[];
-  /** Source files by the names that they were exported under. */
+  /** Source files, keyed by their names in the export. */
   readonly files: Map<string, string[]>;
-  /** Text and addresses that were typed in. */
+  /** Text and links that the student typed in. */
   readonly typed: string[];
   /** Files that cannot be graded. */
   readonly others: string[];
@@ -26,7 +26,7 @@ interface Pile {
 
 const SOURCE = /\.(ts|mts|json)$/;
 
-/** A folder with what a class has handed in. */
+/** A folder that holds the submissions of a class. */
 export class ClassFolder {
   readonly #folder: string;
   readonly #entries: ReadonlySet<string>;
@@ -68,14 +68,14 @@ export class ClassFolder {
       return;
     }
     const name = known?.id ?? (isArchive ? item.name.replace(ARCHIVE_NAME, '') : item.name);
-    // A folder and an archive of the same name are two submissions, unless a platform says whose they are.
+    // A folder and an archive with the same name are two submissions, unless a platform names their owner.
     const key = known === undefined ? item.name : `${known.id} of ${known.platform}`;
     const pile = this.#piles.get(key) ?? emptyPile(name);
     this.#piles.set(key, pile);
     if (known !== undefined) pile.exports.push(known);
     const path = join(this.#folder, item.name);
     const file = withLowerExtension(known?.file ?? '');
-    // Moodle makes a folder for each way of handing in; that of typed text is there even when nothing was typed.
+    // Moodle makes one folder per submission type. The folder for text exists even if nothing was typed.
     if (known?.typed !== undefined) pile.typed.push(path);
     else if (item.isDirectory()) pile.folders.push(path);
     else if (isArchive) pile.archives.push(path);
@@ -94,7 +94,7 @@ export class ClassFolder {
     const files = ownNames(pile.files, this.#entries);
     const notes = notesOn(pile, files);
     if (first?.platform === 'Gradescope' && known === undefined)
-      notes.push(`${METADATA} does not say whose this is, or cannot be read; export it anew.`);
+      notes.push(`${METADATA} is unreadable or doesn't list this submission. Export the submissions again.`);
     return {
       name,
       students,
@@ -117,13 +117,13 @@ export class ClassFolder {
     }
     const others = [...pile.typed, ...pile.others].map((path) => [basename(path), path] as const);
     const sources = [...pile.files].flatMap(([file, [path = '']]) => [[file, path] as const]);
-    // The others are not read, but they tell those apart who have handed in nothing else.
+    // The other files aren't read. They give a student without sources a path that no other student has.
     const files = new Map(sources.length > 0 ? sources : others);
     return { handin: { name, path: this.#folder, files }, ...why };
   }
 }
 
-/** The first file, which gives its name to all that goes back to the platform. */
+/** The student's first file. Feedback for the platform is named after it. */
 function firstOf({ folders, archives, files, typed, others }: Pile): string {
   const [first = ''] = [...folders, ...archives, ...[...files.values()].flat(), ...others, ...typed];
   return exportNameOf(first);
@@ -134,44 +134,50 @@ function emptyPile(name: string): Pile {
   return { name, ...lists, files: new Map<string, string[]>() };
 }
 
-/** Why a pile is not to be graded as it is. Whatever can't be told apart is said, and never chosen among. */
+/** Explains why a student's files can't be graded. If they are ambiguous, we report it and never guess. */
 function problemOf({ exports, folders, archives, files, typed, others }: Pile): string | undefined {
   const sources = [...files.values()].flat();
   const everything = [...folders, ...archives, ...sources];
   if (new Set(exports.map(({ person }) => person)).size > 1) {
     const all = list([...everything, ...typed, ...others]);
-    return `This number stands beside names of different people: ${all}; take away what is not this student's.`;
+    return `These files have the same id but different names: ${all}. Remove those that aren't this student's.`;
   }
   const twice = [...files].find(([, paths]) => paths.length > 1);
   if (twice !== undefined) {
     const [file, paths] = twice;
-    return `There is more than one ${show(file)} of this student: ${list(paths)}; leave the one that counts.`;
+    return `This student has more than one ${show(file)}: ${list(paths)}. Delete all but the right one.`;
   }
   const hasCode = [...files.keys()].some((file) => /\.m?ts$/.test(file));
   if (folders.length + archives.length > (hasCode ? 0 : 1)) {
-    return `There is more than one submission of this student: ${list(everything)}; leave the one that counts.`;
+    return `This student has more than one submission: ${list(everything)}. Delete all but the right one.`;
   }
   if (everything.length > 0) return undefined;
   if (others.length === 0)
-    return `Text or an address was typed in, and no file handed in: ${list(typed)}; only files can be graded.`;
-  return `There is neither a TypeScript file nor an archive of this student, only ${list([...typed, ...others])}.`;
+    return (
+      `The student typed in text or a link instead of uploading a file: ${list(typed)}. Only files can be ` +
+      'graded.'
+    );
+  return (
+    'Only TypeScript files and zip or tar archives can be graded. This student handed in ' +
+    `${list([...typed, ...others])}.`
+  );
 }
 
-/** Notes on files that were set aside or taken under another name. */
+/** Notes which files were ignored or renamed. */
 function notesOn(pile: Pile, files: ReadonlyMap<string, readonly string[]>): string[] {
   const notes: string[] = [];
   for (const [name, paths] of files) {
     const [path = ''] = paths;
     const before = [...pile.files].find(([, all]) => all.includes(path))?.[0] ?? name;
-    if (before !== name && paths.length === 1) notes.push(`${show(before)} was taken for ${show(name)}.`);
+    if (before !== name && paths.length === 1) notes.push(`${show(before)} was graded as ${show(name)}.`);
   }
   const hasFiles = pile.folders.length + pile.archives.length + pile.files.size > 0;
   const typed = pile.typed.filter((path) => hasText(path));
-  if (hasFiles && typed.length > 0) notes.push(`Typed text was left aside: ${list(typed)}.`);
+  if (hasFiles && typed.length > 0) notes.push(`Typed text was ignored: ${list(typed)}.`);
   return notes;
 }
 
-/** True if anything was typed; the rest of the file is the platform's. */
+/** True if the student typed anything. The platform adds HTML around the text. */
 function hasText(path: string): boolean {
   try {
     return typedText(path) !== '';
@@ -180,14 +186,14 @@ function hasText(path: string): boolean {
   }
 }
 
-/** Moodle has the text in a file of the folder. */
+/** Canvas exports the text as a file, Moodle as a file inside a folder. */
 function typedText(path: string): string {
   const file = path.endsWith('.html') ? path : join(path, 'onlinetext.html');
   const page = readFileSync(file, 'utf8').replace(/<(head|style|script)\b.*?<\/\1>/gis, '');
   return page.replace(/<[^>]*>|&nbsp;/g, '').trim();
 }
 
-/** As many names as are read. */
+/** The most file names that a message lists. */
 const LISTED = 8;
 
 function list(paths: readonly string[]): string {
@@ -196,7 +202,7 @@ function list(paths: readonly string[]): string {
   return more === 0 ? names.join(', ') : `${names.join(', ')} and ${more} more`;
 }
 
-/** The one archive in a folder that holds no code itself; else the folder. */
+/** If the folder holds one archive and no code, returns the archive. Otherwise returns the folder. */
 export function archiveWithin(folder: string): string {
   const items = readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !isIgnored(name));
   const archives = items.filter((item) => item.isFile() && ARCHIVE_NAME.test(item.name));
@@ -210,16 +216,16 @@ function personOf(known: ExportName | undefined): Person[] {
   return [{ id: known.id, ...(known.person === undefined ? {} : { name: known.person }) }];
 }
 
-/** Something in the folder of a class, with what a platform says of it. */
+/** A file or folder in the class folder, with its parsed platform name. */
 export interface ClassItem {
   readonly item: Dirent;
   readonly known?: ExportName;
 }
 
-/** The prefix of the file that macOS writes beside each other one: no part of a submission. */
+/** macOS stores metadata in files with this prefix. */
 const SHADOW = '._';
 
-/** All in a folder that may be a submission. Results of an earlier grading, which may lie there, are not. */
+/** Lists the items in a folder that could be submissions. Skips the results of an earlier grading. */
 export function classItems(folder: string): ClassItem[] {
   const items = readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !name.startsWith(SHADOW));
   const exported = readExportNames(items.map(({ name }) => name));
@@ -228,7 +234,7 @@ export function classItems(folder: string): ClassItem[] {
     const known = exported.get(item.name);
     if (known !== undefined) return [{ item, known }];
     const path = join(folder, item.name);
-    // Browsers number a file that they have stored before.
+    // Browsers add a number when they download a file again.
     const stem = item.name.replace(ARCHIVE_NAME, '').replace(/ \(\d+\)$/, '');
     const isPacked = stem !== item.name && folders.has(stem) && isUnpacked(path, join(folder, stem));
     // A student's name may begin with a dot.
@@ -236,7 +242,7 @@ export function classItems(folder: string): ClassItem[] {
   });
 }
 
-/** True if `lockstep grade` writes there, or was interrupted when it did. */
+/** True for an output folder of `lockstep grade`, finished or not. */
 function isResults(folder: string): boolean {
   const has = (name: string): boolean => existsSync(join(folder, name));
   return ['results.json', 'times.json', 'report.html'].every(has) || has('unfinished/report.html');

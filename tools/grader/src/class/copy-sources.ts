@@ -8,14 +8,14 @@ import type { Submission } from './submissions.ts';
 import type { Engine } from '../runs/engine.ts';
 import { safeFolderName, writeWhole } from '../files.ts';
 
-/** Dolos wants a time for each file. */
+/** Dolos requires a time for each file. */
 const NO_TIME = new Date(0).toISOString();
 
 /**
- * Writes the sources of a class for programs that look for copied code. JPlag reads `submissions/`, with `starter/` as
- * its base code; Dolos reads `info.csv`. What a student has left as the lab's starter has it is left out.
+ * Copies a class's sources for plagiarism checkers, except unchanged starter files. JPlag reads `submissions/` and
+ * uses `starter/` as its base code. Dolos reads `info.csv`.
  *
- * @returns how many submissions had something to write.
+ * @returns the number of submissions that had files to copy.
  */
 export async function copySources(
   engine: Pick<Engine, 'readSubmission'>,

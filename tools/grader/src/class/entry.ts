@@ -14,23 +14,23 @@ export function workFolder({ id }: Pick<LabInfo, 'id'>): string {
 export interface Located {
   /** The sources, with the entry file's folder as their root. */
   readonly sources?: Sources;
-  /** The folder in which they lie in the submission; absent when that is its root. */
+  /** The entry file's folder within the submission. Absent if it is the root. */
   readonly folder?: string;
-  /** The entry file's own path, where its name has other capitals. */
+  /** The entry file's actual path, if it differs in letter case. */
   readonly spelled?: string;
-  /** In a sentence, when there is nothing. */
+  /** A sentence that explains why there are no sources. */
   readonly missing?: string;
 }
 
-/** The folders that a clone of the course holds of its own: starters, references, samples. */
+/** The course's own folders in a clone: starters, references and examples. */
 const COURSE = /^(labs|libs|examples|tools|test-harness|simulator|runner|node_modules)\//;
 
-/** Finds a lab's entry file: in the root, in the lab's work folder, or in the one other place where there is one. */
+/** Finds a lab's entry file. Looks in the root, then in the lab's work folder, then for a single match elsewhere. */
 export function locateEntry(lab: LabInfo, sources: Sources): Located {
   const spelled = new Map<string, string>();
   for (const path of [...sources.files.keys(), ...sources.unread.keys()]) {
     const plain = posix.join(posix.dirname(path), lab.entry);
-    // Many systems do not tell `Raft.ts` from `raft.ts`.
+    // Windows and macOS treat `Raft.ts` and `raft.ts` as the same file.
     const isSame = plain.toLowerCase() === path.toLowerCase() && !sources.files.has(plain);
     if (isSame && !spelled.has(plain)) spelled.set(plain, path);
   }
@@ -39,7 +39,7 @@ export function locateEntry(lab: LabInfo, sources: Sources): Located {
   return found.sources === undefined || own === undefined ? found : { ...found, spelled: own };
 }
 
-/** @param names the files' own names by those that they get. */
+/** @param names maps each new name to the file's current name. */
 function renamed(sources: Sources, names: ReadonlyMap<string, string>): Sources {
   const given = new Map([...names].map(([name, own]) => [own, name]));
   const rename = (files: ReadonlyMap<string, string>): Map<string, string> =>
@@ -60,11 +60,13 @@ function locate(lab: LabInfo, sources: Sources): Located {
   if (folder !== undefined && others.length === 0) return { sources: within(sources, folder), folder };
   const [archive] = sources.archives ?? [];
   if (names.length === 0 && archive !== undefined)
-    return { missing: `There is no ${entry}, but another archive, ${show(archive)}: hand in what is in it.` };
+    return {
+      missing: `There is no ${entry}, only another archive, ${show(archive)}. Hand in its contents instead.`,
+    };
   return { missing: describeMissing(entry, names, folder === undefined ? [] : [folder, ...others]) };
 }
 
-/** Files that a repository or an editor brings along. They are no sign of work. */
+/** Files that come with a repository or an editor. They don't show that the student did any work. */
 const BOILERPLATE =
   /(^|\/)(readme[^/]*|licen[cs]e[^/]*|thumbs\.db|desktop\.ini|[^/]*\.(config\.\w+|d\.ts|md|json|ya?ml|lock))$/i;
 
@@ -104,12 +106,12 @@ function within(sources: Sources, folder: string): Sources {
   return { ...sources, files: inner(sources.files), unread: inner(sources.unread) };
 }
 
-/** Why there is nothing to grade, and where the entry file may be instead. */
+/** Explains that the entry file is missing or ambiguous. */
 function describeMissing(entry: string, names: readonly string[], places: readonly string[]): string {
-  if (names.length === 0) return `There is no ${entry}, nor any other TypeScript file.`;
+  if (names.length === 0) return `There is no ${entry} or any other TypeScript file.`;
   if (places.length > 1) {
     const shown = places.slice(0, 3).map((place) => show(`${place}/${entry}`));
-    return `There is more than one ${entry}: ${shown.join(', ')}; leave the one that counts.`;
+    return `There is more than one ${entry}: ${shown.join(', ')}. Delete all but the right one.`;
   }
   return `There is no ${entry}; there is ${names.length === 1 ? 'only ' : ''}${show(names[0] ?? '')}.`;
 }

@@ -2,45 +2,45 @@ import { lstatSync } from 'node:fs';
 import { basename } from 'node:path';
 
 /*
- * Learning platforms export what a class has handed in under names of their own: first what the platform knows of the
- * student, then the name that the student gave the file. Only the first is believed, so each pattern takes the earliest
- * place at which a platform may have ended. A file's name can imitate another platform, or go on like another student's
- * file, and so an export is read as a whole: as that of the platform that explains all of it.
+ * A platform names each exported file with its own data about the student, followed by the student's file name. We
+ * trust only the first part, so each pattern ends that part as early as it can. A student's file name can also
+ * imitate another platform or another student. We therefore parse all names in an export with the one format that
+ * fits them all.
  */
 
-/** The facts in the name of an exported file or folder. */
+/** The parts of an exported file or folder name. */
 export interface ExportName {
   readonly platform: 'Canvas' | 'Moodle' | 'Gradescope';
-  /** The platform's own number of the student or group; the group's name where it has no number. */
+  /** The platform's id for the student or group. A group without an id uses its name. */
   readonly id: string;
-  /** The student's or group's name, as far as the platform spells it out. */
+  /** The student's or group's name, as the platform spells it. */
   readonly person?: string;
   /** The platform marked it as late. */
   readonly isLate?: true;
-  /** The file's own name; absent when the whole folder is the student's. */
+  /** The student's file name. Absent if the item is the student's whole folder. */
   readonly file?: string;
-  /** The kind of thing that was handed in, where that is no file: text or an address that was typed in. */
+  /** Set if the student typed in text or a link instead of uploading a file. */
   readonly typed?: 'text' | 'link';
 }
 
-/** How a platform's names look: the first pattern that fits counts. */
+/** A platform's naming scheme. The first matching pattern wins. */
 interface Format {
   readonly platform: ExportName['platform'];
   readonly patterns: readonly RegExp[];
 }
 
-/** Those that a student's file can't be made to fit come first. */
+/** Formats that a student's file name can't imitate come first. */
 const FORMATS: readonly Format[] = [
   {
-    // `Jane Doe_12345_assignsubmission_file_raft.zip`, or a folder whose name ends after `file` or `file_`. Moodle
-    // makes spaces of the underscores in a name. A student in no group has no number.
+    // `Jane Doe_12345_assignsubmission_file_raft.zip`, or a folder whose name ends in `file` or `file_`. Moodle
+    // replaces underscores in a person's name with spaces. The default group has no id.
     platform: 'Moodle',
     patterns: [
       /^(?<person>[^_]*)(?:_(?<id>\d+))?_assignsubmission_(?:(?<text>onlinetext)|[a-z0-9]+)(?:_(?<file>.*))?$/s,
     ],
   },
   {
-    // `LATE_anon_aB3xY_67890_raft.zip`, where names are hidden.
+    // `LATE_anon_aB3xY_67890_raft.zip`, from an anonymous assignment.
     platform: 'Canvas',
     patterns: [
       /^(?:(?<late>LATE)_)?anon_(?<id>[A-Za-z0-9]+)_\d+_(?<file>.+)$/s,
@@ -48,8 +48,8 @@ const FORMATS: readonly Format[] = [
     ],
   },
   {
-    // `doejane_LATE_12345_67890_raft.zip`: name, mark, number of the student, number of the file, the file's name.
-    // Of a name without letters nothing is left. What was typed in has no number of a file.
+    // `doejane_LATE_12345_67890_raft.zip`: name, late mark, student id, file id, file name. A name without letters
+    // becomes empty. Typed text has no file id.
     platform: 'Canvas',
     patterns: [
       /^(?<person>.*?)_(?:(?<late>LATE)_)?(?<id>\d+)_\d+_(?<file>.+)$/s,
@@ -57,12 +57,12 @@ const FORMATS: readonly Format[] = [
     ],
   },
   {
-    // A folder `submission_12345`; who is behind it, `submission_metadata.yml` says.
+    // A folder such as `submission_12345`. Its students are listed in `submission_metadata.yml`.
     platform: 'Gradescope',
     patterns: [/^submission_(?<id>\d+)$/],
   },
   {
-    // As some programs unpack what Moodle has packed: without spaces.
+    // Some unzip programs replace the spaces in Moodle's names with underscores.
     platform: 'Moodle',
     patterns: [
       /^(?<person>.*?)_(?<id>\d+)_assignsubmission_(?:(?<text>onlinetext)|[a-z0-9]+)(?:_(?<file>.*))?$/s,
@@ -71,8 +71,8 @@ const FORMATS: readonly Format[] = [
 ];
 
 /**
- * Reads the names of all that is in a folder: what they say, by name. Those that are no platform's are left out. Where
- * exports of several platforms lie together, each name is read for itself.
+ * Parses the names in a folder and skips those that no platform made. If the folder mixes exports of several
+ * platforms, each name is parsed on its own.
  */
 export function readExportNames(names: readonly string[]): ReadonlyMap<string, ExportName> {
   const exported = names.filter((name) => FORMATS.some((format) => read(name, format) !== undefined));
@@ -102,7 +102,7 @@ function read(name: string, { platform, patterns }: Format): ExportName | undefi
   };
 }
 
-/** A platform's name for a folder, which then ends with `/`, or for a file. */
+/** Returns the platform's name for a file or folder. A folder's name ends with `/`. */
 export function exportNameOf(path: string): string {
   const isFolder = lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
   return `${basename(path)}${isFolder ? '/' : ''}`;

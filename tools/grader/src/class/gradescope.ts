@@ -7,13 +7,13 @@ import type { Person } from './submission.ts';
 
 const text = z.union([z.string(), z.number()]).nullish();
 
-/** Gradescope writes the keys as symbols of Ruby. */
+/** Gradescope writes the keys as Ruby symbols. */
 const entrySchema = z.looseObject({
   ':submitters': z.array(z.looseObject({ ':name': text, ':sid': text, ':email': text })).nullish(),
   ':created_at': z.union([z.string(), z.date()]).nullish(),
 });
 
-/** The file of an export that says whose each folder is. */
+/** The file in an export that lists the students of each folder. */
 export const METADATA = 'submission_metadata.yml';
 
 /** Gradescope's entry for one submission. */
@@ -25,8 +25,8 @@ export interface GradescopeEntry {
 }
 
 /**
- * Reads `submission_metadata.yml` in the folder of an export: students and times by the folders' names. Empty when
- * there is none, or none that can be read.
+ * Reads the students and times in an export's `submission_metadata.yml`, keyed by folder name. Returns an empty map
+ * if the file is missing or unreadable.
  */
 export function readGradescope(folder: string): ReadonlyMap<string, GradescopeEntry> {
   const file = join(folder, METADATA);
@@ -52,10 +52,10 @@ function entryOf(entry: z.infer<typeof entrySchema>): GradescopeEntry {
   return { students, ...(Number.isNaN(time.getTime()) ? {} : { handedInAt: time.toISOString() }) };
 }
 
-/** Times that are the same stand there once, and are referred to afterwards. */
+/** The file writes a repeated time once and uses YAML aliases for the rest. */
 const MOST_ALIASES = 100_000;
 
-/** Ends of documents stand between the submissions at times, so all documents are taken together. */
+/** Merges all YAML documents, because the file sometimes has end markers between submissions. */
 function parseYaml(source: string): Record<string, unknown> {
   try {
     const documents = parseAllDocuments(source);
@@ -74,7 +74,7 @@ function asText(value: string | number | null | undefined): string | undefined {
   return text_ === '' ? undefined : text_;
 }
 
-/** The file that Gradescope puts beside the folder with the one submission that an autograder is to grade. */
+/** In an autograder, Gradescope puts this file next to the submission folder. */
 const ONE_METADATA = 'submission_metadata.json';
 
 const dates = z.looseObject({ due_date: z.string().nullish() }).nullish();
@@ -98,8 +98,8 @@ function extensionIn({
 }
 
 /**
- * The students and the time of the submission that an autograder of Gradescope has; `undefined` when the folder is none
- * of it.
+ * Reads the students, time and extension of the submission in a Gradescope autograder. Returns `undefined` for any
+ * other folder.
  */
 export function readAutograder(submission: string): GradescopeEntry | undefined {
   let data: unknown;

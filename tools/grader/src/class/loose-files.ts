@@ -2,21 +2,21 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { earlierName, withLowerExtension } from './renamed-files.ts';
 
-/** A file that lies in the class's folder by itself, without a platform's name. */
+/** A single file in the class folder whose name doesn't come from a platform. */
 export interface LooseFile {
-  /** The beginning of the names of all files of this student. */
+  /** The prefix that all of this student's files share. */
   readonly owner: string;
-  /** The name that it has for the others. */
+  /** The name under which the student's other files import it. */
   readonly file: string;
 }
 
 const CODE = /(?<!\.d|\.test|\.config)\.m?ts$/i;
-/** The characters between a student's part of a name and the file's. */
+/** The separator between the student's prefix and the file name. */
 const BETWEEN = /^[-_. ]+/;
 
 /**
- * The students of the single source files in a class's folder, by their names: `2100012345_Jane_raft.ts`, and whatever
- * begins in the same way.
+ * Groups the single source files in a class folder by student. `2100012345_Jane_raft.ts` belongs with every file that
+ * has the same prefix.
  *
  * @param entries the entry files of the labs.
  */
@@ -50,7 +50,7 @@ export function looseFiles(
   return found;
 }
 
-/** Hidden tests of the teacher's may lie beside the submissions. */
+/** The teacher may keep hidden tests next to the submissions. */
 function isSuite(path: string): boolean {
   return /\bdefinePart\b/.test(readFileSync(path, 'utf8'));
 }

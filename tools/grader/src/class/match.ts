@@ -6,21 +6,21 @@ import { squeeze, withoutZeros, wordsOf } from './names.ts';
 import type { Person, Submission } from './submissions.ts';
 
 /*
- * The students of each submission, by the class list. A platform's number says it, or a group's name, or the account
- * with which a repository's name ends; a student who shares nothing but a number with a group is not meant.
+ * Matches submissions to the roster by platform id, by group name, or by the account at the end of a repository name.
+ * A student doesn't match a group just because they have the same id.
  */
 
-/** The students of a submission, and the names by which lists may call them. */
+/** The students of a submission, and the names that lists may use for them. */
 export interface Identity {
   readonly students: readonly Person[];
-  /** All by which a list may name them, in lower case. */
+  /** Every id, name and email that a list may use, in lowercase. */
   readonly keys: ReadonlySet<string>;
   readonly entries: readonly RosterEntry[];
-  /** Notes for the teacher on how they were found, in sentences. */
+  /** Notes for the teacher about the match. */
   readonly notes: readonly string[];
 }
 
-/** A student on the roster of whom there is no submission. */
+/** A student who has no submission that can be graded. */
 export interface Absent {
   readonly name: string;
   readonly identity: Identity;
@@ -34,7 +34,7 @@ export interface Absent {
 export interface MatchedClass {
   readonly identities: ReadonlyMap<Submission, Identity>;
   readonly absent: readonly Absent[];
-  /** The reason why students without a submission here may have handed in all the same, in a sentence. */
+  /** Why any of the absent students may have handed something in after all. */
   readonly doubt?: string;
 }
 
@@ -107,7 +107,7 @@ function unreadable(files: readonly string[]): string {
   return `Only TypeScript files and zip or tar archives can be graded. This student handed in ${names}.`;
 }
 
-/** An unreadable file of an unknown student gets a row of its own, so that it isn't overlooked. */
+/** An unreadable file from an unknown student gets its own row, so the teacher sees it. */
 function rowsFor(files: readonly string[]): Absent[] {
   return [...new Set(files.map(stemOf))].map((name) => ({
     name,
@@ -130,8 +130,8 @@ function cluesIn(identities: ReadonlyMap<Submission, Identity>, roster: Roster):
     const isUnmatched = entries.length === 0;
     const ids = submission.students.map(({ id }) => id);
     // Moodle numbers groups and students separately, so a matched group's number says nothing about a student.
-    const isTelling = isUnmatched || submission.platform === 'Canvas';
-    const sender = isTelling ? findInRoster(roster, ids) : undefined;
+    const hasStudentId = isUnmatched || submission.platform === 'Canvas';
+    const sender = hasStudentId ? findInRoster(roster, ids) : undefined;
     const isOutsider = sender !== undefined && !entries.includes(sender);
     return isUnmatched || isOutsider ? [{ submission, sender, isUnmatched }] : [];
   });
@@ -152,7 +152,7 @@ function evidenceFor(entry: RosterEntry, clues: readonly Clue[], missing: Roster
   return [entry, ...mates].map(evidenceInList).find((evidence) => evidence !== undefined);
 }
 
-/** The reason not to take those for absent whose work was not found. */
+/** Explains why the matching is too unreliable to give absent students 0. */
 function doubtOf(identities: ReadonlyMap<Submission, Identity>, known: Groups): string | undefined {
   const all = [...identities];
   const namesOfSome = (some: typeof all): string =>
@@ -163,8 +163,9 @@ function doubtOf(identities: ReadonlyMap<Submission, Identity>, known: Groups): 
   const unknown = all.filter(([, { entries }]) => entries.length === 0);
   if (unknown.length * 2 > all.length)
     return (
-      `${unknown.length} of ${all.length} submissions are of nobody on the roster (${namesOfSome(unknown)}): ` +
-      'is it the list of this class? Canvas names nobody as long as an assignment is anonymous.'
+      `${unknown.length} of ${all.length} submissions match nobody on the roster ` +
+      `(${namesOfSome(unknown)}). Check that it's the roster of this class. Canvas hides names while an ` +
+      'assignment is anonymous.'
     );
   const isGroupWork = all.some(([submission]) => known.membersOf(submission).length > 0);
   const groups = all.filter(
@@ -182,12 +183,12 @@ function doubtOf(identities: ReadonlyMap<Submission, Identity>, known: Groups): 
     );
   if (groups.length === 0) return undefined;
   return (
-    `Canvas has work of groups here (${namesOfSome(groups)}), and no list says who is in them: export the group set ` +
-    'there, and name the file in grading.yaml, as `groups` under `roster`.'
+    `Some Canvas submissions come from groups (${namesOfSome(groups)}), but no list names their members. ` +
+    'Export the group set from Canvas and add it to grading.yaml as `groups` under `roster`.'
   );
 }
 
-/** Canvas calls the work of a group by the group's name, with the number of one member. */
+/** Canvas labels group work with the group's name and one member's id. */
 function isOfUnknownGroup(
   { platform, students: [person] }: Submission,
   entries: readonly RosterEntry[],
@@ -199,7 +200,7 @@ function isOfUnknownGroup(
   return !wordsOf(only.name).some((word) => title.includes(word));
 }
 
-/** The names of other submissions of students who should have handed in once. */
+/** Lists the other submissions of the same students. */
 export function othersOf(identity: Identity, all: ReadonlyMap<Submission, Identity>): string[] {
   return [...all].flatMap(([{ name }, other]) =>
     other !== identity && other.entries.some((entry) => identity.entries.includes(entry)) ? [name] : [],
@@ -230,8 +231,8 @@ function identify(
     const entry = findInRoster(roster, [...namesOf(person), ...(isNameless ? numbersIn(person.id) : [])]);
     if (entry === undefined || !isContradicted(submission, person, entry)) return [person, entry] as const;
     notes.push(
-      `${person.name ?? ''} has the number of ${entry.name ?? entry.id}, but not the name: a group, perhaps. ` +
-        'Name the members in a column "Group" of the roster.',
+      `${person.name ?? ''} has the same id as ${entry.name ?? entry.id}. If this is a group, add a ` +
+        '"Group" column to the roster.',
     );
     return [person, undefined] as const;
   });
@@ -244,8 +245,8 @@ function identify(
 }
 
 /**
- * Numbers and addresses in a name that people have made, such as `2100012345_Jane_lab2`: what it begins with, and
- * numbers that are too long to be anything else.
+ * Extracts ids from a name that a student chose, such as `2100012345_Jane_lab2`: a leading number or email, and any
+ * number with six or more digits.
  */
 function numbersIn(name: string): string[] {
   const [address = ''] = /^[^\s@]+@[A-Za-z0-9.-]+/.exec(name) ?? [];
@@ -299,7 +300,7 @@ class Groups {
     return wordsOf(sender.name).every((word) => title.includes(word)) ? [] : members;
   }
 
-  /** A spreadsheet turns group 0429 into 429. A group that has a submission under its exact name is taken. */
+  /** A spreadsheet turns group 0429 into 429. Groups that already have an exact match are skipped. */
   #withoutZeros(title: string): readonly RosterEntry[] {
     const [only, ...others] = [...this.#members].filter(
       ([name]) => !this.#titles.has(name) && withoutZeros(name) === withoutZeros(title),
@@ -312,14 +313,14 @@ function titleOf({ name, students: [person] }: Submission): string {
   return squeeze(person?.name ?? name);
 }
 
-/** Moodle numbers groups, too: a number alone does not tell a student from a group. */
+/** Moodle gives groups ids too, so the name has to match as well as the id. */
 function isContradicted({ platform }: Submission, person: Person, entry: RosterEntry): boolean {
   if (platform !== 'Moodle' || person.name === undefined || entry.name === undefined) return false;
   const own = new Set([...wordsOf(entry.name), ...wordsOf(entry.id)]);
   return !wordsOf(person.name).some((word) => own.has(word));
 }
 
-/** The end of a sentence on an unknown name: the students who have a part of it, and may be meant. */
+/** Suggests students whose name or id shares a word with an unknown name. */
 export function meantPerhaps(typed: string, identities: Iterable<Identity>): string {
   const words = new Set(wordsOf(typed).filter((word) => word.length > 1));
   const people = [...identities].flatMap(({ students }) => students);
@@ -331,8 +332,8 @@ export function meantPerhaps(typed: string, identities: Iterable<Identity>): str
 }
 
 /**
- * Clones of repositories are called `assignment-account`. An account may have hyphens itself, so the part before it has
- * to be that of the other clones, too.
+ * Matches repository clones, which are named `assignment-account`. Accounts can contain hyphens, so we choose the
+ * assignment prefix that fits the most clones.
  */
 function matchClones(
   submissions: readonly Submission[],
@@ -340,10 +341,10 @@ function matchClones(
 ): ReadonlyMap<Submission, readonly RosterEntry[]> {
   const folders = submissions.filter(
     ({ platform, students, handin }) =>
-      // A folder with a student's whole name is no clone of a student who shares its end.
+      // If the whole folder name matches a student, don't match its suffix to someone else.
       platform === undefined && students.length === 0 && findInRoster(roster, [handin.name]) === undefined,
   );
-  /** The student with all members of the same group. */
+  /** Returns the student and their teammates. */
   const withMates = (entry: RosterEntry): RosterEntry[] => [
     entry,
     ...roster.filter(
@@ -368,7 +369,7 @@ function matchClones(
   );
   const counts = new Map<string, number>();
   for (const { prefix } of fits) counts.set(prefix, (counts.get(prefix) ?? 0) + 1);
-  // The shortest of those that explain as much: the rest is the longer account.
+  // On a tie, the shorter prefix wins, which leaves the longer account name.
   const [best] = [...counts].sort(([a, n], [b, m]) => m - n || a.length - b.length)[0] ?? [];
   const own = fits
     .filter(({ prefix }) => prefix === best)
@@ -376,7 +377,7 @@ function matchClones(
   return new Map([...byRepository, ...own]);
 }
 
-/** The part of a clone's name before the account; GitHub numbers a name that was taken. */
+/** Returns the part of a clone's name before the account. GitHub appends a number if the name was taken. */
 function prefixBefore(name: string, account: string): string | undefined {
   for (const own of [name, name.replace(/-\d+$/, '')])
     if (account !== '' && own.endsWith(`-${account}`)) return own.slice(0, -account.length);
@@ -387,7 +388,7 @@ function namesOf({ id, name, email }: Person): string[] {
   return [id, email, name].flatMap((text) => (text === undefined || text === '' ? [] : [text]));
 }
 
-/** The student without what only the class list needs. */
+/** Strips a roster entry down to id, name and email. */
 export function personOf({ id, name, email }: RosterEntry): Person {
   return { id, ...(name === undefined ? {} : { name }), ...(email === undefined ? {} : { email }) };
 }

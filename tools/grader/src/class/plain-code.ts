@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import type { Results, SubmissionResult, Times } from '../results.ts';
 
-/** Strings of any kind, which stay, and comments. Each may end with the text, so that no text takes long. */
+/** Matches strings and comments. Each may be unterminated, which keeps the matching time linear. */
 const STRING_OR_COMMENT = new RegExp(
   [
     String.raw`'(?:\\[^]|[^'\\\n]+)*'?`,
@@ -14,7 +14,7 @@ const STRING_OR_COMMENT = new RegExp(
   'g',
 );
 
-/** Code without what makes no difference to a reader who compares: comments, line ends, spaces. */
+/** Removes comments and whitespace from code. */
 export function plainCode(text: string): string {
   return text
     .replace(/\r\n?/g, '\n')
@@ -54,22 +54,22 @@ export function hashOfCode(entry: string, files: ReadonlyMap<string, string>): s
   return createHash('sha256').update(code.join('\n')).digest('hex').slice(0, 32);
 }
 
-/** Submissions with the same sources: a place to look, never a verdict. */
+/** Submissions with the same sources. That's a reason to look, not proof of copying. */
 interface IdenticalWork {
   readonly lab: string;
   readonly submissions: readonly SubmissionResult[];
 }
 
 /**
- * Students with the same sources. Untouched starters do not count: they are the same for all.
+ * Finds submissions with the same sources. Untouched starters don't count.
  *
- * @param times knows also those which differ in comments, line ends and spaces alone.
+ * @param times has the hashes that also match code that differs only in comments and whitespace.
  */
 export function identicalWork({ labs, submissions }: Results, times?: Times): IdenticalWork[] {
   const codes = new Map(times?.submissions.map(({ name, code = {} }) => [name, code]));
   return labs.flatMap(({ id }) => {
     const byHash = new Map<string, SubmissionResult[]>();
-    // Rows of an earlier release have no code.
+    // Rows from an earlier release have no code hash.
     const codeOf = new Map(
       submissions.flatMap(({ name, labs: own }) => {
         const [hash, code] = [own.find(({ lab }) => lab === id)?.hash, codes.get(name)?.[id]];

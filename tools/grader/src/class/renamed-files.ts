@@ -3,15 +3,14 @@ import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 
 /*
- * Canvas adds a number to the name of a file when the student has one of that name already, and from the eighth on a
- * random id; browsers write `raft (1).ts`. A student may have called a file `log-2.ts` just as well. What the sources
- * import tells the two apart.
+ * When a student uploads a file name again, Canvas appends a number, or a random id from the eighth time on. Browsers
+ * write `raft (1).ts`. But a student may also have chosen the name `log-2.ts`. The imports show which case it is.
  */
 
 const RENAMED =
   /^(?<base>.+?)(?:-\d+|-[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}| \(\d+\))(?<end>(?:\.[A-Za-z][A-Za-z0-9]*)+)$/s;
 
-/** The name that a file may have had before it was renamed. */
+/** Removes a suffix that Canvas or a browser may have added. Returns `undefined` if there is none. */
 export function earlierName(name: string): string | undefined {
   const { base = '', end = '' } = RENAMED.exec(name)?.groups ?? {};
   return base === '' ? undefined : `${base}${end}`;
@@ -23,9 +22,9 @@ export function withLowerExtension(name: string): string {
 }
 
 /**
- * The files of one student by the names that their sources know them by; several paths where names say no more.
+ * Keys a student's files by the names that their code imports. A name has several paths if it is ambiguous.
  *
- * @param files paths by the names in the export.
+ * @param files paths, keyed by their names in the export.
  * @param entries the entry files of the labs.
  */
 export function ownNames(
@@ -46,10 +45,10 @@ export function ownNames(
 }
 
 const IMPORT = /(?:\bfrom|\bimport)\s*\(?\s*(['"])\.\/([^'"\n]+)\1/g;
-/** Longer files are refused anyway. */
+/** Larger files are refused anyway. */
 const MOST_BYTES = 1 << 20;
 
-/** The names of files beside them that these sources import. */
+/** Lists the sibling files that these sources import. */
 function importedNames(paths: readonly string[]): Set<string> {
   const names = new Set<string>();
   for (const path of paths) {
@@ -65,12 +64,12 @@ function importedNames(paths: readonly string[]): Set<string> {
   return names;
 }
 
-/** The files of its folder that a source file imports, directly or not, by the paths there. */
+/** Finds the files that a source file imports from its folder, directly or not, keyed by relative path. */
 export function importsOf(path: string): Map<string, string> {
   const folder = dirname(path);
   const found = new Map<string, string>();
   const queue = [path];
-  // Files that are found on the way are looked at, too.
+  // The loop also visits the files that it adds.
   for (const file of queue) {
     for (const name of importedNames([file])) {
       const imported = join(dirname(file), name);

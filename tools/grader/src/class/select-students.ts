@@ -8,8 +8,7 @@ import { matchClass, meantPerhaps, personOf, type Identity, type MatchedClass } 
 import type { Submission } from './submissions.ts';
 
 /**
- * Only these students of a class, by any name, number or address that the class list or their submission has. Throws
- * {@link BadGrading} for one who is not there.
+ * Narrows a class to the students with these names, ids or emails. Throws {@link BadGrading} for an unknown student.
  */
 export function selectStudents(
   { identities, absent, ...rest }: MatchedClass,
@@ -26,7 +25,7 @@ export function selectStudents(
     );
     if (own.length === 0)
       throw new BadGrading(
-        `There is no student "${student}", neither on the roster nor among the submissions.` +
+        `There is no student "${student}" on the roster or among the submissions.` +
           meantPerhaps(student, everybody),
       );
     for (const identity of own) chosen.add(identity);
@@ -38,13 +37,13 @@ export function selectStudents(
   };
 }
 
-/** The part of a row that a corrected file for it takes over. */
+/** The fields that a correction inherits from the student's row. */
 type MeantRow = RowKey & Pick<SubmissionResult, 'exportName' | 'handedInAt'>;
 
 /**
- * The submissions to grade: one that was named alone is that of the one student whom the teacher names.
+ * Returns the submissions to grade. If the teacher names one submission and one student, it counts as that student's.
  *
- * @param rows of an earlier grading.
+ * @param rows the rows of an earlier grading.
  */
 export function meantBy(
   submissions: readonly Submission[],
@@ -56,29 +55,30 @@ export function meantBy(
   const [student, ...more] = wanted ?? [];
   if (only === undefined || student === undefined || more.length > 0) return submissions;
   if (others.length === 0) {
-    const isMeant = only.isNamedAlone === true || isNobodys(only, roster, rows);
+    const isMeant = only.isNamedAlone === true || isUnclaimed(only, roster, rows);
     return isMeant ? [assignTo(only, student, roster, rows)] : submissions;
   }
   // Several loose files that match no student are the parts of one correction.
-  const isPart = (one: Submission): boolean => one.handin.files !== undefined && isNobodys(one, roster, rows);
+  const isPart = (one: Submission): boolean =>
+    one.handin.files !== undefined && isUnclaimed(one, roster, rows);
   if (rows.length === 0 || !submissions.every(isPart)) return submissions;
   const paths = submissions.flatMap(({ handin }) => [...(handin.files?.values() ?? [])]);
   const files = new Map(paths.map((path) => [basename(path), path]));
   return [assignTo({ ...only, handin: { ...only.handin, files } }, student, roster, rows)];
 }
 
-/** True if neither a platform nor its name says whose the one thing in a folder is. */
-function isNobodys(submission: Submission, roster: Roster, rows: readonly RowKey[]): boolean {
+/** True if the submission has no platform name and matches no student. */
+function isUnclaimed(submission: Submission, roster: Roster, rows: readonly RowKey[]): boolean {
   const [own] = matchClass([submission], roster).identities.values();
   const isKnown = rows.some(({ name }) => name === submission.name) || (own?.entries.length ?? 0) > 0;
   return submission.platform === undefined && !isKnown;
 }
 
 /**
- * A submission that was named alone, as that of the student whom the teacher names: `lockstep grade fixed.zip --student
- * jdoe`. Unchanged where it is theirs anyway, and where the student is not known.
+ * Assigns a submission to the student whom the teacher names, as in `lockstep grade fixed.zip --student jdoe`.
+ * Returns it unchanged if it is already theirs or the student is unknown.
  *
- * @param rows of an earlier grading, whose name for the student it keeps.
+ * @param rows the rows of an earlier grading. The submission takes the name of the student's row.
  */
 function assignTo(
   submission: Submission,
@@ -96,7 +96,7 @@ function assignTo(
       (text) => text !== undefined && (plainKey(text) === key || text === entry?.id),
     ),
   );
-  // Of a group, all who are in its row stay there.
+  // A correction from one member counts for the whole group.
   const students = row?.students ?? (entry === undefined ? undefined : [personOf(entry)]);
   const name = row?.name ?? entry?.id;
   if (name === undefined) return submission;

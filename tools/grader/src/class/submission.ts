@@ -2,39 +2,39 @@ import type { Sources } from '@lockstep/test-harness/load';
 import type { Handin } from '@lockstep/test-harness/runner';
 import type { ExportName } from './export-names.ts';
 
-/** A student, as far as is known. */
+/** A student. */
 export interface Person {
-  /** The number or name by which the course knows them. */
+  /** The number or login that the course uses for the student. */
   readonly id: string;
   readonly name?: string;
   readonly email?: string;
 }
 
-/** Something to be graded. */
+/** The work of one student or group. */
 export interface Submission {
-  /** Unique in the class: the student's id, the folder's name, or its path where two have the same name. */
+  /** Unique in the class: the student's id or the folder's name. If two are the same, their paths are used. */
   readonly name: string;
   readonly handin: Handin;
   /** Sources to grade instead of reading `handin`: a correction merged with the student's other files. */
   readonly sources?: Sources;
-  /** The students whose it is; empty when only the name says it, several for a group. */
+  /** The student, or the members of a group. Empty if no platform identifies them. */
   readonly students: readonly Person[];
-  /** When it was handed in, ISO 8601, if the export says so. */
+  /** When it was handed in, in ISO 8601, if the export has a time. */
   readonly handedInAt?: string;
   /** The end of an extension that the platform granted, in ISO 8601. */
   readonly extendedTo?: string;
-  /** The platform marked it as late, without a time. */
+  /** The platform marked it as late but gave no time. */
   readonly isMarkedLate?: true;
-  /** Why it can't be graded as it is, in a sentence. */
+  /** A sentence that explains why it can't be graded. */
   readonly problem?: string;
-  /** The platform whose export it comes from. */
+  /** The platform that exported it. */
   readonly platform?: ExportName['platform'];
-  /** The platform's name for it, or for its first file; ends with `/` for a folder. */
+  /** The platform's name for the submission or its first file. A folder's name ends with `/`. */
   readonly exportName?: string;
   /** Names of the files in the class folder that belong to no submission. The whole class shares one list. */
   readonly strays?: readonly string[];
-  /** The submission itself was named, not a class that it is in. */
+  /** The teacher named this submission directly, not its class folder. */
   readonly isNamedAlone?: true;
-  /** Notes for the teacher, in sentences. */
+  /** Notes for the teacher. */
   readonly notes?: readonly string[];
 }

@@ -20,16 +20,16 @@ export interface ClassList {
   readonly labs: readonly LabInfo[];
 }
 
-/** Thrown when there is nothing to grade; the message is one sentence for the user. */
+/** Thrown when there is nothing to grade. The message is meant for the user. */
 export class NothingToGrade extends Error {
   override readonly name = 'NothingToGrade';
 }
 
 /**
- * Finds the submissions that these paths name. An archive is one. A folder that holds an entry file of a lab is one;
- * otherwise each folder and each archive in it is, and the names that learning platforms give them are read.
+ * Finds the submissions at these paths. An archive is one submission, and so is a folder with a lab's entry file. Any
+ * other folder is a class, with one submission per student.
  *
- * @param chosen the labs to grade; `undefined`: those of which any submission has an entry file.
+ * @param chosen the labs to grade. By default, every lab whose entry file is in some submission.
  * @throws {@link NothingToGrade}
  */
 export async function findSubmissions(
@@ -44,7 +44,7 @@ export async function findSubmissions(
   if (graded.length === 0 || submissions.length === 0) {
     const entries = wanted.map(({ entry }) => entry).join(' or ');
     throw new NothingToGrade(
-      `There is no submission in ${paths.join(', ')}: no folder or archive there holds ${entries}.`,
+      `There is no submission in ${paths.join(', ')}: no folder or archive there contains ${entries}.`,
     );
   }
   return { submissions, labs: graded };
@@ -72,12 +72,12 @@ function submissionsIn(path: string, labs: readonly LabInfo[]): Submission[] {
     const platform = platformOfArchive(absolute);
     if (platform === undefined) return [alone(absolute)];
     throw new NothingToGrade(
-      `${path} holds a whole class, as ${platform} exports it: unpack it, and name the folder.`,
+      `${path} is a whole class exported from ${platform}. Unpack it and grade the folder.`,
     );
   }
   if (stats.isFile() && /\.m?ts$/i.test(path)) return [singleFile(absolute, labs)];
   if (!stats.isDirectory()) {
-    throw new NothingToGrade(`${path} is neither a folder nor an archive: name what the submission is in.`);
+    throw new NothingToGrade(`${path} isn't a folder, a TypeScript file, or a zip or tar archive.`);
   }
   if (labs.some((lab) => holdsWork(absolute, lab)) || readAutograder(absolute) !== undefined)
     return [alone(absolute)];
@@ -85,7 +85,7 @@ function submissionsIn(path: string, labs: readonly LabInfo[]): Submission[] {
   return new ClassFolder(classWithin(absolute, labs), labs).submissions();
 }
 
-/** The work that a single file belongs to: what its student has in the class's folder, or what the file imports. */
+/** Completes a single file with the files that it imports and the student's other files in that folder. */
 function singleFile(path: string, labs: readonly LabInfo[]): Submission {
   const folder = dirname(path);
   const isEntry = labs.some(({ entry }) => entry.toLowerCase() === basename(path).toLowerCase());
@@ -111,19 +111,19 @@ function holdsWork(folder: string, { entry, id }: LabInfo): boolean {
   );
 }
 
-/** True if a platform has made this folder for one student, wherever in it the work may lie. */
+/** True if a platform made this folder for one student. */
 function isOfOneStudent(folder: string): boolean {
   const own = basename(folder);
   const platform = readExportNames([own]).get(own)?.platform;
   if (platform !== 'Canvas') return platform === 'Moodle' || readGradescope(dirname(folder)).has(own);
-  // Canvas makes archives, which were unpacked by hand. A class's folder may have numbers in its name, too.
+  // A folder with a Canvas name is an unpacked archive, or else a class folder with numbers in its name.
   const [only, ...others] = classItems(folder);
   return only !== undefined && others.length === 0 && only.known === undefined;
 }
 
 /**
- * The class's own folder: teachers keep it in another one, beside its lists, and Gradescope packs its export in one.
- * A folder that might as well be the work of one student has to be named.
+ * Finds the class folder inside a wrapper. Teachers keep it next to their lists, and Gradescope wraps its export in a
+ * folder. If the inner folder could also be one student's work, the teacher has to name it.
  */
 function classWithin(folder: string, labs: readonly LabInfo[]): string {
   const items = classItems(folder);
@@ -138,12 +138,13 @@ function classWithin(folder: string, labs: readonly LabInfo[]): string {
     item.isDirectory() ? holdsWork(join(inner, item.name), lab) : ARCHIVE_NAME.test(item.name);
   if (labs.every((lab) => within.filter((item) => isWork(item, lab)).length < 2)) return folder;
   throw new NothingToGrade(
-    `${relative(process.cwd(), folder) || '.'} holds but one folder, with several submissions in it: ` +
-      `name ${relative(process.cwd(), inner)} if that is the class, or leave the one that counts.`,
+    `${relative(process.cwd(), folder) || '.'} contains a single folder with several submissions. If ` +
+      `that is the class, grade ${relative(process.cwd(), inner)}. Otherwise delete all but the right ` +
+      'submission.',
   );
 }
 
-/** A submission that was named itself; what a platform says of it holds all the same. */
+/** Describes a submission that the teacher named directly. Its platform name and metadata still apply. */
 function alone(path: string, work = path): Submission {
   const own = basename(path);
   const exported = readExportNames([own]).get(own);
@@ -168,7 +169,7 @@ function nameOf({ person }: ExportName): Pick<Person, 'name'> {
   return person === undefined ? {} : { name: person };
 }
 
-/** Makes names unique, and puts the class in their order. */
+/** Makes the names unique and sorts by name. */
 function named(submissions: readonly Submission[]): Submission[] {
   const distinct = [...new Map(submissions.map((one) => [keyOf(one), one])).values()];
   const counts = new Map<string, number>();
@@ -184,7 +185,7 @@ function named(submissions: readonly Submission[]): Submission[] {
     .sort(byName);
 }
 
-/** The identity of a submission: a folder that is named twice is one. */
+/** Identifies a submission by its paths, so a folder that is named twice is graded once. */
 function keyOf({ handin: { path, files } }: Submission): string {
   return [path, ...(files?.values() ?? [])].join('\n');
 }

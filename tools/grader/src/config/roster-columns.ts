@@ -1,12 +1,12 @@
 import { plainHeader } from './tables.ts';
 
 /*
- * Headers of the lists that Canvas, Moodle, Gradescope, GitHub Classroom and Classroom 50 export, and of those that
- * people keep themselves. The first that a file has counts. How they are spelled does not matter: `Handed in`,
- * `handedIn` and `handed_in` are one.
+ * Column headers used by Canvas, Moodle, Gradescope, GitHub Classroom, Classroom 50 and teachers' own lists. The
+ * first header that a file has wins. Case and punctuation don't matter: `Handed in`, `handedIn` and `handed_in` are
+ * the same.
  */
 
-/** Headers from a text that has commas between them. */
+/** Splits a comma-separated list of headers. */
 function headers(text: string): readonly string[] {
   return text.split(',').map((header) => header.trim());
 }
@@ -36,7 +36,7 @@ export const HANDED_IN = headers(`
   ultima modifica (consegna), última atualização (submissão), laatst gewijzigd (inzending),
   senast modifierat (inlämning)
 `);
-/** Days, or the student's own due date. */
+/** These columns hold a number of days or the student's own due date. */
 export const EXTRA_DAYS = headers(`
   extra days, extension, extension days, late days granted, extended due date
 `);
@@ -46,15 +46,15 @@ export const GROUP = headers(`
   group, group name, team, team name, groups, gruppe, grupo, groupe, grup, gruppo, groep, grupp
 `);
 export const ROLE = headers('role');
-/** Moodle says here until when an extension was granted. */
+/** Moodle also puts the end of an extension in this column. */
 export const STATUS = headers('status, submission status, submitted, estado, statut, estat, stato, 状态');
-/** The names of repositories end with it. */
+/** Repository names end with this account. */
 export const GITHUB = headers('github username, github, github account, github handle, username');
 export const REPOSITORY = headers('student repository name, student repository url, review, review url');
-/** Classroom 50 has the same for all who handed in together. */
+/** In Classroom 50, teammates have the same tag. */
 export const SUBMISSION_TAG = headers('submission tag');
 
-/** The headers under which the worksheet of Moodle has the points. */
+/** Headers of the points column in Moodle's worksheet. */
 export const GRADE = headers(
   'grade, bewertung, note, calificación, qualificació, nota, avaliação, valutazione, cijfer, beoordeling, betyg',
 );
@@ -63,11 +63,11 @@ export const MAXIMUM = headers(`
   qualificació màxima, nota máxima, valutazione massima, maximaal cijfer, maxbetyg
 `);
 
-/** How Moodle begins the number of a student: `Participant 123`, `Teilnehmer/in123`. */
+/** Matches Moodle's student ids: `Participant 123`, `Teilnehmer/in123`. */
 export const PARTICIPANT =
   /^(?:participant|teilnehmer\/in|participante|partecipante|deelnemer|deltagare|участник|参与人|[\p{L}/]+(?= )) ?(\d+)$/iu;
 
-/** All headers that a roster may have, to tell its header from a title above it. */
+/** All known roster headers. They distinguish the header line from a title above it. */
 export const ROSTER_HEADERS = [
   ID,
   EMAIL,
@@ -84,7 +84,7 @@ export const ROSTER_HEADERS = [
   SUBMISSION_TAG,
 ].flat();
 
-/** The file's own header for one of these; `undefined` when it has none. */
+/** Returns the file's spelling of the first of these headers that it has. */
 export function headerFor(own: readonly string[], usual: readonly string[]): string | undefined {
   const plain = own.map(plainHeader);
   const at = usual.map((name) => plain.indexOf(plainHeader(name))).find((i) => i !== -1);

@@ -5,42 +5,42 @@ import type { RosterColumns } from './schema.ts';
 import { BadGrading } from './bad-grading.ts';
 import { parseAmount, plainKey, plainNumber, readTable, type Table, type TableRow } from './tables.ts';
 
-/** A student of the class, as the course's own list has them. */
+/** A student on the class list. */
 export interface RosterEntry extends Person {
-  /** All by which a submission may name them, in lower case: numbers, logins, addresses, the name. */
+  /** The ids, logins, emails and name that a submission may use for the student, in lowercase. */
   readonly keys: ReadonlySet<string>;
-  /** When the work was handed in, as it was written. */
+  /** When the work was handed in, exactly as the list has it. */
   readonly handedIn?: string;
   readonly extraDays?: number;
-  /** The student's own due date, as it was written. */
+  /** The student's own due date, exactly as the list has it. */
   readonly extendedTo?: string;
   /** The group or team that hands in together. */
   readonly group?: string;
   /** The name of the repository that the student works in. */
   readonly repository?: string;
-  /** The platform's name for the submission; those who handed in together have the same. */
+  /** The platform's tag for the submission. Teammates have the same tag. */
   readonly submissionTag?: string;
   /** The submission's status, as the list words it. */
   readonly status?: string;
   /** A teacher entered a score for the student in Classroom 50. */
   readonly hasTypedScore?: true;
-  /** The account with which names of repositories end, in lower case. */
+  /** The GitHub account, in lowercase. Repository names end with it. */
   readonly github?: string;
-  /** The student's rows in the list: those under the header, from 0. */
+  /** The indexes of the student's rows, counted from 0 below the header. */
   readonly rows: readonly number[];
 }
 
-/** The class. */
+/** The students of a class. */
 export type Roster = readonly RosterEntry[];
 
-/** A class list, with what was not taken from it. */
+/** A parsed class list. */
 export interface ReadRoster {
   readonly roster: Roster;
-  /** For the teacher, in sentences. */
+  /** Notes for the teacher about skipped columns, skipped rows and conflicts. */
   readonly notes: readonly string[];
 }
 
-/** The roles of people on a course's list who are no students. */
+/** Roles that mark a row as staff. */
 const STAFF =
   /^(instructor|teacher|professor|ta|hta|teaching assistant|head ta|reader|grader|designer|observer)$/i;
 
@@ -52,7 +52,11 @@ export function readRoster(file: string, columns: RosterColumns = {}, encoding?:
   const notes = unusedColumns(file, table, at);
   const entries = new Map<string, RosterEntry>();
   const left: string[] = [];
-  for (const [i, row] of datesTold(table.rows, [at.handedIn, at.extraDays, at.extendedTo]).entries()) {
+  for (const [i, row] of withResolvedDates(table.rows, [
+    at.handedIn,
+    at.extraDays,
+    at.extendedTo,
+  ]).entries()) {
     const where = `${file}, line ${table.lines[i] ?? i + 2}`;
     const name = nameOf(row, at);
     if (isNoStudent(row, name, at)) {
@@ -70,24 +74,24 @@ export function readRoster(file: string, columns: RosterColumns = {}, encoding?:
     if (before !== undefined) notes.push(...conflicts(where, before, entry));
     entries.set(key, before === undefined ? entry : merged(where, before, entry));
   }
-  // With an empty list, no student would be missed, and nothing be late.
+  // An empty roster would silently turn off the checks for missing and late work.
   if (entries.size === 0)
     throw new BadGrading(
-      `${file} has no student under its header (${table.titles.join(', ')})` +
-        `${left.length > 0 ? `; not taken for students: ${left.join(', ')}` : ''}.`,
+      `${file} has no students under its header ` +
+        `(${table.titles.join(', ')})${left.length > 0 ? `; skipped as non-students: ${left.join(', ')}` : ''}.`,
     );
-  if (left.length > 0) notes.push(`${file}: not taken for students: ${left.join(', ')}.`);
+  if (left.length > 0) notes.push(`${file}: skipped as non-students: ${left.join(', ')}.`);
   return { roster: [...entries.values()], notes };
 }
 
-/** The rows with the dates of each column in one order, where some of it tell what the others mean. */
-function datesTold(rows: readonly TableRow[], columns: readonly (string | undefined)[]): TableRow[] {
-  const told = columns
+/** Resolves ambiguous dates, using the other dates in the same column. */
+function withResolvedDates(rows: readonly TableRow[], columns: readonly (string | undefined)[]): TableRow[] {
+  const resolved = columns
     .filter((header) => header !== undefined)
     .map((header) => [header, withPlainDates(rows.map((row) => cell(row, header)))] as const);
   return rows.map((row, i) => ({
     ...row,
-    ...Object.fromEntries(told.map(([header, dates]) => [header, dates[i] ?? ''])),
+    ...Object.fromEntries(resolved.map(([header, dates]) => [header, dates[i] ?? ''])),
   }));
 }
 
@@ -117,13 +121,13 @@ function placesIn(file: string, { headers }: Table, columns: RosterColumns): Pla
     if (found !== undefined) return found;
     throw new BadGrading(`${file} has no column "${own}"; it has ${headers.join(', ')}.`);
   };
-  // Beside a name, `student` is what our own lists call the id.
+  // If there is a `name` column, `student` holds the id, as in our own lists.
   const student = usual.headerFor(headers, ['name']) === undefined ? undefined : find(['student']);
   const [id = student, email] = [find(usual.ID, columns.id), find(usual.EMAIL, columns.email)];
   if (id === undefined && email === undefined) {
     throw new BadGrading(
-      `${file} has no column that could be an id; it has ${headers.join(', ') || 'no header'}. ` +
-        'Its first line has to name the columns, and grading.yaml can say under roster: columns: id which it is.',
+      `${file} has no id column; it has ${headers.join(', ') || 'no header'}. Add a header line, or name ` +
+        'the id column in grading.yaml under roster: columns: id.',
     );
   }
   const isKey = (header: string): boolean =>
@@ -147,17 +151,17 @@ function placesIn(file: string, { headers }: Table, columns: RosterColumns): Pla
   };
 }
 
-/** A column that means something to its teacher and nothing to us is better named than passed over. */
+/** Reports unused columns, because the teacher may expect them to have an effect. */
 function unusedColumns(file: string, { headers, titles }: Table, { keys, ...places }: Places): string[] {
   const used = new Set([...keys, ...Object.values(places)]);
   const unused = headers.filter((header, i) => titles[i] !== '' && !used.has(header));
-  return unused.length === 0 ? [] : [`${file}: columns that are not used: ${unused.join(', ')}.`];
+  return unused.length === 0 ? [] : [`${file}: unused columns: ${unused.join(', ')}.`];
 }
 
 /** The login of Canvas's test student. */
 const TEST_LOGIN = /^[0-9a-f]{40}$/;
 
-/** The words that spreadsheets have under their columns. */
+/** Labels of the summary rows that people add to spreadsheets. */
 const SUM = /^(total|sum|average|mean|median|summe|gesamt|durchschnitt|mittelwert):?$/i;
 
 function isNoStudent(row: TableRow, name: string, { role, keys }: Places): boolean {
@@ -165,13 +169,13 @@ function isNoStudent(row: TableRow, name: string, { role, keys }: Places): boole
   if (STAFF.test(cell(row, role))) return true;
   const isTest = /^(student, test|test student)$/i.test(name) || ids.some((id) => TEST_LOGIN.test(id));
   const isSum = ids.some((id) => SUM.test(id)) || SUM.test(name);
-  // A row without a letter or digit is a line that was drawn by hand.
+  // A row without letters or digits is a hand-drawn divider.
   return isTest || isSum || ids.every((id) => !/[\p{L}\p{N}]/u.test(id));
 }
 
 function nameOf(row: TableRow, { name, first, last }: Places): string {
   const [whole, given] = [cell(row, name), cell(row, first)];
-  // Beside first names alone, `Name` is the last name, unless the first is in it.
+  // Next to a first-name column, `Name` is the last name, unless it contains the first name.
   const words = new Set(plainKey(whole).split(/[\s,]+/));
   const hasFirst = plainKey(given)
     .split(/\s+/)
@@ -183,12 +187,12 @@ function nameOf(row: TableRow, { name, first, last }: Places): string {
 function entryOf(where: string, row: TableRow, at: Places, index: number): RosterEntry | undefined {
   const [name, email] = [nameOf(row, at), cell(row, at.email)];
   const ids = at.keys.map((header) => plainNumber(cell(row, header)));
-  // Gradescope and GitHub leave the first of them empty where they do not know it.
+  // Gradescope and GitHub leave the first id column empty if they don't know the id.
   const id = plainNumber(cell(row, at.id)) || email || ids.find((one) => one !== '');
   if (id === undefined || id === '') return undefined;
   const rounded = ids.find((one) => /^\d([.,]\d+)?E\+\d+$/i.test(one));
   if (rounded !== undefined)
-    throw new BadGrading(`${where}: a spreadsheet has rounded "${rounded}"; export the list anew.`);
+    throw new BadGrading(`${where}: a spreadsheet has rounded the id "${rounded}". Export the list again.`);
   const [group, github] = [plainNumber(cell(row, at.group)), cell(row, at.github)];
   const [repository, submissionTag] = [repositoryOf(row, at), cell(row, at.submissionTag)];
   const [status = ''] = cell(row, at.status).split(' - ');
@@ -215,10 +219,10 @@ function entryOf(where: string, row: TableRow, at: Places, index: number): Roste
 /** Classroom 50 adds a row with this tag when a teacher types a score. Its time is when the teacher typed it. */
 const TYPED_SCORE = 'submit/manual-';
 
-/** Moodle's words for those who cannot hand in as a team. */
+/** Moodle's group labels for students who can't hand in as a team. */
 const NO_GROUP = /^(not a member of any group|member of more than one group)/i;
 
-/** Platforms write a dash where there is no time. */
+/** Placeholders for "no time", such as the dash that platforms write. */
 const NO_TIME = /^(?:[-–—]|no|none|n\/a)?$/i;
 
 function timesOf(
@@ -231,7 +235,7 @@ function timesOf(
   const isDate = /\d{4}/.test(extra);
   const extraDays = NO_TIME.test(extra) || isDate ? 0 : parseAmount(extra.replace(/ days?$/i, ''));
   if (extraDays === undefined || extraDays < 0)
-    throw new BadGrading(`${where}: "${extra}" is no number of extra days.`);
+    throw new BadGrading(`${where}: "${extra}" isn't a number of extra days.`);
   const extendedTo = isDate ? extra : extensionIn(cell(row, at.status));
   return {
     ...(NO_TIME.test(handedIn) ? {} : { handedIn }),
@@ -240,20 +244,20 @@ function timesOf(
   };
 }
 
-/** `Submitted for grading - Extension granted until: Monday, 5 October 2026, 11:59 PM`, in any language. */
+/** Finds the date in `Submitted - Extension granted until: Monday, 5 October 2026, 11:59 PM`, in any language. */
 function extensionIn(status: string): string | undefined {
   return status.split(' - ').find((part) => parseMoment(part, 'Z') !== undefined);
 }
 
-/** The repository's name, which Classroom 50 gives in an address alone. */
+/** Returns the repository's name. Classroom 50 gives it only as part of a URL. */
 function repositoryOf(row: TableRow, { repository }: Places): string {
   const text = cell(row, repository);
   return /^https?:\/\/[^/]+\/[^/]+\/([^/]+)/.exec(text)?.[1] ?? text.split('/').at(-1) ?? '';
 }
 
 /**
- * Merges two lines of one student, who may have two sections, submissions or extensions. The latest submission counts,
- * and the extension on the later line.
+ * Merges two lines of one student, who may have two sections, submissions or extensions. It keeps the latest
+ * submission and the extension on the later line.
  */
 function merged(where: string, one: RosterEntry, other: RosterEntry): RosterEntry {
   if (one.name !== undefined && other.name !== undefined && one.name !== other.name)
@@ -275,7 +279,7 @@ function extensionOf({ extraDays, extendedTo }: RosterEntry): string | undefined
   return extendedTo ?? extraDays?.toString();
 }
 
-/** Notes for the teacher if two lines of one student disagree. */
+/** Warns the teacher if two lines of one student disagree. */
 function conflicts(where: string, one: RosterEntry, other: RosterEntry): string[] {
   const differ = (a: string | undefined, b: string | undefined): boolean =>
     a !== undefined && b !== undefined && a !== b;
@@ -283,7 +287,7 @@ function conflicts(where: string, one: RosterEntry, other: RosterEntry): string[
   const notes: string[] = [];
   if (differ(first, second))
     notes.push(`${where}: ${one.id} has two extensions (${first}, then ${second}). The later line counts.`);
-  // Classroom 50 lists every submission, so there it is nothing to point out.
+  // Classroom 50 lists every submission, so several times are normal there.
   if (differ(one.handedIn, other.handedIn) && other.submissionTag === undefined)
     notes.push(`${where}: ${one.id} has two submission times. The later time counts.`);
   if (differ(one.group, other.group))
@@ -292,15 +296,15 @@ function conflicts(where: string, one: RosterEntry, other: RosterEntry): string[
 }
 
 /**
- * The roster, with what a further list says of its students: times, extensions, groups. They are found by their numbers
- * and addresses, as two of them may have one name.
+ * Adds the times, extensions and groups of another list to the roster. Students are matched by id and email, because
+ * two may share a name.
  *
- * @param isClass whether others in the list are students of the class, too.
+ * @param isClass also add the students who are only in the other list.
  */
 export function withList(roster: Roster, list: Roster, isClass: boolean): Roster {
   const all = new Map(roster.map((entry) => [entry, entry]));
   for (const further of list) {
-    const { id: _, name, email, rows: __, keys, ...told } = further;
+    const { id: _, name, email, rows: __, keys, ...details } = further;
     const own = findInRoster(
       roster,
       [...keys].filter((key) => key !== plainKey(name ?? '')),
@@ -308,13 +312,13 @@ export function withList(roster: Roster, list: Roster, isClass: boolean): Roster
     const entry = own === undefined ? undefined : all.get(own);
     if (own !== undefined && entry !== undefined) {
       const person = { ...(name === undefined ? {} : { name }), ...(email === undefined ? {} : { email }) };
-      all.set(own, { ...person, ...entry, ...told, keys: new Set([...entry.keys, ...keys]) });
+      all.set(own, { ...person, ...entry, ...details, keys: new Set([...entry.keys, ...keys]) });
     } else if (isClass) all.set(further, further);
   }
   return [...all.values()];
 }
 
-/** The exports of Moodle have only the number of `Participant 12345`. */
+/** Moodle's file names contain only the number from `Participant 12345`. */
 function namesFor(key: string): string[] {
   const text = plainKey(key);
   if (text === '') return [];
@@ -326,16 +330,16 @@ function cell(row: TableRow, header: string | undefined): string {
   return header === undefined ? '' : (row[header] ?? '');
 }
 
-/** The student whom one of these names, numbers or addresses means, if it is one alone. */
+/** Returns the student who has one of these names, ids or emails, if the match is unique. */
 export function findInRoster(roster: Roster, names: readonly string[]): RosterEntry | undefined {
   for (const name of names) {
     const key = plainKey(name);
     const found = roster.filter(({ keys }) => keys.has(key));
-    // A platform's number may be another student's in the list of the university: the list's own id goes first.
+    // One student's platform id may be another's university id. The list's main id column wins.
     const [only, ...others] = found.length > 1 ? found.filter(({ id }) => plainKey(id) === key) : found;
     if (only !== undefined && others.length === 0) return only;
   }
-  // A spreadsheet takes the zeros away with which a number begins.
+  // Spreadsheets drop leading zeros.
   const plain = (key: string): string => (/^0*\d+$/.test(key) ? key.replace(/^0+(?=\d)/, '') : '');
   for (const number of names.map(plain).filter((one) => one !== '')) {
     const [only, ...others] = roster.filter(({ keys }) => [...keys].some((key) => plain(key) === number));

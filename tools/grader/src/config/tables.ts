@@ -3,38 +3,38 @@ import { parse } from 'csv-parse/sync';
 import { readFileSync } from 'node:fs';
 import { BadGrading } from './bad-grading.ts';
 
-/** A row of a CSV file, by the headers. */
+/** A row of a CSV file, keyed by header. */
 export type TableRow = Readonly<Record<string, string>>;
 
 /** A CSV file with a header line. */
 export interface Table {
-  /** The names of the cells in each row: the titles, with a number where two columns have the same. */
+  /** The keys of each row. They are the titles, with a number added to duplicates. */
   readonly headers: readonly string[];
   /** The cells of the header line. */
   readonly titles: readonly string[];
   readonly rows: readonly TableRow[];
-  /** The line of the file on which each row ends, from 1. */
+  /** The line on which each row ends, counted from 1. */
   readonly lines: readonly number[];
 }
 
-/** How {@link readTable} finds its way. */
+/** Options for {@link readTable}. */
 export interface TableOptions {
-  /** Headers that the table may have, in any spelling: the line with the most of them is the header. */
+  /** Expected headers, in any spelling. The line with the most of them is the header line. */
   readonly known?: readonly string[];
-  /** The encoding of a file that is not in Unicode. */
+  /** The file's encoding, if it isn't Unicode. */
   readonly encoding?: string | undefined;
 }
 
-/** A title and a few notes may stand above the header, but not pages of them. */
+/** How many lines to search for the header. A title or a few notes may come before it. */
 const TITLE_LINES = 12;
 
 /**
- * Reads a CSV file as spreadsheets and platforms save it: with commas, semicolons, tabs or bars, any line ends, a title
- * above the header. Throws {@link BadGrading}.
+ * Reads a CSV file with commas, semicolons, tabs or bars, any line endings, and an optional title above the header.
+ * Throws {@link BadGrading}.
  */
 export function readTable(file: string, { known = [], encoding }: TableOptions = {}): Table {
   const text = readList(file, encoding);
-  // Excel may say in a line of its own what stands between the cells.
+  // Excel may name the separator on the first line.
   const [, own] = /^sep=(.)\r?\n/.exec(text) ?? [];
   const body = own === undefined ? text : text.replace(/^.*/, '');
   const names = new Set(known.map(plainHeader));
@@ -42,7 +42,7 @@ export function readTable(file: string, { known = [], encoding }: TableOptions =
     parseWith(body, mark, names),
   );
   const best = parsed.reduce((one, other) => (other.score > one.score ? other : one));
-  if (best.error !== undefined) throw new BadGrading(`${file} cannot be read as CSV: ${best.error}.`);
+  if (best.error !== undefined) throw new BadGrading(`Can't read ${file} as CSV: ${best.error}.`);
   const [first = NO_RECORD, ...rest] = best.records.slice(best.header);
   const titles = first.cells;
   const headers = titles.map((title, i) => {
@@ -53,8 +53,8 @@ export function readTable(file: string, { known = [], encoding }: TableOptions =
     const beyond = cells.slice(headers.length).find((cell) => cell !== '');
     if (beyond !== undefined) {
       throw new BadGrading(
-        `${file}, line ${line}, has more cells than the header (${JSON.stringify(beyond.slice(0, 60))}): ` +
-          'two lines may have run into one, or a text with a separator in it needs quotes.',
+        `${file}, line ${line}, has more cells than the header (${JSON.stringify(beyond.slice(0, 60))}). ` +
+          'Check for a missing line break, or for missing quotes around a cell that contains the separator.',
       );
     }
     return Object.fromEntries(headers.map((header, i) => [header, cells[i] ?? '']));
@@ -76,16 +76,16 @@ const NO_RECORD: TableRecord = { cells: [], line: 1 };
 
 interface Parsed {
   readonly records: readonly TableRecord[];
-  /** Which record is the header. */
+  /** The index of the header record. */
   readonly header: number;
-  /** How much speaks for this delimiter. */
+  /** How well this delimiter fits the file. */
   readonly score: number;
   readonly error?: string;
 }
 
 function parseWith(text: string, delimiter: string, known: ReadonlySet<string>): Parsed {
   try {
-    // Lines that were appended may end otherwise than those before them.
+    // Appended lines may have different line endings.
     const parsed: unknown = parse(text, {
       info: true,
       delimiter,
@@ -95,7 +95,7 @@ function parseWith(text: string, delimiter: string, known: ReadonlySet<string>):
       skip_empty_lines: true,
       skip_records_with_empty_values: true,
     });
-    // Its types do not know what `info` does to the result.
+    // The library's types don't reflect the `info` option.
     const records = (parsed as { record: string[]; info: { lines: number } }[]).map(({ record, info }) => ({
       cells: record.map(plainCell),
       line: info.lines,
@@ -113,7 +113,7 @@ function knownIn(cells: readonly string[], known: ReadonlySet<string>): number {
   return cells.filter((cell) => known.has(plainHeader(cell))).length;
 }
 
-/** A cell without what cannot be seen, and without the formula by which a spreadsheet is kept from changing it. */
+/** Removes invisible characters, and the `="…"` that stops a spreadsheet from reformatting a cell. */
 function plainCell(cell: string): string {
   const text = cell
     .replace(/[\0\u200b\u200e\u200f\u2060\ufeff]/g, '')
@@ -122,7 +122,7 @@ function plainCell(cell: string): string {
   return /^="([^"]*)"$/.exec(text)?.[1] ?? text;
 }
 
-/** A header as it is compared: `Handed in`, `handedIn` and `handed_in` are one. */
+/** Normalizes a header, so that `Handed in`, `handedIn` and `handed_in` are equal. */
 export function plainHeader(header: string): string {
   return header
     .normalize()
@@ -131,8 +131,8 @@ export function plainHeader(header: string): string {
 }
 
 /**
- * A number as people write it, with a point or a comma; `undefined` when it is none, or when the comma may stand for
- * thousands.
+ * Parses a number with a decimal point or comma. Returns `undefined` if it is invalid, or if the comma could be a
+ * thousands separator.
  */
 export function parseAmount(text: string): number | undefined {
   const plain = text.normalize('NFKC');
@@ -141,7 +141,7 @@ export function parseAmount(text: string): number | undefined {
   return Number(plain.replace(',', '.'));
 }
 
-/** A name, number or address as it is compared: in any case, with any apostrophe; `Doe, Jane` is `jane doe`. */
+/** Normalizes case, width and apostrophes in a name, id or email. `Doe, Jane` becomes `jane doe`. */
 export function plainKey(key: string): string {
   return key
     .normalize()
@@ -151,18 +151,18 @@ export function plainKey(key: string): string {
     .replace(/^([^,]+), *([^,]+)$/, '$2 $1');
 }
 
-/** Reads a file of the teacher's, as text in Unicode or in a code page that can be told. Throws {@link BadGrading}. */
+/** Reads a text file in Unicode or a detectable code page. Throws {@link BadGrading}. */
 export function readText(file: string): string {
   return decoded(file, undefined, '').replace(/\r\n?/g, '\n');
 }
 
-/** Reads one of the class's lists, whose encoding `grading.yaml` may name. */
+/** Reads a class list, using the encoding from `grading.yaml` if there is one. */
 function readList(file: string, encoding: string | undefined): string {
   const remedy = ', or name its encoding in grading.yaml, such as `encoding: windows-1252`';
   return decoded(file, encoding, remedy);
 }
 
-/** How files of spreadsheet programs begin: archives, and what they were before. */
+/** The first bytes of zip-based spreadsheets (.xlsx, .ods) and of the older .xls. */
 const SPREADSHEET = [
   [0x50, 0x4b, 0x03, 0x04],
   [0xd0, 0xcf, 0x11, 0xe0],
@@ -171,13 +171,15 @@ const SPREADSHEET = [
 function decoded(file: string, encoding: string | undefined, remedy: string): string {
   const bytes = readBytes(file);
   if (SPREADSHEET.some((start) => start.every((byte, i) => bytes[i] === byte)))
-    throw new BadGrading(`${file} is no text, but perhaps a spreadsheet: save it there as "CSV UTF-8".`);
+    throw new BadGrading(
+      `${file} looks like a spreadsheet, not a text file. Open it and save it as "CSV UTF-8".`,
+    );
   const result = decodeText(bytes, encoding);
   if (result.ok) return result.text;
   throw new BadGrading(`${file}, line ${result.line}, ${result.reason}${remedy}.`);
 }
 
-/** Reads a file of the teacher's. Throws {@link BadGrading}. */
+/** Reads one of the teacher's files. Throws {@link BadGrading}. */
 export function readBytes(file: string): Buffer {
   try {
     return readFileSync(file);
@@ -189,7 +191,7 @@ export function readBytes(file: string): Buffer {
   }
 }
 
-/** A student's number, without the decimals that a program has given it: `1001.0`. */
+/** Removes the decimals that some programs add to an id, as in `1001.0`. */
 export function plainNumber(text: string): string {
   return /^\d+\.0+$/.test(text) ? text.replace(/\..*$/, '') : text;
 }

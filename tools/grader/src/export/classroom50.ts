@@ -4,10 +4,10 @@ import type { Results } from '../results.ts';
 import type { Exported, ExportInput } from './export-input.ts';
 import { explain, onlyRow, refuseUngraded, reportedTests } from './one-row.ts';
 
-/** Points are whole numbers there: a hundred for each of ours where there may be parts of them. */
+/** Classroom 50 takes only integers, so points that may be fractional are multiplied by this. */
 const PARTS = 100;
 
-/** The names under which the runner of Classroom 50 describes a submission. */
+/** The environment variables in which the Classroom 50 runner describes a submission. */
 const IDENTITY = {
   classroom: 'CLASSROOM',
   assignment: 'ASSIGNMENT',
@@ -16,7 +16,7 @@ const IDENTITY = {
   release: 'RELEASE_URL',
 } as const;
 
-/** One submission's results as Classroom 50 takes them (`classroom50/result/v1`). */
+/** Formats one submission's results for Classroom 50 (`classroom50/result/v1`). */
 export function toClassroom50(input: ExportInput): Exported {
   const { results, env } = input;
   const row = onlyRow(input, 'Classroom 50');
@@ -24,18 +24,19 @@ export function toClassroom50(input: ExportInput): Exported {
   const missing = Object.values(IDENTITY).filter((name) => (env[name] ?? '') === '');
   if (missing.length > 0) {
     throw new BadGrading(
-      `Classroom 50 says in the environment whose submission it is; ${missing.join(', ')} is not set.`,
+      "Classroom 50 identifies the submission through environment variables. These aren't set: " +
+        `${missing.join(', ')}.`,
     );
   }
   const scale = hasWholePoints(results) ? 1 : PARTS;
   const whole = (points: number): number => Math.round(points * scale);
-  /** Points that were given by hand may be more than there are; such a result would be refused whole. */
+  /** An override can exceed the maximum, and Classroom 50 would reject the whole result. */
   const score = (points: number, possible: number): object => ({
     score: Math.min(whole(points), whole(possible)),
     'max-score': whole(possible),
   });
   const datetime = env['SUBMITTED_AT'] ?? row.handedInAt ?? new Date().toISOString();
-  // Runners of before have other names for these two.
+  // Older runners use USERNAME and MODE.
   const owner = env['OWNER'] ?? env['USERNAME'];
   const content = toJson({
     schema: 'classroom50/result/v1',
@@ -57,10 +58,10 @@ export function toClassroom50(input: ExportInput): Exported {
   });
   const notes = [
     ...(owner === undefined
-      ? ['Neither OWNER nor USERNAME is set: Classroom 50 takes this result from its own runner alone.']
+      ? ['Neither OWNER nor USERNAME is set. Classroom 50 accepts this result only from its own runner.']
       : []),
     ...(row.points > row.possible
-      ? [`Classroom 50 takes no more than all points: ${row.points} became ${row.possible}.`]
+      ? [`Classroom 50 doesn't allow extra credit, so ${row.points} points became ${row.possible}.`]
       : []),
   ];
   return { content, notes };

@@ -4,7 +4,7 @@ import type { SubmissionResult } from '../results.ts';
 import type { ExportInput } from './export-input.ts';
 import { explain, reportedTests, type ReportedTest } from './one-row.ts';
 
-/** All results as a report in the Common Test Report Format: a suite a submission and lab. */
+/** Formats results in the Common Test Report Format, with one suite per submission and lab. */
 export function toCtrf({ results, times }: ExportInput): string {
   const tests = results.submissions.flatMap((row) =>
     reportedTests(results, row).map((test) => testOf(row, test)),
@@ -32,7 +32,7 @@ export function toCtrf({ results, times }: ExportInput): string {
   });
 }
 
-/** The outcome of a test, in the words of report formats. */
+/** Maps a test's result to the status that report formats use. */
 export function outcomeOf(
   { result }: ReportedTest,
   { status }: SubmissionResult,

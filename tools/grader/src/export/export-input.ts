@@ -5,16 +5,16 @@ import type { Results, Times } from '../results.ts';
 export interface ExportInput {
   readonly results: Results;
   readonly times?: Times | undefined;
-  /** The platform's own list of the class, which comes back with the points in it. */
+  /** The path of the gradebook that was downloaded from the platform. */
   readonly roster?: string;
-  /** The column that the points go into, where the list does not leave only one. */
+  /** The column that gets the points. Required if the gradebook has several assignments. */
   readonly column?: string;
   /** Export only these labs, or `['all']` for the total. By default, a gradebook's column decides. */
   readonly labs?: readonly string[];
   /** `results` holds some students of a larger class. */
   readonly isExcerpt?: boolean;
   readonly encoding?: string;
-  /** The language of students' pages, where that is not English. */
+  /** The language of the students' pages. The default is English. */
   readonly speech?: PageSpeech;
   readonly env: Readonly<Record<string, string | undefined>>;
 }
@@ -22,16 +22,16 @@ export interface ExportInput {
 /** The effect of importing the file on one student's points. */
 export interface GradebookChange {
   readonly student: string;
-  /** As the platform has them; empty where it has none. */
+  /** The points in the gradebook, or an empty string. */
   readonly before: string;
-  /** Absent where they stay as they are. */
+  /** The new points. Absent if the cell is left unchanged. */
   readonly after?: string;
 }
 
-/** A file for another program, with notes for its reader. */
+/** An exported file, with notes for the teacher. */
 export interface Exported {
   readonly content: string | Uint8Array;
   readonly notes: readonly string[];
-  /** The changes, if a platform takes the file back: all students who have points here, in the order of its list. */
+  /** For a platform's gradebook, the old and new points of each student, in the gradebook's order. */
   readonly changes?: readonly GradebookChange[];
 }

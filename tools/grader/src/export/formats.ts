@@ -10,7 +10,7 @@ import { selectLabs } from './select-labs.ts';
 import { toStudentPages } from './student-pages.tsx';
 
 interface Format {
-  /** Its purpose, in a few words. */
+  /** A short description for the list of formats. */
   readonly about: string;
   readonly write: (input: ExportInput) => Exported;
 }
@@ -19,23 +19,23 @@ const plain = (write: (input: ExportInput) => string | Uint8Array): Format['writ
   return (input) => ({ content: write(input), notes: [] });
 };
 
-/** All formats, by the names that the command line has for them. */
+/** All formats, keyed by their names on the command line. */
 export const EXPORT_FORMATS = {
   csv: { about: 'a gradebook for any spreadsheet', write: plain(toGradebookCsv) },
-  canvas: { about: 'the gradebook of Canvas (--roster), to import there', write: fillCanvasGradebook },
+  canvas: { about: 'your Canvas gradebook (--roster) with the points filled in', write: fillCanvasGradebook },
   moodle: {
-    about: 'the grading worksheet of Moodle (--roster), to upload there',
+    about: 'your Moodle grading worksheet (--roster) with the points filled in',
     write: fillMoodleWorksheet,
   },
   gradescope: {
-    about: 'results.json of a Gradescope autograder, for one submission',
+    about: 'results.json for a Gradescope autograder (one submission)',
     write: plain(toGradescope),
   },
-  classroom50: { about: 'result.json of Classroom 50, for one submission', write: toClassroom50 },
+  classroom50: { about: 'result.json for Classroom 50 (one submission)', write: toClassroom50 },
   junit: { about: 'JUnit XML', write: plain(toJUnit) },
   ctrf: { about: 'a CTRF report', write: plain(toCtrf) },
   pages: {
-    about: 'a zip with a page for each student, which shows nobody else',
+    about: 'a zip with a private feedback page for each student',
     write: toStudentPages,
   },
 } as const satisfies Readonly<Record<string, Format>>;
@@ -43,7 +43,7 @@ export const EXPORT_FORMATS = {
 /** See {@link EXPORT_FORMATS}. */
 export type ExportFormat = keyof typeof EXPORT_FORMATS;
 
-/** Writes results in the format of another program. Throws `BadGrading` when something is missing for it. */
+/** Converts results to another program's format. Throws `BadGrading` if the format needs more information. */
 export function exportResults(format: ExportFormat, input: ExportInput): Exported {
   const results = input.labs === undefined ? input.results : selectLabs(input.results, input.labs);
   const exported = EXPORT_FORMATS[format].write({ ...input, results });

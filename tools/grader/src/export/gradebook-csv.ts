@@ -4,16 +4,16 @@ import { hasScore } from '../points/settle.ts';
 import type { SubmissionResult } from '../results.ts';
 import type { ExportInput } from './export-input.ts';
 
-/** UTF-8 without this mark is taken for an old code page by Excel. */
+/** Without a byte order mark, Excel reads UTF-8 as a legacy code page. */
 const MARK = '\ufeff';
 
 /**
- * The places where a spreadsheet may see a formula begin: at the start of a cell, and after whatever its country's
- * separator is, for there a cell of ours is cut in two.
+ * Matches where a spreadsheet may see the start of a formula: at the start of a cell, or after a character that some
+ * locales use as the separator.
  */
 const FORMULA = /(^|[;|\t\r\n])(?=["\s]*[=+\-@＝＋－＠])/g;
 
-/** A line for each student, with points for each lab; what a spreadsheet would take for a formula stays text. */
+/** Writes one line per student, with the points of each lab. Text that looks like a formula is escaped. */
 export function toGradebookCsv({ results }: ExportInput): string {
   const labs = results.labs.map(({ id }) => id);
   const hasCeiling = results.labs.some(({ safetyCeiling }) => safetyCeiling !== undefined);
@@ -47,7 +47,7 @@ export function toGradebookCsv({ results }: ExportInput): string {
   return MARK + stringify([header, ...lines]);
 }
 
-/** A student who was not graded has no points, rather than none. */
+/** A student who wasn't graded gets an empty cell, not 0. */
 function pointsOf(
   { status, points, possible, labs }: SubmissionResult,
   ids: readonly string[],

@@ -7,20 +7,21 @@ import type { ExportInput } from './export-input.ts';
 import { explain, onlyRow, reportedTests, type ReportedTest } from './one-row.ts';
 
 /*
- * `results.json` of a Gradescope autograder. Where one test is hidden, students do not see their total, so hidden tests
- * are shown once the work is due. The total stands by itself: it has lateness and overrides in it.
+ * Writes `results.json` for a Gradescope autograder. Students can't see their total while any test is hidden, so
+ * hidden tests become visible after the due date. The total is set explicitly, because it includes late penalties and
+ * overrides.
  */
 
-/** One submission's results as Gradescope takes them. */
+/** Formats one submission's results for Gradescope. */
 export function toGradescope(input: ExportInput): string {
   const { results, times } = input;
   const row = onlyRow(input, 'A Gradescope autograder');
-  // If time ran out, the labs before count.
+  // If time ran out partway, the finished labs still count.
   if (row.status === 'not-graded' && row.labs.every(({ status }) => status === 'not-graded'))
     return toJson({ score: 0, output: NOT_GRADED });
   const ms = times?.submissions.find(({ name }) => name === row.name)?.wallMs;
   const tests = reportedTests(results, row);
-  // Gradescope conceals the total while tests are hidden: it would give away what they bring.
+  // While tests are hidden, printing the total would reveal their points.
   const isConcealed = tests.some(({ isHidden }) => isHidden);
   return toJson({
     score: shortPoints(row.points),
@@ -45,10 +46,10 @@ function testOf(row: SubmissionResult, test: ReportedTest): object {
   };
 }
 
-/** The reason is the teachers' business: it may name tests that students do not have. */
-const NOT_GRADED = 'This could not be graded, and not for a reason of yours; tell your teachers.';
+/** Students don't see the actual reason, because it may name hidden tests. */
+const NOT_GRADED = "This couldn't be graded, and it's not your fault. Please contact the course staff.";
 
-/** The way from the tests' points to those that count, and why something could not be run. */
+/** Summarizes a row for its student: the total, penalties, overrides, and why a lab didn't run. */
 export function summaryOf(row: SubmissionResult): string {
   return [
     row.status === 'graded'
@@ -58,7 +59,7 @@ export function summaryOf(row: SubmissionResult): string {
   ].join('\n');
 }
 
-/** The circumstances that the points depend on beside the tests. @param withPoints says how many there were. */
+/** Lists everything besides the tests that affects the total. Omits numbers of points unless `withPoints` is set. */
 function circumstancesOf({ labs, late, override }: SubmissionResult, withPoints = false): string[] {
   return [
     ...labs.flatMap(({ lab, status, reason }) => {
@@ -71,7 +72,7 @@ function circumstancesOf({ labs, late, override }: SubmissionResult, withPoints 
         : [describeCeiling(lab.ceiling), describeCappedPoints(lab, lab.ceiling)],
     ),
     ...(late === undefined ? [] : [describeLate(late, withPoints)]),
-    ...(override === undefined ? [] : [`The total is given by hand: ${override.reason}`]),
+    ...(override === undefined ? [] : [`Your teacher set the total: ${override.reason}`]),
   ];
 }
 
@@ -80,5 +81,5 @@ function describeLate(
   withPoints: boolean,
 ): string {
   const whole = withPoints ? `${shortPoints(before)} points` : 'the points';
-  return `${days} late ${days === 1 ? 'day' : 'days'}: ${shortPoints(factor * 100)} % of ${whole} are left.`;
+  return `${days} late ${days === 1 ? 'day' : 'days'}: you keep ${shortPoints(factor * 100)} % of ${whole}.`;
 }

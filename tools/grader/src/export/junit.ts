@@ -4,7 +4,7 @@ import { outcomeOf } from './ctrf.ts';
 import type { ExportInput } from './export-input.ts';
 import { explain, reportedTests, type ReportedTest } from './one-row.ts';
 
-/** All results as JUnit XML: a suite a submission, a case a test. */
+/** Formats results as JUnit XML, with one suite per submission and one case per test. */
 export function toJUnit({ results }: ExportInput): string {
   const suites = results.submissions.map((row) => {
     const tests = reportedTests(results, row);

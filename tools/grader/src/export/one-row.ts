@@ -19,7 +19,7 @@ export function onlyRow(
   if (only === undefined || others.length > 0) {
     const count = submissions.length;
     throw new BadGrading(
-      `${format} has the results of one submission, and here are ${count}: name one of them with --student.`,
+      `${format} takes one submission, but the results have ${count}. Choose one with --student.`,
     );
   }
   const isOpen = only.labs.some(({ status, needsReview }) => status === 'not-graded' && needsReview === true);
@@ -45,7 +45,7 @@ export function notesOnUngraded({ submissions }: Results): string[] {
   return [...names].map(([reason, all]) => `Not graded: ${all.join(', ')}. ${reason}`);
 }
 
-/** A test of a lab as others see it. */
+/** A test as it appears in an export. */
 export interface ReportedTest {
   readonly lab: string;
   readonly id: string;
@@ -55,14 +55,11 @@ export interface ReportedTest {
   readonly isHidden: boolean;
   readonly points: number;
   readonly possible: number;
-  /** Absent where the lab could not be graded. */
+  /** Absent if the lab couldn't be graded. */
   readonly result?: TestResult;
 }
 
-/**
- * All tests that a submission was to pass, in order: also those of labs of which there was nothing to run, so that no
- * points are without a place.
- */
+/** Lists all tests of the grading in order. Tests of labs that didn't run are included, so the points add up. */
 export function reportedTests(results: Results, row: SubmissionResult): readonly ReportedTest[] {
   return results.labs.flatMap((lab) => {
     const own = row.labs.find((one) => one.lab === lab.id);
@@ -84,8 +81,8 @@ export function reportedTests(results: Results, row: SubmissionResult): readonly
 }
 
 /**
- * Why a test did not give all of its points, in a few lines; empty when it did. For all eyes: of a hidden test,
- * no more than what property broke, and when, unless the teacher shows its failures.
+ * Explains why a test lost points, or returns an empty string. Students may see this text. For a hidden test it names
+ * only the property and the time, unless the teacher shows hidden failures.
  */
 export function explain(row: SubmissionResult, { lab, result, isHidden }: ReportedTest): string {
   const own = row.labs.find((one) => one.lab === lab);
@@ -101,7 +98,7 @@ export function explain(row: SubmissionResult, { lab, result, isHidden }: Report
 function explainShown(result: TestResult): string {
   const { failure, note, override, passed, runs, skipped } = result;
   const lines = [
-    ...(override === undefined ? [] : [`Points given by hand: ${override.reason}`]),
+    ...(override === undefined ? [] : [`Your teacher set these points: ${override.reason}`]),
     ...(failure === undefined ? [] : [`${failure.property}: ${failure.message}`]),
     ...(failure?.explanation === undefined
       ? []
@@ -114,7 +111,7 @@ function explainShown(result: TestResult): string {
 }
 
 function explainHidden({ failure, override, passed, runs, skipped }: TestResult): string {
-  const byHand = override === undefined ? [] : [`Points given by hand: ${override.reason}`];
+  const byHand = override === undefined ? [] : [`Your teacher set these points: ${override.reason}`];
   if (failure === undefined) return byHand.join('\n');
   const when = failure.atMs === undefined ? '' : `, at ${formatMs(failure.atMs)}`;
   return [...byHand, `${failure.property}${when}`, `${passed} of ${runs + skipped} seeds passed.`].join('\n');

@@ -12,12 +12,12 @@ import { notesOnUngraded } from './one-row.ts';
 import { selectLabs } from './select-labs.ts';
 
 /*
- * Platforms take back the list that they gave out, with points in it. A student without points here is left out, for an
- * empty cell would take points away; so is one of whom the list says something that is no number. All other cells stay
- * as they were.
+ * A platform imports the same list that it exported, with the points filled in. We leave out students without a
+ * score, because an empty cell would erase their points. We also leave out students whose cell isn't a number. All
+ * other cells stay unchanged.
  */
 
-/** Columns of Canvas that say who a student is; an import needs them, in their order. */
+/** The Canvas columns that identify a student. An import needs them in this order. */
 const CANVAS_STUDENT = [
   'Student',
   'LastName',
@@ -29,15 +29,15 @@ const CANVAS_STUDENT = [
   'Root Account',
   'Section',
 ].map(plainHeader);
-/** The marks of platforms where there are no points yet. */
+/** What platforms write in a cell that has no points yet. */
 const NO_POINTS = /^[-–—]?$/;
-/** Points in any country's writing; `EX` for excused students, `N/A` and letters are none. */
+/** A number in any locale. `EX` (excused), `N/A` and letter grades don't match. */
 const POINTS = /^[+-]?\d[\d.,'’ ]*%?$/;
 
-/** Columns that Canvas works out itself. */
+/** Columns that Canvas calculates itself. */
 const CANVAS_TOTAL = /\b(current|final|override) (score|points|grade)\b/i;
 
-/** The gradebook of Canvas with only the students' columns and that of the work, as an import wants it. */
+/** Fills in a Canvas gradebook. Keeps only the student columns and the assignment's column. */
 export function fillCanvasGradebook(input: ExportInput): Exported {
   const list = new ClassList(input, 'Canvas');
   const { headers } = list.table;
@@ -46,9 +46,9 @@ export function fillCanvasGradebook(input: ExportInput): Exported {
   const students = headers.filter(isStudent).sort((a, b) => placeOf(a) - placeOf(b));
   if (!students.some((header) => plainHeader(header) === 'section'))
     throw new BadGrading(
-      `${list.file} is no gradebook of Canvas: export one there, and name it with --roster.`,
+      `${list.file} isn't a Canvas gradebook. Export one from Canvas and pass it with --roster.`,
     );
-  // Canvas may translate "Points Possible". It is the row without a student's id that has numbers.
+  // The label "Points Possible" may be translated, so also accept any such row that has numbers.
   const above = list
     .otherRows()
     .filter((row) =>
@@ -66,7 +66,9 @@ export function fillCanvasGradebook(input: ExportInput): Exported {
   const possible = above[0]?.[column]?.trim() ?? '';
   const most = possible === '' ? 0 : parseAmount(possible);
   if (most === undefined)
-    throw new BadGrading(`${list.file} has "${possible}" for the points possible of ${column}: no number.`);
+    throw new BadGrading(
+      `${list.file} has "${possible}" as the points possible of ${column}. That isn't a number.`,
+    );
   const { rows, ...filled } = list.filled(column, assignments, () => most);
   const cells = (row: Readonly<Record<string, string>>): string[] =>
     [...students, column].map((header) => row[header] ?? '');
@@ -74,7 +76,7 @@ export function fillCanvasGradebook(input: ExportInput): Exported {
   return { ...filled, content: stringify(lines) };
 }
 
-/** The grading worksheet of Moodle with the grades filled in. */
+/** Fills in a Moodle grading worksheet. */
 export function fillMoodleWorksheet(input: ExportInput): Exported {
   const list = new ClassList(input, 'Moodle');
   const { headers } = list.table;
@@ -83,7 +85,7 @@ export function fillMoodleWorksheet(input: ExportInput): Exported {
   const possible = named(GRADE);
   if (possible.length === 0 && input.column === undefined)
     throw new BadGrading(
-      `${list.file} is no grading worksheet of Moodle: download one there, and name it with --roster.`,
+      `${list.file} isn't a Moodle grading worksheet. Download one from Moodle and pass it with --roster.`,
     );
   const column = list.column(possible);
   const [mostColumn = ''] = named(MAXIMUM);
@@ -95,12 +97,12 @@ export function fillMoodleWorksheet(input: ExportInput): Exported {
 type Row = Readonly<Record<string, string>>;
 
 interface Filled extends Pick<Exported, 'notes'> {
-  /** The rows of students whose points go back. */
+  /** The rows of the students who get points. */
   readonly rows: readonly Row[];
   readonly changes: readonly GradebookChange[];
 }
 
-/** The platform's list, with the results that belong to its students. */
+/** A platform's gradebook, matched against the results. */
 class ClassList {
   readonly file: string;
   readonly table: Table;
@@ -111,7 +113,7 @@ class ClassList {
     const { roster: file, encoding } = input;
     if (file === undefined)
       throw new BadGrading(
-        `${platform} takes its own list back: export it there, and name it with --roster.`,
+        `${platform} can only import its own gradebook. Download it and pass it with --roster.`,
       );
     this.file = file;
     this.#input = input;
@@ -145,7 +147,7 @@ class ClassList {
     return { byRow, unknown };
   }
 
-  /** The column for the points: the one that was named, or the only one that it can be. */
+  /** Returns the column for the points: the one that the teacher named, or the only candidate. */
   column(possible: readonly string[]): string {
     const { column } = this.#input;
     if (column !== undefined) {
@@ -162,7 +164,7 @@ class ClassList {
       throw new BadGrading(
         own === undefined
           ? `${this.file} has no column "${column}"; it has ${headers.join(', ')}.`
-          : `${this.file} has several columns "${column}": name one whole, such as "${own}".`,
+          : `${this.file} has several columns "${column}". Use the full title, such as "${own}".`,
       );
     }
     const { labs } = this.#input.results;
@@ -170,16 +172,16 @@ class ClassList {
     const named = this.#input.labs === undefined ? [] : possible.filter(isOfLabs);
     const [only, ...others] = named.length > 0 ? named : possible;
     if (only !== undefined && others.length === 0) return only;
-    const which = possible.length === 0 ? 'none that takes points' : `several: ${possible.join(', ')}`;
-    throw new BadGrading(`Say with --column where the points go; ${this.file} has ${which}.`);
+    const which = possible.length === 0 ? 'no assignment column' : `several: ${possible.join(', ')}`;
+    throw new BadGrading(`Choose the column for the points with --column. ${this.file} has ${which}.`);
   }
 
-  /** Points possible as the list has them; without any, ours are not converted. */
+  /** Parses the points possible. An empty cell gives 0, which turns scaling off. */
   amount(row: Row, column: string): number {
     const text = row[column] ?? '';
     const amount = text === '' ? 0 : parseAmount(text);
     if (amount !== undefined) return amount;
-    throw new BadGrading(`${this.file} has "${text}" under ${column}: no number.`);
+    throw new BadGrading(`${this.file} has "${text}" under ${column}. That isn't a number.`);
   }
 
   /** The results that belong in this column: those of one lab, or the total. */
@@ -218,7 +220,8 @@ class ClassList {
       )
     )
       throw new BadGrading(
-        `No work here is of a student in ${this.file}, so there is nothing to export: is it the list of this class?`,
+        `No submission belongs to a student in ${this.file}, so there is nothing to export. Check that it's ` +
+          'the gradebook of this class.',
       );
     const scales = new Set<string>();
     const changes: GradebookChange[] = [];
@@ -237,7 +240,7 @@ class ClassList {
       }
       const there = possibleIn(row);
       const isScaled = there > 0 && result.possible > 0 && there !== result.possible;
-      if (isScaled) scales.add(`${result.possible} points here are ${there} there`);
+      if (isScaled) scales.add(`${result.possible} points in Lockstep are ${there} in the gradebook`);
       const points = isScaled ? (result.points / result.possible) * there : result.points;
       const after = String(Math.round(roundPoints(points) * 100) / 100);
       changes.push({ student, before, after });
@@ -245,7 +248,9 @@ class ClassList {
     });
     notes.push(...[...scales].map((scale) => `Points are converted: ${scale}.`));
     if (unknown.length > 0)
-      notes.push(`Not in ${this.file}, and so without points there: ${unknown.join(', ')}.`);
+      notes.push(
+        `These students aren't in ${this.file}, so they get no points there: ${unknown.join(', ')}.`,
+      );
     if (contradicted.length > 0) {
       notes.push(
         `Left unchanged: ${contradicted.join(', ')}. The results have no work of theirs, but the gradebook shows ` +
@@ -267,7 +272,7 @@ function oneOf(first: SubmissionResult | undefined, second: SubmissionResult): S
   if (first === undefined || second.status === 'not-graded') return second;
   if (first.status === 'not-graded' || first.points === second.points) return first;
   throw new BadGrading(
-    `${first.name} and ${second.name} are of the same student, with different points; leave the one that counts, ` +
-      'and grade again.',
+    `${first.name} and ${second.name} belong to the same student but have different points. Delete the ` +
+      'wrong one and grade again.',
   );
 }

@@ -78,7 +78,7 @@ function replayCommand({ lab, id, result, isHidden }: ReportedTest): string | un
   return `npx lockstep test ${lab} --impl FOLDER --test ${id} --seed ${seed}`;
 }
 
-/** One student's results, with nothing of others: what the teacher is told about others is left out, too. */
+/** Renders one student's page. It leaves out the teacher's notes, which may mention other students. */
 export function renderStudentPage(results: Results, row: SubmissionResult, speech?: PageSpeech): string {
   return speaking(speech, () => {
     const title = results.labs.map((lab) => say(lab.title)).join(', ');
@@ -140,7 +140,7 @@ function Missed({ row, test }: { readonly row: SubmissionResult; readonly test: 
         ))}
       {command !== undefined && (
         <p class="soft">
-          {say('The same run again')}: <code>{command}</code>
+          {say('To repeat this run')}: <code>{command}</code>
         </p>
       )}
     </div>

@@ -4,27 +4,27 @@ import type { RosterEntry } from '../config/roster.ts';
 import { localOffsetIn, parseExtension, parseMoment } from './moments.ts';
 import { addDays, DAY_MS, isZone, zoneWithChange } from './zones.ts';
 
-/** The cost of lateness. */
+/** The due date and the penalty for missing it. */
 export interface LatePolicy {
-  /** ms since 1970. */
+  /** In ms since 1970. */
   readonly dueMs: number;
   /** The course's zone, such as `Europe/Berlin` or `+02:00`. It applies to times that don't name a zone. */
   readonly zone: string;
   readonly graceMinutes: number;
   readonly freeDays: number;
-  /** Per cent of the points, a day. */
+  /** The percentage of the points that each late day costs. */
   readonly penaltyPerDay: number;
-  /** The last late day on which work counts. */
+  /** The last late day on which work still earns points. */
   readonly lastDay?: number;
 }
 
-/** How late something is, and what is left of its points. */
+/** How late a submission is, and what that costs. */
 export interface Lateness {
-  /** Days begun after the due date, which may have been put off. */
+  /** Late days after the student's deadline. A partial day counts as a whole one. */
   readonly days: number;
-  /** Those of them that cost something. */
+  /** The late days that cost points. */
   readonly charged: number;
-  /** The part of the points that is left, from 0 to 1. */
+  /** The share of the points that the student keeps, from 0 to 1. */
   readonly factor: number;
 }
 
@@ -42,7 +42,7 @@ export function parseDue(text: string, named?: string): { dueMs: number; zone: s
   const dueMs = zone === undefined ? undefined : parseMoment(time, zone);
   if (zone === undefined || dueMs === undefined) {
     throw new BadGrading(
-      `"${text}" is no due date: write date, time and zone, such as 2026-10-01T23:59:00+02:00.`,
+      `"${text}" isn't a valid due date. Give a date, time and zone, such as 2026-10-01T23:59:00+02:00.`,
     );
   }
   return { dueMs, zone };
@@ -79,7 +79,7 @@ export function lateness(handedInMs: number, extraDays: number, policy: LatePoli
   return { days, charged, factor };
 }
 
-/** The cost of lateness, with the defaults filled in. */
+/** Builds the policy from `grading.yaml`, filling in the defaults. */
 export function latePolicy(late: GradingConfig['late']): LatePolicy | undefined {
   if (late === undefined) return undefined;
   const { due, zone, graceMinutes = 0, freeDays = 0, penaltyPerDay = 10, lastDay } = late;

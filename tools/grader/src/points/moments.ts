@@ -1,15 +1,15 @@
 import { DAY_MS, fromLocal, offsetAt, toLocal } from './zones.ts';
 
 /*
- * Times as platforms, spreadsheets and people write them, in the languages that Moodle is used in. What could be read
- * in two ways is not read: `10/2/2026` is in October or in February, unless the rest of its column tells. (Libraries
- * read it, and `10/22/2026` as a day in February: a wrong day would cost points.)
+ * Parses times from platforms, spreadsheets and people, in the languages that Moodle is used in. Ambiguous dates are
+ * rejected: `10/2/2026` could be in October or February, unless other dates in its column settle it. Date libraries
+ * guess in such cases, and a wrong guess would cost a student points.
  */
 
-/** The first number in a date of digits. */
+/** Which number comes first in a numeric date. */
 export type DayOrder = 'day' | 'month';
 
-/** `9:14`, `09:14:30.5`, `9:14 PM`, with the zone after it, at the end. */
+/** A time at the end of the text, with an optional zone: `9:14`, `09:14:30.5`, `9:14 PM`. */
 const TIME = new RegExp(
   [
     String.raw`(?<!\d)(\d{1,2}):(\d{2})(?::(\d{2}(?:\.\d+)?))?(?:\s?([ap])\.?\s?m\.?|\s?Uhr)?`,
@@ -24,7 +24,7 @@ const DAY_SPELLED = /(?<!\d)(\d{1,2})\.?[ -](?:de )?(\p{L}+)\.?,?[ -](?:de )?(\d
 /** `October 2, 2026`. */
 const MONTH_SPELLED = /(\p{L}+)\.? (\d{1,2}),? (\d{4})(?!\d)/u;
 
-/** Reads a time, in ms since 1970; `undefined` when it is none. Without a zone it is in this one. */
+/** Parses a date and time into ms since 1970, or returns `undefined`. `zone` applies if the text names none. */
 export function parseMoment(text: string, zone: string): number | undefined {
   const { dayMs, timeMs, offsetMs } = read(text) ?? {};
   if (dayMs === undefined || timeMs === undefined) return undefined;
@@ -36,7 +36,7 @@ export function localOffsetIn(text: string): number | undefined {
   return /(Z|UTC|GMT)$/i.test(text.trim()) ? undefined : read(text)?.offsetMs;
 }
 
-/** Reads until when something is put off: a day alone means the hour at which it was due before. */
+/** Parses the end of an extension. A date without a time ends at the same time of day as the original deadline. */
 export function parseExtension(
   text: string,
   { zone, dueMs }: { readonly zone: string; readonly dueMs: number },
@@ -55,7 +55,7 @@ interface Parts {
 function read(text: string): Parts | undefined {
   const plain = text.normalize('NFKC').trim();
   const time = TIME.exec(plain);
-  // The text around the date may name the day of the week, but no other number.
+  // The text around the date may name the weekday, but must not contain other numbers.
   const rest = plain.replace(TIME, '');
   const date = [YEAR_FIRST, YEAR_LAST, DAY_SPELLED, MONTH_SPELLED].find((form) => form.test(rest));
   if (date === undefined || /\d/.test(rest.replace(date, ''))) return undefined;
@@ -76,12 +76,12 @@ function dayOf(
   if (form === DAY_SPELLED) return dayMsOf(three, monthOf(two), one);
   if (form === MONTH_SPELLED) return dayMsOf(three, monthOf(one), two);
   const order = orderOf(one, two, three);
-  // With dashes, a year of two digits could as well be the first number.
+  // With dashes and a two-digit year, the year could also be the first number.
   if (order === undefined || (four.length === 2 && two === '-')) return undefined;
   return order === 'day' ? dayMsOf(four, three, one) : dayMsOf(four, one, three);
 }
 
-/** `undefined` for a day that no calendar has. */
+/** Returns `undefined` for a date that doesn't exist. */
 function dayMsOf(year: string, month: string | number | undefined, day: string): number | undefined {
   if (month === undefined) return undefined;
   const date = new Date(
@@ -100,13 +100,13 @@ function timeOf(hour: number, minute: number, second: number, half: string | und
   return Math.round(((hours * 60 + minute) * 60 + second) * 1000);
 }
 
-/** The first number in `one/two/2026`, where the numbers tell. */
+/** Returns whether the day or the month comes first in `one/two/2026`, if the numbers settle it. */
 function orderOf(one: string, mark: string, two: string): DayOrder | undefined {
   if (mark === '.' || Number(one) > 12 || Number(one) === Number(two)) return 'day';
   return Number(two) > 12 ? 'month' : undefined;
 }
 
-/** A column's dates with the year first, where one of them tells what the others mean. */
+/** Rewrites a column's ambiguous dates as year-month-day, if its other dates show the order. */
 export function withPlainDates(column: readonly string[]): string[] {
   const orders = new Set(
     column.flatMap((text) => {
@@ -128,11 +128,11 @@ export function withPlainDates(column: readonly string[]): string[] {
 const ENGLISH = 'january february march april may june july august september october november december'.split(
   ' ',
 );
-/** Further languages whose names of months are known. Croatian has a Polish name for another month. */
+/** Other languages whose month names we know. Croatian is left out: it uses Polish names for different months. */
 const LANGUAGES = 'de fr es ca gl it pt nl sv da nb fi pl cs sk hu ro el tr ru uk bg lt lv et sl'.split(' ');
 let months: ReadonlyMap<string, number> | undefined;
 
-/** The number of a month, by its name or what is usual for short. */
+/** Returns the number of a month, given its full or abbreviated name. */
 function monthOf(name: string): number | undefined {
   const plain = plainName(name);
   const short = plain === 'sept' ? 'sep' : plain;
@@ -146,7 +146,7 @@ function namesOfMonths(): Map<string, number> {
   const names = new Map<string, number>();
   for (const language of LANGUAGES) {
     for (const month of ['long', 'short'] as const) {
-      // Some languages have a form of its own for a month beside a day.
+      // Some languages inflect the month's name when it follows a day.
       for (const day of [{}, { day: 'numeric' as const }]) {
         const format = new Intl.DateTimeFormat(language, { month, ...day, timeZone: 'UTC' });
         for (let number = 1; number <= 12; number++) {
