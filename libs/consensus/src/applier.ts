@@ -5,7 +5,7 @@ import type { Journal } from './journal.ts';
 import { START } from './place.ts';
 import type { Place } from './place.ts';
 
-/** Takes committed commands to the service in log order. There is one loop, so there is one message at a time. */
+/** Delivers committed commands to the service in log order. A single loop ensures one message at a time. */
 export class Applier {
   readonly #journal: Pick<Journal<unknown, unknown>, 'snapshot'>;
   readonly #commands: Pick<Commands<unknown>, 'after'>;
@@ -24,12 +24,12 @@ export class Applier {
     this.#apply = apply;
   }
 
-  /** Up to here the service has been given everything; it may still be working on the last message. */
+  /** Everything up to here has been passed to the service, which may still be processing the last message. */
   get applied(): Place {
     return this.#applied;
   }
 
-  /** Entries up to this position are committed; the service gets them as fast as it can take them. */
+  /** Delivers all entries up to this position, as fast as the service accepts them. */
   applyUpTo(position: number): void {
     this.#committed = position;
     if (!this.#isRunning) void this.#run();
@@ -37,7 +37,7 @@ export class Applier {
 
   async #run(): Promise<void> {
     this.#isRunning = true;
-    // The service's code never runs inside a step of the algorithm, where it would find things half done.
+    // Yield first, so that the service never runs while the algorithm is in the middle of an update.
     await Promise.resolve();
     for (let message = this.#next(); message !== undefined; message = this.#next())
       await this.#apply(message);
@@ -45,8 +45,8 @@ export class Applier {
   }
 
   /**
-   * Decided anew for each message: while the service was busy, a snapshot may have replaced entries that it has yet to
-   * see, and then takes their place. The same rule delivers the stored snapshot first on boot.
+   * Picks the next message. While the service was busy, a snapshot may have replaced entries that it hasn't seen yet.
+   * In that case the snapshot goes next. The same rule delivers the stored snapshot first on boot.
    */
   #next(): ApplyMessage | undefined {
     const { snapshot } = this.#journal;

@@ -1,16 +1,16 @@
 import type { Host, NodeId, Timer } from '@lockstep/api';
 import { every, HEARTBEAT_MS, replyOf } from '@lockstep/raft';
 
-/** One question of a candidate's to all other servers, repeated until each has answered. */
+/** A request that a candidate sends to all other servers, and retries until each one replies. */
 export class Inquiry<Reply> {
   readonly #ask: (peer: NodeId) => Promise<Reply>;
   readonly #answered: (peer: NodeId, reply: Reply) => void;
-  /** Those that have not answered. */
+  /** The servers that haven't replied yet. */
   readonly #open: Set<NodeId>;
   readonly #repetition: Timer;
   #isOver = false;
 
-  /** Asks at once, all in parallel. */
+  /** Sends the request immediately, to all peers in parallel. */
   constructor(
     { clock }: Host,
     peers: readonly NodeId[],
@@ -24,7 +24,7 @@ export class Inquiry<Reply> {
     this.#repetition = every(clock, HEARTBEAT_MS, () => this.#askAll());
   }
 
-  /** No answer counts any more. */
+  /** Stops retrying. Later replies are ignored. */
   end(): void {
     this.#isOver = true;
     this.#repetition.cancel();
@@ -36,7 +36,7 @@ export class Inquiry<Reply> {
 
   async #askOne(peer: NodeId): Promise<void> {
     const reply = await replyOf(this.#ask(peer));
-    // An answer may come twice, for the question was repeated.
+    // A peer may reply twice, because the request is retried.
     if (this.#isOver || reply === undefined || !this.#open.delete(peer)) return;
     this.#answered(peer, reply);
   }

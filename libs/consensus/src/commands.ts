@@ -2,11 +2,11 @@ import type { Journal } from './journal.ts';
 import type { Command, Place } from './place.ts';
 
 /**
- * Says what the entry behind `last` has for the service: a command, or nothing. It must say the same on all servers.
+ * Returns the command in the entry after `last`, if it has one for the service. All servers must get the same result.
  */
 export type ReadCommand<Entry> = (entry: Entry, last: Place) => Command | undefined;
 
-/** The log as the service sees it: one command after the other, each with its index. */
+/** The log as the service sees it: a sequence of commands with consecutive indexes. */
 export class Commands<Entry> {
   readonly #journal: Pick<Journal<unknown, Entry>, 'at' | 'base'>;
   readonly #read: ReadCommand<Entry>;
@@ -16,7 +16,7 @@ export class Commands<Entry> {
     this.#read = read;
   }
 
-  /** The command right behind `last`, if the entry there has one, and the place where that leads. */
+  /** Returns the place of the entry after `last`, and its command if it has one. */
   after(last: Place): { readonly place: Place; readonly command?: Command } | undefined {
     const position = last.position + 1;
     const entry = this.#journal.at(position);
@@ -26,12 +26,12 @@ export class Commands<Entry> {
     return { place: { position, index: last.index + 1, term: command.term }, command };
   }
 
-  /** The place at a position that lies behind `from`, or as far as the log reaches. */
+  /** Walks forward from `from` and returns the place at `position`, or at the end of the log if that comes first. */
   placeAt(position: number, from: Place): Place {
     return this.#walk(from, (place) => place.position >= position);
   }
 
-  /** The place of the command with this index. */
+  /** Returns the place of the command with this index. */
   placeOf(index: number): Place {
     return this.#walk(this.#journal.base, (place) => place.index >= index);
   }

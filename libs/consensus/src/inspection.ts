@@ -2,7 +2,7 @@ import type { Commands } from './commands.ts';
 import type { Journal } from './journal.ts';
 import type { Command } from './place.ts';
 
-/** The commands in a log behind its snapshot, whether they are committed or not: for people and judges who look on. */
+/** All commands after the snapshot, including uncommitted ones. Only judges and failure pages use this. */
 export class VisibleLog {
   readonly #journal: Journal<unknown, unknown>;
   readonly #commands: Commands<unknown>;
@@ -14,7 +14,7 @@ export class VisibleLog {
     this.#commands = commands;
   }
 
-  /** It is read after every event, so it is made anew only when the log has changed. */
+  /** This is read after every event, so the list is cached until the log changes. */
   get commands(): readonly Command[] {
     if (this.#version === this.#journal.version) return this.#seen;
     this.#version = this.#journal.version;

@@ -3,7 +3,7 @@ import { sizeOf } from '@lockstep/api';
 import { START } from './place.ts';
 import type { Place, Snapshot } from './place.ts';
 
-/** The disk's names: one for the head, one for the snapshot, and one for each entry of the log. */
+/** Names on disk: one for the head, one for the snapshot, and one for each log entry. */
 const HEAD = 'head';
 const SNAPSHOT = 'snapshot';
 const ENTRIES = 'log/';
@@ -15,7 +15,7 @@ export interface Stored<Head, Entry> {
   readonly entries: readonly (readonly [name: string, entry: Entry])[];
 }
 
-/** Reads back what {@link Journal}s have written. */
+/** Loads the state that a {@link Journal} has written. */
 export async function readStored<Head, Entry>(disk: Disk): Promise<Stored<Head, Entry>> {
   const [head, snapshot, entries] = await Promise.all([
     disk.read<Head>(HEAD),
@@ -25,14 +25,14 @@ export async function readStored<Head, Entry>(disk: Disk): Promise<Stored<Head, 
   return { head, snapshot, entries };
 }
 
-/** The last of these positions, or `least`. There may be more than a function takes arguments. */
+/** Returns the highest position, but at least `least`. There may be too many positions to pass to `Math.max`. */
 export function lastOf(positions: Iterable<number>, least: number): number {
   let last = least;
   for (const position of positions) if (position > last) last = position;
   return last;
 }
 
-/** Names and values to be written atomically; `undefined` deletes a name. */
+/** Names and values to write atomically. A value of `undefined` deletes a name. */
 export interface Batch {
   readonly names: Readonly<Record<string, unknown>>;
 }
@@ -47,9 +47,9 @@ interface Changes {
 const nothing = (): Changes => ({ head: false, snapshot: false, positions: new Set() });
 
 /**
- * All that must survive a crash, as memory has it, and what of it has yet to be written: a head, in which the algorithm
- * keeps its promises; a snapshot; and the entries behind it, among which there may be gaps. All changes go through
- * here, so that none can miss the disk. When they are written is `Storage`'s business.
+ * The in-memory copy of the persistent state, with a record of what hasn't been written yet. The state consists of a
+ * head for the algorithm's promises, a snapshot, and the entries after it, which may have gaps. All changes go
+ * through this class, so none of them can bypass the disk. `Storage` decides when to write them.
  */
 export class Journal<Head, Entry> {
   #head: Head;
@@ -57,11 +57,11 @@ export class Journal<Head, Entry> {
   readonly #entries: Map<number, Entry>;
   #end: number;
   #version = 0;
-  /** Yet to be written, and being written. */
+  /** The changes that are waiting to be written, and those being written now. */
   #changed = nothing();
   #underWay = nothing();
 
-  /** @param first the head of a server that has never run. */
+  /** @param first the head to use if the disk is empty. */
   constructor({ head, snapshot, entries }: Stored<Head, Entry>, first: Head) {
     this.#head = head ?? first;
     this.#snapshot = snapshot;
@@ -82,17 +82,17 @@ export class Journal<Head, Entry> {
     return this.#snapshot;
   }
 
-  /** The place behind which the log begins: the end of the snapshot. */
+  /** The end of the snapshot. The log starts after this place. */
   get base(): Place {
     return this.#snapshot ?? START;
   }
 
-  /** Another number when snapshot or entries have changed. */
+  /** A counter that increases whenever the snapshot or the entries change. */
   get version(): number {
     return this.#version;
   }
 
-  /** The position of the last entry, or of the base when there is none. */
+  /** The position of the last entry, or of the base if there are no entries. */
   get end(): number {
     return this.#end;
   }
@@ -101,12 +101,15 @@ export class Journal<Head, Entry> {
     return this.#entries.get(position);
   }
 
-  /** Entries from `position` on, up to a gap, that fit into `maxBytes` together; one at least, if there is one. */
+  /**
+   * Returns as many consecutive entries from `position` on as fit into `maxBytes`. The first entry is included even
+   * if it doesn't fit.
+   */
   runFrom(position: number, maxBytes = Infinity): Entry[] {
     const run: Entry[] = [];
     let bytes = 0;
     for (let entry = this.at(position); entry !== undefined; entry = this.at(position + run.length)) {
-      // Most runs are a single entry, and that one goes whatever its size.
+      // Most runs have a single entry, which is sent regardless of its size. Skip measuring it.
       if (maxBytes !== Infinity && (run.length > 0 || position < this.#end)) bytes += sizeOf(entry);
       if (bytes > maxBytes && run.length > 0) break;
       run.push(entry);
@@ -121,13 +124,13 @@ export class Journal<Head, Entry> {
     this.#end = Math.max(this.#end, position);
   }
 
-  /** Deletes all entries behind `position`. */
+  /** Deletes all entries after `position`. */
   cutAfter(position: number): void {
     for (let last = this.#end; last > position; last--) this.#drop(last);
     this.#end = Math.min(this.#end, Math.max(position, this.base.position));
   }
 
-  /** The snapshot takes the place of everything up to its position; both change in the same batch. */
+  /** Replaces everything up to the snapshot's position with the snapshot. Both changes go into the same batch. */
   install(snapshot: Snapshot): void {
     for (let position = this.base.position + 1; position <= snapshot.position; position++)
       this.#drop(position);
@@ -143,8 +146,8 @@ export class Journal<Head, Entry> {
   }
 
   /**
-   * Up to here this server's disk holds the log as memory has it, and what was promised about it: a leader that forgets
-   * its own term in a crash has no vote for what it committed in that term.
+   * The position up to which the disk matches memory. No entry counts while the head is unwritten, because a leader
+   * that forgets its term in a crash can't vouch for what it committed in that term.
    */
   get durable(): number {
     if (this.#changed.head || this.#underWay.head) return this.base.position;
@@ -156,12 +159,12 @@ export class Journal<Head, Entry> {
     return first - 1;
   }
 
-  /** True while memory is ahead of the batches taken. */
+  /** True if there are changes that aren't in a batch yet. */
   get isChanged(): boolean {
     return this.#changed.head || this.#changed.snapshot || this.#changed.positions.size > 0;
   }
 
-  /** Everything that has changed since the last batch, as names and values for `Disk.write`. */
+  /** Collects all changes since the previous batch, as an argument for `Disk.write`. */
   takeBatch(): Batch {
     const { head, snapshot, positions } = this.#changed;
     this.#underWay = this.#changed;
@@ -173,12 +176,12 @@ export class Journal<Head, Entry> {
     return { names };
   }
 
-  /** The batch is on disk. */
+  /** Records that the batch is on disk. */
   confirm(): void {
     this.#underWay = nothing();
   }
 
-  /** The fate of the batch is unknown: the next one writes the same names again, so that it is right either way. */
+  /** Called when the batch may or may not have been written. The next batch then writes the same names again. */
   doubt(): void {
     const { head, snapshot, positions } = this.#underWay;
     this.#underWay = nothing();

@@ -10,29 +10,29 @@ export interface LeaderNode<Entry> {
   readonly host: Host;
   readonly journal: Journal<unknown, Entry>;
   readonly storage: Storage;
-  /** The entry for a command that this leader takes right behind `last`. */
+  /** Builds the entry for a command that this leader appends after `last`. */
   entryFor(command: unknown, last: Place): Entry;
 }
 
-/** The answers and calls that a leader needs of its server. */
+/** What a leader needs from its server. */
 export interface LeadershipEvents {
-  /** Up to here everything is committed. */
+  /** Everything up to here is committed. */
   readonly committedPlace: Place;
   committed(position: number): void;
-  /** All that earlier leaders may have committed is committed: from now on this one takes commands. */
+  /** The leader has committed all inherited entries, and now accepts commands. */
   established(): void;
-  /** A server answered from this later term. */
+  /** A reply carried this later term. */
   termSeen(term: number): void;
-  /** No majority answers any more. */
+  /** A majority has stopped replying. */
   quorumLost(): void;
 }
 
 /**
- * One server's leadership of one term. A later term is another leadership, with an object of its own; so an answer that
- * comes after the end of this one finds it over, and changes nothing.
+ * One server's time as leader of one term. Each term gets a new object, so a late reply reaches a leadership that has
+ * ended and is ignored.
  *
- * It begins with a log that holds everything that may have been committed, and commits all of it before it takes
- * commands. So its first command goes behind entries whose commands are known, and has its index at once.
+ * The leader starts with a log that contains everything that may have been committed. It commits that whole log
+ * before it accepts commands, so it knows the index of its first command immediately.
  */
 export class Leadership<Entry> implements LeaderTerm {
   readonly kind = 'leader';
@@ -41,9 +41,9 @@ export class Leadership<Entry> implements LeaderTerm {
   readonly #events: LeadershipEvents;
   readonly #streams: readonly Stream<Entry>[];
   readonly #followers: Followers;
-  /** The end of the log when it began. */
+  /** The end of the log when this leadership started. */
   readonly #inherited: number;
-  /** The last command taken, once this leadership is established. */
+  /** The place of the last accepted command. Undefined until the leader is established. */
   #last: Place | undefined;
 
   constructor(
@@ -61,7 +61,7 @@ export class Leadership<Entry> implements LeaderTerm {
     this.#followers = new Followers(node.host.clock, this.#streams, () => events.quorumLost());
   }
 
-  /** To be called once, when the server has taken up its new role. */
+  /** Call this once, after the server has switched to the leader role. */
   begin(): void {
     void this.#node.storage.persisted();
     this.advance();
@@ -78,7 +78,7 @@ export class Leadership<Entry> implements LeaderTerm {
     return this.#followers.isOver;
   }
 
-  /** True once it takes commands. */
+  /** True once the leader accepts commands. */
   get isEstablished(): boolean {
     return this.#last !== undefined;
   }
@@ -99,7 +99,7 @@ export class Leadership<Entry> implements LeaderTerm {
     this.#events.termSeen(term);
   }
 
-  /** Adds a command to the leader's log; its disk and its followers get it in parallel. */
+  /** Appends a command, then writes it to disk and sends it to the followers in parallel. */
   propose(command: unknown): StartResult | undefined {
     const last = this.#last;
     if (last === undefined) return undefined;
@@ -111,7 +111,7 @@ export class Leadership<Entry> implements LeaderTerm {
     return { index: this.#last.index, term: this.term };
   }
 
-  /** Commits what a majority holds on disk. The leader's own disk is one among them, without privilege. */
+  /** Commits the entries that a majority has on disk. The leader's own disk counts like any other. */
   advance(): void {
     const position = reachedByMajority(
       this.#followers.ofAll(this.#node.journal.durable, ({ matchIndex }) => matchIndex),
@@ -131,7 +131,9 @@ export class Leadership<Entry> implements LeaderTerm {
     this.#followers.confirmReads();
   }
 
-  /** The last committed index, once a majority has confirmed that this server leads (Raft dissertation §6.4). */
+  /**
+   * Resolves with the commit index once a majority confirms that this server is the leader (Raft dissertation §6.4).
+   */
   readIndex(): Promise<number> {
     if (!this.isEstablished) {
       return Promise.reject(
@@ -141,7 +143,7 @@ export class Leadership<Entry> implements LeaderTerm {
     return this.#followers.confirmed(this.#events.committedPlace.index);
   }
 
-  /** The last committed index, as long as no other server can lead (Raft dissertation §6.4.1). */
+  /** Returns the commit index, as long as there can't be another leader (Raft dissertation §6.4.1). */
   leaseReadIndex(clockDriftBound: number): number | undefined {
     const isHeld = this.isEstablished && this.#followers.silenceMs() < leaseMs(clockDriftBound);
     return isHeld ? this.#events.committedPlace.index : undefined;

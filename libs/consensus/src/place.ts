@@ -1,23 +1,23 @@
 /**
- * A point in the log. Positions count entries, and indexes count commands: an entry that the algorithm has added by
- * itself takes a position, and no index.
+ * A point in the log. Positions count entries, while indexes count only commands. An entry that the algorithm adds by
+ * itself has a position but no index.
  */
 export interface Place {
   readonly position: number;
-  /** The index of the last command up to here, and the term in which a leader took it; 0 and 0 before the first. */
+  /** The index of the last command so far, and the term in which a leader accepted it. Both start at 0. */
   readonly index: number;
   readonly term: number;
 }
 
-/** Before the first entry. */
+/** The place before the first entry. */
 export const START: Place = { position: 0, index: 0, term: 0 };
 
-/** The service's state at a place, which replaces all entries up to there. */
+/** The service's state at a place in the log. It replaces all entries up to that place. */
 export interface Snapshot extends Place {
   readonly data: unknown;
 }
 
-/** A command, and the term in which a leader took it. */
+/** A command, and the term in which a leader accepted it. */
 export interface Command {
   readonly term: number;
   readonly command: unknown;

@@ -18,53 +18,53 @@ import { Leadership } from './leadership.ts';
 import type { Command, Place } from './place.ts';
 import type { Follower } from './stream.ts';
 
-/** A server's attempt to become leader, in a term that has no other leader. */
+/** A server's attempt to become the leader of a new term. */
 export interface Candidacy {
   readonly kind: 'candidate';
-  /** Nothing that comes in counts any more. */
+  /** Ends the candidacy. Later replies are ignored. */
   end(): void;
 }
 
-/** The ends of a candidacy. */
+/** Events that a candidacy reports to its server. */
 export interface CandidacyEvents extends Pick<ServerEvents, 'committedPlace' | 'committed' | 'termSeen'> {
-  /** The questions go out: from now on the candidate waits for answers. */
+  /** The candidate is sending its requests and starts waiting for replies. */
   asking(): void;
-  /** This server's log holds everything that may have been committed, and no leader of an earlier term can go on. */
+  /** This server now has everything that may have been committed, and earlier leaders can't make progress. */
   won(): void;
 }
 
-/** The parts of a consensus algorithm that this library lacks. */
+/** The parts that each consensus algorithm must supply. */
 export interface Algorithm<Entry> {
-  /** The latest term that this server has heard of. */
+  /** The latest term that this server has seen. */
   readonly term: number;
-  /** The only server that this one will follow in that term, if it has bound itself. */
+  /** The only server that this one will follow in that term, if it has promised one. */
   readonly votedFor: NodeId | undefined;
   /**
-   * A later term was heard of, in which this server has promised nothing yet.
+   * Enters a later term, in which this server hasn't promised anything yet.
    *
-   * @param committed up to this position it knows everything to be committed.
+   * @param committed the position up to which the server knows that everything is committed.
    */
   enterTerm(term: number, committed: number): void;
   stand(events: CandidacyEvents): Candidacy;
-  /** The other servers, for the leader of the current term. */
+  /** Returns the other servers as followers of the current leader. */
   followers(): readonly Follower<Entry>[];
-  /** The entry for a command that the leader of the current term takes right behind `last`. */
+  /** Builds the entry for a command that the current leader appends after `last`. */
   entryFor(command: unknown, last: Place): Entry;
   /** See `ReadCommand`. */
   commandOf(entry: Entry, last: Place): Command | undefined;
 }
 
-/** The effects that messages of other servers have on this one, beyond what the algorithm writes down. */
+/** How an incoming message affects the server, apart from the algorithm's persistent state. */
 export interface ServerEvents {
-  /** Up to here everything is committed. */
+  /** Everything up to here is committed. */
   readonly committedPlace: Place;
-  /** True while no server may be helped to lead, since a leader may hold a lease. */
+  /** True while this server must not support a candidate, because a leader may hold a lease. */
   readonly isBarred: boolean;
-  /** A message carried `term`. If it is later than this server's, adopt it and follow. */
+  /** A message carried `term`. If it is later than this server's, adopt it and become a follower. */
   termSeen(term: number): void;
-  /** `leader` leads `term`, which is this server's or a later one. */
+  /** A request arrived from `leader`, the leader of the current term or a later one. */
   leaderHeard(leader: NodeId, term: number): void;
-  /** This server has helped another one to lead, and gives it time. */
+  /** This server has supported a candidate, so it resets its election timer. */
   candidateHelped(): void;
   committed(position: number): void;
 }
@@ -80,7 +80,7 @@ export interface ServerParts<Entry> {
 
 const FOLLOWER = { kind: 'follower', end: () => undefined } as const;
 
-/** One server of a replicated log: its role and how that changes, and what is committed. */
+/** One server of a replicated log. It tracks the current role and the commit position. */
 export class Server<Entry> implements ServerEvents, Required<Raft> {
   readonly #parts: ServerParts<Entry>;
   readonly #algorithm: Algorithm<Entry>;
@@ -90,7 +90,7 @@ export class Server<Entry> implements ServerEvents, Required<Raft> {
   readonly #electionTimer: ElectionTimer;
   #role: typeof FOLLOWER | Candidacy | Leadership<Entry> = FOLLOWER;
   #leader: NodeId | undefined;
-  /** Booting counts as hearing the leader: it may have been heard just before the crash. */
+  /** Starts at boot time, because the leader may have been in contact just before the crash. */
   #leaderHeardAt: number;
   #committed: Place;
 
@@ -106,7 +106,7 @@ export class Server<Entry> implements ServerEvents, Required<Raft> {
     this.#committed = journal.base;
   }
 
-  /** Begins as a follower; a stored snapshot goes to the service first. */
+  /** Starts as a follower, and delivers any stored snapshot to the service. */
   boot(): void {
     this.#electionTimer.restart();
     this.#applier.applyUpTo(this.#committed.position);
@@ -136,7 +136,7 @@ export class Server<Entry> implements ServerEvents, Required<Raft> {
   #follow(): void {
     this.#enter(FOLLOWER);
     this.#leader = undefined;
-    // A timeout that is running goes on: a candidate without a term to lead must not postpone the next one.
+    // Don't reset a running timer. An unsuccessful candidate must not postpone the next election.
     this.#electionTimer.ensureRunning();
   }
 
@@ -148,7 +148,7 @@ export class Server<Entry> implements ServerEvents, Required<Raft> {
       },
       committed: (position) => this.committed(position),
       termSeen: (term) => this.termSeen(term),
-      // The timeout is for the others; that the own disk takes its time is no reason for yet another attempt.
+      // Start the timer only when the requests go out, so that a slow local disk doesn't cause another election.
       asking: () => this.#electionTimer.restart(),
       won: () => this.#lead(),
     });
@@ -194,8 +194,8 @@ export class Server<Entry> implements ServerEvents, Required<Raft> {
   }
 
   /**
-   * With leases in use, no server is helped to lead within the shortest timeout of hearing a leader, not even after a
-   * restart in between. The request is ignored, and its term with it.
+   * With leases, a server must not support a candidate within the minimum election timeout of its last contact with a
+   * leader, even across a restart. It ignores the request, including its term.
    */
   get isBarred(): boolean {
     const { host, options } = this.#parts;
@@ -210,19 +210,19 @@ export class Server<Entry> implements ServerEvents, Required<Raft> {
     return this.#committed;
   }
 
-  /** It never goes back, though messages come late and out of order. */
+  /** Advances the commit position. Late or reordered messages never move it back. */
   committed(position: number): void {
     if (position <= this.#committed.position) return;
     this.#committed = this.#commands.placeAt(position, this.#committed);
     this.#applier.applyUpTo(this.#committed.position);
   }
 
-  /** The disk has taken a batch. To be told of each one, before the requests that wait for it are answered. */
+  /** Call this after each batch is written, before replying to the requests that waited for it. */
   stored(): void {
     if (this.#role.kind === 'leader') this.#role.advance();
   }
 
-  // ---- What the service above calls: see `Raft` ---------------------------------------------------
+  // ---- Called by the service: see `Raft` ----------------------------------------------------------
 
   start(command: unknown): StartResult | undefined {
     return this.#role.kind === 'leader' ? this.#role.propose(copyOf(command, 'command')) : undefined;
@@ -257,7 +257,7 @@ export class Server<Entry> implements ServerEvents, Required<Raft> {
     return this.#role.leaseReadIndex(clockDriftBound);
   }
 
-  /** The log as the service would see it if all of it were committed, in the names of Raft's Figure 2. */
+  /** Returns the state in terms of Raft's Figure 2. The log appears as it would if all of it were committed. */
   inspect(): RaftInspection {
     const { base } = this.#parts.journal;
     const { commands } = this.#log;

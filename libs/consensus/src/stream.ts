@@ -3,7 +3,7 @@ import { MAX_BATCH_BYTES, Progress, replyOf, type Channel } from '@lockstep/raft
 import type { Journal } from './journal.ts';
 import { REPAIR_TIMEOUT_MS, SEND_TIMEOUT_MS } from './timing.ts';
 
-/** One message of a leader to a follower; without entries it is a heartbeat. */
+/** A message from a leader to a follower. With no entries, it's a heartbeat. */
 export interface Run<Entry> {
   /** The position of the first entry. */
   readonly from: number;
@@ -12,60 +12,61 @@ export interface Run<Entry> {
   readonly committed: number;
 }
 
-/** A follower's answer. */
+/** A follower's reply. */
 export interface Answer {
-  /** When it is later than the leader's, nothing else counts. */
+  /** If this is later than the leader's term, the rest of the reply is ignored. */
   readonly term: number;
   /**
-   * Up to here the follower has the leader's entries on disk. `undefined`: it cannot take entries of this leader before
-   * it is repaired.
+   * The follower has the leader's entries on disk up to this position. `undefined` means that the follower must be
+   * repaired before it can accept this leader's entries.
    */
   readonly held: number | undefined;
 }
 
-/** The way to one follower, in the algorithm's own messages. */
+/** A connection to one follower, using the algorithm's own messages. */
 export interface Follower<Entry> {
-  /** True if it cannot take entries before it is repaired, which is known when its leader begins. */
+  /** True if the leader already knows at its start that this follower must be repaired first. */
   readonly needsRepair: boolean;
   send(run: Run<Entry>, options: CallOptions): Promise<Answer>;
-  /** Gives the follower what it needs to go on from: a snapshot, say. Everything up to `committed` is committed. */
+  /** Sends what the follower needs to catch up, such as a snapshot. Entries up to `committed` are committed. */
   repair(committed: number, options: CallOptions): Promise<Answer>;
 }
 
-/** The leadership that a stream is part of. */
+/** What a stream needs from its leader. */
 export interface LeaderTerm {
   readonly term: number;
-  /** No message of this term is sent any more, and no answer counts. */
+  /** Once true, the leader sends no more messages for this term and ignores all replies. */
   readonly isOver: boolean;
-  /** Up to here everything is committed. */
+  /** Everything up to here is committed. */
   readonly committed: number;
   readonly now: number;
-  /** Numbers the leader's messages, to all followers together. */
+  /** Returns the next call number. All followers share one sequence. */
   nextCall(): number;
-  /** A server answered from this later term. */
+  /** A reply carried this later term. */
   termSeen(term: number): void;
-  /** A follower has answered. */
+  /** A follower has replied. */
   progressed(): void;
 }
 
 /**
- * The entries on their way from a leader to one follower. `progress` runs ahead of the answers; and as each answer says
- * how far the follower has got, a lost message shows with the next heartbeat, and needs no timer of its own. Followers
- * have nothing to do with each other: a slow or dead one does not delay the others, and only so many calls to it may
- * hang.
+ * Replicates a leader's entries to one follower. `progress` runs ahead of the replies. Every reply reports the
+ * follower's position, so the next heartbeat detects a lost message without a retry timer.
+ *
+ * Followers are independent, so a slow or dead one doesn't delay the others. The number of pending calls to each is
+ * limited.
  */
 export class Stream<Entry> implements Channel {
-  /** By positions in the log, which Raft calls indexes. */
+  /** Tracks log positions, although its fields use Raft's term "index". */
   readonly progress: Progress;
   readonly #journal: Journal<unknown, Entry>;
   readonly #leader: LeaderTerm;
   readonly #follower: Follower<Entry>;
   #needsRepair: boolean;
-  /** The latest message to this follower, and the one that was the latest when it had been repaired. */
+  /** The number of the latest call to this follower, and its value when the last repair finished. */
   #lastCall = 0;
   #repairedAfter = 0;
 
-  /** @param last up to here the follower is thought to lack nothing. */
+  /** @param last the position up to which the follower is assumed to be up to date. */
   constructor(journal: Journal<unknown, Entry>, leader: LeaderTerm, follower: Follower<Entry>, last: number) {
     this.#journal = journal;
     this.#leader = leader;
@@ -74,7 +75,7 @@ export class Stream<Entry> implements Channel {
     this.#needsRepair = follower.needsRepair;
   }
 
-  /** The leader has begun, and the follower has just been heard. */
+  /** Called when the leader starts. The follower has just replied, so it's worth sending a repair. */
   begin(): void {
     if (this.#needsRepair) void this.#repair();
     else this.heartbeat();
@@ -103,7 +104,7 @@ export class Stream<Entry> implements Channel {
     if (this.progress.hasRoom) void this.#send('counted');
   }
 
-  /** True if entries are of no use to the follower: it has yet to be repaired, or those that it lacks are compacted. */
+  /** True if the follower can't use entries, because it needs a repair or its missing entries are compacted. */
   get #isBehind(): boolean {
     return this.#needsRepair || this.progress.nextIndex <= this.#journal.base.position;
   }
@@ -131,20 +132,20 @@ export class Stream<Entry> implements Channel {
     else this.replicate();
   }
 
-  /** Takes in the answer to a message that began at `from`. Answers overtake each other, so it may be old news. */
+  /** Handles the reply to a message that started at `from`. Replies can be reordered, so it may be stale. */
   #learn({ held }: Answer, from: number, call: number): void {
     if (held === undefined) {
       this.#needsRepair ||= call > this.#repairedAfter;
       return;
     }
     this.progress.matched(held);
-    // The follower lacks something that was sent before this message.
+    // The follower is missing entries from an earlier message.
     if (held < from - 1) this.progress.lacks(held + 1);
   }
 
   /**
-   * Only ever after an answer that asks for it: the message is large, and a dead server would be sent one after the
-   * other. When it gets lost, the next heartbeat's answer asks again.
+   * Repairs are large, so we send one only after a reply shows that it's needed. Otherwise we would keep sending them
+   * to a dead server. If the repair is lost, the reply to the next heartbeat triggers another.
    */
   async #repair(): Promise<void> {
     const { progress } = this;

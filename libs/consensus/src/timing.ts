@@ -1,12 +1,14 @@
 import { ELECTION_TIMEOUT_MAX_MS } from '@lockstep/raft';
 
-// Heartbeats, election timeouts and their like are Raft's: see `timing.ts` there.
+// The heartbeat interval, election timeouts and other durations come from Raft's `timing.ts`.
 
-/** A candidate's question that is answered later than this is about a candidacy that is over. */
+/** How long a candidate waits for a reply. By then the election has timed out anyway. */
 export const QUESTION_TIMEOUT_MS = ELECTION_TIMEOUT_MAX_MS;
 
-/** How long a leader waits for an answer. With one heartbeat each `HEARTBEAT_MS` it bounds the calls that hang. */
+/**
+ * How long a leader waits for a reply. Together with `HEARTBEAT_MS`, this limits the number of pending heartbeats.
+ */
 export const SEND_TIMEOUT_MS = 1000;
 
-/** A message that repairs a follower may be large, and only one is under way to it at a time. */
+/** Repairs get longer because they may be large. Only one is in flight to a follower at a time. */
 export const REPAIR_TIMEOUT_MS = 2000;

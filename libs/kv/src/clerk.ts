@@ -5,16 +5,16 @@ import type { NotLeader, Write, WriteResult } from '@lockstep/rsm';
 import type { KvRpc, Outcome } from './messages.ts';
 
 /**
- * The pause after all servers were tried and none leads. Its upper bound doubles with each such round, so that many
- * clerks do not overload servers that are holding an election; the longest pause is a fraction of an election.
+ * The delay after a round in which no server was the leader. Its upper bound doubles each round, so that clerks don't
+ * overload the servers during an election. Even the longest delay is much shorter than an election.
  */
 const PAUSE_MIN_MS = 10;
 const PAUSE_MAX_MS = 160;
 
-/** Makes a client of the store. */
+/** Creates a client of the store. */
 export const createClerk: KvClerkFactory = (host, servers) => new Clerk(host, servers);
 
-/** A session that the servers have opened for this clerk, and its writes. */
+/** This clerk's session on the servers, and the sequence numbers of its writes. */
 interface ClerkSession {
   readonly number: number;
   readonly sequence: SequenceNumbers;
@@ -23,7 +23,7 @@ interface ClerkSession {
 class Clerk implements KvClerk {
   readonly #host: Host;
   #leader: LeaderClient<KvRpc>;
-  /** Opened with the first write: reads need none. */
+  /** Opened on the first write. Reads don't need a session. */
   #session: Promise<ClerkSession> | undefined;
 
   constructor(host: Host, servers: readonly NodeId[]) {
@@ -55,7 +55,7 @@ class Clerk implements KvClerk {
     return version;
   }
 
-  /** The number of a write is drawn once, and each repetition has it: that makes it one write. */
+  /** Every retry uses the same sequence number, so the servers can tell that it's the same write. */
   async #write(write: Write): Promise<WriteResult> {
     const opening = (this.#session ??= this.#open());
     const { number: session, sequence: numbers } = await opening;
@@ -70,7 +70,7 @@ class Clerk implements KvClerk {
       numbers.settle(sequence);
       return outcome.version;
     }
-    // The next write opens another session. Writes in progress in this one get the same answer.
+    // The next write opens a new session. Other pending writes in this session will fail the same way.
     if (this.#session === opening) this.#session = undefined;
     throw new OutcomeUnknown(
       `the servers do not remember this clerk, so what became of ${write.op} is unknown`,
@@ -87,8 +87,8 @@ class Clerk implements KvClerk {
   }
 
   /**
-   * Repeats a request until the leader answers. It may be carried out more than once, so it must carry an id that makes
-   * a repetition harmless.
+   * Retries a request until the leader replies. The request may run more than once, so it must carry an id that lets
+   * the server detect duplicates.
    */
   async #ask<Reply extends { readonly kind: string }>(
     request: (server: Client<KvRpc>, options: CallOptions) => Promise<Reply | NotLeader>,

@@ -6,8 +6,8 @@ import { createServer } from './server.ts';
 
 export { createClerk, createLock, createServer };
 
-/** The version of the contract that this library keeps. */
+/** The version of the contract that this library implements. */
 export const contract = KV_CONTRACT;
 
-// The loader takes an implementation by its entry's default export, as it does submissions.
+// The loader uses the default export, just as it does for submissions.
 export default { server: createServer, clerk: createClerk, lock: createLock } satisfies KvImplementation;

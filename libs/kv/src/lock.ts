@@ -1,19 +1,19 @@
 import { OutcomeUnknown } from '@lockstep/api';
 import type { Host, KvClerk, KvLock, KvLockFactory } from '@lockstep/api';
 
-/** The pause before a lock that is taken is looked at again. */
+/** The delay before checking again whether a lock is free. */
 const PAUSE_MIN_MS = 5;
 const PAUSE_MAX_MS = 20;
 
-/** The value of a free lock. A lock that was never taken holds the same. */
+/** The value of a free lock. A key that has never been written has the same value. */
 const FREE = '';
 
-/** Makes one client's handle of a lock. */
+/** Creates one client's handle for a lock. */
 export const createLock: KvLockFactory = (host, clerk, name) => new Lock(host, clerk, name);
 
 /**
- * A key that holds its holder's mark, or nothing. It changes hands by `putIf` alone, so of all who have seen a version
- * one at most replaces it.
+ * A lock is a key that is either empty or holds a mark that identifies its holder. It changes only through `putIf`,
+ * so at most one client can replace each version.
  */
 class Lock implements KvLock {
   readonly #host: Host;
@@ -30,8 +30,8 @@ class Lock implements KvLock {
   }
 
   /**
-   * Reads decide, not the answers to writes: a client that reads its own mark holds the lock. The mark is another one
-   * for each acquisition, so that a put whose outcome was unknown cannot be mistaken for a later one's.
+   * A client that reads its own mark holds the lock, even if its put seemed to fail. Each acquisition uses a new
+   * mark, so an old put with an unknown outcome can't be mistaken for the current one.
    */
   async acquire(): Promise<void> {
     const mark = `${this.#self}.${++this.#acquisitions}`;
@@ -43,7 +43,7 @@ class Lock implements KvLock {
     }
   }
 
-  /** If the outcome of the put is unknown it is tried until another client's mark, or nothing, is read. */
+  /** If the put's outcome is unknown, retries until the key no longer holds this client's mark. */
   async release(): Promise<void> {
     const mark = `${this.#self}.${this.#acquisitions}`;
     for (;;) {
@@ -53,7 +53,7 @@ class Lock implements KvLock {
     }
   }
 
-  /** True if it is certain that the value was replaced. */
+  /** Returns true only if the value was definitely replaced. */
   async #replace(value: string, version: number): Promise<boolean> {
     try {
       return (await this.#clerk.putIf(this.#key, value, version)) !== undefined;

@@ -5,14 +5,16 @@ import type { Command, Outcome, WriteInSession } from './messages.ts';
 import { Sessions } from './sessions.ts';
 import type { KnownWrite, StoredSessions } from './sessions.ts';
 
-/** A machine's state as plain data. */
+/** The state machine's state as plain data. */
 interface Saved {
   readonly entries: StoredEntries;
-  /** Without them, a write that a clerk repeats after the snapshot was restored would happen twice. */
+  /** Without the sessions, a write that is retried after a restore would run twice. */
   readonly sessions: StoredSessions;
 }
 
-/** The store as a state machine: each write of each session happens once, however often its command comes. */
+/**
+ * The store as a state machine. It executes each write once, even if the command appears in the log several times.
+ */
 export class KvMachine implements StateMachine<Command, Outcome> {
   readonly #store = new Store();
   readonly #sessions: Sessions;
@@ -39,7 +41,7 @@ export class KvMachine implements StateMachine<Command, Outcome> {
     return this.#store.get(key);
   }
 
-  /** The outcome of a write, if it is known already. */
+  /** Returns the outcome of a write, if it is already known. */
   look({ session, sequence }: WriteInSession): KnownWrite {
     return this.#sessions.look(session, sequence);
   }

@@ -5,23 +5,22 @@ import type { NotLeader, Write, WriteResult } from '@lockstep/rsm';
 export type Command = OpenSession | WriteInSession;
 
 /**
- * Opens a session for a clerk. The number of the session comes from the log and is never given twice, so that a message
- * of an old session cannot be taken for one of a later session, however late it arrives (RIFL §4; Raft dissertation
- * §6.3).
+ * Opens a session for a clerk. Session numbers are assigned in log order and never reused, so a late message from an
+ * old session can't be mistaken for part of a new one (RIFL §4; Raft dissertation §6.3).
  */
 export interface OpenSession {
   readonly kind: 'open';
-  /** Drawn by the clerk: a repetition opens no second session. */
+  /** A random id chosen by the clerk, so that a retry doesn't open a second session. */
   readonly nonce: string;
 }
 
-/** A write, which its session carries out once. */
+/** A write, with the session information needed to execute it only once. */
 export interface WriteInSession {
   readonly kind: 'write';
   readonly session: number;
-  /** Numbers the session's writes; a repetition has the number of the original. */
+  /** The write's number within its session. A retry uses the same number. */
   readonly sequence: number;
-  /** The clerk's first outstanding write: the results of all writes before it need not be kept. */
+  /** The clerk's first outstanding write. The server can discard the results of all earlier writes. */
   readonly settledBelow: number;
   readonly write: Write;
 }
@@ -30,9 +29,9 @@ export interface WriteInSession {
 export type Outcome =
   | { readonly kind: 'session'; readonly session: number }
   | { readonly kind: 'written'; readonly version: WriteResult }
-  /** The session was forgotten: it is no longer known whether the write was carried out. */
+  /** The session was forgotten, so the server no longer knows whether the write was executed. */
   | { readonly kind: 'forgotten' }
-  /** The clerk has acknowledged the result, and it was dropped: the request is a late copy. */
+  /** The request is a late duplicate. The clerk has already acknowledged its result, which has been discarded. */
   | { readonly kind: 'settled' };
 
 /** The result of a read. */
@@ -41,7 +40,7 @@ export interface Read {
   readonly entry: KvEntry;
 }
 
-/** The RPCs that servers offer to clerks. */
+/** The RPCs that clerks send to servers. */
 export interface KvRpc {
   submit(command: Command): Promise<Outcome | NotLeader>;
   get(args: { readonly key: string }): Promise<Read | NotLeader>;

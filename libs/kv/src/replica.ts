@@ -4,19 +4,19 @@ import type { NotLeader } from '@lockstep/rsm';
 import { KvMachine } from './machine.ts';
 import type { Command, Outcome, Read } from './messages.ts';
 
-/** The state machine behind one server, whether the server is alone or one of several that act as one. */
+/** One server's state machine, either standalone or replicated. */
 export interface Replica {
   submit(command: Command): Promise<Outcome | NotLeader>;
   get(key: string): Promise<Read | NotLeader>;
   /**
-   * The outcome of a command, if it is known here and now, and will never change; `undefined` if it has to be
+   * Returns a command's outcome if it's already known and final. Returns `undefined` if the command must be
    * submitted.
    */
   look(command: Command): Outcome | undefined;
   save(): unknown;
 }
 
-/** Makes the replica of a server that may have a Raft below it. */
+/** Creates a server's replica, using Raft if the server has it. */
 export async function makeReplica(host: Host, deps: KvDeps, options: KvOptions): Promise<Replica> {
   const machine = new KvMachine(options.maxClerks ?? Infinity);
   if (deps.saved !== undefined) machine.restore(deps.saved);
@@ -28,7 +28,7 @@ export async function makeReplica(host: Host, deps: KvDeps, options: KvOptions):
 
 type Execution = Pick<Replica, 'submit' | 'get'>;
 
-/** A single server applies commands in the order in which they arrive. */
+/** A standalone server applies commands in the order they arrive. */
 function single(machine: KvMachine): Execution {
   return {
     submit: (command) => Promise.resolve(machine.apply(command)),
@@ -57,6 +57,6 @@ function replicated(
 function look(machine: KvMachine, command: Command): Outcome | undefined {
   if (command.kind === 'open') return undefined;
   const known = machine.look(command);
-  // A server that lags behind may not have applied the opening of the session yet.
+  // Don't trust `forgotten`: a lagging server may not have applied the session's `open` command yet.
   return known.kind === 'written' || known.kind === 'settled' ? known : undefined;
 }

@@ -5,17 +5,17 @@ import type { Command, KvRpc, Outcome, Read } from './messages.ts';
 import { makeReplica } from './replica.ts';
 import type { Replica } from './replica.ts';
 
-/** Makes one server of the store. */
+/** Creates one server of the store. */
 export const createServer: KvServerFactory = async (host, _peers, deps, options) => {
   const replica = await makeReplica(host, deps, options);
   host.serve(new KvService(replica));
   return { save: () => replica.save() };
 };
 
-/** Handles the RPCs of clerks. */
+/** Handles RPCs from clerks. */
 class KvService implements KvRpc {
   readonly #replica: Replica;
-  /** Commands in progress here: a repetition waits with the original, and needs no entry of the log. */
+  /** The commands in progress on this server. A duplicate waits for the original instead of adding a log entry. */
   readonly #commands = new SingleFlight<Outcome | NotLeader>();
 
   constructor(replica: Replica) {

@@ -1,7 +1,7 @@
 import { Session } from '@lockstep/rsm';
 import type { StoredSession, WriteResult } from '@lockstep/rsm';
 
-/** A clerk's session, and the nonce with which the clerk opened it. */
+/** A clerk's session, and the nonce that opened it. */
 interface Opened {
   readonly nonce: string;
   readonly writes: Session<WriteResult>;
@@ -25,23 +25,22 @@ export type KnownWrite =
   | { readonly kind: 'settled' };
 
 /**
- * The sessions of all clerks. Their number is bounded: when there are too many, the session whose last write is the
- * longest ago is forgotten. "Long ago" is measured by the order of the log, not by a clock, so all servers forget the
- * same sessions.
+ * All clerks' sessions. If there are too many, the least recently used one is forgotten. Recency is measured in log
+ * order rather than by a clock, so all servers forget the same sessions.
  */
 export class Sessions {
   readonly #max: number;
-  /** In the order of their last writes. */
+  /** Ordered by their last write, oldest first. */
   #sessions = new Map<number, Opened>();
   #byNonce = new Map<string, number>();
-  /** How many there have been: the last one's number. */
+  /** The number of the most recently opened session. */
   #opened = 0;
 
   constructor(max: number) {
     this.#max = max;
   }
 
-  /** The number of the clerk's session, which is opened if it has none. */
+  /** Returns the number of the clerk's session, and opens one if necessary. */
   open(nonce: string): number {
     const known = this.#byNonce.get(nonce);
     if (known !== undefined) return known;
@@ -51,14 +50,14 @@ export class Sessions {
     return session;
   }
 
-  /** The state of a write before anything is done; `new`: it must be done now. Changes nothing. */
+  /** Looks up a write without changing anything. `new` means that it still has to be executed. */
   look(session: number, sequence: number): KnownWrite {
     const known = this.#sessions.get(session)?.writes.look(sequence);
     if (known === undefined) return { kind: 'forgotten' };
     return known.kind === 'done' ? { kind: 'written', version: known.result } : known;
   }
 
-  /** The session's clerk is active, and has the results of its writes before `firstOutstanding`. */
+  /** Marks the session as recently used, and discards the results of writes before `firstOutstanding`. */
   touch(session: number, firstOutstanding: number): void {
     const found = this.#sessions.get(session);
     if (found === undefined) return;
@@ -67,7 +66,7 @@ export class Sessions {
     found.writes.acknowledge(firstOutstanding);
   }
 
-  /** Keeps the result of a write for its repetitions. */
+  /** Stores a write's result in case the clerk retries. */
   record(session: number, sequence: number, result: WriteResult): void {
     this.#sessions.get(session)?.writes.record(sequence, result);
   }

@@ -11,7 +11,7 @@ import type {
   PrepareReply,
 } from './messages.ts';
 
-/** One server's world and its memory, with which candidates, leaders and acceptors work. */
+/** The parts of a server that its proposer and acceptor roles use. */
 export interface PaxosNode {
   readonly host: Host;
   readonly instances: Instances;
@@ -19,8 +19,8 @@ export interface PaxosNode {
 }
 
 /**
- * The acceptor, and the learner ("Paxos Made Simple" §2.2, §2.3). An answer is a promise, so everything that it relies
- * on is durable before it is given (§2.5). While the disk is awaited, other messages come in.
+ * The acceptor and learner ("Paxos Made Simple" §2.2, §2.3). Other servers rely on a reply, so the state behind it
+ * must be durable before it is sent (§2.5). Other messages can arrive while a handler waits for the disk.
  */
 export class Acceptor implements PaxosRpc {
   readonly #node: PaxosNode;
@@ -42,7 +42,7 @@ export class Acceptor implements PaxosRpc {
     return { ballot, promise };
   }
 
-  /** Phase 2b. The values need not come in order, for instances are independent of each other. */
+  /** Phase 2b. Values can arrive in any order, because instances are independent. */
   async accept({ ballot, leaderId, first, values, chosen }: AcceptArgs): Promise<AcceptReply> {
     const { instances } = this.#node;
     if (ballot < instances.head.ballot) return this.#refuse();
@@ -51,12 +51,12 @@ export class Acceptor implements PaxosRpc {
     return this.#accepted(ballot, chosen);
   }
 
-  /** "Paxos Made Live" §5.5. The whole snapshot comes in one message. */
+  /** "Paxos Made Live" §5.5. The whole snapshot arrives in one message. */
   async install({ ballot, leaderId, snapshot }: InstallArgs): Promise<AcceptReply> {
     const { host, instances } = this.#node;
     if (ballot < instances.head.ballot) return this.#refuse();
     this.#server.leaderHeard(leaderId, ballot);
-    // Chosen values have been applied, or are about to be: an older snapshot would take the service back.
+    // Chosen values are already applied, or will be soon. An older snapshot would roll the service back.
     if (snapshot.position > this.#server.committedPlace.position) {
       host.log.info(`installs the snapshot of ${leaderId} up to index ${snapshot.index}`);
       instances.install(snapshot);
@@ -65,8 +65,8 @@ export class Acceptor implements PaxosRpc {
   }
 
   /**
-   * Values that the leader knows to be chosen are chosen here too, as far as this acceptor has what the leader
-   * proposed: a value that it accepted in an earlier ballot may be another one.
+   * Learns which values are chosen, but only where this acceptor has the current leader's proposal. A value from an
+   * earlier ballot may differ from the chosen one.
    */
   async #accepted(ballot: number, chosen: number): Promise<AcceptReply> {
     const { instances, storage } = this.#node;
@@ -77,7 +77,7 @@ export class Acceptor implements PaxosRpc {
     return { ballot: instances.head.ballot, accepted };
   }
 
-  /** To a server that a later ballot has left behind. */
+  /** Rejects a request from an older ballot. */
   async #refuse(): Promise<{ ballot: number; accepted: number }> {
     await this.#node.storage.persisted();
     return { ballot: this.#node.instances.head.ballot, accepted: 0 };

@@ -1,9 +1,9 @@
 import type { NodeId } from '@lockstep/api';
 
 /**
- * The least ballot after `latest` that belongs to server `self`. Different proposers choose their numbers from disjoint
- * sets ("Paxos Made Simple" §2.5): with n servers, each has every n-th number ("Paxos Made Live" §4.1). So no ballot
- * has two leaders, whatever was promised.
+ * Returns the lowest ballot after `latest` that belongs to server `self`. Proposers use disjoint sets of numbers
+ * ("Paxos Made Simple" §2.5), so no ballot can have two leaders. With n servers, each one gets every nth number
+ * ("Paxos Made Live" §4.1).
  */
 export function nextBallot(latest: number, self: NodeId, peers: readonly NodeId[]): number {
   const servers = [self, ...peers].toSorted();

@@ -7,16 +7,16 @@ import type { Promised } from './instances.ts';
 import type { Accepted, PaxosRpc } from './messages.ts';
 import { Paxos } from './paxos.ts';
 
-/** The version of the contract that this library keeps: that of every replicated log. */
+/** The version of the replicated log contract that this library implements. */
 export const contract = RAFT_CONTRACT;
 
 /**
- * Under this name each batch says what the server knew to be chosen by then: so a cluster that was restarted as a whole
- * does not ask for all that it has accepted in the last ballot.
+ * Each batch stores the last instance known to be chosen under this name. Otherwise, after the whole cluster
+ * restarts, it would have to recover every value that it accepted in the last ballot.
  */
 const CHOSEN = 'chosen';
 
-/** Makes one server of a Paxos cluster. It reads its disk first, and serves from then on. */
+/** Creates one Paxos server. It loads its state from disk before it starts serving requests. */
 export const createPaxos: RaftFactory = async (host, peers, apply, options) => {
   const instances = new Journal<Promised, Accepted>(await readStored(host.disk), { ballot: 0, chosen: 0 });
   const known = await host.disk.read<number>(CHOSEN);
@@ -40,5 +40,5 @@ export const createPaxos: RaftFactory = async (host, peers, apply, options) => {
   return server;
 };
 
-// The loader takes an implementation by its entry's default export, as it does submissions.
+// The loader uses the default export, just as it does for submissions.
 export { createPaxos as default };

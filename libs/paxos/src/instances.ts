@@ -1,20 +1,20 @@
 import type { Journal } from '@lockstep/consensus';
 import type { Accepted, AcceptorState, Value } from './messages.ts';
 
-/** An acceptor's promise: to accept nothing of an earlier ballot ("Paxos Made Simple" §2.2). */
+/** An acceptor's promise not to accept anything from an earlier ballot ("Paxos Made Simple" §2.2). */
 export interface Promised {
   readonly ballot: number;
   /**
-   * The last instance that it knew to be chosen by then. Whatever it learns in this ballot it has accepted in it; so
-   * after a restart it can tell as before what the leader need not send again.
+   * The last instance known to be chosen when the promise was made. Any later value that the acceptor learns in this
+   * ballot was also accepted in it. So even after a restart, it can work out what the leader doesn't have to resend.
    */
   readonly chosen: number;
 }
 
-/** One server's instances of the consensus algorithm, by position in the log. */
+/** One server's Paxos instances, keyed by log position. */
 export type Instances = Journal<Promised, Accepted>;
 
-/** Accepts values in this ballot, for instances from `first` on. What is known to be chosen stays as it is. */
+/** Accepts values in this ballot for the instances starting at `first`. Instances known to be chosen don't change. */
 export function accept(
   instances: Instances,
   ballot: number,
@@ -28,14 +28,14 @@ export function accept(
   }
 }
 
-/** Up to which instance everything is chosen, or accepted in this ballot. */
+/** Returns the last instance up to which every value is either chosen or accepted in this ballot. */
 export function acceptedIn(instances: Instances, ballot: number, chosen: number): number {
   let last = chosen;
   while (instances.at(last + 1)?.[0] === ballot) last++;
   return last;
 }
 
-/** The report of an acceptor to a proposer that knows what was chosen up to an instance. */
+/** Builds an acceptor's report for a proposer that already knows the chosen values up to instance `chosen`. */
 export function stateBehind(instances: Instances, chosen: number): AcceptorState {
   const { base, end, snapshot } = instances;
   const accepted: [number, Accepted][] = [];

@@ -2,63 +2,65 @@ import type { NodeId } from '@lockstep/api';
 import type { Snapshot } from '@lockstep/consensus';
 
 /**
- * The value of an instance of the consensus algorithm: a command, or nothing, which fills a gap. A command says in
- * which ballot its leader took it, and what the last command was then, by index and ballot.
+ * The value of one Paxos instance: either a command, or a no-op that fills a gap. A command records the ballot in
+ * which its leader accepted it, along with the index and ballot of the previous command.
  */
 export type Value =
   | readonly []
   | readonly [command: unknown, ballot: number, lastIndex: number, lastBallot: number];
 
-/** An acceptor's value in one instance, and the ballot in which it accepted it. */
+/** An acceptor's value for one instance, and the ballot in which it was accepted. */
 export type Accepted = readonly [ballot: number, value: Value];
 
-/** Phase 1a, for all instances behind `chosen` at once ("Paxos Made Simple" §3). */
+/** Phase 1a, for all instances after `chosen` at once ("Paxos Made Simple" §3). */
 export interface PrepareArgs {
   readonly ballot: number;
-  /** The proposer knows what was chosen up to this instance. */
+  /** The proposer knows the chosen values up to this instance. */
   readonly chosen: number;
 }
 
 /** Phase 1b. */
 export interface PrepareReply {
-  /** The latest ballot that the acceptor has promised; when it is not the proposer's, this is a refusal. */
+  /**
+   * The highest ballot that the acceptor has promised. If it isn't the proposer's ballot, the request was rejected.
+   */
   readonly ballot: number;
   readonly promise?: AcceptorState;
 }
 
-/** The state of an acceptor before its promise. */
+/** An acceptor's state at the time of its promise. */
 export interface AcceptorState {
-  /** Replaces instances that the proposer has yet to learn of, when they are compacted ("Paxos Made Live" §5.5). */
+  /** Included if the proposer needs instances that have been compacted ("Paxos Made Live" §5.5). */
   readonly snapshot?: Snapshot;
   readonly accepted: readonly (readonly [instance: number, accepted: Accepted])[];
 }
 
-/** Phase 2a, for instances that follow one upon the other; without values it is a heartbeat. */
+/** Phase 2a, for consecutive instances. With no values, it's a heartbeat. */
 export interface AcceptArgs {
   readonly ballot: number;
   readonly leaderId: NodeId;
   /** The instance of the first value. */
   readonly first: number;
   readonly values: readonly Value[];
-  /** The leader knows what was chosen up to this instance. */
+  /** The leader knows the chosen values up to this instance. */
   readonly chosen: number;
 }
 
-/** Phase 2b, and the answer to {@link InstallArgs}. */
+/** Phase 2b. This is also the reply to {@link InstallArgs}. */
 export interface AcceptReply {
   readonly ballot: number;
-  /** Up to this instance the acceptor has accepted what the leader proposes, or knows what was chosen. */
+  /** Up to this instance, the acceptor has either accepted the leader's proposal or knows the chosen value. */
   readonly accepted: number;
 }
 
-/** Brings a server up to date that lacks instances which the leader has compacted ("Paxos Made Live" §5.5). */
+/** Sends a snapshot to a server that needs instances which the leader has compacted ("Paxos Made Live" §5.5). */
 export interface InstallArgs {
   readonly ballot: number;
   readonly leaderId: NodeId;
   readonly snapshot: Snapshot;
 }
 
-/** The calls that the servers of a cluster serve to each other. */
+/** The RPCs between Paxos servers. */
 export interface PaxosRpc {
   prepare(args: PrepareArgs): Promise<PrepareReply>;
   accept(args: AcceptArgs): Promise<AcceptReply>;

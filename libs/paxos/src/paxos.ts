@@ -14,7 +14,7 @@ import type { Accepted, AcceptReply, PaxosRpc } from './messages.ts';
 import { Preparation } from './preparation.ts';
 import { commandIn } from './rules.ts';
 
-/** Multi-Paxos with a distinguished proposer: each position of the log is an instance of the consensus algorithm. */
+/** Multi-Paxos with a distinguished proposer. Each log position is one instance of Paxos. */
 export class Paxos implements Algorithm<Accepted> {
   readonly #node: PaxosNode;
   readonly #peers: ReadonlyMap<NodeId, Client<PaxosRpc>>;
@@ -28,12 +28,12 @@ export class Paxos implements Algorithm<Accepted> {
     return this.#node.instances.head.ballot;
   }
 
-  /** Ballots belong to their proposers, so there is no other one to follow. */
+  /** Paxos needs no vote, because each ballot belongs to a single proposer. */
   get votedFor(): undefined {
     return undefined;
   }
 
-  /** To hear of a ballot is to promise it: nothing earlier is accepted any more. */
+  /** Seeing a ballot counts as promising it, so the server stops accepting earlier ballots. */
   enterTerm(ballot: number, chosen: number): void {
     this.#node.instances.head = { ballot, chosen };
   }

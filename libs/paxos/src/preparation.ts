@@ -7,9 +7,9 @@ import type { Accepted, AcceptorState, PaxosRpc, PrepareReply } from './messages
 import { valueToPropose } from './rules.ts';
 
 /**
- * Phase 1 of one ballot, by which a server becomes the distinguished proposer: it is executed once, for all instances
- * that there will ever be ("Paxos Made Simple" §3). A later ballot is another preparation, with an object of its own;
- * so a promise that comes after the end of this one finds it over, and counts for nothing.
+ * Phase 1 of one ballot, which makes a server the distinguished proposer. It runs once for all future instances
+ * ("Paxos Made Simple" §3). Each ballot gets a new object, so a late promise reaches a preparation that has ended and
+ * is ignored.
  */
 export class Preparation implements Candidacy {
   readonly kind = 'candidate';
@@ -17,12 +17,12 @@ export class Preparation implements Candidacy {
   readonly #peers: ReadonlyMap<NodeId, Client<PaxosRpc>>;
   readonly #events: CandidacyEvents;
   readonly #ballot: number;
-  /** One for each acceptor. */
+  /** At most one promise per acceptor. */
   readonly #promises = new Map<NodeId, AcceptorState>();
   #inquiry: Inquiry<PrepareReply> | undefined;
   #isOver = false;
 
-  /** The node has promised its own new ballot. */
+  /** The node must already have promised its own new ballot. */
   constructor(node: PaxosNode, peers: ReadonlyMap<NodeId, Client<PaxosRpc>>, events: CandidacyEvents) {
     this.#node = node;
     this.#peers = peers;
@@ -30,7 +30,9 @@ export class Preparation implements Candidacy {
     this.#ballot = node.instances.head.ballot;
   }
 
-  /** Asks for promises, once the own one is durable: the ballot must not be used again after a crash. */
+  /**
+   * Asks for promises once the server's own promise is durable. Otherwise it could reuse the ballot after a crash.
+   */
   async run(): Promise<void> {
     const { host, instances, storage } = this.#node;
     await storage.persisted();
@@ -58,7 +60,7 @@ export class Preparation implements Candidacy {
     this.#inquiry?.end();
   }
 
-  /** Promises are counted by acceptor; a majority of all servers decides. */
+  /** Counts each acceptor's promise once, and wins as soon as a majority has promised. */
   #count(acceptor: NodeId, promise: AcceptorState): void {
     this.#promises.set(acceptor, promise);
     if (this.#promises.size < majorityOf(this.#peers.size + 1)) return;
@@ -66,7 +68,7 @@ export class Preparation implements Candidacy {
     this.#events.won();
   }
 
-  /** Proposes what may have been chosen, in this ballot, and fills the gaps ("Paxos Made Simple" §3). */
+  /** Re-proposes every value that may have been chosen, and fills the gaps ("Paxos Made Simple" §3). */
   #adopt(promises: readonly AcceptorState[]): void {
     const { instances } = this.#node;
     for (const { snapshot } of promises) {

@@ -1,13 +1,12 @@
 import type { Command, Place } from '@lockstep/consensus';
 import type { Accepted, Value } from './messages.ts';
 
-/** Fills an instance for which no value may have been chosen ("Paxos Made Simple" §3). */
+/** Fills an instance in which no value can have been chosen ("Paxos Made Simple" §3). */
 export const NO_OP: Value = [];
 
 /**
- * "Paxos Made Simple" §2.2, P2c: what a proposer may propose in an instance, given what a majority of the acceptors
- * have accepted there. It is the value of the latest ballot; where there is none, nothing was chosen, and any value
- * would do.
+ * Returns the value to propose, given what a majority has accepted in this instance ("Paxos Made Simple" §2.2, P2c).
+ * That is the value with the highest ballot. If there is none, nothing has been chosen and any value is safe.
  */
 export function valueToPropose(accepted: readonly Accepted[]): Value {
   let latest: Accepted = [0, NO_OP];
@@ -16,11 +15,12 @@ export function valueToPropose(accepted: readonly Accepted[]): Value {
 }
 
 /**
- * The command that the value chosen behind `last` has for the service. Instances are independent of each other: when a
- * leader fails, its second command may be chosen without its first, in whose place a gap is filled, or an older command
- * turns up. The leader had promised an index, and the service that it stands behind the command before it. So a command
- * counts only where it follows the one that its leader had seen there; all servers see the same values, and drop the
- * same ones.
+ * Returns the command to deliver for the value chosen after `last`, if any.
+ *
+ * Instances are independent. When a leader fails, its second command may be chosen while its first is replaced by a
+ * no-op or an older command. But `start` promised the service a specific index and predecessor. So a command counts
+ * only if it follows the same command as it did in its leader's log. All servers see the same values, so they all
+ * drop the same commands.
  */
 export function commandIn(value: Value, last: Place): Command | undefined {
   if (value.length === 0) return undefined;

@@ -1,26 +1,26 @@
 import type { CallOptions, Client, Host, NodeId } from '@lockstep/api';
 
 /**
- * How long a server may take to answer. It is longer than any request takes that makes progress, and short enough that
- * a client soon leaves a leader that was cut off while the other servers elect the next one.
+ * How long to wait for a server's reply. This is longer than any request that is making progress. It's also short
+ * enough for a client to give up on a disconnected leader while the others elect a new one.
  */
 const CALL_TIMEOUT_MS = 400;
 
-/** The servers of one replicated service, and the place of each in the list. */
+/** The servers of a replicated service, and each one's position in the list. */
 interface Servers<Rpc extends object> {
   readonly clients: readonly Client<Rpc>[];
   readonly places: ReadonlyMap<NodeId, number>;
 }
 
 /**
- * Finds the leader of a replicated service: it tries the server that answered last, and moves on to another one when
- * there is no answer.
+ * Finds the leader of a replicated service. It starts with the server that replied last, and moves on to another if
+ * there is no reply.
  */
 export class LeaderClient<Rpc extends object> {
   readonly #servers: Servers<Rpc>;
-  /** The place of the server that is tried next. */
+  /** The position of the server to try next. */
   #current: number;
-  /** Attempts without an answer since the last answer. */
+  /** The number of failed attempts since the last success. */
   #misses = 0;
 
   private constructor(servers: Servers<Rpc>, first: number) {
@@ -28,7 +28,7 @@ export class LeaderClient<Rpc extends object> {
     this.#current = first;
   }
 
-  /** A client of these servers, which begins with any of them. */
+  /** Creates a client that starts with a random server. */
   static of<Rpc extends object>(host: Host, servers: readonly NodeId[]): LeaderClient<Rpc> {
     const clients = servers.map((id) => host.peer<Rpc>(id));
     const places = new Map(servers.map((id, place) => [id, place]));
@@ -36,19 +36,20 @@ export class LeaderClient<Rpc extends object> {
     return new LeaderClient({ clients, places }, first);
   }
 
-  /** A client of the same servers with a search of its own, which begins where this one is. */
+  /** Returns an independent client for the same servers, starting at the current one. */
   fork(): LeaderClient<Rpc> {
     return new LeaderClient(this.#servers, this.#current);
   }
 
-  /** How many servers there are. */
+  /** The number of servers. */
   get length(): number {
     return this.#servers.clients.length;
   }
 
   /**
-   * Asks one server. `undefined`: it did not answer, or does not lead; the next attempt goes to another server. The
-   * request may have been carried out all the same, so it must carry an id that makes a repetition harmless.
+   * Sends a request to one server. Returns `undefined` if that server doesn't reply or isn't the leader, and the next
+   * attempt then goes to another server. The request may have run anyway, so it must carry an id for detecting
+   * duplicates.
    */
   async attempt<Reply extends { readonly kind: string }>(
     request: (server: Client<Rpc>, options: CallOptions) => Promise<Reply | NotLeader>,
@@ -61,14 +62,14 @@ export class LeaderClient<Rpc extends object> {
       this.#misses = 0;
       return reply as Reply;
     }
-    // Of several requests that find out the same, the first moves on for all of them.
+    // If several requests fail on the same server, only the first one moves on.
     if (place === this.#current) this.moveOn(reply as NotLeader | undefined);
     return undefined;
   }
 
   /**
-   * Chooses the server of the next attempt: every other time the leader that the answer names, otherwise the next one
-   * in the list. An answer may be out of date, and two servers that name each other must not hold a client for ever.
+   * Picks the server for the next attempt. It alternates between following the leader hint and trying the next server
+   * in the list. Hints can be stale, and two servers that point to each other must not trap the client.
    */
   moveOn(answer?: NotLeader): void {
     this.#misses++;
@@ -87,21 +88,21 @@ export class LeaderClient<Rpc extends object> {
     try {
       return await request(server, { timeoutMs });
     } catch {
-      // A timeout, or the server failed: the request can be repeated.
+      // The call timed out or the server failed. The caller can retry.
       return undefined;
     }
   }
 }
 
-/** The answer of a server that does not lead, and therefore cannot answer the request. */
+/** The reply from a server that can't handle a request because it isn't the leader. */
 export interface NotLeader {
-  /** On the wire the kind has this name; it is part of recorded runs. */
+  /** Don't rename this value. It appears in recorded runs. */
   readonly kind: 'elsewhere';
-  /** The leader, when this server knows it and it is another server. */
+  /** The leader, if this server knows of one other than itself. */
   readonly leader?: NodeId;
 }
 
-/** The answer of server `self` when it does not lead, and believes that `leader` does. */
+/** Builds the reply of server `self`, which isn't the leader and thinks that `leader` is. */
 export function notLeader(leader: NodeId | undefined, self: NodeId): NotLeader {
   return leader === undefined || leader === self ? { kind: 'elsewhere' } : { kind: 'elsewhere', leader };
 }

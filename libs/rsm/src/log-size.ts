@@ -1,11 +1,11 @@
 import { encode } from '@lockstep/api';
 
-/** The most that Raft adds to an entry, with its term and its name on disk. */
+/** An upper bound on Raft's overhead per entry, for its term and its name on disk. */
 const OVERHEAD_BYTES = 16;
 
 /**
- * An estimate of what Raft's log takes: the entries applied since the last snapshot. Those that are yet to be applied
- * come on top, but they are few; and they cannot be compacted anyway.
+ * Estimates the size of Raft's log from the entries applied since the last snapshot. It ignores unapplied entries,
+ * which are few and can't be compacted anyway.
  */
 export class LogSize {
   readonly #maxBytes: number;
@@ -16,7 +16,7 @@ export class LogSize {
   }
 
   add(entry: unknown): void {
-    // Without a bound the size is not needed.
+    // Skip the encoding if there is no limit.
     if (this.#maxBytes !== Infinity) this.#bytes += encode(entry).length + OVERHEAD_BYTES;
   }
 

@@ -1,7 +1,7 @@
 import type { GroupId, Host, NodeId, ShardConfiguration } from '@lockstep/api';
 import { LeaderClient } from '@lockstep/rsm';
 
-/** One client for each group, kept for as long as the group has the same servers. */
+/** Caches one client per group, for as long as the group's servers stay the same. */
 export class GroupClients<Rpc extends object> {
   readonly #host: Host;
   readonly #clients = new Map<
@@ -13,7 +13,7 @@ export class GroupClients<Rpc extends object> {
     this.#host = host;
   }
 
-  /** The client of the group that serves a shard as of `configuration`; `undefined`: no group does. */
+  /** Returns the client for a shard's owner in this configuration, or `undefined` if the shard is unassigned. */
   to({ shards, groups }: ShardConfiguration, shard: number): LeaderClient<Rpc> | undefined {
     const group = shards[shard];
     const servers = groups[String(group)];
@@ -26,7 +26,7 @@ export class GroupClients<Rpc extends object> {
   }
 }
 
-/** A group that left and came back may have other servers. */
+/** A group that left and rejoined may have different servers. */
 function isSame(some: readonly NodeId[], others: readonly NodeId[]): boolean {
   return some === others || (some.length === others.length && some.every((id, i) => id === others[i]));
 }

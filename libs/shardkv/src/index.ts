@@ -7,10 +7,10 @@ import { createServer } from './group/server.ts';
 
 export { createAdministrator, createClerk, createController, createServer };
 
-/** The version of the contract that this library keeps. */
+/** The version of the contract that this library implements. */
 export const contract = SHARDKV_CONTRACT;
 
-// The loader takes an implementation by its entry's default export, as it does submissions.
+// The loader uses the default export, just as it does for submissions.
 export default {
   controller: createController,
   administrator: createAdministrator,

@@ -1,17 +1,17 @@
 import { SequenceNumbers } from '@lockstep/rsm';
 
 /**
- * How far a clerk's operations may be ahead of its first outstanding one. Servers keep at most one result for each of
- * them.
+ * How far a clerk may get ahead of its first outstanding operation. This also limits how many results the servers
+ * store for it.
  */
 const WINDOW = 128;
 
-/** Numbers a clerk's operations, and makes new ones wait while too many are outstanding. */
+/** Numbers a clerk's operations, and blocks new ones while too many are outstanding. */
 export class SequenceWindow {
   readonly #numbers = new SequenceNumbers();
   #waiting: (() => void)[] = [];
 
-  /** The next number; it may have to wait until older operations are over. */
+  /** Returns the next number. It may have to wait for older operations to finish. */
   async take(): Promise<number> {
     while (this.#numbers.span >= WINDOW) {
       await new Promise<void>((resolve) => this.#waiting.push(resolve));
@@ -19,7 +19,7 @@ export class SequenceWindow {
     return this.#numbers.take();
   }
 
-  /** The clerk has the result of this operation. */
+  /** Records that the clerk has received this operation's result. */
   settle(sequence: number): void {
     this.#numbers.settle(sequence);
     const waiting = this.#waiting;

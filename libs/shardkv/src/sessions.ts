@@ -5,23 +5,23 @@ import type { Known, StoredSession } from '@lockstep/rsm';
 export type StoredSessions<Result> = readonly (readonly [clerk: string, ...session: StoredSession<Result>])[];
 
 /**
- * The sessions of all clerks, by the names that the clerks have drawn. No session is ever forgotten, so none has to be
- * opened: a clerk that is not known is a new one.
+ * All clerks' sessions, keyed by each clerk's random id. Sessions are never forgotten, so they don't have to be
+ * opened explicitly: an unknown clerk must be a new one.
  */
 export class Sessions<Result> {
   #sessions = new Map<string, Session<Result>>();
 
-  /** The state of an operation before anything is done; `new`: it must be done now. Changes nothing. */
+  /** Looks up an operation without changing anything. `new` means that it still has to be executed. */
   look(clerk: string, sequence: number): Known<Result> {
     return this.#sessions.get(clerk)?.look(sequence) ?? { kind: 'new' };
   }
 
-  /** The clerk has the results of its operations before `firstOutstanding`. */
+  /** Discards the results of the clerk's operations before `firstOutstanding`. */
   touch(clerk: string, firstOutstanding: number): void {
     this.#session(clerk).acknowledge(firstOutstanding);
   }
 
-  /** Keeps the result of an operation for its repetitions. */
+  /** Stores an operation's result in case the clerk retries. */
   record(clerk: string, sequence: number, result: Result): void {
     this.#session(clerk).record(sequence, result);
   }

@@ -13,10 +13,9 @@ import type {
 } from './messages.ts';
 
 /**
- * Phase 1 of a prospective leader: it finds an epoch that is later than all that a majority has accepted, has a
- * majority accept it, and takes over the most recent of their histories. An attempt that fails is followed by another
- * one, with an object of its own; so an answer that comes after the end of this one finds it over, and counts for
- * nothing.
+ * Phase 1 for a prospective leader. It picks an epoch later than any that a majority has accepted, gets a majority to
+ * accept it, and adopts the most recent of their histories. Each attempt gets a new object, so a late reply reaches
+ * an attempt that has ended and is ignored.
  */
 export class Discovery implements Candidacy {
   readonly kind = 'candidate';
@@ -34,7 +33,7 @@ export class Discovery implements Candidacy {
     this.#events = events;
   }
 
-  /** Collects CEPOCH of a majority. */
+  /** Collects CEPOCH from a majority. */
   run(): void {
     if (this.#isOver) return;
     const { host, history } = this.#node;
@@ -59,7 +58,7 @@ export class Discovery implements Candidacy {
     this.#inquiry?.end();
   }
 
-  /** Sends NEWEPOCH, once this server has accepted the epoch itself, and collects ACK-E of a majority. */
+  /** Accepts the epoch locally, then sends NEWEPOCH and collects ACK-E from a majority. */
   async #propose(epoch: number): Promise<void> {
     const { host, history, storage } = this.#node;
     this.#inquiry?.end();
@@ -80,7 +79,7 @@ export class Discovery implements Candidacy {
     );
   }
 
-  /** Takes the most recent history: it holds everything that was committed in earlier epochs. */
+  /** Adopts the most recent history, which contains everything committed in earlier epochs. */
   #choose(epoch: number): void {
     const { host, history } = this.#node;
     this.#inquiry?.end();
@@ -101,7 +100,7 @@ export class Discovery implements Candidacy {
     );
   }
 
-  /** The new leader is the first to follow itself: history and epoch change in one write. */
+  /** The leader synchronizes itself first. Its history and epoch change in one write. */
   #lead(epoch: number, difference?: Difference): void {
     const { history } = this.#node;
     if (difference !== undefined) replaceBy(history, difference);
@@ -110,7 +109,7 @@ export class Discovery implements Candidacy {
     this.#events.won();
   }
 
-  /** Puts a question in place of the one before. */
+  /** Sends a new request to the peers, replacing the previous one. */
   #ask<Reply>(
     question: (client: Client<ZabRpc>, options: CallOptions) => Promise<Reply>,
     answered: (peer: NodeId, reply: Reply) => void,

@@ -14,7 +14,7 @@ import type {
   ZabRpc,
 } from './messages.ts';
 
-/** One server's world and its memory, with which prospective leaders, leaders and followers work. */
+/** The parts of a server that its leader and follower roles use. */
 export interface ZabNode {
   readonly host: Host;
   readonly history: History;
@@ -22,8 +22,8 @@ export interface ZabNode {
 }
 
 /**
- * The follower's side of the paper's three phases. An answer is a promise, so everything that it relies on is durable
- * before it is given. While the disk is awaited, other messages come in.
+ * The follower's side of the paper's three phases. Other servers rely on a reply, so the state behind it must be
+ * durable before it is sent. Other messages can arrive while a handler waits for the disk.
  */
 export class FollowerService implements ZabRpc {
   readonly #node: ZabNode;
@@ -34,12 +34,12 @@ export class FollowerService implements ZabRpc {
     this.#server = server;
   }
 
-  /** Phase 1: CEPOCH, to a server that wants to lead. It promises nothing. */
+  /** Phase 1: returns CEPOCH to a prospective leader. This reply promises nothing. */
   discover(): Promise<DiscoverReply> {
     return Promise.resolve({ epoch: this.#node.history.head.accepted, isLoyal: this.#server.isBarred });
   }
 
-  /** Phase 1: accepts a new epoch, and says in ACK-E what history it brings into it. */
+  /** Phase 1: accepts a new epoch, and describes this server's history in ACK-E. */
   async newEpoch({ epoch, leaderId }: NewEpochArgs): Promise<NewEpochReply> {
     const { history, storage } = this.#node;
     if (this.#server.isBarred) return { epoch: history.head.accepted };
@@ -55,7 +55,7 @@ export class FollowerService implements ZabRpc {
     return { epoch, history: { currentEpoch: current, outline } };
   }
 
-  /** Phase 1: hands its history to the leader of the epoch that it has accepted. */
+  /** Phase 1: sends this server's history to the leader of its accepted epoch. */
   fetch({ epoch, outline }: FetchArgs): Promise<FetchReply> {
     const { history } = this.#node;
     if (epoch !== history.head.accepted) return this.#refuse();
@@ -63,8 +63,8 @@ export class FollowerService implements ZabRpc {
   }
 
   /**
-   * Phase 2: takes over the leader's history, and with it the leader's epoch as its current one, in one write. The same
-   * leader may repeat itself, or bring a follower up to date again; that never takes the follower back.
+   * Phase 2: adopts the leader's history and epoch in one write. The same leader may send this again, as a retry or
+   * to help the follower catch up. That never rolls the follower back.
    */
   newLeader({ epoch, leaderId, difference, committed }: NewLeaderArgs): Promise<AckReply> {
     const { history } = this.#node;
@@ -78,7 +78,7 @@ export class FollowerService implements ZabRpc {
     return this.#acknowledge(committed);
   }
 
-  /** Phase 3: takes the leader's transactions, in their order alone. */
+  /** Phase 3: accepts the leader's transactions, but only in order. */
   async propose({ epoch, leaderId, first, transactions, committed }: ProposeArgs): Promise<AckReply> {
     const { history, storage } = this.#node;
     if (epoch < history.head.accepted) return this.#refuse();
@@ -92,17 +92,17 @@ export class FollowerService implements ZabRpc {
     return this.#acknowledge(committed);
   }
 
-  /** Transactions that the leader has committed are committed here too, as far as this history reaches. */
+  /** Commits the transactions that the leader has committed, up to the end of this server's history. */
   async #acknowledge(committed: number): Promise<AckReply> {
     const { history, storage } = this.#node;
     const last = history.end;
     this.#server.committed(Math.min(committed, last));
     await storage.persisted();
-    // An acknowledgement is worth something only to the leader that this server still follows.
+    // Return the epoch as it is after the write, so that a replaced leader can't count this acknowledgement.
     return { epoch: history.head.accepted, last };
   }
 
-  /** To a server that a later epoch has left behind. */
+  /** Rejects a request and reports this server's accepted epoch. */
   async #refuse(): Promise<{ epoch: number }> {
     await this.#node.storage.persisted();
     return { epoch: this.#node.history.head.accepted };

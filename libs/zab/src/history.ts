@@ -2,25 +2,25 @@ import type { NodeId } from '@lockstep/api';
 import type { Journal } from '@lockstep/consensus';
 import type { Difference, HistoryOutline, Outline, Transaction } from './messages.ts';
 
-/** The promises of a server: the paper's f.p and f.a. */
+/** A server's promises, called f.p and f.a in the paper. */
 export interface Epochs {
-  /** The latest epoch that it has accepted: it follows no leader of an earlier one. */
+  /** The latest accepted epoch. The server won't follow a leader from an earlier one. */
   readonly accepted: number;
-  /** The only server that it will follow in that epoch, once it has said so. */
+  /** The only leader that the server will follow in that epoch, once it has promised one. */
   readonly leader?: NodeId;
-  /** The epoch of the leader that its history was last synchronized with. */
+  /** The epoch of the last leader that the server synchronized with. */
   readonly current: number;
 }
 
-/** One server's history: transactions without a gap. */
+/** One server's history: a sequence of transactions without gaps. */
 export type History = Journal<Epochs, Transaction>;
 
-/** The epoch of the transaction at a position. */
+/** Returns the epoch of the transaction at a position. */
 function epochAt(history: History, position: number): number | undefined {
   return position === history.base.position ? history.base.term : history.at(position)?.[0];
 }
 
-/** The outline of a history, with which another server finds out where its own differs. */
+/** Summarizes a history, so that another server can find where its own history diverges. */
 export function outlineOf(history: History): Outline {
   const { base, end } = history;
   const outline: [epoch: number, last: number][] = [[base.term, base.position]];
@@ -33,7 +33,7 @@ export function outlineOf(history: History): Outline {
   return outline;
 }
 
-/** The last position up to which this history and another one are the same; before this one's begin when unknown. */
+/** Returns the last position up to which two histories match. If none is found, the result is before the base. */
 export function lastShared(history: History, outline: Outline): number {
   let position = Math.min(outline.at(-1)?.[1] ?? 0, history.end);
   for (; position >= history.base.position; position--) {
@@ -42,7 +42,7 @@ export function lastShared(history: History, outline: Outline): number {
   return position;
 }
 
-/** The transactions that another server lacks which has the same history up to `shared`. */
+/** Returns what another server is missing, given that its history matches this one up to `shared`. */
 export function differenceAfter(history: History, shared: number): Difference {
   const { base, snapshot } = history;
   const after = Math.max(shared, base.position);
@@ -50,13 +50,13 @@ export function differenceAfter(history: History, shared: number): Difference {
   return snapshot === undefined || shared >= base.position ? rest : { snapshot, ...rest };
 }
 
-/** Makes the history that the difference comes from this server's own. */
+/** Replaces this server's history with the one that the difference came from. */
 export function replaceBy(history: History, difference: Difference): void {
   history.cutAfter(difference.snapshot === undefined ? difference.after : history.base.position);
   extendBy(history, difference);
 }
 
-/** Takes over what comes right behind this history; the two do not differ before that. */
+/** Appends whatever directly follows this history. The two histories must match up to that point. */
 export function extendBy(history: History, { snapshot, after, transactions }: Difference): void {
   if (snapshot !== undefined && snapshot.position > history.end) history.install(snapshot);
   for (const [offset, transaction] of transactions.entries()) {
@@ -65,7 +65,7 @@ export function extendBy(history: History, { snapshot, after, transactions }: Di
   }
 }
 
-/** Phase 1: which of two histories is the more recent one, or neither (0). The last zxid decides among equal epochs. */
+/** Phase 1: compares two histories by current epoch, then by last zxid. The more recent history is greater. */
 export function compareHistories(a: HistoryOutline, b: HistoryOutline): number {
   if (a.currentEpoch !== b.currentEpoch) return a.currentEpoch - b.currentEpoch;
   const [[epochA = 0, lastA = 0] = [], [epochB = 0, lastB = 0] = []] = [a.outline.at(-1), b.outline.at(-1)];

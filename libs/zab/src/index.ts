@@ -6,10 +6,10 @@ import type { Epochs } from './history.ts';
 import type { Transaction, ZabRpc } from './messages.ts';
 import { Zab } from './zab.ts';
 
-/** The version of the contract that this library keeps: that of every replicated log. */
+/** The version of the replicated log contract that this library implements. */
 export const contract = RAFT_CONTRACT;
 
-/** Makes one server of a Zab ensemble. It reads its disk first, and serves from then on. */
+/** Creates one Zab server. It loads its state from disk before it starts serving requests. */
 export const createZab: RaftFactory = async (host, peers, apply, options) => {
   const history = new Journal<Epochs, Transaction>(await readStored(host.disk), { accepted: 0, current: 0 });
   const storage = new Storage(host, history, () => server.stored());
@@ -21,5 +21,5 @@ export const createZab: RaftFactory = async (host, peers, apply, options) => {
   return server;
 };
 
-// The loader takes an implementation by its entry's default export, as it does submissions.
+// The loader uses the default export, just as it does for submissions.
 export { createZab as default };

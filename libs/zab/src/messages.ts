@@ -1,30 +1,30 @@
 import type { NodeId } from '@lockstep/api';
 import type { Snapshot } from '@lockstep/consensus';
 
-/** A command, and the epoch in which a leader took it. With its position in the history, that is its zxid. */
+/** A command, and the epoch in which a leader accepted it. The epoch and the position together form its zxid. */
 export type Transaction = readonly [epoch: number, command: unknown];
 
 /**
- * The outline of a history: for each epoch, the earliest first, the position of its last transaction. The first one is
- * where the history begins behind its snapshot. Two histories that have a transaction of the same epoch at the same
- * position have it from the same leader, and everything before it as well.
+ * A summary of a history. It lists the position of each epoch's last transaction, oldest first. The first item marks
+ * the end of the snapshot. If two histories have the same epoch at the same position, they got that transaction from
+ * the same leader, and they match up to that point.
  */
 export type Outline = readonly (readonly [epoch: number, last: number])[];
 
-/** The changes with which one server makes another one's history its own. */
+/** The changes that a server must apply to adopt another server's history. */
 export interface Difference {
-  /** In place of everything up to its position, when transactions up to there are compacted. */
+  /** Included if the missing transactions are compacted. It replaces everything up to its position. */
   readonly snapshot?: Snapshot;
-  /** Up to this position both histories are the same, once the snapshot is installed. */
+  /** The two histories match up to this position, once any snapshot is installed. */
   readonly after: number;
   readonly transactions: readonly Transaction[];
 }
 
-/** Phase 1: the answer to a server that wants to lead. The paper's CEPOCH. */
+/** Phase 1: the reply to a prospective leader, called CEPOCH in the paper. */
 export interface DiscoverReply {
   /** The latest epoch that this server has accepted. */
   readonly epoch: number;
-  /** It follows a leader that may hold a lease. */
+  /** True if this server follows a leader that may hold a lease. */
   readonly isLoyal: boolean;
 }
 
@@ -34,25 +34,25 @@ export interface NewEpochArgs {
   readonly leaderId: NodeId;
 }
 
-/** Phase 1: ACK-E. Without a history it is a refusal. */
+/** Phase 1: ACK-E. A reply without a history is a rejection. */
 export interface NewEpochReply {
   readonly epoch: number;
   readonly history?: HistoryOutline;
 }
 
-/** A history, and the epoch of the last leader that it was synchronized with. */
+/** A history's outline, and the epoch of the last leader that it was synchronized with. */
 export interface HistoryOutline {
   readonly currentEpoch: number;
   readonly outline: Outline;
 }
 
-/** Phase 1: asks for what the most recent history has and the new leader's has not. */
+/** Phase 1: asks for the parts of the most recent history that the new leader is missing. */
 export interface FetchArgs {
   readonly epoch: number;
   readonly outline: Outline;
 }
 
-/** The answer to {@link FetchArgs}; without a difference it is a refusal. */
+/** The reply to {@link FetchArgs}. A reply without a difference is a rejection. */
 export interface FetchReply {
   readonly epoch: number;
   readonly difference?: Difference;
@@ -63,11 +63,11 @@ export interface NewLeaderArgs {
   readonly epoch: number;
   readonly leaderId: NodeId;
   readonly difference: Difference;
-  /** Everything up to this position is committed: COMMIT. */
+  /** Everything up to this position is committed. This serves as COMMIT. */
   readonly committed: number;
 }
 
-/** Phase 3: PROPOSE, for transactions that follow one upon the other, and COMMIT; without either it is a heartbeat. */
+/** Phase 3: PROPOSE for consecutive transactions, combined with COMMIT. With neither, it's a heartbeat. */
 export interface ProposeArgs {
   readonly epoch: number;
   readonly leaderId: NodeId;
@@ -80,13 +80,13 @@ export interface ProposeArgs {
 /** Phases 2 and 3: ACK-LD and ACK. */
 export interface AckReply {
   readonly epoch: number;
-  /** The position of the last transaction that the follower has from this leader, on disk. */
+  /** The position of the last transaction from this leader that the follower has on disk. */
   readonly last?: number;
-  /** Instead: the follower is not synchronized with this leader, and has this history. */
+  /** The follower's history. It is sent instead of `last` if the follower isn't synchronized with this leader. */
   readonly outline?: Outline;
 }
 
-/** The calls that the servers of an ensemble serve to each other. */
+/** The RPCs between Zab servers. */
 export interface ZabRpc {
   discover(args: object): Promise<DiscoverReply>;
   newEpoch(args: NewEpochArgs): Promise<NewEpochReply>;

@@ -13,7 +13,7 @@ import type { ZabNode } from './follower.ts';
 import { differenceAfter, lastShared } from './history.ts';
 import type { AckReply, Outline, Transaction, ZabRpc } from './messages.ts';
 
-/** Zab: a leader first has its followers take over its history, and then broadcasts transactions in order. */
+/** Zab. A leader first synchronizes its followers with its history, and then broadcasts transactions in order. */
 export class Zab implements Algorithm<Transaction> {
   readonly #node: ZabNode;
   readonly #peers: ReadonlyMap<NodeId, Client<ZabRpc>>;
@@ -48,14 +48,14 @@ export class Zab implements Algorithm<Transaction> {
     return [...this.#peers].map(([id, client]) => this.#follower(client, histories?.get(id)?.outline));
   }
 
-  /** @param known what the follower has said of its history in phase 1. */
+  /** @param known the history that the follower reported in phase 1. */
   #follower(client: Client<ZabRpc>, known: Outline | undefined): Follower<Transaction> {
     const { host, history } = this.#node;
     const epoch = this.term;
     const leaderId = host.id;
     let shared = known === undefined ? 0 : lastShared(history, known);
     const read = ({ epoch: term, last, outline }: AckReply): Answer => {
-      // Within an epoch a follower loses nothing, so an answer that was overtaken says nothing new.
+      // A follower loses nothing within an epoch, so a reordered reply must not lower this.
       shared = Math.max(shared, last ?? lastShared(history, outline ?? []));
       return { term, held: last };
     };
@@ -76,7 +76,7 @@ export class Zab implements Algorithm<Transaction> {
     return [this.term, command];
   }
 
-  /** Each transaction is a command: there are no gaps, so there is nothing to fill. */
+  /** Every transaction is a command. Zab has no gaps, so it needs no no-ops. */
   commandOf([term, command]: Transaction, _last: Place): Command {
     return { term, command };
   }

@@ -9,17 +9,19 @@ import type { Transacted } from '../transactions/messages.ts';
 import { partsOf } from '../transactions/parts.ts';
 import { ShardRouter } from './shard-router.ts';
 
-/** A transaction takes some rounds more than a write. */
+/** A transaction takes a few more round trips than a write. */
 const TRANSACTION_TIMEOUT_MS = 1000;
 
-/** Makes a client of the store. */
+/** Creates a client of the store. */
 export const createClerk: ShardClerkFactory = (host, controllers) =>
   new Clerk(new ShardRouter(host, controllers), drawNonce(host.random));
 
 class Clerk implements ShardClerk {
   readonly #router: ShardRouter;
   readonly #name: string;
-  /** For each shard its own: what a shard's group remembers of a clerk must not wait for another shard's. */
+  /**
+   * Each shard has its own sequence, so a slow operation on one shard doesn't keep another from discarding results.
+   */
   readonly #numbers = new Map<number, SequenceWindow>();
 
   constructor(router: ShardRouter, name: string) {
@@ -47,7 +49,7 @@ class Clerk implements ShardClerk {
   }
 
   async transact(reads: readonly string[], writes: readonly ShardWrite[]): Promise<TransactionOutcome> {
-    // The first shard coordinates: of transactions that meet there, those that come later hold nothing elsewhere.
+    // The first shard coordinates. If two transactions conflict there, the later one holds no locks elsewhere yet.
     const shard = partsOf(reads, writes)[0]?.shard;
     if (shard === undefined) return { hasCommitted: true, entries: [] };
     return this.#once(shard, async (id) => {
@@ -81,7 +83,7 @@ class Clerk implements ShardClerk {
     });
   }
 
-  /** The number of an operation is drawn once, and each repetition has it: that makes it one operation. */
+  /** Every retry uses the same sequence number, so the servers can tell that it's the same operation. */
   async #once<Result>(
     shard: number,
     operate: (id: OperationId & { readonly settledBelow: number }) => Promise<Result>,

@@ -5,7 +5,7 @@ import { ConfigurationSource } from '../controller/source.ts';
 import type { GroupRpc } from '../group/messages.ts';
 import { GroupClients } from '../group-clients.ts';
 
-/** The latest configuration that a clerk knows of, and its clients to the groups in it. */
+/** The latest configuration that a clerk has seen, with a client for each of its groups. */
 export class ConfigurationCache {
   readonly #source: ConfigurationSource;
   readonly #clients: GroupClients<GroupRpc>;
@@ -21,12 +21,12 @@ export class ConfigurationCache {
     return this.#configuration.number;
   }
 
-  /** The client to the group that is thought to serve a shard; `undefined`: none is known. */
+  /** Returns the client for the group that should own a shard, or `undefined` if no owner is known. */
   clientFor(shard: number): LeaderClient<GroupRpc> | undefined {
     return this.#clients.to(this.#configuration, shard);
   }
 
-  /** Asks for something newer, once for all who want it. */
+  /** Fetches a newer configuration. Concurrent callers share one request. */
   refresh(): Promise<void> {
     return (this.#refreshing ??= this.#fetch().finally(() => (this.#refreshing = undefined)));
   }

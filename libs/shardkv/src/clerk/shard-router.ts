@@ -5,7 +5,7 @@ import type { Refusal } from '../group/operation.ts';
 import { backOff, pause } from '../back-off.ts';
 import { ConfigurationCache } from './configuration-cache.ts';
 
-/** How to ask a server of a group for something. */
+/** Sends one request to one server of a group. */
 export type Request<Reply> = (
   server: Client<GroupRpc>,
   options: CallOptions,
@@ -13,17 +13,16 @@ export type Request<Reply> = (
 
 const REFUSALS: readonly string[] = ['wrong-group', 'awaited', 'locked'] satisfies Refusal['kind'][];
 
-/** How many refusals of one server a clerk takes before it asks another one. */
+/** After this many rejections, the clerk tries another server. */
 const PATIENCE = 5;
 
 /**
- * The pause of a transaction that has met others: each waits longer after every refusal, so that one of them gets
- * through.
+ * The delay after a lock conflict. It grows with each rejection, so that one of the transactions eventually succeeds.
  */
 const FIRST_PAUSE_MS = 5;
 const MAX_PAUSE_MS = 200;
 
-/** Sends a clerk's requests to the group that serves a shard, wherever it moves, until one is answered. */
+/** Sends a clerk's request to the group that owns the shard, and follows the shard until the request succeeds. */
 export class ShardRouter {
   readonly #host: Host;
   readonly #cache: ConfigurationCache;
@@ -37,7 +36,7 @@ export class ShardRouter {
     return this.#host;
   }
 
-  /** The first answer that is no refusal. A request may be carried out more than once, so it must carry an id. */
+  /** Returns the first reply that isn't a rejection. The request may run more than once, so it must carry an id. */
   async ask<Reply extends { readonly kind: string }>(
     shard: number,
     request: Request<Reply>,
@@ -58,8 +57,8 @@ export class ShardRouter {
   }
 
   /**
-   * The group has to find out, or to get, what this clerk knows of; or it is the clerk who has to find out. What a
-   * server says may be old even if it thinks that it leads, so others are asked now and then.
+   * Handles a rejection. Either the group or the clerk may be out of date. Even a server that thinks it's the leader
+   * can have stale state, so we occasionally switch to another one.
    */
   async #refused(refusal: Refusal, refusals: number, client: LeaderClient<GroupRpc>): Promise<void> {
     const before = this.#cache.number;
@@ -73,7 +72,7 @@ export class ShardRouter {
     else await pause(this.#host);
   }
 
-  /** No server answers: perhaps another group serves the shard by now. */
+  /** Called when no server replies. The shard may have moved to another group. */
   async #lookAround(): Promise<void> {
     const before = this.#cache.number;
     await this.#cache.refresh();

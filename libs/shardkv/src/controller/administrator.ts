@@ -15,7 +15,7 @@ import { SequenceWindow } from '../sequence-window.ts';
 import type { Change } from './configurations.ts';
 import type { Changed, ConfigurationReply, ControllerRpc } from './messages.ts';
 
-/** Makes an administrator's clerk of the controller. */
+/** Creates a client of the controller. */
 export const createAdministrator: ShardAdministratorFactory = (host, controllers) =>
   new Administrator(host, controllers);
 
@@ -49,7 +49,7 @@ class Administrator implements ShardAdministrator {
     return reply.configuration;
   }
 
-  /** The number of a change is drawn once, and each repetition has it: that makes it one change. */
+  /** Every retry uses the same sequence number, so the controller can tell that it's the same change. */
   async #change(change: Change): Promise<number> {
     const sequence = await this.#numbers.take();
     const { firstOutstanding: settledBelow } = this.#numbers;
@@ -66,7 +66,7 @@ class Administrator implements ShardAdministrator {
     for (let attempt = 1; ; attempt++) {
       const reply = await this.#client.attempt(request);
       if (reply !== undefined) return reply;
-      // All servers were tried, and none leads: an election takes a moment.
+      // None of the servers is the leader, so give them time to hold an election.
       if (attempt % this.#client.length === 0) await pause(this.#host);
     }
   }

@@ -2,11 +2,11 @@ import { NO_GROUP } from '@lockstep/api';
 import type { GroupId } from '@lockstep/api';
 
 /**
- * Assigns all shards to `groups` so that two groups differ by one shard at most, and no more shards change their group
- * than that takes. A function of its arguments as sets: every replica of the controller has to come to the same, so
- * nothing here depends on the order in which groups come.
+ * Assigns all shards to `groups` with as few moves as possible, so that the groups' shard counts differ by at most
+ * one. The result doesn't depend on the order of `groups`, because every controller replica must compute the same
+ * assignment.
  *
- * @param shards the group of each shard so far.
+ * @param shards the current group of each shard.
  */
 export function balance(shards: readonly GroupId[], groups: readonly GroupId[]): GroupId[] {
   if (groups.length === 0) return shards.map(() => NO_GROUP);
@@ -14,7 +14,7 @@ export function balance(shards: readonly GroupId[], groups: readonly GroupId[]):
   const due = shares(owned, shards.length);
   const balanced = [...shards];
   const homeless = shards.flatMap((group, shard) => (owned.has(group) ? [] : [shard]));
-  // First all that are given up, then all that are taken: a group does the one or the other.
+  // Collect all surplus shards first, and then hand them out. No group both gives and receives.
   for (const [group, has] of owned) homeless.push(...has.slice(due.get(group) ?? 0));
   for (const [group, has] of owned) {
     const missing = Math.max(0, (due.get(group) ?? 0) - has.length);
@@ -23,7 +23,7 @@ export function balance(shards: readonly GroupId[], groups: readonly GroupId[]):
   return balanced;
 }
 
-/** The shards of each group, in the order of the groups' numbers. */
+/** Returns each group's shards, ordered by group id. */
 function shardsByGroup(
   shards: readonly GroupId[],
   groups: readonly GroupId[],
@@ -35,13 +35,13 @@ function shardsByGroup(
 }
 
 /**
- * How many shards each group is due. All are due the same, and what is left over goes to those who have the most: every
- * shard that they may keep is one that need not move.
+ * Returns how many shards each group should have. The remainder goes to the groups that already have the most,
+ * because every shard they keep saves a move.
  */
 function shares(owned: ReadonlyMap<GroupId, readonly number[]>, total: number): ReadonlyMap<GroupId, number> {
   const each = Math.floor(total / owned.size);
   const leftOver = total % owned.size;
-  // Sorting is stable, so groups that have the same are in the order of their numbers.
+  // The sort is stable, so ties stay ordered by group id.
   const byWealth = [...owned].sort(([, a], [, b]) => b.length - a.length);
   return new Map(byWealth.map(([group], rank) => [group, each + (rank < leftOver ? 1 : 0)]));
 }

@@ -2,20 +2,20 @@ import { NO_GROUP, SHARDS } from '@lockstep/api';
 import type { GroupId, NodeId, ShardConfiguration } from '@lockstep/api';
 import { balance } from './balance.ts';
 
-/** The requests of an administrator. */
+/** A change that an administrator can request. */
 export type Change =
   | { readonly op: 'join'; readonly groups: Readonly<Record<string, readonly NodeId[]>> }
   | { readonly op: 'leave'; readonly groups: readonly GroupId[] }
   | { readonly op: 'move'; readonly shard: number; readonly group: GroupId };
 
-/** Configuration 0: no groups, so no shard is served. */
+/** Configuration 0 has no groups, so no shard is served. */
 export const NO_CONFIGURATION: ShardConfiguration = {
   number: 0,
   shards: Array.from({ length: SHARDS }, () => NO_GROUP),
   groups: {},
 };
 
-/** The configuration that a change makes of the latest one, which stays as it is. */
+/** Returns the configuration that results from a change. Doesn't modify `latest`. */
 export function changed(latest: ShardConfiguration, change: Change): ShardConfiguration {
   const number = latest.number + 1;
   switch (change.op) {

@@ -5,16 +5,15 @@ import type { StoredSessions } from '../sessions.ts';
 import { changed, NO_CONFIGURATION } from './configurations.ts';
 import type { ChangeInSession, Changed } from './messages.ts';
 
-/** A machine's state as plain data. */
+/** The state machine's state as plain data. */
 interface Saved {
   readonly configurations: readonly ShardConfiguration[];
   readonly sessions: StoredSessions<number>;
 }
 
 /**
- * All configurations that there have been. They are values: a new one is made, and none is ever changed. What one
- * server has of them is the beginning of what any other has, so that all servers that know a number give the same
- * answer.
+ * The history of all configurations. Configurations are immutable, and one server's history is always a prefix of
+ * another's. So all servers that have a configuration return the same one.
  */
 export class ControllerMachine implements StateMachine<ChangeInSession, Changed> {
   #configurations: ShardConfiguration[] = [NO_CONFIGURATION];
@@ -30,7 +29,7 @@ export class ControllerMachine implements StateMachine<ChangeInSession, Changed>
     return { kind: 'changed', number: next.number };
   }
 
-  /** The outcome of a change, if it is known already; `undefined`: it has yet to happen. */
+  /** Returns the outcome of a change, or `undefined` if it hasn't been applied yet. */
   look(administrator: string, sequence: number): Changed | undefined {
     const known = this.#sessions.look(administrator, sequence);
     if (known.kind === 'new') return undefined;
@@ -41,12 +40,12 @@ export class ControllerMachine implements StateMachine<ChangeInSession, Changed>
     return this.#configurations.at(-1) ?? NO_CONFIGURATION;
   }
 
-  /** The configuration of this number, if there is one yet. */
+  /** Returns the configuration with this number, if it exists yet. */
   at(number: number): ShardConfiguration | undefined {
     return this.#configurations[number];
   }
 
-  /** The configurations after number `after`, `max` of them at most. */
+  /** Returns up to `max` configurations that follow number `after`. */
   following(after: number, max: number): readonly ShardConfiguration[] {
     return this.#configurations.slice(after + 1, after + 1 + max);
   }

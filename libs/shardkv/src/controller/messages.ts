@@ -2,31 +2,31 @@ import type { ShardConfiguration } from '@lockstep/api';
 import type { NotLeader } from '@lockstep/rsm';
 import type { Change } from './configurations.ts';
 
-/** An entry of the controller's log: a change, which its session lets happen once. */
+/** An entry in the controller's log: a change, with the session information needed to apply it only once. */
 export interface ChangeInSession {
   readonly administrator: string;
-  /** Numbers the administrator's changes; a repetition has the number of the original. */
+  /** The change's number within the administrator's session. A retry uses the same number. */
   readonly sequence: number;
-  /** The administrator knows what became of all its changes before this one. */
+  /** The administrator has received the results of all its changes before this number. */
   readonly settledBelow: number;
   readonly change: Change;
 }
 
-/** The outcome of a change: the number of its configuration. Of a late copy of an old request, nothing. */
+/** The number of the configuration that a change created, or `settled` if the request is a late duplicate. */
 export type Changed = { readonly kind: 'changed'; readonly number: number } | { readonly kind: 'settled' };
 
-/** The methods of the controller's servers. */
+/** The RPCs that the controller's servers handle. */
 export interface ControllerRpc {
   change(command: ChangeInSession): Promise<Changed | NotLeader>;
   /** A linearizable read. */
   query(args: { readonly number?: number }): Promise<ConfigurationReply | NotLeader>;
-  /** The configurations that follow number `after`, as far as this server knows, and no more than a few. */
+  /** Returns the next few configurations after number `after`, if this server has them. */
   following(args: { readonly after: number }): Promise<readonly ShardConfiguration[]>;
-  /** The latest configuration that this server knows, if it is later than number `after`. */
+  /** Returns this server's latest configuration, if it's newer than number `after`. */
   latest(args: { readonly after: number }): Promise<ShardConfiguration | undefined>;
 }
 
-/** The answer to a query. */
+/** The reply to a query. */
 export interface ConfigurationReply {
   readonly kind: 'configuration';
   readonly configuration: ShardConfiguration;

@@ -4,12 +4,12 @@ import type { NotLeader } from '@lockstep/rsm';
 import { ControllerMachine } from './machine.ts';
 import type { ChangeInSession, Changed, ConfigurationReply, ControllerRpc } from './messages.ts';
 
-/** Configurations in one answer to a group that follows them. */
+/** The maximum number of configurations in one reply to a group. */
 const FOLLOWING = 20;
 
 type Rsm = ReplicatedStateMachine<ChangeInSession, Changed>;
 
-/** Makes one server of the shard controller. */
+/** Creates one server of the shard controller. */
 export const createController: ShardControllerFactory = async (host, _peers, { raft }, options) => {
   const machine = new ControllerMachine();
   const rsm = await ReplicatedStateMachine.start({ clock: host.clock, raft }, machine, {
@@ -19,12 +19,12 @@ export const createController: ShardControllerFactory = async (host, _peers, { r
   host.serve(new ControllerService(host, machine, rsm));
 };
 
-/** The service for administrators, clerks and groups. */
+/** Handles RPCs from administrators, clerks and groups. */
 class ControllerService implements ControllerRpc {
   readonly #self: NodeId;
   readonly #machine: ControllerMachine;
   readonly #rsm: Rsm;
-  /** Changes under way here: a repetition waits with the original, and needs no place in the log. */
+  /** The changes in progress on this server. A duplicate waits for the original instead of adding a log entry. */
   readonly #changes = new SingleFlight<Changed | NotLeader>();
 
   constructor(host: Host, machine: ControllerMachine, rsm: Rsm) {
@@ -44,7 +44,7 @@ class ControllerService implements ControllerRpc {
   }
 
   async query({ number }: { readonly number?: number }): Promise<ConfigurationReply | NotLeader> {
-    // Configurations do not change: one that is known here was committed, and is the same on all servers.
+    // Any server can return a configuration that it already has, because configurations never change.
     const known = number === undefined ? undefined : this.#machine.at(number);
     if (known !== undefined) return { kind: 'configuration', configuration: known };
     const read = await this.#rsm.read(() => {

@@ -1,13 +1,13 @@
 import type { CallOptions, Client, Host, NodeId, ShardConfiguration } from '@lockstep/api';
 import type { ControllerRpc } from './messages.ts';
 
-/** A controller's server that does not answer by then is asked no more: others know as much. */
+/** How long to wait for one controller server. The timeout is short, because any other server will do. */
 const TIMEOUT_MS = 100;
 
 /**
- * Asks the controller's servers for configurations, one after the other: each knows its own part of the log, and one
- * that is cut off must not be the only one to be asked. Whatever they know is committed, so it does not matter who
- * leads; and a stale answer is harmless: the caller polls again.
+ * Fetches configurations from the controller's servers in rotation, so that we never get stuck on a disconnected one.
+ * It doesn't matter which server is the leader, because they all return only committed configurations. A stale reply
+ * is harmless, since the caller polls again.
  */
 export class ConfigurationSource {
   readonly #servers: readonly Client<ControllerRpc>[];
@@ -18,12 +18,14 @@ export class ConfigurationSource {
     this.#next = host.random.integer(0, Math.max(0, controllers.length - 1));
   }
 
-  /** The configurations that follow number `after`, without a gap; none when there are none, or no server answers. */
+  /**
+   * Returns consecutive configurations after number `after`. The list is empty if there are none or the call fails.
+   */
   async following(after: number): Promise<readonly ShardConfiguration[]> {
     return (await this.#ask((server, options) => server.following({ after }, options))) ?? [];
   }
 
-  /** A configuration later than number `after`, and the latest that the server knows. */
+  /** Returns one server's latest configuration, if it's newer than number `after`. */
   latest(after: number): Promise<ShardConfiguration | undefined> {
     return this.#ask((server, options) => server.latest({ after }, options));
   }

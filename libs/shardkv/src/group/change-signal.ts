@@ -1,6 +1,6 @@
 import type { Clock } from '@lockstep/api';
 
-/** Wakes requests that wait for a change of the machine's state. */
+/** Wakes up requests that are waiting for the state machine to change. */
 export class ChangeSignal {
   readonly #clock: Clock;
   readonly #waiting = new Set<() => void>();
@@ -9,12 +9,12 @@ export class ChangeSignal {
     this.#clock = clock;
   }
 
-  /** Something has changed. */
+  /** Reports that the state has changed. */
   notify(): void {
     for (const look of this.#waiting) look();
   }
 
-  /** Resolves when the condition holds, or after so many milliseconds. */
+  /** Resolves when the condition holds, or after `ms` milliseconds. */
   until(condition: () => boolean, ms: number): Promise<void> {
     if (condition()) return Promise.resolve();
     return new Promise((resolve) => {
@@ -31,7 +31,7 @@ export class ChangeSignal {
     });
   }
 
-  /** Resolves when anything has changed, or after so many milliseconds. */
+  /** Resolves on the next change, or after `ms` milliseconds. */
   next(ms: number): Promise<void> {
     let isFirst = true;
     return this.until(() => {

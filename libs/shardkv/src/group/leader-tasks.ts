@@ -3,15 +3,15 @@ import { TransactionRecovery } from '../transactions/recovery.ts';
 import { Movers } from './mover.ts';
 import type { Replica } from './replica.ts';
 
-/** How often a leader asks for the next configuration. */
+/** How often a leader polls for the next configuration. */
 const POLL_MS = 80;
 
-/** How often a leader looks for work of which nothing has told it. */
+/** How often a leader checks for work when no state change wakes it up. */
 const LOOK_MS = 100;
 
 /**
- * The tasks that a group does on its own account. The leader does it, for as long as it leads. What there is to do
- * follows from the machine's state alone, so the next leader finds everything that the last one left undone.
+ * A group's background tasks, which run on its current leader. The pending work is derived entirely from the state
+ * machine, so a new leader picks up whatever its predecessor left unfinished.
  */
 export class LeaderTasks {
   readonly #replica: Replica;
@@ -27,13 +27,13 @@ export class LeaderTasks {
     this.#transactions = new TransactionRecovery(replica);
   }
 
-  /** This server leads. */
+  /** Called when this server becomes the leader. */
   begin(): void {
     void this.#whileLeading('configurations', () => this.#followConfigurations());
     void this.#whileLeading('work', () => this.#look());
   }
 
-  /** Has one round follow the other, until this server does not lead any more. */
+  /** Runs `round` repeatedly until this server is no longer the leader. */
   async #whileLeading(name: string, round: () => Promise<void>): Promise<void> {
     if (this.#running.has(name)) return;
     this.#running.add(name);
@@ -41,7 +41,7 @@ export class LeaderTasks {
     this.#running.delete(name);
   }
 
-  /** Asks for the configurations after the group's own, one of which must not be left out. */
+  /** Fetches the configurations that follow the group's current one. None of them may be skipped. */
   async #followConfigurations(): Promise<void> {
     const { host, machine } = this.#replica;
     const { number } = machine.ownership.configuration;

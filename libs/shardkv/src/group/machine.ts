@@ -9,8 +9,8 @@ import type { Command, Configure, Outcome, Read, WriteInSession, Written } from 
 const NOTED = { kind: 'noted' } as const;
 
 /**
- * A group as a state machine. All that decides which group serves a shard goes through the log: every server of the
- * group takes a configuration, gets a shard and gives it away between the same two writes.
+ * A group's state machine. Every ownership change goes through the log. So all servers in the group switch
+ * configurations, receive a shard or give one away between the same two writes.
  */
 export class GroupMachine implements StateMachine<Command, Outcome> {
   readonly ownership: ShardOwnership;
@@ -39,7 +39,7 @@ export class GroupMachine implements StateMachine<Command, Outcome> {
     }
   }
 
-  /** The outcome of a write, as far as it is known without doing it; `undefined`: it can be done now. */
+  /** Returns a write's outcome if it's known without executing the write. `undefined` means that it can run now. */
   look({ clerk, shard: number, sequence, write }: WriteInSession): Written | undefined {
     const shard = this.ownership.served(number);
     if (shard === undefined) return this.ownership.refusal(number);
@@ -53,7 +53,7 @@ export class GroupMachine implements StateMachine<Command, Outcome> {
     const number = shardOf(key);
     const shard = this.ownership.served(number);
     if (shard === undefined) return this.ownership.refusal(number);
-    // The transaction that holds the key may have committed already: its coordinator knows, this shard does not yet.
+    // The transaction that locked the key may already have committed, even though this shard doesn't know yet.
     if (!shard.participant.locks.isReadable(key)) return { kind: 'locked' };
     return { kind: 'entry', entry: shard.store.get(key) };
   }

@@ -15,30 +15,30 @@ import type {
 import type { Arrival, InstallResult } from './ownership.ts';
 import type { OperationId, Refusal, Settled } from './operation.ts';
 
-/** An entry of a group's log. */
+/** An entry in a group's log. */
 export type Command = WriteInSession | TransactionCommand | Configure | Install | HandedOver;
 
-/** A write, which its session lets happen once. */
+/** A write, with the session information needed to execute it only once. */
 export interface WriteInSession extends OperationId {
   readonly kind: 'write';
-  /** The clerk knows what became of all its operations on the shard before this one. */
+  /** The clerk has received the results of all its operations on this shard before this number. */
   readonly settledBelow: number;
   readonly write: Write;
 }
 
-/** Configurations, without a gap. Those that the group has already are passed over. */
+/** Consecutive configurations. The group skips any that it already has. */
 export interface Configure {
   readonly kind: 'configure';
   readonly configurations: readonly ShardConfiguration[];
 }
 
-/** A shard has come from another group. */
+/** A shard has arrived from another group. */
 export interface Install {
   readonly kind: 'install';
   readonly arrival: Arrival;
 }
 
-/** The new owner of a shard has it for good. */
+/** A shard's new owner has stored it durably. */
 export interface HandedOver {
   readonly kind: 'handed-over';
   readonly shard: number;
@@ -54,25 +54,25 @@ export type Read = { readonly kind: 'entry'; readonly entry: KvEntry } | Refusal
 /** The outcome of a command. */
 export type Outcome = Written | Transacted | Begun | Votes | Told | InstallReply | { readonly kind: 'noted' };
 
-/** The answer of a group to a shard that is sent to it. */
+/** A group's reply when it is offered a shard. */
 export interface InstallReply {
   readonly kind: 'welcome';
   readonly welcome: InstallResult;
 }
 
-/** The methods of a group's servers, for clerks and for other groups. */
+/** The RPCs that a group's servers handle for clerks and other groups. */
 export interface GroupRpc {
   write(command: WriteInSession): Promise<Written | NotLeader>;
   get(args: { readonly key: string }): Promise<Read | NotLeader>;
   transact(command: TransactInSession): Promise<Transacted | Refusal | NotLeader>;
   /** A coordinator asks for votes. */
   prepare(args: PrepareArgs): Promise<Votes | NotLeader>;
-  /** A coordinator has decided. */
+  /** A coordinator announces its decision. */
   settle(args: SettleArgs): Promise<Told | NotLeader>;
-  /** A shard that is prepared has not heard of the decision. */
+  /** A prepared shard asks for a decision that it hasn't received. */
   fate(id: TransactionId): Promise<FateReply | Refusal | NotLeader>;
-  /** Asks if a shard is welcome: that is cheaper than to send it in vain. */
+  /** Asks whether the group wants a shard. That is cheaper than sending the shard and having it rejected. */
   announce(args: Omit<Arrival, 'contents'>): Promise<InstallReply | NotLeader>;
-  /** Hands a shard over. When the answer is `wanted` or `known`, the group has it for good. */
+  /** Hands over a shard. A reply of `wanted` or `known` means that the group has stored it durably. */
   install(arrival: Arrival): Promise<InstallReply | NotLeader>;
 }

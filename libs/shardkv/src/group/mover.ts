@@ -6,27 +6,27 @@ import type { Leaving } from './ownership.ts';
 import type { GroupRpc, InstallReply } from './messages.ts';
 import type { Replica } from './replica.ts';
 
-/** A shard may be large. */
+/** This timeout is long because a shard may be large. */
 const INSTALL_TIMEOUT_MS = 1000;
 
-/** The pause before the new owner is asked again; it grows while nothing comes of it. */
+/** The delay before contacting the new owner again. It grows with each failure. */
 const FIRST_PAUSE_MS = 10;
 const MAX_PAUSE_MS = 160;
 
-/** After so many vain requests another server is asked. */
+/** After this many failed requests, we try another server. */
 const PATIENCE = 8;
 
-/** Hands over the shards that are to leave, each by itself: one that cannot go holds up no other. */
+/** Hands over outgoing shards independently, so that a blocked shard doesn't delay the others. */
 export class Movers {
   readonly #replica: Replica;
-  /** Shards that are being handed over here. */
+  /** The shards that this server is currently handing over. */
   readonly #moving = new Set<number>();
 
   constructor(replica: Replica) {
     this.#replica = replica;
   }
 
-  /** Begins what has not begun. */
+  /** Starts any handovers that aren't running yet. */
   look(): void {
     for (const leaving of this.#replica.machine.ownership.leaving) {
       if (this.#moving.has(leaving.shard)) continue;
@@ -45,8 +45,7 @@ export class Movers {
         return;
       }
       if (failures % client.length === client.length - 1) await this.#pause(host, failures);
-      // A server that does not know of the change yet may be a leader that is cut off from its group, and will never
-      // know.
+      // A server that hasn't seen the new configuration may be a disconnected leader that never will.
       if (failures % PATIENCE === PATIENCE - 1) client.moveOn();
     }
   }
@@ -55,7 +54,7 @@ export class Movers {
     return backOff(host, failures, FIRST_PAUSE_MS, MAX_PAUSE_MS);
   }
 
-  /** True if this server leads, and its group still has the shard. */
+  /** Returns true if this server is the leader and its group still has to hand over the shard. */
   #isToGo({ shard, ownershipEpoch }: Leaving): boolean {
     const { isLeader, machine } = this.#replica;
     return (
@@ -64,7 +63,7 @@ export class Movers {
     );
   }
 
-  /** True if the new owner has the shard for good. Contents are sent only when the new owner wants them. */
+  /** Returns true once the new owner has stored the shard durably. Sends the data only if the new owner wants it. */
   async #hasArrived(
     { shard, ownershipEpoch: hop, destination }: Leaving,
     client: LeaderClient<GroupRpc>,

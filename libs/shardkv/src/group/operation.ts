@@ -1,21 +1,21 @@
-/** The name of a clerk's operation. Clerks number their operations on each shard by themselves. */
+/** Identifies a clerk's operation. A clerk numbers its operations separately for each shard. */
 export interface OperationId {
   readonly clerk: string;
   readonly shard: number;
-  /** A repetition has the number of the original. */
+  /** A retry uses the same number. */
   readonly sequence: number;
 }
 
-/** A late copy of an old request, whose clerk knows the result. */
+/** The request is a late duplicate, and its clerk already has the result. */
 export interface Settled {
   readonly kind: 'settled';
 }
 
-/** Why a group does not do what a clerk asks for. Nothing has happened; it is to ask again. */
+/** The reason a group rejected a request. The request had no effect, and the clerk should retry. */
 export type Refusal =
-  /** The shard is another group's, as of this configuration. */
+  /** The shard belongs to another group in this configuration. */
   | { readonly kind: 'wrong-group'; readonly configuration: number }
-  /** The shard is this group's, and has not come yet. */
+  /** The shard is assigned to this group, but hasn't arrived yet. */
   | { readonly kind: 'awaited' }
-  /** A transaction holds the key. */
+  /** A transaction has locked the key. */
   | { readonly kind: 'locked' };

@@ -5,31 +5,31 @@ import type { Refusal } from './operation.ts';
 import { Shard } from './shard.ts';
 import type { StoredShard } from './shard.ts';
 
-/** The group that a shard is to go to. */
+/** The group that a shard is moving to. */
 export interface Destination {
   readonly group: GroupId;
   readonly servers: readonly NodeId[];
-  /** The number of the configuration that says so. */
+  /** The number of the configuration that assigned the shard to this group. */
   readonly since: number;
 }
 
-/** A shard that this group has, and no other group. */
+/** A shard that this group owns exclusively. */
 interface OwnedShard {
   readonly shard: Shard;
   readonly ownershipEpoch: number;
-  /** It is to be handed over, and does not change any more. */
+  /** If set, the shard is frozen and waiting to be handed over. */
   readonly leaving?: Destination;
 }
 
 /** A shard that has to be handed over. */
 export interface Leaving {
   readonly shard: number;
-  /** The epoch that begins with the hand-over. */
+  /** The ownership epoch that this handover starts. */
   readonly ownershipEpoch: number;
   readonly destination: Destination;
 }
 
-/** A shard on its way. */
+/** A shard in transit. */
 export interface Arrival {
   readonly shard: number;
   readonly hop: number;
@@ -38,12 +38,15 @@ export interface Arrival {
 }
 
 /**
- * The way to treat an arrival: `wanted`; `known`, since it, or a later hop of the same shard, has come already; or
- * `early`, when this group has not got to the configuration yet that sends the shard here.
+ * How a group responds to an incoming shard.
+ *
+ * - `wanted`: the group accepts it.
+ * - `known`: this handover, or a later one for the same shard, has already arrived.
+ * - `early`: the group hasn't reached the configuration that sends the shard here.
  */
 export type InstallResult = 'wanted' | 'known' | 'early';
 
-/** All ownership as plain data. */
+/** The ownership state as plain data. */
 export interface StoredOwnership {
   readonly configuration: ShardConfiguration;
   readonly assigned: readonly number[];
@@ -52,26 +55,27 @@ export interface StoredOwnership {
 }
 
 /**
- * The shards that a group has, and where they go.
+ * Tracks a group's shards and where they are moving.
  *
- * A shard is a token: there is one of it, and it is with one group or on its way from one to another. Each hand-over is
- * a hop, and hops are numbered, from 1 for the group that makes the shard when it is assigned for the first time. A
- * group remembers the last hop by which each shard has come to it, so that a late copy of any earlier one is known for
- * what it is. The old owner has frozen what it sends, sends it until the new owner has it for good, and then deletes
- * it; until then no third group can have it. The new owner asks for nothing, and so waits for nothing: it serves what
- * has come and what is assigned to it.
+ * A shard works like a token: it's always either at one group or in transit between two. Each handover starts a new
+ * ownership epoch (`hop` in messages). The group that first creates the shard has epoch 1. A group remembers the last
+ * epoch in which it received each shard, so it can detect late duplicates of earlier handovers.
  *
- * Hence configurations need not wait for moves. A group takes them one by one as they come, and one that does not
- * answer holds up nothing but the shards that it has, or may have. A shard whose assignment changes while it is on its
- * way goes where it was sent first, and then on; its old owner cannot know any more that it has not arrived.
+ * The old owner freezes the shard, resends it until the new owner has stored it durably, and then deletes it. No
+ * third group can get the shard before the new owner has it. The new owner never requests or waits for shards. It
+ * simply serves those that have arrived and are assigned to it.
+ *
+ * So configurations don't have to wait for handovers. A group applies them one by one as they arrive, and an
+ * unresponsive group delays only the shards that it has or might have. If a shard is reassigned in transit, it still
+ * goes to its original destination first, because the old owner can't be sure that it hasn't arrived there.
  */
 export class ShardOwnership {
   readonly #self: GroupId;
   #configuration = NO_CONFIGURATION;
-  /** Shards that some group has or had. */
+  /** The shards that have ever been assigned to a group. */
   #assigned = new Set<number>();
   #owned = new Map<number, OwnedShard>();
-  /** The last hop by which each shard has come here. */
+  /** The last ownership epoch in which this group received each shard. */
   #epochs = new Map<number, number>();
 
   constructor(self: GroupId) {
@@ -82,7 +86,7 @@ export class ShardOwnership {
     return this.#configuration;
   }
 
-  /** Takes the next configuration, and no other: a group that skips one does not know which shards have been made. */
+  /** Applies a configuration only if it's the next one. A group that skipped one wouldn't know which shards exist. */
   configure(next: ShardConfiguration): void {
     if (next.number !== this.#configuration.number + 1) return;
     this.#configuration = next;
@@ -93,30 +97,30 @@ export class ShardOwnership {
     }
   }
 
-  /** The shard, if this group has it, and may change it. */
+  /** Returns the shard if this group has it and it isn't frozen. */
   held(shard: number): Shard | undefined {
     const owned = this.#owned.get(shard);
     return owned === undefined || owned.leaving !== undefined ? undefined : owned.shard;
   }
 
-  /** The shard, if this group has it and it is assigned to this group. */
+  /** Returns the shard if this group holds it and it is assigned to this group. */
   served(shard: number): Shard | undefined {
     return this.isAssigned(shard) ? this.held(shard) : undefined;
   }
 
-  /** The shard, if this group has it, be it on its way out. */
+  /** Returns the shard if this group has it, even if it's frozen. */
   present(shard: number): Shard | undefined {
     return this.#owned.get(shard)?.shard;
   }
 
-  /** All shards that this group has, and may change. */
+  /** All of this group's shards that aren't frozen. */
   get all(): readonly (readonly [number: number, shard: Shard])[] {
     return [...this.#owned].flatMap(([number, { shard, leaving }]) =>
       leaving === undefined ? [[number, shard] as const] : [],
     );
   }
 
-  /** The shards among them that will leave with the next configuration. */
+  /** Returns the unfrozen shards that the next configuration assigns to another group. */
   leavers(next: ShardConfiguration): readonly (readonly [number: number, shard: Shard])[] {
     if (next.number !== this.#configuration.number + 1) return [];
     return this.all.filter(([number]) => {
@@ -125,7 +129,7 @@ export class ShardOwnership {
     });
   }
 
-  /** Why a shard is not served here. */
+  /** Returns the reason why this group doesn't serve a shard. */
   refusal(shard: number): Refusal {
     if (this.isAssigned(shard)) return { kind: 'awaited' };
     return { kind: 'wrong-group', configuration: this.#configuration.number };
@@ -142,7 +146,7 @@ export class ShardOwnership {
     );
   }
 
-  /** The shard as the new owner is to get it. */
+  /** Returns the shard's data for sending to the new owner. */
   contents(shard: number): StoredShard | undefined {
     return this.present(shard)?.save();
   }
@@ -152,7 +156,7 @@ export class ShardOwnership {
     return since > this.#configuration.number ? 'early' : 'wanted';
   }
 
-  /** Takes in what another group has sent. It may have to go on at once. */
+  /** Installs a shard from another group. The shard may have to move on immediately. */
   install(arrival: Arrival): InstallResult {
     const welcome = this.installResult(arrival);
     if (welcome !== 'wanted') return welcome;
@@ -162,7 +166,7 @@ export class ShardOwnership {
     return 'wanted';
   }
 
-  /** The new owner has it for good. */
+  /** Deletes a shard after the new owner has stored it durably. */
   handedOver(shard: number, ownershipEpoch: number): void {
     const owned = this.#owned.get(shard);
     if (owned?.leaving !== undefined && owned.ownershipEpoch + 1 === ownershipEpoch)
@@ -201,7 +205,7 @@ export class ShardOwnership {
     this.#epochs.set(shard, owned.ownershipEpoch);
   }
 
-  /** Freezes a shard that is here, if it belongs elsewhere. Assigned to no group, it stays, and is not served. */
+  /** Freezes a shard if it's assigned to another group. An unassigned shard stays here, but isn't served. */
   #route(shard: number): void {
     const owned = this.#owned.get(shard);
     if (owned === undefined || owned.leaving !== undefined) return;

@@ -6,7 +6,7 @@ import { GroupMachine } from './machine.ts';
 import type { Command, Outcome } from './messages.ts';
 import { ChangeSignal } from './change-signal.ts';
 
-/** This server's replica of its group's machine, as its service and its tasks use it. */
+/** This server's replica of the group's state machine, shared by the RPC handlers and the background tasks. */
 export class Replica {
   readonly host: Host;
   readonly place: ShardPlace;
@@ -32,7 +32,7 @@ export class Replica {
     const replica = new Replica(host, place);
     const { machine, changes } = replica;
     const trigger = new SnapshotTrigger();
-    // A machine that tells when it changes.
+    // Wrap the machine so that every change wakes up waiting requests.
     const watched = {
       apply: (command: Command) => {
         const outcome = machine.apply(command);
@@ -60,7 +60,7 @@ export class Replica {
     return this.#rsm?.isLeader === true;
   }
 
-  /** The outcome of a command; `undefined`: this server cannot say. */
+  /** Returns a command's outcome, or `undefined` if this server isn't the leader or loses leadership. */
   async submit<Kind extends Command['kind']>(
     command: Extract<Command, { kind: Kind }>,
   ): Promise<Outcome | undefined> {
@@ -68,13 +68,13 @@ export class Replica {
     return submitted?.kind === 'applied' ? submitted.result : undefined;
   }
 
-  /** A linearizable read of the machine; `undefined`: this server cannot say. */
+  /** Runs a linearizable read. Returns `undefined` if this server can't confirm that it's the leader. */
   async read<Value>(query: () => Value): Promise<Value | undefined> {
     const answered = await this.#rsm?.read(query);
     return answered?.kind === 'answered' ? answered.value : undefined;
   }
 
-  /** The answer of a server that does not lead. */
+  /** Builds the reply for a request that only the leader can handle. */
   notLeader(): NotLeader {
     return notLeader(this.#rsm?.leaderHint, this.host.id);
   }

@@ -3,7 +3,7 @@ import { GroupService } from './service.ts';
 import { LeaderTasks } from './leader-tasks.ts';
 import { Replica } from './replica.ts';
 
-/** Makes one server of a group. */
+/** Creates one server of a group. */
 export const createServer: ShardServerFactory = async (host, place, deps, options) => {
   let tasks: LeaderTasks | undefined;
   const replica = await Replica.start(host, place, deps, options, (elected) => {

@@ -19,19 +19,19 @@ import type { GroupRpc, Outcome, Read, InstallReply, WriteInSession, Written } f
 import type { Refusal } from './operation.ts';
 import type { Replica } from './replica.ts';
 
-/** How long an operation waits for a lock before its clerk is told; locks are held for a few round trips. */
+/** How long an operation waits for a lock before it's rejected. Locks are normally held for a few round trips. */
 const LOCK_PATIENCE_MS = 250;
 
 /**
- * How long a part waits for a lock. Its coordinator holds other locks meanwhile; if the transaction that holds this one
- * waits for those, both wait in vain until one gives up.
+ * How long a prepare request waits for a lock. This is short because its transaction already holds other locks. If
+ * the lock's holder needs one of those, both transactions are stuck until one gives up.
  */
 const PREPARE_PATIENCE_MS = 20;
 
-/** Handles the RPCs of clerks and other groups. */
+/** Handles RPCs from clerks and other groups. */
 export class GroupService implements GroupRpc {
   readonly #replica: Replica;
-  /** Commands in progress here: a repetition waits with the original, and needs no entry of the log. */
+  /** The commands in progress on this server. A duplicate waits for the original instead of adding a log entry. */
   readonly #underWay = new SingleFlight<Outcome | NotLeader>();
 
   constructor(replica: Replica) {
@@ -108,7 +108,7 @@ export class GroupService implements GroupRpc {
 
   async announce(args: Omit<Arrival, 'contents'>): Promise<InstallReply | NotLeader> {
     const welcome = this.#replica.machine.ownership.installResult(args);
-    // Arrivals that have been applied here will be so everywhere: any server can say that they are known.
+    // Any server can reply `known`, because an arrival that it has applied is already committed.
     if (welcome !== 'known' && !this.#replica.isLeader) return this.#replica.notLeader();
     return { kind: 'welcome', welcome };
   }
@@ -127,8 +127,8 @@ export class GroupService implements GroupRpc {
   }
 
   /**
-   * Does something as soon as no lock is in its way, as far as is seen from here; gives up after a while. What a leader
-   * sees may be old, but then it will soon not lead any more, and its clerk asks another server.
+   * Runs `work` as soon as this server sees no conflicting lock, or gives up after a timeout. The leader's view may
+   * be stale, but in that case it will soon step down and the clerk will try another server.
    */
   async #unlocked<Reply extends { readonly kind: string }>(
     look: () => Reply | undefined,
@@ -141,13 +141,15 @@ export class GroupService implements GroupRpc {
       if (seen !== undefined && seen.kind !== 'locked') return seen;
       const reply = seen ?? (await work());
       const left = deadline - host.clock.now();
-      // An attempt with other groups may be given up though no lock is in its way here.
+      // An attempt that involves other groups can abort even if nothing is locked in this group.
       if (reply.kind !== 'locked' || left <= 0 || look()?.kind !== 'locked') return reply;
       await changes.until(() => look()?.kind !== 'locked', left);
     }
   }
 
-  /** One attempt: at once, or with other groups. If it is given up, its clerk decides when to try again. */
+  /**
+   * Makes one attempt, either locally or with other groups. If the attempt aborts, the clerk decides when to retry.
+   */
   async #transact(command: TransactInSession): Promise<Transacted | Refusal | NotLeader> {
     const reply = (await this.#submit(command)) as Outcome | NotLeader;
     if (reply.kind !== 'begun') return reply as Transacted | Refusal | NotLeader;

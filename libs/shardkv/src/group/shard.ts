@@ -8,24 +8,19 @@ import type { StoredCoordinator } from '../transactions/coordinator.ts';
 import { Participant } from '../transactions/participant.ts';
 import type { StoredParticipant } from '../transactions/participant.ts';
 
-/**
- * The result of a clerk's operation that a shard remembers: of a write, or of a transaction that the shard coordinated.
- */
+/** A result stored in a shard's sessions. It comes from a write, or from a transaction that the shard coordinated. */
 export type Result = WriteResult | TransactionOutcome;
 
-/** A shard as plain data: all that moves when it does. */
+/** A shard as plain data. This is everything that moves in a handover. */
 export interface StoredShard {
   readonly entries: StoredEntries;
-  /** Without them, a write that a clerk repeats after the move would happen twice. */
+  /** Without the sessions, a write that is retried after the move would run twice. */
   readonly sessions: StoredSessions<Result>;
   readonly participant: StoredParticipant;
   readonly coordinator: StoredCoordinator;
 }
 
-/**
- * One shard: what it holds, what it takes to do nothing twice, and its side of transactions. It is the same whichever
- * group has it.
- */
+/** One shard's data, sessions and transaction state. None of it depends on which group owns the shard. */
 export class Shard {
   readonly store = new Store();
   readonly sessions = new Sessions<Result>();

@@ -1,24 +1,24 @@
 import type { Raft, StartRaft } from '@lockstep/api';
 
 /**
- * Sees that a server keeps nothing of what its machine has given away. That is gone from the machine at once, but not
- * from the last snapshot, and not from the log; and a group that has nothing more to do would never take another one.
+ * Forces a snapshot after a handover. The state machine deletes the shard immediately, but its data stays in the log
+ * and the last snapshot. An idle group would otherwise never take another snapshot.
  */
 export class SnapshotTrigger {
   #isRequested = false;
   #raft: Raft | undefined;
 
-  /** Something is gone that the last snapshot may hold. */
+  /** Requests a snapshot, because the last one may contain deleted data. */
   request(): void {
     this.#isRequested = true;
   }
 
-  /** The Raft below, which gets a snapshot after each entry that has made one due. */
+  /** Wraps Raft so that it gets a snapshot after each entry that requested one. */
   wrap(raft: StartRaft, snapshot: () => unknown): StartRaft {
     return async (apply, options) => {
       this.#raft = await raft((message) => {
         const applied = apply(message);
-        // Entries may come up before Raft itself does; the next one will do as well.
+        // Entries can be applied before Raft's promise resolves. We'll take the snapshot after the next entry.
         if (this.#isRequested && this.#raft !== undefined) {
           this.#isRequested = false;
           this.#raft.snapshot(message.index, snapshot());

@@ -2,12 +2,12 @@
 export type StoredAttemptFilter = readonly [upTo: number, open: readonly number[]];
 
 /**
- * Which attempts of one coordinator a shard may still prepare. A copy of a request can be late, and come after the
- * decision: to lock the keys again would at best be in vain, and when the coordinator is then asked and still knows the
- * attempt as applied, its writes would happen twice.
+ * Tracks which of a coordinator's attempts a shard may still prepare. A duplicate prepare request can arrive after
+ * the decision. At best, it would lock the keys for nothing. At worst, the coordinator would still report the attempt
+ * as applied, and the writes would happen twice.
  *
- * Whatever the coordinator sends of an attempt names the earlier ones that are not over. So all that has to be kept is
- * the latest attempt that was heard of, and which of those up to it are open.
+ * Every message about an attempt lists the earlier attempts that are still open. So we only have to store the latest
+ * attempt number and the open attempts up to it.
  */
 export class AttemptFilter {
   #upTo = 0;
@@ -17,7 +17,7 @@ export class AttemptFilter {
     return number > this.#upTo || this.#open.has(number);
   }
 
-  /** Something was heard of attempt `number`, when those in `open` were not over. */
+  /** Records a message about attempt `number`, sent while the attempts in `open` were unfinished. */
   hear(number: number, open: readonly number[]): void {
     for (const one of open) if (one > this.#upTo && one <= number) this.#open.add(one);
     if (number > this.#upTo) {
@@ -27,7 +27,7 @@ export class AttemptFilter {
     for (const one of this.#open) if (one < number && !open.includes(one)) this.#open.delete(one);
   }
 
-  /** Attempt `number` has been decided. */
+  /** Records that attempt `number` has been decided. */
   close(number: number, open: readonly number[]): void {
     this.hear(number, open);
     this.#open.delete(number);

@@ -6,7 +6,7 @@ export interface Undecided {
   readonly request: TransactInSession;
 }
 
-/** An attempt whose writes happen, and of which some shards have yet to be told. */
+/** A committed attempt that some shards haven't been told about yet. */
 export interface Applied {
   readonly number: number;
   readonly shards: readonly number[];
@@ -20,13 +20,14 @@ export interface StoredCoordinator {
 }
 
 /**
- * One shard's record of the transactions that it coordinates. It is part of the group's replicated state and moves with
- * the shard, so that a coordinator is never lost (what Gray and Lamport 2006 call the problem of two-phase commit). Of
- * an attempt that has no record any more, nothing was written, or all participants know the result: one that is still
- * prepared may release its locks ("presumed abort": Mohan, Lindsay and Obermarck 1986).
+ * One shard's record of the transactions that it coordinates. The record is replicated and moves with the shard, so
+ * the coordinator can't be lost. That avoids the main weakness of two-phase commit (Gray and Lamport 2006).
+ *
+ * If an attempt has no record, either it wrote nothing or all participants already know the result. So a participant
+ * that is still prepared can release its locks ("presumed abort": Mohan, Lindsay and Obermarck 1986).
  */
 export class Coordinator {
-  /** How many attempts there have been: the last one's number. */
+  /** The number of the most recent attempt. */
   #begun = 0;
   readonly #undecided = new Map<number, Undecided>();
   readonly #applied = new Map<number, Applied>();
@@ -49,7 +50,7 @@ export class Coordinator {
     return this.#undecided.get(number);
   }
 
-  /** The attempt at a clerk's operation that is being prepared. */
+  /** Returns the number of the undecided attempt for a clerk's operation, if there is one. */
   underWay(clerk: string, sequence: number): number | undefined {
     for (const { number, request } of this.#undecided.values()) {
       if (request.clerk === clerk && request.sequence === sequence) return number;
@@ -57,13 +58,13 @@ export class Coordinator {
     return undefined;
   }
 
-  /** The decision is that the writes happen; these shards have yet to be told. */
+  /** Records the decision to commit, and the shards that still have to be told. */
   apply(applied: Applied): void {
     this.#undecided.delete(applied.number);
     if (applied.shards.length > 0) this.#applied.set(applied.number, applied);
   }
 
-  /** Nothing of the attempt is written, or all participants know. */
+  /** Deletes an attempt that wrote nothing, or whose result all participants know. */
   forget(number: number): void {
     this.#undecided.delete(number);
     this.#applied.delete(number);
@@ -74,7 +75,7 @@ export class Coordinator {
     return this.#applied.has(number) ? 'applied' : 'released';
   }
 
-  /** Numbers of the attempts that are not over. */
+  /** The numbers of the unfinished attempts. */
   get open(): readonly number[] {
     return [...this.#undecided.keys(), ...this.#applied.keys()];
   }

@@ -1,11 +1,11 @@
 import type { Part } from './messages.ts';
 
-/** The keys of one shard that prepared transactions hold: many may read a key, or one writes it. */
+/** The locks that prepared transactions hold in one shard. Each key can have many readers or one writer. */
 export class Locks {
   readonly #readers = new Map<string, number>();
   readonly #writers = new Set<string>();
 
-  /** True if another transaction holds a key that the part needs. */
+  /** Returns true if another transaction has locked a key that this part needs. */
   conflictWith({ reads, writes }: Pick<Part, 'reads' | 'writes'>): boolean {
     if (this.#readers.size === 0 && this.#writers.size === 0) return false;
     return (

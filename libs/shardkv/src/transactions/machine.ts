@@ -20,15 +20,15 @@ import type {
 import { outcomeOf, partsOf } from './parts.ts';
 import type { PreparedPart } from './parts.ts';
 
-/** A part whose shard is served here. */
+/** A transaction part whose shard this group serves. */
 interface LocalPart {
   readonly part: Part;
   readonly shard: Shard;
 }
 
 /**
- * The effects of transactions on the shards of a group. Every step is an entry of the log, and whatever must not happen
- * to a shard that is elsewhere, or on its way, does not: it is asked for the shard here and now.
+ * Applies transaction steps to a group's shards. Each step is a log entry, and looks up its shards when it's applied.
+ * So a step can't modify a shard that has moved away or is frozen.
  */
 export class TransactionMachine {
   readonly #ownership: ShardOwnership;
@@ -37,7 +37,7 @@ export class TransactionMachine {
     this.#ownership = ownership;
   }
 
-  /** The outcome of a transaction, as far as it is known without doing it. */
+  /** Returns a transaction's outcome, if it's known without executing the transaction. */
   look({ clerk, shard: number, sequence }: TransactInSession): Transacted | Begun | Refusal | undefined {
     const shard = this.#ownership.served(number);
     if (shard === undefined) return this.#ownership.refusal(number);
@@ -48,7 +48,7 @@ export class TransactionMachine {
     return attempt === undefined ? undefined : { kind: 'begun', number: attempt };
   }
 
-  /** Why an attempt would be in vain at present. */
+  /** Returns the reason why an attempt would fail right now, if there is one. */
   hindrance({ reads, writes }: Pick<TransactInSession, 'reads' | 'writes'>): Refusal | undefined {
     const { shards } = this.#ownership.configuration;
     for (const part of partsOf(reads, writes)) {
@@ -60,7 +60,7 @@ export class TransactionMachine {
     return undefined;
   }
 
-  /** Does a transaction at once if all its shards are here; begins an attempt otherwise. */
+  /** Executes a transaction immediately if this group serves all its shards. Otherwise starts two-phase commit. */
   transact(command: TransactInSession): Transacted | Begun | Refusal {
     const { clerk, settledBelow, reads, writes } = command;
     const home = this.#ownership.served(command.shard);
@@ -79,7 +79,9 @@ export class TransactionMachine {
     return this.look(command) ?? this.#ownership.refusal(command.shard);
   }
 
-  /** All of the parts, or none: an attempt that one shard refuses need not hold the keys of another. */
+  /**
+   * Prepares all parts or none. If one shard rejects the attempt, there is no point in locking another shard's keys.
+   */
   prepare({ id, open, parts }: Prepare): Votes {
     const local = this.#local(parts);
     const isBusy = local.some(
@@ -94,7 +96,7 @@ export class TransactionMachine {
     return { kind: 'votes', votes };
   }
 
-  /** The decision, and its moment: from here on the transaction has happened. */
+  /** Records the decision. This is the moment when the transaction takes effect. */
   conclude({ id, outcome }: Conclude): void {
     const home = this.#ownership.held(id.shard);
     const attempt = home?.coordinator.undecidedAt(id.number);
@@ -104,7 +106,7 @@ export class TransactionMachine {
     this.#end(home, id, outcome.hasCommitted && writes.length > 0, partsOf(reads, writes));
   }
 
-  /** Gives an attempt up. Shards elsewhere that are prepared for it will hear of it, or ask. */
+  /** Aborts an attempt. Prepared shards in other groups will be told, or will ask. */
   abandon(id: TransactionId): void {
     const home = this.#ownership.held(id.shard);
     const attempt = home?.coordinator.undecidedAt(id.number);
@@ -113,7 +115,7 @@ export class TransactionMachine {
     this.#end(home, id, false, partsOf(reads, writes));
   }
 
-  /** Gives up what shards coordinate that are about to leave, so that no participant has to wait for their arrival. */
+  /** Aborts the attempts coordinated by outgoing shards, so that participants don't have to wait for the handover. */
   beforeLeaving(next: ShardConfiguration): void {
     for (const [number, shard] of this.#ownership.leavers(next)) {
       for (const attempt of shard.coordinator.undecided)
@@ -134,14 +136,17 @@ export class TransactionMachine {
     this.#ownership.held(id.shard)?.coordinator.forget(id.number);
   }
 
-  /** The fate of an attempt. It can be said even of a shard that is frozen: fates do not change. */
+  /** Returns an attempt's status. This is safe even for a frozen shard, because decisions never change. */
   fate(id: TransactionId): FateReply | Refusal {
     const coordinator = this.#ownership.present(id.shard)?.coordinator;
     if (coordinator === undefined) return this.#ownership.refusal(id.shard);
     return { kind: 'fate', fate: coordinator.fate(id.number), open: coordinator.open };
   }
 
-  /** Tells the shards that are here. Of writes, the record names those that are not; locks alone they can ask for. */
+  /**
+   * Applies the decision to local shards. For a commit, it also records the remote shards that must be told.
+   * Otherwise the remote shards only hold locks, and can ask for the outcome.
+   */
   #end(home: Shard, id: TransactionId, isApplied: boolean, parts: readonly Part[]): void {
     const elsewhere = parts.filter(({ shard: number }) => this.#ownership.held(number) === undefined);
     const shards = elsewhere.map(({ shard }) => shard);

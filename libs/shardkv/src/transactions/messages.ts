@@ -3,33 +3,33 @@ import type { OperationId } from '../group/operation.ts';
 import type { Settled } from '../group/operation.ts';
 
 /**
- * Names one attempt at a transaction. A shard, not a group, is its coordinator: the one that is first among those of
- * the transaction's keys. It numbers its attempts, never twice the same, wherever it moves.
+ * Identifies one attempt at a transaction. The coordinator is a shard, not a group: it's the lowest-numbered shard in
+ * the transaction. It never reuses an attempt number, even after it moves.
  */
 export interface TransactionId {
   readonly shard: number;
   readonly number: number;
 }
 
-/** The part of a transaction that is in one shard. */
+/** The reads and writes of a transaction that fall into one shard. */
 export interface Part {
   readonly shard: number;
   readonly reads: readonly string[];
   readonly writes: readonly ShardWrite[];
 }
 
-/** The answer of a shard to its part. */
+/** A shard's reply to a prepare request. */
 export type Vote =
-  /** Its keys are locked until it is told of the decision. */
+  /** The part's keys stay locked until the shard learns the decision. */
   | { readonly kind: 'prepared'; readonly entries: readonly KvEntry[]; readonly holds: boolean }
-  /** Another transaction has locked one of the keys. Nothing is locked for this one in this group. */
+  /** Another transaction has locked one of the keys. This group has locked nothing for this attempt. */
   | { readonly kind: 'busy' }
-  /** The attempt is over: this is a late copy of a request. */
+  /** The attempt has already finished, so the request is a late duplicate. */
   | { readonly kind: 'over' }
-  /** The shard is not served here, or not yet. */
+  /** This group doesn't serve the shard, or doesn't serve it yet. */
   | { readonly kind: 'away' };
 
-/** A clerk's transaction, which the session with its coordinator lets happen once. */
+/** A clerk's transaction. The session on the coordinator shard ensures that it runs only once. */
 export interface TransactInSession extends OperationId {
   readonly kind: 'transact';
   readonly settledBelow: number;
@@ -37,78 +37,78 @@ export interface TransactInSession extends OperationId {
   readonly writes: readonly ShardWrite[];
 }
 
-/** Locks the keys of some parts, if they are all free. */
+/** Locks the keys of several parts, if all of them are free. */
 export interface Prepare {
   readonly kind: 'prepare';
   readonly id: TransactionId;
-  /** Numbers of the coordinator's attempts up to this one that are not over. */
+  /** The numbers of the coordinator's unfinished attempts, up to this one. */
   readonly open: readonly number[];
   readonly parts: readonly Part[];
 }
 
-/** All parts are prepared: the coordinator decides, and the transaction has happened. */
+/** All parts are prepared, so the coordinator decides the outcome and the transaction takes effect. */
 export interface Conclude {
   readonly kind: 'conclude';
   readonly id: TransactionId;
   readonly outcome: TransactionOutcome;
 }
 
-/** Some part is not: the coordinator gives this attempt up. Its clerk will ask for another. */
+/** A part couldn't be prepared, so the coordinator aborts this attempt. The clerk will retry. */
 export interface Abandon {
   readonly kind: 'abandon';
   readonly id: TransactionId;
 }
 
-/** The coordinator's decision, on its way to the shards that are prepared. */
+/** The coordinator's decision, as sent to the prepared shards. */
 export interface Settle {
   readonly kind: 'settle';
   readonly id: TransactionId;
   readonly open: readonly number[];
   readonly shards: readonly number[];
-  /** True if the writes happen. The locks go in any case. */
+  /** True if the writes should be applied. The locks are released either way. */
   readonly isApplied: boolean;
 }
 
-/** All shards know of the decision: the coordinator may forget it. */
+/** All shards know the decision, so the coordinator can forget it. */
 export interface Finish {
   readonly kind: 'finish';
   readonly id: TransactionId;
 }
 
-/** The entries of transactions in a group's log. */
+/** The transaction entries in a group's log. */
 export type TransactionCommand = TransactInSession | Prepare | Conclude | Abandon | Settle | Finish;
 
-/** A transaction has come to its end. */
+/** The final result of a transaction. */
 export type Transacted = { readonly kind: 'transacted'; readonly outcome: TransactionOutcome } | Settled;
 
-/** An attempt is under way; the coordinator's group sees to it. */
+/** An attempt has started, and the coordinator's group will finish it. */
 export interface Begun {
   readonly kind: 'begun';
   readonly number: number;
 }
 
-/** The votes on the parts of a {@link Prepare}, in their order. */
+/** The votes for the parts of a {@link Prepare}, in the same order. */
 export interface Votes {
   readonly kind: 'votes';
   readonly votes: readonly Vote[];
 }
 
-/** Shards that know of a decision now, of those that were to be told. */
+/** The shards that received the decision, out of those it was sent to. */
 export interface Told {
   readonly kind: 'told';
   readonly shards: readonly number[];
 }
 
-/** The fate of an attempt, as far as its coordinator knows. */
+/** The status of an attempt, according to its coordinator. */
 export interface FateReply {
   readonly kind: 'fate';
   readonly fate: Fate;
   readonly open: readonly number[];
 }
 
-/** `released`: its locks go, and nothing is written. */
+/** An attempt's status. `released` means that participants drop their locks and write nothing. */
 export type Fate = 'undecided' | 'applied' | 'released';
 
-/** The requests of groups to each other. */
+/** The arguments of requests between groups. */
 export type PrepareArgs = Omit<Prepare, 'kind'>;
 export type SettleArgs = Omit<Settle, 'kind'>;

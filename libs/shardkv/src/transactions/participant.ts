@@ -4,7 +4,7 @@ import type { StoredAttemptFilter } from './attempt-filter.ts';
 import { Locks } from './locks.ts';
 import type { Part, TransactionId, Vote } from './messages.ts';
 
-/** A part that waits for the decision. */
+/** A part that is waiting for the decision. */
 export interface Prepared {
   readonly id: TransactionId;
   readonly part: Part;
@@ -17,9 +17,9 @@ export interface StoredParticipant {
 }
 
 /**
- * One shard's side of the transactions of which it is a part (two-phase commit: Gray 1978; Spanner, OSDI 2012, §4.2.1).
- * Once it has voted, its keys are locked until it knows the decision, wherever it moves meanwhile. No transaction waits
- * for a lock here: one that finds a key locked is refused, so there are no deadlocks.
+ * One shard's role as a participant in two-phase commit (Gray 1978; Spanner, OSDI 2012, §4.2.1). After the shard
+ * votes, its keys stay locked until it learns the decision, even if it moves. Transactions never wait for locks here.
+ * One that finds a key locked is rejected, so there are no deadlocks.
  */
 export class Participant {
   readonly #store: Store;
@@ -39,7 +39,7 @@ export class Participant {
     return [...this.#prepared.values()];
   }
 
-  /** The vote that this shard has given and must stand by, if there is one. */
+  /** Returns this shard's vote, if it has already voted. A vote is binding. */
   vote(id: TransactionId): Vote | undefined {
     const prepared = this.#prepared.get(nameOf(id));
     return prepared === undefined ? undefined : this.#votePrepared(prepared.part);
@@ -57,7 +57,7 @@ export class Participant {
     return this.#votePrepared(part);
   }
 
-  /** The decision has come. A part that is not prepared never will be. */
+  /** Applies the decision. If the part isn't prepared yet, it can no longer be prepared. */
   settle(id: TransactionId, open: readonly number[], isApplied: boolean): void {
     this.#filter(id.shard).close(id.number, open);
     const prepared = this.#prepared.get(nameOf(id));
@@ -83,7 +83,7 @@ export class Participant {
     for (const [coordinator, stored] of gates) this.#filters.set(coordinator, AttemptFilter.restored(stored));
   }
 
-  /** Values that were read do not change while they are locked, so that the vote is always the same. */
+  /** Locked values don't change, so a repeated vote always has the same contents. */
   #votePrepared({ reads, writes }: Part): Vote {
     return {
       kind: 'prepared',
@@ -103,7 +103,7 @@ export class Participant {
   }
 }
 
-/** A name for maps. */
+/** Returns a string to use as a map key. */
 export function nameOf({ shard, number }: TransactionId): string {
   return `${shard}.${number}`;
 }

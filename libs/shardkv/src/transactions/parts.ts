@@ -2,7 +2,7 @@ import { shardOf } from '@lockstep/api';
 import type { KvEntry, ShardWrite, TransactionOutcome } from '@lockstep/api';
 import type { Part } from './messages.ts';
 
-/** The parts of a transaction in each of its shards, in the order of the shards. */
+/** Splits a transaction into one part per shard, ordered by shard number. */
 export function partsOf(reads: readonly string[], writes: readonly ShardWrite[]): readonly Part[] {
   const parts = new Map<number, { shard: number; reads: string[]; writes: ShardWrite[] }>();
   const part = (key: string) => {
@@ -16,14 +16,14 @@ export function partsOf(reads: readonly string[], writes: readonly ShardWrite[])
   return [...parts.values()].sort((a, b) => a.shard - b.shard);
 }
 
-/** The answer of a shard that is ready for the decision. */
+/** The vote of a shard that is prepared. */
 export interface PreparedPart {
   readonly part: Part;
   readonly entries: readonly KvEntry[];
   readonly holds: boolean;
 }
 
-/** The outcome of a transaction all of whose shards are ready. */
+/** Computes a transaction's outcome once all its shards are prepared. */
 export function outcomeOf(reads: readonly string[], prepared: readonly PreparedPart[]): TransactionOutcome {
   const found = new Map<string, KvEntry>();
   for (const { part, entries } of prepared) {

@@ -21,31 +21,31 @@ import { nameOf } from './participant.ts';
 import { outcomeOf, partsOf } from './parts.ts';
 
 /**
- * How long an attempt waits for shards that no group seems to serve at present, or that are with a group that does not
- * answer: it holds the locks of others meanwhile.
+ * How long an attempt waits for shards that are in transit or on an unresponsive group. It holds locks on the other
+ * shards during this time.
  */
 const ATTEMPT_MS = 300;
 
 /** How long a group may take to vote. */
 const VOTE_TIMEOUT_MS = 200;
 
-/** A shard that has been prepared for so long asks what has become of the attempt, and so again. */
+/** A prepared shard asks for the decision after this long, and then again at the same interval. */
 const INQUIRY_MS = 250;
 
-/** The pause before shards that could not be told are told again. */
+/** The delay before resending a decision to shards that didn't acknowledge it. */
 const FIRST_PAUSE_MS = 10;
 const MAX_PAUSE_MS = 320;
 
 /**
- * The work of a group's leader for transactions: as a coordinator, to collect votes, decide, and tell; as a
- * participant, to ask what was decided. It keeps votes in memory alone: the next leader asks for them again, and gets
- * the same.
+ * The leader's background work for transactions. As a coordinator, it collects votes, decides and announces the
+ * decision. As a participant, it asks for missing decisions. Votes are kept only in memory, because a new leader can
+ * ask again and get the same ones.
  */
 export class TransactionRecovery {
   readonly #replica: Replica;
   readonly #clients: GroupClients<GroupRpc>;
   readonly #underWay = new Set<string>();
-  /** When parts were seen prepared first, or have asked last. */
+  /** For each prepared part, when we first saw it or last asked about it. */
   #seen = new Map<string, number>();
 
   constructor(replica: Replica) {
@@ -53,7 +53,7 @@ export class TransactionRecovery {
     this.#clients = new GroupClients(replica.host);
   }
 
-  /** Begins what has not begun. */
+  /** Starts any work that isn't running yet. */
   look(): void {
     for (const [number, shard] of this.#replica.machine.ownership.all) {
       for (const attempt of shard.coordinator.undecided) {
@@ -74,7 +74,7 @@ export class TransactionRecovery {
     void work().finally(() => this.#underWay.delete(name));
   }
 
-  // As a coordinator.
+  // The coordinator's side.
 
   async #coordinate(id: TransactionId, { number, request }: Undecided): Promise<void> {
     const { host, machine } = this.#replica;
@@ -100,7 +100,7 @@ export class TransactionRecovery {
     }
   }
 
-  /** Asks those who have not voted. */
+  /** Requests the missing votes. */
   async #collect(id: TransactionId, parts: readonly Part[], votes: Map<Part, Vote>): Promise<void> {
     const missing = parts.filter((part) => votes.get(part)?.kind !== 'prepared');
     const { ownership } = this.#replica.machine;
@@ -128,8 +128,8 @@ export class TransactionRecovery {
   }
 
   /**
-   * Decides; and if nothing is written, tells those who are prepared, once: who does not hear it will ask. Of writes
-   * there is a record now, which sees to it that all hear of them.
+   * Commits the decision to the log. If nothing is written, we notify the prepared shards only once, because any that
+   * miss the message will ask. If there are writes, the coordinator's record ensures that all shards are told.
    */
   async #decide(id: TransactionId, decision: Conclude | Abandon, parts: readonly Part[]): Promise<void> {
     await this.#submit(decision);
@@ -151,7 +151,7 @@ export class TransactionRecovery {
     await this.#submit({ kind: 'finish', id });
   }
 
-  /** Tells shards of a decision. Gives those who know of it now. */
+  /** Sends a decision to the given shards, and returns those that acknowledged it. */
   async #settle(
     id: TransactionId,
     isApplied: boolean,
@@ -171,7 +171,7 @@ export class TransactionRecovery {
     return (await Promise.all(telling)).flat();
   }
 
-  // As a participant.
+  // The participant's side.
 
   #inquire(): void {
     const now = this.#replica.host.clock.now();
@@ -202,9 +202,9 @@ export class TransactionRecovery {
     await this.#submit({ kind: 'settle', id, open: reply.open, shards: [shard], isApplied });
   }
 
-  // The groups that are asked.
+  // Contacting groups.
 
-  /** Things by the groups that have their shards; `undefined` is this group. Shards that no group has are left out. */
+  /** Groups items by their shard's owner, with `undefined` for this group. Items in unassigned shards are omitted. */
   #byOwner<Thing extends { readonly shard: number }>(
     things: readonly Thing[],
   ): readonly (readonly [LeaderClient<GroupRpc> | undefined, readonly Thing[]])[] {
@@ -221,7 +221,7 @@ export class TransactionRecovery {
     return [...groups];
   }
 
-  /** Asks a group: another one, whose servers are tried in turn, or this one. */
+  /** Sends a request to another group, trying its servers in turn, or handles it locally. */
   async #ask<Reply extends { readonly kind: string }>(
     client: LeaderClient<GroupRpc> | undefined,
     request: (server: Client<GroupRpc>, options: CallOptions) => Promise<Reply | NotLeader>,
