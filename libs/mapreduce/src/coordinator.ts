@@ -16,16 +16,16 @@ import type { Member } from './roster.ts';
 import { makeSplits } from './splits.ts';
 import { Suspicion } from './suspicion.ts';
 
-/** A worker gives so many signs of life within the time-out. */
+/** How many heartbeats a worker sends per timeout. */
 const HEARTBEATS_PER_TIMEOUT = 4;
 
-/** Names this boot of the coordinator in the ids of its attempts, so that none is ever used twice. */
+/** The range of the random number that identifies this boot. It's part of every attempt id, so ids aren't reused. */
 const EPOCHS = 0x7fffffff;
 
 /**
- * The coordinator of a job (the paper's master, §3.2): gives tasks to workers that ask, keeps book of them, and gives
- * tasks away again when workers fall silent. It keeps nothing on disk: after a restart it finds the committed outputs
- * in the shared file system, and workers tell it which map output they have.
+ * The coordinator of a job (the "master" in the paper, §3.2). It hands out tasks, tracks them, and reassigns them
+ * when workers stop responding. It stores nothing on disk. After a restart, it finds the committed outputs in the
+ * shared file system and asks the workers which map outputs they have.
  */
 export class JobCoordinator implements Coordinator, CoordinatorRpc {
   readonly #host: Host;
@@ -51,7 +51,7 @@ export class JobCoordinator implements Coordinator, CoordinatorRpc {
     this.#ledger = this.#makeLedger([], new Set());
   }
 
-  /** Looks at inputs and outputs, and opens for business. */
+  /** Examines the inputs and existing outputs, and then starts serving workers. */
   async start(): Promise<void> {
     try {
       const { inputs, splitBytes = DEFAULT_SPLIT_BYTES, output } = this.#job;
@@ -77,16 +77,16 @@ export class JobCoordinator implements Coordinator, CoordinatorRpc {
     return (this.#progress ??= this.#ledger.progress(this.#roster.alive));
   }
 
-  /** A worker reports, and asks for a task. When there is none, the answer is held back for a while. */
+  /** Takes a worker's report and returns its next task. If there is no task, the reply waits a while for one. */
   next({ incarnation, turn, report }: NextArgs, from: NodeId = ''): Promise<NextReply> {
     const member = this.#heard(from, incarnation);
-    // Of a boot that is over: then no worker waits for the answer. But to a coordinator that has just booted, a late
-    // message of an earlier boot looks like the latest one, and the worker that is up like the one that is gone.
+    // The request seems to come from an old boot, so usually nobody is waiting for the reply. But a restarted
+    // coordinator can mistake a late message from an old boot for the live worker. Renaming fixes that case.
     if (member === undefined) return Promise.resolve(this.#reply({ kind: 'rename' }));
-    // Overtaken by a later question: no worker waits for the answer.
+    // A newer request has already arrived, so the worker isn't waiting for this reply.
     if (turn < member.turn) return Promise.resolve(this.#reply({ kind: 'wait' }));
     if (turn > member.turn) {
-      // Only another boot of this coordinator can have had its first questions.
+      // The worker's earlier requests must have gone to a previous boot of this coordinator.
       const isUnknown = member.turn === 0 && turn > 1;
       member.turn = turn;
       member.reply = isUnknown ? this.#reply({ kind: 'recall' }) : undefined;
@@ -111,7 +111,7 @@ export class JobCoordinator implements Coordinator, CoordinatorRpc {
   heartbeat(args: HeartbeatArgs, from: NodeId = ''): HeartbeatReply {
     const member = this.#heard(from, args.incarnation);
     const assignment = member?.reply?.assignment;
-    // One that was sent before the attempt ended, and comes after it, must not bring the attempt back.
+    // A late heartbeat must not revive an attempt that has already ended.
     const isCurrent =
       assignment !== undefined && 'attempt' in assignment && assignment.attempt === args.attempt;
     const isWanted = isCurrent && this.#ledger.isWanted(args, from, this.#host.clock.now());
@@ -134,7 +134,7 @@ export class JobCoordinator implements Coordinator, CoordinatorRpc {
 
   #heard(from: NodeId, incarnation: string): Member | undefined {
     const { member, replaced } = this.#roster.heard(from, incarnation, this.#host.clock.now());
-    // The machine has booted again before it was missed.
+    // The machine rebooted before it timed out.
     if (replaced !== undefined) {
       this.#ledger.lose(from);
       this.#suspicion.forget(from);
@@ -142,7 +142,7 @@ export class JobCoordinator implements Coordinator, CoordinatorRpc {
     return member;
   }
 
-  /** Looks for workers that have fallen silent, and for tasks that take too long. */
+  /** Checks for workers that have timed out and for tasks that are taking too long. */
   #look(): void {
     for (const { node } of this.#roster.silentSince(this.#host.clock.now() - this.#timeoutMs)) {
       this.#host.log.info(`${node} has been silent for ${this.#timeoutMs} ms`);
@@ -157,7 +157,7 @@ export class JobCoordinator implements Coordinator, CoordinatorRpc {
     if (this.#ledger.isOver && !this.#isCleanedUp) void this.#cleanUp();
   }
 
-  /** Gives tasks to those who wait for one. */
+  /** Assigns tasks to the workers that are waiting for one. */
   #dispatch(): void {
     for (const member of this.#roster.members) {
       const { answer } = member;
@@ -201,7 +201,7 @@ export class JobCoordinator implements Coordinator, CoordinatorRpc {
     return { assignment, heartbeatMs: this.#heartbeatMs };
   }
 
-  /** Removes what attempts have left that did not come to their ends. */
+  /** Removes the temporary files of attempts that didn't finish. */
   async #cleanUp(): Promise<void> {
     this.#isCleanedUp = true;
     try {

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 
-/** The application threw: on a record (its number in the split), on a key, or elsewhere. */
+/** The application threw an error. `record` is the record's number in the split, or the key, if there was one. */
 export class ApplicationFailed extends Error {
   override readonly name = 'ApplicationFailed';
   readonly record: number | string | undefined;
@@ -11,11 +11,11 @@ export class ApplicationFailed extends Error {
   }
 }
 
-/** The output of some map tasks can't be had from the machine that made it. */
+/** The output of some map tasks can't be fetched from the machine that produced it. */
 export class OutputLost extends Error {
   override readonly name = 'OutputLost';
   readonly maps: readonly { readonly task: number; readonly attempt: string }[];
-  /** The machine, if the trouble is that it does not answer. */
+  /** The machine's id, if the problem is that it doesn't respond. */
   readonly unreachable: NodeId | undefined;
 
   constructor(maps: OutputLost['maps'], unreachable?: NodeId) {
@@ -25,12 +25,12 @@ export class OutputLost extends Error {
   }
 }
 
-/** The attempt is not wanted any more. */
+/** The attempt is no longer needed. */
 export class Abandoned extends Error {
   override readonly name = 'Abandoned';
 }
 
-/** Runs a function of the application's, so that what it throws is known for its own. */
+/** Runs an application function, and wraps any error in {@link ApplicationFailed}. */
 export function guarded<T>(run: () => T, record?: number | string): T {
   try {
     return run();

@@ -5,10 +5,10 @@ import type { Lease } from './lease.ts';
 import type { FetchArgs, FetchReply, ReduceAssignment, Source, WorkerRpc } from './messages.ts';
 import type { Fetch } from './reduce-task.ts';
 
-/** The wait before a fetch that failed is tried again. */
+/** The delay before a failed fetch is retried. */
 const RETRY_MS = 50;
 
-/** A block of a file of the local disk, for a reduce worker; nothing when the file is not there. */
+/** Reads one block from the local disk for a reduce worker. Returns no bytes if the file doesn't exist. */
 export async function serveFetch(local: FileStore, { file, offset, length }: FetchArgs): Promise<FetchReply> {
   try {
     return { bytes: await local.read(file, offset, length) };
@@ -19,9 +19,9 @@ export async function serveFetch(local: FileStore, { file, offset, length }: Fet
 }
 
 /**
- * Fetches from the workers that have the data, or from the own disk. A worker that does not answer is asked again for
- * as long as the coordinator would wait for it; then, or when it says that it has no such file, all map output that the
- * attempt needs from it counts as lost.
+ * Returns a function that fetches map output from another worker or from the local disk. It retries an unresponsive
+ * worker for as long as the coordinator would wait for it. If that fails or the file is missing, all the output that
+ * this attempt needs from that worker counts as lost.
  */
 export function makeFetch(
   host: Host,

@@ -1,8 +1,8 @@
 import { Abandoned } from './errors.ts';
 
-/** Tells an attempt that its result is no longer wanted. */
+/** Signals to an attempt that its result is no longer needed. */
 export class Lease {
-  /** Rejects with `Abandoned` when the attempt is given up; never resolves. */
+  /** Rejects with `Abandoned` when the attempt is abandoned. It never resolves. */
   readonly lost: Promise<never>;
   #isLost = false;
   #reject: (error: Error) => void = () => {};
@@ -21,7 +21,7 @@ export class Lease {
     this.#reject(new Abandoned('the attempt is not wanted any more'));
   }
 
-  /** @throws {@link Abandoned} when the attempt was given up. */
+  /** @throws {@link Abandoned} if the attempt has been abandoned. */
   check(): void {
     if (this.#isLost) throw new Abandoned('the attempt is not wanted any more');
   }

@@ -23,8 +23,8 @@ export interface Choice {
 }
 
 /**
- * The coordinator's knowledge of the job (paper §3.2): the state of each task, and where the output of each finished
- * map task is. Has no clock and sends nothing; it is told what happens.
+ * The coordinator's record of the job (paper §3.2): the state of each task, and the location of each finished map
+ * task's output. It doesn't use the clock or the network.
  */
 export class Ledger {
   readonly splits: readonly Split[];
@@ -34,7 +34,7 @@ export class Ledger {
   readonly #inputBytes: number;
   #failure: string | undefined;
 
-  /** @param committed the reduce tasks whose output is there already. */
+  /** @param committed the reduce tasks whose output already exists. */
   constructor(
     splits: readonly Split[],
     reduceTasks: number,
@@ -55,7 +55,7 @@ export class Ledger {
     return this.#reduces.isDone || this.#failure !== undefined;
   }
 
-  /** The next task for a worker, if there is one: an idle task, or a second execution of one that takes too long. */
+  /** Picks a worker's next task, if any: an idle task, or a backup for one that is taking too long. */
   choose(worker: NodeId, now: number): Choice | undefined {
     if (this.isOver) return undefined;
     const kind = this.#maps.isDone ? 'reduce' : 'map';
@@ -70,7 +70,7 @@ export class Ledger {
     this.#phase(kind).begin(task, attempt);
   }
 
-  /** The places where a reduce task finds its input, now. */
+  /** Returns the current locations of a reduce task's input. */
   sources(reduce: Task): Source[] {
     return sourcesOf(
       reduce.index,
@@ -78,7 +78,7 @@ export class Ledger {
     );
   }
 
-  /** Takes a worker's report. */
+  /** Applies a worker's report. */
   settle(report: Report, worker: NodeId, now: number): void {
     switch (report.kind) {
       case 'mapped':
@@ -96,7 +96,7 @@ export class Ledger {
     }
   }
 
-  /** True if an attempt is still of use. One that had been given up for dead is under way after all. */
+  /** Returns true if an attempt is still needed. If we had given it up for dead, it is recorded as running again. */
   isWanted({ phase, task: index, attempt }: HeartbeatArgs, worker: NodeId, now: number): boolean {
     const task = this.#phase(phase).tasks[index];
     if (task === undefined || task.isDone || this.isOver) return false;
@@ -105,8 +105,8 @@ export class Ledger {
   }
 
   /**
-   * A machine is gone, or seems to be: what it was executing is idle again, and so is every map task whose output was
-   * on its disk. Committed reduce outputs are in the shared file system and stay (paper §3.3).
+   * Handles a machine that appears to have failed. Its running tasks become idle again, and so do the map tasks whose
+   * output was on its disk. Committed reduce outputs are safe in the shared file system (paper §3.3).
    */
   lose(worker: NodeId): void {
     this.free(worker);
@@ -114,7 +114,7 @@ export class Ledger {
     for (const task of this.#maps.tasks) if (task.output?.node === worker) this.#maps.undo(task);
   }
 
-  /** A worker is executing nothing (any more). */
+  /** Records that a worker isn't running any task. */
   free(worker: NodeId): void {
     for (const { tasks } of [this.#maps, this.#reduces]) {
       for (const { attempts } of tasks) {
@@ -123,7 +123,7 @@ export class Ledger {
     }
   }
 
-  /** The job can't be done. */
+  /** Marks the job as failed. */
   fail(why: string): void {
     this.#failure ??= why;
   }
@@ -185,7 +185,7 @@ export class Ledger {
     this.#end('reduce', report);
     for (const { task: index, attempt } of report.maps) {
       const task = this.#maps.tasks[index];
-      // Another execution may have replaced what the reduce task was looking for.
+      // Another attempt may already have replaced the output that the reduce task couldn't fetch.
       if (task?.output?.attempt === attempt) this.#maps.undo(task);
     }
   }
@@ -194,7 +194,7 @@ export class Ledger {
     this.#end(report.phase, report);
   }
 
-  /** An attempt is over, and its task is not done by it; gives the task if that is still of interest. */
+  /** Ends an unsuccessful attempt. Returns its task, unless the task is already done. */
   #end(
     phase: 'map' | 'reduce',
     { task: index, attempt }: { task: number; attempt: string },

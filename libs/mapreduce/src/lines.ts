@@ -6,12 +6,12 @@ const LINE_END = 0x0a;
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
 /**
- * The lines of a split, in batches of about one block of the store: those lines whose first byte lies in the split.
- * So a split that does not begin a file leaves out what comes before its first line end, and every split reads beyond
- * its end until the line is whole. The next block is on its way while a batch is worked on.
+ * Yields the lines that start within a split, in batches of about one block. A split skips a line that started in the
+ * previous split, and reads past its own end to finish its last line. The next block is prefetched while the caller
+ * processes a batch.
  */
 export async function* readLines(shared: FileStore, split: Split): AsyncGenerator<string[], void> {
-  // A line that begins right at the start shows by the line end before it.
+  // Start one byte early. If that byte is a newline, a line starts exactly at the split.
   let position = Math.max(0, split.start - 1);
   let isInside = split.start === 0;
   let parts: Uint8Array[] = [];
@@ -21,7 +21,7 @@ export async function* readLines(shared: FileStore, split: Split): AsyncGenerato
     if (block.length === 0) break;
     const blockStart = position;
     position += block.length;
-    // The end of the split's last line, if it is in this block.
+    // The end of the split's last line, if it's in this block.
     const lastEnd =
       position < split.end ? -1 : block.indexOf(LINE_END, Math.max(0, split.end - 1 - blockStart));
     if (lastEnd < 0) upcoming = ahead(shared.read(split.path, position, shared.blockBytes));
@@ -42,17 +42,17 @@ export async function* readLines(shared: FileStore, split: Split): AsyncGenerato
     if (lastEnd >= 0) return;
     parts = lastLineEnd + 1 < block.length ? [block.subarray(lastLineEnd + 1)] : [];
   }
-  // The file ends without a line end.
+  // The file doesn't end with a newline.
   if (parts.length > 0) yield decoder.decode(join(parts)).split('\n');
 }
 
-/** A read whose answer may never be awaited: then a failure is ignored. */
+/** Marks a read as a prefetch. If nobody awaits it, its failure is ignored. */
 export function ahead<T>(reading: Promise<T>): Promise<T> {
   reading.catch(() => {});
   return reading;
 }
 
-/** Several pieces in one; a single piece as it is. */
+/** Concatenates byte arrays. A single array is returned without copying. */
 export function join(parts: readonly Uint8Array[]): Uint8Array {
   const [first] = parts;
   if (parts.length === 1 && first !== undefined) return first;

@@ -9,16 +9,16 @@ import { hashPartition } from './partition.ts';
 import { TextWriter, writeRun } from './runs.ts';
 import { AttemptTally } from './tally.ts';
 
-/** The most intermediate data that a worker holds in memory, unless told otherwise. */
+/** The default limit on intermediate data in a worker's memory. */
 const DEFAULT_MEMORY_BYTES = 64 * 1_048_576;
 
-/** A task looks at its buffer, and at whether it is still wanted, after so many records. */
+/** How many records a task maps between checks that it is still needed. */
 const RECORDS_BETWEEN_LOOKS = 256;
 
 /**
- * Executes a map task (paper §3.1, steps 3 and 4): reads the split, hands each record to the application, buffers what
- * it emits, and writes that to the local disk, partitioned and sorted, whenever the buffer is full. The file is this
- * attempt's own, so that several executions of a task never meet.
+ * Runs a map task (paper §3.1, steps 3 and 4). It passes each record in the split to the application and buffers the
+ * emitted pairs. Whenever the buffer is full, it partitions and sorts the pairs and writes them to the local disk.
+ * Each attempt has its own file, so attempts at the same task never interfere.
  */
 export class MapTask {
   readonly #app: Application;
@@ -31,7 +31,7 @@ export class MapTask {
   readonly #runs: RunIndex[] = [];
   readonly #tally = new AttemptTally();
 
-  /** @param buffer empty; it is so again after a run that has not failed. */
+  /** @param buffer must be empty. It's empty again after a successful run. */
   constructor(app: Application, assignment: MapAssignment, deps: WorkerDeps, buffer: PairBuffer) {
     this.#app = app;
     this.#assignment = assignment;
@@ -42,7 +42,7 @@ export class MapTask {
     this.#writer = new TextWriter(deps.local, this.#file);
   }
 
-  /** @throws {@link ApplicationFailed}, {@link Abandoned}, or what the stores throw. */
+  /** @throws {@link ApplicationFailed}, {@link Abandoned}, or an error from a file store. */
   async run(lease: Lease): Promise<MappedReport> {
     const { split, task, attempt } = this.#assignment;
     let first = 0;
@@ -85,7 +85,7 @@ export class MapTask {
     this.#runs.push(await writeRun(this.#writer, partitions, groups));
   }
 
-  /** The keys of each partition, in order. */
+  /** Returns the sorted keys of each partition. */
   #partition(keys: readonly string[]): string[][] {
     const { reduceTasks } = this.#assignment;
     const app = this.#app;
@@ -108,12 +108,12 @@ export class MapTask {
   }
 }
 
-/** The most intermediate data that a worker may hold in memory. */
+/** Returns the limit on intermediate data in a worker's memory. */
 export function memoryOf({ memoryBytes = DEFAULT_MEMORY_BYTES }: WorkerDeps): number {
   return memoryBytes;
 }
 
-/** The file on the local disk that holds what a map attempt has emitted. */
+/** Returns the name of the local file for a map attempt's output. */
 export function mapFile(attempt: string): string {
   return `map-${attempt}`;
 }

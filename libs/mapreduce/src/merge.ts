@@ -1,15 +1,15 @@
 import type { Json } from '@lockstep/api';
 import type { RunCursor } from './runs.ts';
 
-/** The order of keys: negative when `a` comes first. */
+/** Compares two keys, and returns a negative number if `a` comes first. */
 export type Compare = (a: string, b: string) => number;
 
-/** By UTF-16 code units. */
+/** Compares keys by their UTF-16 code units. */
 export const byCodeUnits: Compare = (a, b) => (a < b ? -1 : a > b ? 1 : 0);
 
 /**
- * Merges sorted runs: cursors in a binary heap, the one with the least key on top. Nothing but the lines at hand of
- * each run, and the values of one key, is in memory.
+ * Merges sorted runs with a min-heap of cursors. It holds only each run's current lines and one key's values in
+ * memory.
  */
 export class Merge {
   readonly #compare: Compare;
@@ -19,21 +19,18 @@ export class Merge {
     this.#compare = compare;
   }
 
-  /** Brings all runs to their first groups. */
+  /** Loads the first group of every run. */
   async open(cursors: readonly RunCursor[]): Promise<void> {
     const found = await Promise.all(cursors.map((cursor) => cursor.fill()));
     for (const [i, cursor] of cursors.entries()) if (found[i] === true) this.#push(cursor);
   }
 
-  /** The least key, or `undefined` when all runs are at their ends. */
+  /** The smallest remaining key, or `undefined` if all runs are exhausted. */
   get key(): string | undefined {
     return this.#heap[0]?.key;
   }
 
-  /**
-   * Moves the values of the least key into `values`. Gives a promise when it has to wait for a block, and nothing when
-   * it is done.
-   */
+  /** Moves the values of the smallest key into `values`. Returns a promise only if it has to wait for a block. */
   take(values: Json[]): Promise<void> | undefined {
     const key = this.key;
     for (;;) {

@@ -1,78 +1,78 @@
 import type { NodeId } from '@lockstep/api';
 import type { Split } from './splits.ts';
 
-/* The messages between coordinator and workers. All of it is plain data. */
+/* The messages between the coordinator and the workers. They are all plain data. */
 
-/** The methods of the coordinator. */
+/** The RPCs that the coordinator handles. */
 export interface CoordinatorRpc {
   next(args: NextArgs): Promise<NextReply>;
   heartbeat(args: HeartbeatArgs): HeartbeatReply;
 }
 
-/** The methods of a worker: they give the data of its local disk (paper §3.1, step 5). */
+/** The RPC that a worker handles. It serves data from the local disk (paper §3.1, step 5). */
 export interface WorkerRpc {
   fetch(args: FetchArgs): Promise<FetchReply>;
 }
 
 /**
- * A worker asks for its next task, and hands in what became of the one before. It asks again, with the same turn, until
- * it has an answer, so that neither a task nor a report is lost or counted twice.
+ * A worker's request for its next task, with a report on the previous one. The worker retries with the same turn
+ * until it gets a reply, so no task or report is lost or counted twice.
  */
 export interface NextArgs {
-  /** Names this boot of the worker: a machine that has restarted has lost what it had. */
+  /** Identifies this boot of the worker. A machine loses its state when it restarts. */
   readonly incarnation: string;
-  /** Counts this boot's questions, from 1. */
+  /** Numbers this boot's requests, starting at 1. */
   readonly turn: number;
   readonly report?: Report;
 }
 
-/** The next order for a worker, and how often it is to give a sign of life meanwhile. */
+/** A worker's next assignment, and how often it should send heartbeats. */
 export interface NextReply {
   readonly assignment: Assignment;
   readonly heartbeatMs: number;
 }
 
-/** One task, or the reason why there is none. */
+/** A task, or the reason why there isn't one. */
 export type Assignment =
   | MapAssignment
   | ReduceAssignment
   | { readonly kind: 'wait' }
-  /** This boot of the coordinator does not know what the worker has done for an earlier one. */
+  /** The coordinator has restarted, and needs to know which map outputs the worker has. */
   | { readonly kind: 'recall' }
-  /** The worker counts as an earlier boot of its machine: it takes another name, and asks again. */
+  /** The coordinator thinks that this boot of the worker has ended. The worker must pick a new name and ask again. */
   | { readonly kind: 'rename' }
   | { readonly kind: 'exit' };
 
-/** One execution of a map task. */
+/** One attempt at a map task. */
 export interface MapAssignment {
   readonly kind: 'map';
   readonly task: number;
-  /** Names this execution; unique in the job, over all boots of the coordinator. */
+  /** Identifies this attempt. It's unique within the job, even across coordinator restarts. */
   readonly attempt: string;
   readonly reduceTasks: number;
   readonly split: Split;
-  /** Numbers of records, within the split, that are to be left out. */
+  /** The records to skip, numbered within the split. */
   readonly skip: readonly number[];
 }
 
-/** One execution of a reduce task. */
+/** One attempt at a reduce task. */
 export interface ReduceAssignment {
   readonly kind: 'reduce';
   readonly task: number;
   readonly attempt: string;
   readonly output: string;
   readonly sources: readonly Source[];
-  /** Keys that are to be left out. */
+  /** The keys to skip. */
   readonly skip: readonly string[];
 }
 
-/** The place where a reduce task finds its part of one map task's output. */
+/** Where a reduce task finds its partition of one map task's output. */
 export interface Source {
   readonly map: number;
   readonly attempt: string;
   readonly node: NodeId;
   readonly file: string;
-  /** The partition's place in each run of the file. Never empty ones. */
+  /** The partition's byte range in each run of the file. Empty ranges are omitted. */
   readonly ranges: readonly Range[];
 }
 
@@ -91,7 +91,7 @@ export type Report =
   | AbandonedReport
   | RecalledReport;
 
-/** All map output that a worker has on its disk. */
+/** All the map outputs on a worker's disk. */
 export interface RecalledReport {
   readonly kind: 'recalled';
   readonly outputs: readonly MappedReport[];
@@ -102,23 +102,20 @@ interface OfAttempt {
   readonly attempt: string;
 }
 
-/** The numbers that a finished task adds to the job's sums. */
+/** The counts that a finished task adds to the job's totals. */
 export interface Tally {
   readonly counters: Readonly<Record<string, number>>;
   readonly skipped: number;
 }
 
-/** A map task is done, and its output on the worker's disk. */
+/** A map task has finished, and its output is on the worker's disk. */
 export interface MappedReport extends OfAttempt, Tally {
   readonly kind: 'mapped';
   readonly file: string;
   readonly runs: readonly RunIndex[];
 }
 
-/**
- * The positions at which the partitions of one sorted run begin in their file; one more number says where the last one
- * ends.
- */
+/** The file offset of each partition in one sorted run, followed by the offset at which the last partition ends. */
 export type RunIndex = readonly number[];
 
 /** A reduce task's output is committed. */
@@ -126,30 +123,30 @@ export interface ReducedReport extends OfAttempt, Tally {
   readonly kind: 'reduced';
 }
 
-/** The application threw. */
+/** The application threw an error. */
 export interface FailedReport extends OfAttempt {
   readonly kind: 'failed';
   readonly phase: 'map' | 'reduce';
   readonly message: string;
-  /** The record (its number in the split) or the key on which it did, when it was on one. */
+  /** The record's number in the split, or the key, if the error occurred on one. */
   readonly record?: number | string;
 }
 
-/** A reduce task could not get at the output of these map tasks. */
+/** A reduce task couldn't fetch the output of these map tasks. */
 export interface LostReport extends OfAttempt {
   readonly kind: 'lost';
-  /** The worker that has the output and does not answer; nothing when it answered that it has it no more. */
+  /** The worker that didn't respond. Absent if the worker replied that it no longer has the output. */
   readonly unreachable?: NodeId;
   readonly maps: readonly { readonly task: number; readonly attempt: string }[];
 }
 
-/** The attempt was given up because it was not needed any more, or because a store had failed. */
+/** The attempt was abandoned because it was no longer needed or a file store failed. */
 export interface AbandonedReport extends OfAttempt {
   readonly kind: 'abandoned';
   readonly phase: 'map' | 'reduce';
 }
 
-/** A worker's sign of life while it works. */
+/** A heartbeat from a worker that is running a task. */
 export interface HeartbeatArgs {
   readonly incarnation: string;
   readonly phase: 'map' | 'reduce';
@@ -157,17 +154,17 @@ export interface HeartbeatArgs {
   readonly attempt: string;
 }
 
-/** The answer to a sign of life: to go on, or not. */
+/** The reply to a heartbeat. It says whether to abandon the attempt. */
 export interface HeartbeatReply {
   readonly abandon: boolean;
 }
 
-/** A block of a map task's output. */
+/** A request for one block of a map task's output. */
 export interface FetchArgs extends Range {
   readonly file: string;
 }
 
-/** The bytes; `undefined` when the file is not there (any more). */
+/** The requested bytes, or `undefined` if the file doesn't exist. */
 export interface FetchReply {
   readonly bytes: Uint8Array | undefined;
 }

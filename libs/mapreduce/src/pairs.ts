@@ -1,36 +1,36 @@
 import type { Application, Json } from '@lockstep/api';
 
 /**
- * With a combiner, so many values of a key have room before they become one. Few enough for the processor's cache, and
- * enough that a combiner which merges lists is not called for each value.
+ * How many values a key can hold before the combiner merges them. This is small enough for the CPU cache, but large
+ * enough that a combiner that merges lists isn't called for every value.
  */
 const ROOM = 4;
 
-/** Roughly what a key takes in memory besides its characters, and what a number takes. */
+/** The approximate memory overhead of a key, and the size of a number. */
 const KEY_BYTES = 128;
 const NUMBER_BYTES = 8;
 
-/** The part of the memory that keys may take which are kept for the next task. */
+/** The share of memory that can be used to keep keys for the next task. */
 const KEPT_SHARE = 1 / 8;
 
-/** V8 makes longer substrings views of their parent, which may be a whole block of input. */
+/** V8 represents longer substrings as views of their parent, which may be a whole block of input. */
 const LONGEST_COPY = 12;
 
 /**
- * The pairs that a map task has emitted and not yet written, grouped by key, with an estimate of what they take. With a
- * combiner, a key never holds more than a few values (paper §4.3).
+ * Holds a map task's emitted pairs until they are written, grouped by key, and estimates their size. With a combiner,
+ * each key holds only a few values (paper §4.3).
  *
- * Serves one task after the other: most of their keys are the same.
+ * A worker reuses the buffer for its next task, because most keys will be the same.
  */
 export class PairBuffer {
   readonly #groups: Groups;
 
-  /** @param memoryBytes what the pairs may take, about. */
+  /** @param memoryBytes the approximate memory limit for the pairs. */
   constructor(app: Application, memoryBytes: number) {
     this.#groups = app.combine === undefined ? new Lists() : new CombinedValues(app, memoryBytes);
   }
 
-  /** About how many bytes the pairs take. */
+  /** The approximate size of the pairs in bytes. */
   get bytes(): number {
     return this.#groups.bytes;
   }
@@ -39,25 +39,25 @@ export class PairBuffer {
     return this.#groups.bytes === 0;
   }
 
-  /** Keeps a pair. Called once for each pair that is emitted, so it has to be quick. */
+  /** Adds a pair. This is called for every emitted pair, so it must be fast. */
   add(key: string, value: Json): void {
     this.#groups.add(key, value);
   }
 
-  /** Hands over all groups, combined if that is possible, and begins anew. */
+  /** Returns all groups, combined if possible, and empties the buffer. */
   take(): Map<string, Json[]> {
     return this.#groups.take();
   }
 }
 
-/** Values by their key. */
+/** Values grouped by key. */
 interface Groups {
   readonly bytes: number;
   add(key: string, value: Json): void;
   take(): Map<string, Json[]>;
 }
 
-/** All values of each key. */
+/** Stores all values of each key. */
 class Lists implements Groups {
   bytes = 0;
   #lists = new Map<string, Json[]>();
@@ -79,15 +79,15 @@ class Lists implements Groups {
   }
 }
 
-/** A few values of each key, side by side in one array: a list for each key costs twice the time. */
+/** Stores a few values per key in one flat array. A separate list for each key would be twice as slow. */
 class CombinedValues implements Groups {
   bytes = 0;
   readonly #app: Application;
   readonly #mostKept: number;
-  /** The place at which the values of each key begin. */
+  /** The position of each key's first value. */
   #places = new Map<string, number>();
   #values: Json[] = [];
-  /** How many there are, for each group of places; none of a key that is only kept. */
+  /** The number of values for each key. It's 0 for a key that is left over from an earlier task. */
   #counts: number[] = [];
 
   constructor(app: Application, memoryBytes: number) {
@@ -123,7 +123,7 @@ class CombinedValues implements Groups {
     return groups;
   }
 
-  /** Keeps the keys, unless they are many: to add one takes ten times as long as to find it. */
+  /** Keeps the keys unless there are too many, because adding a key is ten times slower than finding one. */
   #empty(): void {
     if (this.#places.size <= this.#mostKept) {
       this.#values.fill(0);
@@ -144,7 +144,7 @@ class CombinedValues implements Groups {
     this.bytes += sizeOfKey(key) + sizeOf(value);
   }
 
-  /** Leaves one value of a key. */
+  /** Merges a key's values into one. */
   #combine(key: string, place: number, count: number): void {
     const values = this.#values.slice(place, place + count);
     const whole = combined(this.#app, key, values);
@@ -173,7 +173,7 @@ function keep(value: Json): Json {
   return typeof value === 'string' ? ownCopy(value) : value;
 }
 
-/** The same string with characters of its own, so that a word does not keep the text alive that it was cut from. */
+/** Copies a string, so that a substring doesn't keep its whole parent in memory. */
 function ownCopy(text: string): string {
   return text.length <= LONGEST_COPY ? text : ` ${text}`.slice(1);
 }

@@ -1,6 +1,6 @@
 /**
- * The default partition function: 32-bit FNV-1a over the key's UTF-8 bytes, without the highest bit (so that the
- * remainder is never negative), modulo the number of reduce tasks (paper §4.1).
+ * The default partition function (paper §4.1): the 32-bit FNV-1a hash of the key's UTF-8 bytes, modulo the number of
+ * reduce tasks. The top bit is cleared so that the result is never negative.
  */
 export function hashPartition(key: string, reduceTasks: number): number {
   return (fnv1a(key) & 0x7fffffff) % reduceTasks;
@@ -16,7 +16,7 @@ function fnv1a(text: string): number {
     }
     const point = text.codePointAt(i) ?? unit;
     if (point > 0xffff) i++;
-    // A lone half of a surrogate pair has no UTF-8; encoders write U+FFFD for it.
+    // A lone surrogate isn't valid UTF-8, so encoders replace it with U+FFFD.
     hash = mixBeyondAscii(hash, point >= 0xd800 && point <= 0xdfff ? 0xfffd : point);
   }
   return hash;

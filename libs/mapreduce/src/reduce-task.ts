@@ -7,22 +7,22 @@ import type { ReduceAssignment, ReducedReport, Source } from './messages.ts';
 import { RunCursor, TextWriter } from './runs.ts';
 import { AttemptTally } from './tally.ts';
 
-/** The most that all blocks together may take that are fetched or on their way, unless told otherwise. */
+/** The default limit on the total size of fetched and prefetched blocks. */
 const DEFAULT_MEMORY_BYTES = 64 * 1_048_576;
 
-/** A run is never fetched in smaller pieces than this, however many runs there are. */
+/** The minimum size of a fetch, no matter how many runs there are. */
 const LEAST_FETCH_BYTES = 16_384;
 
-/** Keys between two looks at whether the attempt is still wanted. */
+/** How many keys a task reduces between checks that it is still needed. */
 const KEYS_BETWEEN_LOOKS = 256;
 
-/** Gets bytes of a map task's output, wherever they are. */
+/** Fetches bytes of a map task's output, whether local or remote. */
 export type Fetch = (source: Source, offset: number, length: number) => Promise<Uint8Array>;
 
 /**
- * Executes a reduce task (paper §3.1, steps 5 and 6): fetches its partition of every map task's output, merges it by
- * key, hands each key with its values to the application, and writes what it says to a temporary file. Renaming that
- * file commits it: whole, and once, even if another worker executes the same task (paper §3.3).
+ * Runs a reduce task (paper §3.1, steps 5 and 6). It fetches its partition from every map task, merges them by key,
+ * passes each key and its values to the application, and writes the output to a temporary file. Renaming that file
+ * commits it atomically and only once, even if another worker runs the same task (paper §3.3).
  */
 export class ReduceTask {
   readonly #app: Application;
@@ -40,7 +40,7 @@ export class ReduceTask {
     this.#temporary = `${assignment.output}/tmp-${assignment.attempt}`;
   }
 
-  /** @throws {@link ApplicationFailed}, {@link Abandoned}, {@link OutputLost}, or what the stores throw. */
+  /** @throws {@link ApplicationFailed}, {@link Abandoned}, {@link OutputLost}, or an error from a file store. */
   async run(lease: Lease): Promise<ReducedReport> {
     const { task, attempt, output } = this.#assignment;
     const { shared } = this.#deps;
@@ -53,7 +53,7 @@ export class ReduceTask {
       await shared.rename(this.#temporary, outputPath(output, task));
     } catch (error) {
       await shared.remove(this.#temporary);
-      // Another execution of this task was first, and its output is as good.
+      // If another attempt committed first, its output is just as good.
       if (!(error instanceof FileError) || error.code !== 'exists') throw error;
     }
     return { kind: 'reduced', task, attempt, ...this.#tally.result() };
@@ -89,7 +89,7 @@ export class ReduceTask {
     const { sources } = this.#assignment;
     const { local, memoryBytes = DEFAULT_MEMORY_BYTES } = this.#deps;
     const runs = sources.reduce((sum, { ranges }) => sum + ranges.length, 0);
-    // For each run, one block is being read while the next is on its way.
+    // Each run needs two blocks: the current one and the prefetched one.
     const share = Math.floor(memoryBytes / Math.max(1, 2 * runs));
     const blockBytes = Math.min(local.blockBytes, Math.max(LEAST_FETCH_BYTES, share));
     return sources.flatMap((source) =>

@@ -1,24 +1,24 @@
 import type { NodeId } from '@lockstep/api';
 import type { Assignment, NextReply } from './messages.ts';
 
-/** A worker as the coordinator knows it: one boot of one machine. */
+/** The coordinator's record of a worker, meaning one boot of one machine. */
 export interface Member {
   readonly node: NodeId;
   readonly incarnation: string;
   heardAt: number;
-  /** False once it has been silent for too long; a sign of life makes it true again. */
+  /** False after the worker times out. Any message from it makes this true again. */
   isAlive: boolean;
-  /** Its latest question, and the answer to that once there is one. */
+  /** The number of its latest request, and the reply once there is one. */
   turn: number;
   reply: NextReply | undefined;
-  /** Answers the latest question, which is being held back because there is nothing to do. */
+  /** Replies to the latest request. Set while that request is waiting for a task. */
   answer: ((assignment: Assignment) => void) | undefined;
 }
 
-/** The workers that have been heard of. */
+/** All workers that have contacted the coordinator. */
 export class Roster {
   readonly #members = new Map<NodeId, Member>();
-  /** Boots that are over. What is still heard of them was sent before. */
+  /** Boots that have ended. Any message from them is stale. */
   readonly #gone = new Set<string>();
 
   get members(): readonly Member[] {
@@ -30,8 +30,8 @@ export class Roster {
   }
 
   /**
-   * A worker has spoken. Gives its entry, or nothing for a boot that is over, and the entry that it replaces, if its
-   * machine has booted again.
+   * Records a message from a worker and returns its entry, unless the message is from an old boot. If the machine has
+   * rebooted, it also returns the entry that was replaced.
    */
   heard(node: NodeId, incarnation: string, now: number): { member?: Member; replaced?: Member } {
     if (this.#gone.has(incarnation)) return {};
@@ -56,7 +56,7 @@ export class Roster {
     return { member, replaced: known };
   }
 
-  /** Workers that have been silent since before `since`, and were not known for it yet; they are from now on. */
+  /** Marks live workers as dead if they have been silent since before `since`, and returns them. */
   silentSince(since: number): Member[] {
     const silent = this.members.filter(({ isAlive, heardAt }) => isAlive && heardAt < since);
     for (const member of silent) member.isAlive = false;

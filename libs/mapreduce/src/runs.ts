@@ -3,12 +3,12 @@ import { ahead, join } from './lines.ts';
 import type { RunIndex } from './messages.ts';
 
 /*
- * A run is what a map task writes at one time: for each partition in turn, its groups in the order of their keys, as
- * lines of JSON. A line holds `[key, values, key, values, …]`: many groups, so that nothing is done for each of them
- * that can be done for a whole line. JSON has no line ends of its own.
+ * A run is the data that a map task writes in one spill. It contains each partition in turn, with the groups sorted
+ * by key and stored as lines of JSON. Each line holds many groups, as `[key, values, key, values, …]`, to reduce the
+ * cost per group. Compact JSON contains no newlines.
  */
 
-/** About how many characters of keys, and at most how many values, go into one line. */
+/** A line ends after about this many characters of keys, or this many values. */
 const LINE_CHARACTERS = 16_384;
 const LINE_VALUES = 2_048;
 
@@ -20,7 +20,7 @@ const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 /** A line of a run. */
 type Frame = (string | readonly Json[])[];
 
-/** Puts text into a file in blocks of the store's size. */
+/** Buffers text and writes it to a file in blocks. */
 export class TextWriter {
   readonly #store: FileStore;
   readonly #path: string;
@@ -34,12 +34,12 @@ export class TextWriter {
     this.#path = path;
   }
 
-  /** Bytes that are in the file; whole only after {@link flush}. */
+  /** The number of bytes written. This excludes buffered text until you call {@link flush}. */
   get written(): number {
     return this.#written;
   }
 
-  /** True if there is enough for a block. */
+  /** True if the buffer holds at least one block. */
   get isFull(): boolean {
     return this.#characters >= this.#store.blockBytes;
   }
@@ -49,7 +49,7 @@ export class TextWriter {
     this.#characters += text.length;
   }
 
-  /** Writes all that was added. The file exists then, even if nothing was. */
+  /** Writes the buffered text. Creates the file even if there is nothing to write. */
   async flush(): Promise<void> {
     if (this.#characters === 0 && this.#exists) return;
     this.#exists = true;
@@ -66,7 +66,7 @@ export class TextWriter {
   }
 }
 
-/** Writes one run: the groups of each partition, by key. Gives the places of the partitions. */
+/** Writes one run, with each partition's groups in key order. Returns the partitions' offsets. */
 export async function writeRun(
   writer: TextWriter,
   partitions: readonly (readonly string[])[],
@@ -86,7 +86,7 @@ export async function writeRun(
   return index;
 }
 
-/** Cuts the groups of a partition into lines; a group with very many values goes over several. */
+/** Splits a partition's groups into lines. A group with very many values spans several lines. */
 function* frames(
   keys: readonly string[],
   groups: ReadonlyMap<string, readonly Json[]>,
@@ -110,12 +110,12 @@ function* frames(
   if (frame.length > 0) yield frame;
 }
 
-/** Reads `length` bytes of a run from `offset`, a block at a time; see {@link RunCursor}. */
+/** Reads one block of a run for a {@link RunCursor}. */
 export type ReadBlock = (offset: number, length: number) => Promise<Uint8Array>;
 
 /**
- * Goes through one partition of one run, group by group. Going on is immediate while a line lasts; then `fill` has to
- * bring the next one, which is usually on its way already.
+ * Iterates over the groups in one partition of one run. `advance` is synchronous until the current line runs out.
+ * Then `fill` loads the next line, which has usually been prefetched.
  */
 export class RunCursor {
   key = '';
@@ -140,7 +140,7 @@ export class RunCursor {
     this.#blockBytes = blockBytes;
   }
 
-  /** Goes to the next group; false when `fill` has to be called first. */
+  /** Moves to the next group. Returns false if you have to call `fill` first. */
   advance(): boolean {
     if (this.#position >= this.#frame.length) return false;
     this.key = this.#frame[this.#position] as string;
@@ -149,7 +149,7 @@ export class RunCursor {
     return true;
   }
 
-  /** Brings more groups, and goes to the first of them; false when there are none left. */
+  /** Loads more groups and moves to the first one. Returns false if there are none left. */
   async fill(): Promise<boolean> {
     while (this.#upcoming !== undefined || this.#offset < this.#end) {
       const block = await (this.#upcoming ?? this.#next());

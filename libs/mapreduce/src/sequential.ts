@@ -9,17 +9,17 @@ import { sourcesOf } from './sources.ts';
 import { makeSplits } from './splits.ts';
 import { addUp } from './tally.ts';
 
-/** The counts of a sequential run. */
+/** The task count and counters of a sequential run. */
 export interface SequentialResult {
   readonly mapTasks: number;
   readonly counters: Readonly<Record<string, number>>;
 }
 
 /**
- * The same job without coordinator, workers or messages: every task once, one after the other, in this very process.
- * Its output is that of a distributed run. An error of the application ends it.
+ * Runs a job in this process, one task at a time, without a coordinator or workers. The output is the same as that of
+ * a distributed run. An application error ends the job.
  *
- * @param progress is called after each task with the report of it.
+ * @param progress called with each task's report when the task finishes.
  */
 export async function runSequentially(
   app: Application,

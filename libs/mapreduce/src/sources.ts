@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { RunIndex, Source } from './messages.ts';
 
-/** The output of one finished map task: which attempt made it, where it is, and where its partitions are in it. */
+/** A finished map task's output: the attempt that produced it, its location, and the offsets of its partitions. */
 export interface MapOutput {
   readonly task: number;
   readonly attempt: string;
@@ -11,8 +11,7 @@ export interface MapOutput {
 }
 
 /**
- * The places where reduce task `task` finds its partition of each map task's output; tasks that have nothing for it are
- * left out.
+ * Returns where reduce task `task` finds its partition of each map output. Map tasks with no data for it are omitted.
  */
 export function sourcesOf(task: number, outputs: readonly MapOutput[]): Source[] {
   const sources: Source[] = [];

@@ -7,7 +7,7 @@ export interface Split {
   readonly end: number;
 }
 
-/** Cuts the inputs into splits of `splitBytes`; the last one of a file may be shorter, and an empty file has none. */
+/** Divides the inputs into splits of `splitBytes`. A file's last split may be shorter, and an empty file has none. */
 export async function makeSplits(
   shared: FileStore,
   inputs: readonly string[],

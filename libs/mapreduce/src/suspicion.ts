@@ -1,15 +1,15 @@
 import type { NodeId } from '@lockstep/api';
 
-/** Fewer complaints than this say nothing. */
+/** The minimum number of complaints before a worker is suspected. */
 const LEAST_COMPLAINTS = 2;
 
-/** A complaint counts for so long. */
+/** How long a complaint is remembered. */
 const MEMORY_MS = 10_000;
 
 /**
- * Which workers cannot reach each other. When one worker can't fetch from another, though the coordinator hears of
- * both, either may be at fault; the one that most complaints are about is not given any tasks for a while, for the
- * others could not fetch its output, nor it theirs.
+ * Tracks workers that can't reach each other. If one worker can't fetch from another but both reach the coordinator,
+ * either may be at fault. The worker involved in the most complaints gets no tasks for a while, because it can't
+ * exchange map output with the others.
  */
 export class Suspicion {
   #complaints: { readonly between: readonly NodeId[]; readonly at: number }[] = [];
@@ -18,17 +18,17 @@ export class Suspicion {
     this.#complaints.push({ between: [by, about], at: now });
   }
 
-  /** The machine has booted again: what was said of it before is void. */
+  /** Drops all complaints that involve a machine, because it has rebooted. */
   forget(node: NodeId): void {
     this.#complaints = this.#complaints.filter(({ between }) => !between.includes(node));
   }
 
-  /** True if a worker should be left without tasks, for the sake of the others. */
+  /** Returns true if a worker shouldn't get any tasks for now. */
   isShunned(worker: NodeId, others: readonly NodeId[], now: number): boolean {
     this.#complaints = this.#complaints.filter(({ at }) => now - at < MEMORY_MS);
     const own = this.#count(worker);
     if (own < LEAST_COMPLAINTS || others.length === 0) return false;
-    // Of two with equally many, one is as good as the other.
+    // Break ties arbitrarily, by id.
     return others.every(
       (other) => own > this.#count(other) || (own === this.#count(other) && worker > other),
     );

@@ -1,6 +1,6 @@
 import type { Tally } from './messages.ts';
 
-/** Counts for one attempt: its counters reach the job only with its report (paper §4.9). */
+/** One attempt's counters. They count toward the job only when its report is accepted (paper §4.9). */
 export class AttemptTally {
   readonly #counters = new Map<string, number>();
   skipped = 0;
@@ -14,7 +14,7 @@ export class AttemptTally {
   }
 }
 
-/** The counters of several tallies. Names are the application's: some are also those of an object's own members. */
+/** Sums several tallies. The application chooses the counter names, so they can include names like `constructor`. */
 export function addUp(tallies: readonly Pick<Tally, 'counters'>[]): Readonly<Record<string, number>> {
   const sums = new AttemptTally();
   for (const { counters } of tallies) for (const [name, by] of Object.entries(counters)) sums.count(name, by);

@@ -3,25 +3,25 @@ import type { NodeId, PhaseProgress } from '@lockstep/api';
 import type { FailedReport, Tally } from './messages.ts';
 import type { MapOutput } from './sources.ts';
 
-/** One execution of a task that is under way, as far as the coordinator knows. */
+/** An attempt at a task that the coordinator believes is still running. */
 export interface Attempt {
   readonly id: string;
   readonly worker: NodeId;
   readonly startedAt: number;
 }
 
-/** A task of either phase: idle, in progress (it has attempts), or done (paper §3.2). */
+/** A map or reduce task. It is idle, in progress (if it has attempts) or done (paper §3.2). */
 export class Task {
   readonly index: number;
   readonly attempts = new Map<string, Attempt>();
   isDone = false;
-  /** Of a map task that is done: where its output is. */
+  /** The location of a finished map task's output. */
   output: MapOutput | undefined;
-  /** The numbers that it adds to the job's sums: those of the first execution that was completed (paper §4.9). */
+  /** The counts from the first attempt that finished (paper §4.9). */
   tally: Tally | undefined;
-  /** Records or keys that are to be left out (paper §4.6). */
+  /** The records or keys to skip (paper §4.6). */
   readonly skip = new Set<number | string>();
-  /** For each record or key on which the application has failed: how often. */
+  /** How often the application has failed on each record or key. */
   readonly #failuresOn = new Map<number | string, number>();
   #failures = 0;
 
@@ -33,7 +33,7 @@ export class Task {
     return !this.isDone && this.attempts.size === 0;
   }
 
-  /** The application has failed. Gives whether there is no hope left. */
+  /** Records an application failure. Returns true if the job should fail. */
   failed({ record }: FailedReport, skipBadRecords: boolean): boolean {
     if (!skipBadRecords || record === undefined) return ++this.#failures >= MAX_TASK_FAILURES;
     const failures = (this.#failuresOn.get(record) ?? 0) + 1;
@@ -43,11 +43,11 @@ export class Task {
   }
 }
 
-/** A task is not given to a second worker before it has taken so long, whatever the others took. */
+/** A task must run for at least this long before it gets a backup. */
 const LEAST_BACKUP_MS = 1_000;
-/** … nor before it has taken so many times what finished tasks took on average. */
+/** It must also run this many times longer than the average finished task. */
 const BACKUP_FACTOR = 2;
-/** While no task of the phase has finished, there is nothing to compare with. */
+/** The threshold to use until the first task in the phase finishes. */
 const BACKUP_WITHOUT_EXAMPLE_MS = 10_000;
 
 /** The tasks of one phase. */
@@ -56,7 +56,7 @@ export class Phase {
   #done = 0;
   #attempts = 0;
   #backups = 0;
-  /** How long finished attempts took, in all, and how many they are. */
+  /** The total duration and number of finished attempts. */
   #tookMs = 0;
   #took = 0;
 
@@ -68,15 +68,12 @@ export class Phase {
     return this.#done === this.tasks.length;
   }
 
-  /** A task that no worker is executing. */
+  /** Returns a task that no worker is running. */
   idle(): Task | undefined {
     return this.tasks.find((task) => task.isIdle);
   }
 
-  /**
-   * A straggler: the task that has been in progress longest, if that is unusually long and only one worker is executing
-   * it (paper §3.6).
-   */
+  /** Returns the longest-running task, if it is unusually slow and has no backup yet (paper §3.6). */
   straggler(now: number, worker: NodeId): Task | undefined {
     const mean = this.#took === 0 ? BACKUP_WITHOUT_EXAMPLE_MS / BACKUP_FACTOR : this.#tookMs / this.#took;
     let oldest = now - Math.max(LEAST_BACKUP_MS, BACKUP_FACTOR * mean);
@@ -98,7 +95,7 @@ export class Phase {
     task.attempts.set(attempt.id, attempt);
   }
 
-  /** The first execution of a task that is completed counts; of the others nothing does. Gives whether it was first. */
+  /** Records a finished attempt. Only a task's first one counts, so this returns false for any later one. */
   complete(task: Task, attempt: string, tally: Tally, now: number): boolean {
     const begun = task.attempts.get(attempt);
     if (task.isDone) return false;
@@ -113,7 +110,7 @@ export class Phase {
     return true;
   }
 
-  /** The output of the task is lost: it is to be done again. */
+  /** Marks a task as unfinished because its output was lost. */
   undo(task: Task): void {
     if (!task.isDone) return;
     task.isDone = false;

@@ -16,18 +16,18 @@ import type {
 import { PairBuffer } from './pairs.ts';
 import { ReduceTask } from './reduce-task.ts';
 
-/** The wait before the coordinator is asked again when it could not be reached. */
+/** The delay before retrying a call to an unreachable coordinator. */
 const RETRY_MS = 100;
 
-/** How long a question may take to be answered; the coordinator holds it back while there is nothing to do. */
+/** The timeout for requesting a task. The coordinator delays its reply while it has no task to give. */
 const NEXT_TIMEOUT_MS = 2_000;
 
-/** A coordinator takes a worker for dead after so many heartbeats without one; see `Ledger`. */
+/** The coordinator treats a worker as dead after it misses this many heartbeats. */
 const HEARTBEATS_TO_DEATH = 4;
 
 /**
- * A worker: asks for a task, executes it, reports, and asks again, until it is told that the job is over. Meanwhile it
- * serves what its map tasks have left on the local disk.
+ * A worker asks for a task, runs it and reports the result, until the job is over. It also serves its map output to
+ * other workers.
  */
 export class Worker implements MapReduceWorker {
   readonly #host: Host;
@@ -38,9 +38,9 @@ export class Worker implements MapReduceWorker {
   #turn = 0;
   #heartbeatMs = 500;
   #isFinished = false;
-  /** The files on the local disk. */
+  /** The map outputs on the local disk. */
   readonly #outputs: MappedReport[] = [];
-  /** The buffer of the last map task, if that has not failed. */
+  /** The previous map task's buffer, if that task succeeded. */
   #buffer: PairBuffer | undefined;
 
   constructor(host: Host, coordinator: NodeId, app: Application, deps: WorkerDeps) {
@@ -57,7 +57,7 @@ export class Worker implements MapReduceWorker {
     return this.#isFinished ? 'finished' : 'working';
   }
 
-  /** Works until the job is over. */
+  /** Runs tasks until the job is over. */
   async run(): Promise<void> {
     await this.#clearDisk();
     let report: Report | undefined;
@@ -80,12 +80,12 @@ export class Worker implements MapReduceWorker {
     return `${this.#host.id}-${this.#host.random.integer(0, 0x7fffffff)}`;
   }
 
-  /** Files that an earlier boot has left are of no use: the coordinator counts them as lost. */
+  /** Deletes the files from an earlier boot, which the coordinator already treats as lost. */
   async #clearDisk(): Promise<void> {
     for (const path of await this.#deps.local.list('map-')) await this.#deps.local.remove(path);
   }
 
-  /** Asks until there is an answer. */
+  /** Asks for a task, and retries until the coordinator replies. */
   async #next(report: Report | undefined): Promise<NextReply> {
     const turn = ++this.#turn;
     const args = { incarnation: this.#incarnation, turn, ...(report === undefined ? {} : { report }) };
@@ -104,7 +104,7 @@ export class Worker implements MapReduceWorker {
     const lease = new Lease();
     const heartbeats = this.#beat(assignment, lease);
     try {
-      // An application that never comes back must not keep the worker from other work.
+      // Don't let an application that hangs block this worker forever.
       return await Promise.race([this.#attempt(assignment, lease), lease.lost]);
     } catch (error) {
       if (phase === 'map') await this.#deps.local.remove(mapFile(attempt));
@@ -118,7 +118,7 @@ export class Worker implements MapReduceWorker {
       }
       if (!lease.isLost) {
         if (!(error instanceof FileError)) throw error;
-        // A store that fails now may work a little later, here or elsewhere.
+        // The file store may recover, so wait briefly before the task is retried here or elsewhere.
         await this.#host.clock.sleep(RETRY_MS);
       }
       return { kind: 'abandoned', phase, task, attempt };
@@ -136,7 +136,7 @@ export class Worker implements MapReduceWorker {
 
   async #map(assignment: MapAssignment, lease: Lease): Promise<Report> {
     const buffer = this.#buffer ?? new PairBuffer(this.#app, memoryOf(this.#deps));
-    // An attempt that is given up may go on for a while, and then it is not to meet the next one's pairs.
+    // An abandoned attempt may keep running for a while, so the next attempt must not share its buffer.
     this.#buffer = undefined;
     const report = await new MapTask(this.#app, assignment, this.#deps, buffer).run(lease);
     this.#buffer = buffer;
@@ -144,7 +144,7 @@ export class Worker implements MapReduceWorker {
     return report;
   }
 
-  /** Gives signs of life while an attempt lasts, and gives it up when the coordinator says so (paper §3.3). */
+  /** Sends heartbeats during an attempt, and abandons the attempt if the coordinator says so (paper §3.3). */
   #beat({ kind: phase, task, attempt }: MapAssignment | ReduceAssignment, lease: Lease): { stop(): void } {
     let isOver = false;
     const beat = async (): Promise<void> => {
@@ -152,7 +152,7 @@ export class Worker implements MapReduceWorker {
         await this.#host.clock.sleep(this.#heartbeatMs);
         if (isOver) return;
         const args = { incarnation: this.#incarnation, phase, task, attempt };
-        // Not awaited before the next one: an answer that is long in coming must not look like death.
+        // Don't await the reply. A slow reply must not delay the next heartbeat.
         this.#coordinator.heartbeat(args, { timeoutMs: 2 * this.#heartbeatMs }).then(
           ({ abandon }) => {
             if (abandon && !isOver) lease.giveUp();

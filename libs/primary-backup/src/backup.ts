@@ -6,36 +6,38 @@ import { HEARTBEAT_MS, SUSPECT_MS } from './numbers.ts';
 import type { Inheritance, PrimaryParts } from './primary.ts';
 import { Signal } from './signal.ts';
 
-/** The state that a backup begins with. */
+/** A backup's initial state. */
 export interface Beginning extends CopiedState {
-  /** False: the machine is a copy, and the primary lets things out that this log does not lead to yet. */
+  /** False for a fresh copy, because the primary doesn't wait for its acknowledgements yet. */
   readonly isBinding: boolean;
 }
 
-/** Follows a primary's log with a machine of its own, and takes over when the primary is gone (§2). */
+/** Replays a primary's log on its own machine, and takes over if the primary fails (§2). */
 export class Backup {
   readonly #parts: PrimaryParts;
   readonly #stream: Stream;
   readonly #onEnd: (inheritance: Inheritance | undefined) => void;
-  /** The entries that have to be replayed. */
+  /** The entries waiting to be replayed. */
   readonly #entries: LogEntry[] = [];
   readonly #log = new LogReceiver();
-  /** Nothing happens before this count but the entries that are here. */
+  /** We have all entries before this count, so the machine can safely run up to it. */
   #reached = 0;
   #released = 0;
   #heardAt: number;
   #isBinding: boolean;
   #isFollowing = true;
-  /** The next step when the log has been replayed: going live; or, at once, the end. */
+  /** `live` means go live after replaying the log. `lost` means stop immediately. */
   #fate: 'live' | 'lost' | undefined;
   #clock: number;
   /** The guest's packets that the primary may not have sent. */
   #muted: readonly Output[];
-  /** When the guest has armed its timer. */
+  /** When the guest armed its timer. */
   #armedAtMs: number;
   readonly #wake = new Signal();
 
-  /** @param onEnd the machine is free: this server has taken over, with what it knows; or, with nothing, has lost. */
+  /**
+   * @param onEnd called when the backup stops: with its state if it has taken over, or with `undefined` if it lost.
+   */
   constructor(
     parts: PrimaryParts,
     stream: Stream,
@@ -54,7 +56,7 @@ export class Backup {
     void this.#replay();
   }
 
-  /** May go live when the primary is gone. */
+  /** True if this backup is allowed to go live. */
   get isBinding(): boolean {
     return this.#isBinding;
   }
@@ -74,7 +76,7 @@ export class Backup {
     if (follows) {
       this.#heardAt = host.clock.now();
       for (const entry of this.#log.take(first, entries)) this.#entries.push(entry);
-      // A message's word on the machine behind its entries is of use when there is no gap before them.
+      // Trust what the message says about later counts only if no earlier entries are missing.
       if (first + entries.length - 1 <= this.#log.received) {
         this.#reached = Math.max(this.#reached, reached);
         if (isBinding) this.#isBinding = true;
@@ -86,18 +88,18 @@ export class Backup {
     return { follows, received: this.#log.received, replayed: machine.count };
   }
 
-  /** Goes live when nothing has come from the primary for a while, and the storage lets it (§2.3). */
+  /** Waits until the primary goes silent, and then tries to claim the next epoch (§2.3). */
   async #watch(): Promise<void> {
     const { host, devices } = this.#parts;
     while (host.clock.now() - this.#heardAt <= SUSPECT_MS) await host.clock.sleep(HEARTBEAT_MS);
-    // From here on nothing is acknowledged: it would not be replayed.
+    // Stop acknowledging entries, because later ones wouldn't be replayed.
     this.#isFollowing = false;
     const hasWon = this.#isBinding && (await claim(host, devices.storage, this.#stream.epoch + 1));
     this.#fate = hasWon ? 'live' : 'lost';
     this.#wake.raise();
   }
 
-  /** Gives the machine what the primary's got, at the same counts; when it has taken over, to the end of the log. */
+  /** Injects the primary's inputs at the same counts. On a takeover, it replays the whole log before going live. */
   async #replay(): Promise<void> {
     for (;;) {
       const entry = this.#entries[0];
@@ -120,7 +122,7 @@ export class Backup {
     const { machine } = this.#parts;
     await this.#runTo(count);
     if (input === undefined) return;
-    // The machine has to come to the question before it can be given the answer.
+    // The machine must execute the read before we can inject the result.
     if (input.kind === 'clock' || input.kind === 'entropy') await machine.run(count + 1);
     if (input.kind === 'clock') this.#clock = input.microseconds;
     machine.inject(input);

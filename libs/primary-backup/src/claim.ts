@@ -2,8 +2,8 @@ import type { Host, SharedStorage } from '@lockstep/api';
 import { RETRY_MS } from './numbers.ts';
 
 /**
- * Asks the shared storage whether this server may go on in `epoch` (§2.3). Never gives up: while the storage cannot be
- * reached no server may, and a call that failed may have won the epoch.
+ * Tries to claim `epoch` on the shared storage (§2.3). It retries forever, because no server can continue while the
+ * storage is unreachable, and a failed call may have won the epoch.
  */
 export async function claim(host: Host, storage: SharedStorage, epoch: number): Promise<boolean> {
   for (;;) {

@@ -2,37 +2,37 @@ import type { Client, Host } from '@lockstep/api';
 import type { AppendReply, LogEntry, ReplicaRpc, Stream } from './messages.ts';
 import { HEARTBEAT_MS, MAX_BATCH, MAX_UNACKNOWLEDGED, RESEND_MS, SUSPECT_MS } from './numbers.ts';
 
-/** The events of a sender, for its primary. */
+/** What a log sender needs from its primary. */
 export interface SenderEvents {
-  /** Entries have been acknowledged, or the backup's machine has come further. */
+  /** The backup has acknowledged entries or replayed further. */
   progress(): void;
-  /** The backup has not answered for a while, or no longer follows. */
+  /** The backup has timed out, or no longer follows this primary. */
   suspect(): void;
-  /** For messages: how far the primary's machine is, and which packets are out. */
+  /** Returns how far the primary's machine has run, and which packets have been sent. */
   position(): { readonly reached: number; readonly released: number };
 }
 
 /**
- * The primary's end of the logging channel (§2.1, §3.2). Entries leave at once, however many others are under way:
- * an output waits for one round trip and no more. Acknowledgements are cumulative; when none comes for a while, what
- * the backup lacks first goes again, and the rest is with it already or has its turn after that.
+ * The primary's end of the logging channel (§2.1, §3.2). It sends entries immediately, without waiting for earlier
+ * ones, so an output waits for only one round trip. Acknowledgements are cumulative. If none arrives for a while, it
+ * resends the first unacknowledged batch. Later entries have either arrived already or are resent in turn.
  */
 export class LogSender {
   readonly #host: Pick<Host, 'clock'>;
   readonly #backup: Client<ReplicaRpc>;
   readonly #stream: Stream;
   readonly #events: SenderEvents;
-  /** From the first that has not been acknowledged. */
+  /** The unacknowledged entries. */
   #entries: LogEntry[] = [];
   #lastIndex = 0;
   /** All entries up to this index have been sent. */
   #sent = 0;
   #acknowledged = 0;
-  /** Since when the first of the entries has been waiting for its acknowledgement, in ms. */
+  /** When the first unacknowledged entry started waiting, in ms. */
   #waitingSince = 0;
   #replayed = 0;
   #heardAt = 0;
-  /** The receiver is the backup once it has all entries up to this one; undefined: not yet. */
+  /** The receiver becomes the backup once it has all entries up to this index. Undefined until `bind` is called. */
   #bindingIndex: number | undefined;
   #isOpen = false;
   #isFlushing = false;
@@ -45,27 +45,27 @@ export class LogSender {
     this.#events = events;
   }
 
-  /** The stream that its messages belong to. */
+  /** The stream that this sender's messages belong to. */
   get stream(): Stream {
     return this.#stream;
   }
 
-  /** All entries up to this index are with the backup. */
+  /** The backup has all entries up to this index. */
   get acknowledged(): number {
     return this.#acknowledged;
   }
 
-  /** Entries so far. */
+  /** The number of entries logged so far. */
   get logged(): number {
     return this.#lastIndex;
   }
 
-  /** How far the backup's machine surely is. */
+  /** The last count that the backup reported for its machine. */
   get replayed(): number {
     return this.#replayed;
   }
 
-  /** Entries that have not been acknowledged. */
+  /** The number of unacknowledged entries. */
   get waiting(): number {
     return this.#entries.length;
   }
@@ -74,7 +74,7 @@ export class LogSender {
     return this.#entries.length >= MAX_UNACKNOWLEDGED;
   }
 
-  /** From now on nothing may leave that the receiver has not acknowledged: it may go live. */
+  /** True if the receiver may go live, so outputs must wait for its acknowledgements. */
   get isBinding(): boolean {
     return this.#bindingIndex !== undefined;
   }
@@ -83,7 +83,7 @@ export class LogSender {
     this.#bindingIndex = this.#lastIndex;
   }
 
-  /** Begins to send: the receiver has the machine to which the first entry happened. */
+  /** Starts sending. Call this once the receiver has the machine state that the log starts from. */
   open(): void {
     this.#isOpen = true;
     this.#heardAt = this.#host.clock.now();
@@ -91,7 +91,7 @@ export class LogSender {
     this.#flush();
   }
 
-  /** Appends an entry, and gives its index. It leaves when the present event is over. */
+  /** Appends an entry and returns its index. The entry is sent at the end of the current event. */
   append(entry: LogEntry): number {
     this.#entries.push(entry);
     this.#flush();
@@ -102,7 +102,7 @@ export class LogSender {
     this.#isClosed = true;
   }
 
-  /** Sends what waits, when the present event is over: what belongs together goes as one message. */
+  /** Sends pending entries at the end of the current event, so that related entries share a message. */
   #flush(): void {
     if (this.#isFlushing || !this.#isOpen) return;
     this.#isFlushing = true;
@@ -122,12 +122,12 @@ export class LogSender {
     }
   }
 
-  /** The last entry of a message that begins behind `index`; `index` itself when no entry may leave. */
+  /** Returns the last index of a message that starts after `index`, or `index` itself if nothing can be sent. */
   #batchEnd(index: number): number {
     return Math.min(index + MAX_BATCH, this.#acknowledged + MAX_UNACKNOWLEDGED, this.#lastIndex);
   }
 
-  /** Sends the entries behind `index`; with none of them, a heartbeat. */
+  /** Sends the entries after `index`, or a heartbeat if there are none. */
   #send(index: number): void {
     const last = this.#batchEnd(index);
     const { reached, released } = this.#events.position();
@@ -144,7 +144,7 @@ export class LogSender {
     };
     this.#backup.append(message, { timeoutMs: SUSPECT_MS }).then(
       (reply) => this.#take(reply),
-      () => undefined, // Lost, or late: entries go again when they are overdue.
+      () => undefined, // Lost or late. Overdue entries are resent anyway.
     );
   }
 

@@ -1,39 +1,38 @@
 import type { Input, Output } from '@lockstep/api';
 
 /**
- * One entry of the log: something happened to the primary's machine when it had executed `count` instructions. Without
- * an input, the machine did something to the world there, and a backup has to get so far before it may go live (the
- * Output Rule, §2.2).
+ * A log entry for an event that happened after the primary's machine had executed `count` instructions. An entry
+ * without an input marks an output. The backup must run up to that point before it goes live (the Output Rule, §2.2).
  */
 export interface LogEntry {
   readonly count: number;
   readonly input?: Input;
 }
 
-/** The log of one primary for one backup: whatever is of another is no concern of either. */
+/** Identifies the log from one primary to one backup. Both sides ignore messages from any other stream. */
 export interface Stream {
-  /** In which the primary is live. */
+  /** The epoch in which the primary is live. */
   readonly epoch: number;
-  /** Numbers the backups that a primary has had in its epoch: 0 is the one that had its machine from the start. */
+  /** Numbers the primary's backups within its epoch. The initial backup is number 0. */
   readonly copy: number;
 }
 
-/** A primary's message: entries in order, or none as a heartbeat. */
+/** A message from the primary with consecutive entries. With no entries, it's a heartbeat. */
 export interface AppendArgs extends Stream {
-  /** The index of the first entry; the first of all is 1. */
+  /** The index of the first entry in this message. The log starts at 1. */
   readonly first: number;
   readonly entries: readonly LogEntry[];
-  /** Behind the entries, nothing happens to the machine before this count: so far a backup may run. */
+  /** There are no further entries before this count, so the backup may run up to it. */
   readonly reached: number;
-  /** All packets up to this number are out. */
+  /** All packets up to this number have been sent. */
   readonly released: number;
-  /** The receiver is the backup from now on: the primary lets nothing out that it has not acknowledged. */
+  /** True if the receiver is now the backup, so the primary holds outputs until it acknowledges them. */
   readonly isBinding: boolean;
 }
 
-/** A backup's answer. */
+/** A backup's reply. */
 export interface AppendReply {
-  /** The backup follows this primary. If not, it has gone its own way, and acknowledges nothing. */
+  /** False if the receiver no longer follows this primary. In that case it acknowledges nothing. */
   readonly follows: boolean;
   /** All entries up to this index have arrived. */
   readonly received: number;
@@ -41,28 +40,28 @@ export interface AppendReply {
   readonly replayed: number;
 }
 
-/** A piece of a machine that is being copied (§3.1). */
+/** One piece of a machine that is being copied (§3.1). */
 export interface CopyArgs extends Stream {
-  /** The position in the machine's state. */
+  /** The piece's offset in the snapshot. */
   readonly at: number;
   readonly bytes: Uint8Array;
-  /** Comes with the last piece. */
+  /** Set only on the last piece. */
   readonly rest?: CopiedState;
 }
 
-/** The knowledge that a backup needs besides the machine. */
+/** The state that a backup needs besides the machine. */
 export interface CopiedState {
-  /** The last wall clock that the guest has read. */
+  /** The last wall clock value that the guest read. */
   readonly clock: number;
-  /** Packets that the guest had sent by then, and which were not known to be out yet. */
+  /** Packets that the guest had produced, but that may not have left the primary yet. */
   readonly inDoubt: readonly Output[];
 }
 
-/** The calls of replicas to each other: the logging channel (§2.1). */
+/** The RPCs between replicas, which form the logging channel (§2.1). */
 export interface ReplicaRpc {
   append(args: AppendArgs): Promise<AppendReply> | AppendReply;
-  /** True if the receiver would take a machine, as it has none of the service's. */
+  /** Returns true if the receiver is a spare that can accept a copy. */
   isFree(args: undefined): Promise<boolean> | boolean;
-  /** True if the receiver has the piece now, and all before it. */
+  /** Returns true if the receiver has this piece and all earlier ones. */
   copy(args: CopyArgs): Promise<boolean> | boolean;
 }

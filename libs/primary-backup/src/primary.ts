@@ -29,24 +29,24 @@ export interface PrimaryParts {
   readonly intake: Intake;
 }
 
-/** The state that a backup hands over to itself when it goes live. */
+/** The state that a backup carries over when it becomes the primary. */
 export interface Inheritance {
-  /** The last wall clock that the guest has read. */
+  /** The last wall clock value that the guest read. */
   readonly clock: number;
   /** Packets that the former primary may not have sent. */
   readonly inDoubt: readonly Output[];
-  /** When the guest armed its timer, by this server's clock, in ms. */
+  /** When the guest armed its timer, in ms on this server's clock. */
   readonly armedAtMs: number;
 }
 
-/** Something that has come for the guest. */
+/** An input that is waiting to be injected. */
 interface Arrival {
   readonly input: Input;
-  /** Of a timer: the count at which it was armed. The guest may have armed it anew since. */
+  /** For a timer, the count at which it was armed. The guest may have rearmed it since. */
   readonly armedAt?: number;
 }
 
-/** The live side: runs the guest, records all that happens to it, and holds its effects back. */
+/** The live replica. It runs the guest, logs its inputs, and holds back its outputs. */
 export class Primary {
   readonly #parts: PrimaryParts;
   readonly #onLost: () => void;
@@ -55,7 +55,7 @@ export class Primary {
   #sender: LogSender | undefined;
   #recruiter: Recruiter | undefined;
   #copies = 0;
-  /** Waits for the machine to stand still. */
+  /** A pending request to copy the machine the next time it stops. */
   #copyWanted: { readonly peer: NodeId; readonly take: (copy: Copyable) => void } | undefined;
   #isLive = true;
   #isHalted = false;
@@ -63,7 +63,7 @@ export class Primary {
   #clock = 0;
   readonly #wake = new Signal();
 
-  /** @param onLost another server is the primary now, and this one's machine is free. */
+  /** @param onLost called when another server has become the primary and this server's machine is free. */
   constructor(parts: PrimaryParts, epoch: number, onLost: () => void) {
     this.#parts = parts;
     this.#epoch = epoch;
@@ -75,12 +75,12 @@ export class Primary {
     return this.#epoch;
   }
 
-  /** The log of the backup that it has, or is getting. */
+  /** The state of the log for the current or incoming backup. */
   get log(): ReplicaInspection | undefined {
     return this.#sender;
   }
 
-  /** Begins with a new machine, and a backup that has the same one. */
+  /** Starts with a fresh machine, and optionally a backup that has an identical one. */
   startWith(backup: NodeId | undefined): void {
     if (backup === undefined) {
       this.#recruit();
@@ -92,7 +92,7 @@ export class Primary {
     this.#start();
   }
 
-  /** Goes live with a machine that has followed another (§2.3, §3.4). */
+  /** Goes live with a machine that has been replaying another primary's log (§2.3, §3.4). */
   takeOver({ clock, inDoubt, armedAtMs }: Inheritance): void {
     const { machine } = this.#parts;
     this.#clock = clock;
@@ -112,7 +112,7 @@ export class Primary {
     void this.#run();
   }
 
-  /** Clients find the service where its address is. */
+  /** Claims the service's address, so that clients' packets come to this server. */
   async #announce(): Promise<void> {
     const { host, devices } = this.#parts;
     while (this.#isLive) {
@@ -124,7 +124,7 @@ export class Primary {
     }
   }
 
-  // The backup.
+  // Managing the backup.
 
   #logTo(backup: NodeId): LogSender {
     const { host, machine } = this.#parts;
@@ -152,7 +152,7 @@ export class Primary {
     });
   }
 
-  /** Between two runs of the machine: what it is now, for the server that may become the backup. */
+  /** Takes a snapshot for the prospective backup, if one was requested. Call this only between runs. */
   #giveCopy(): void {
     const wanted = this.#copyWanted;
     if (wanted === undefined) return;
@@ -168,7 +168,7 @@ export class Primary {
     this.#sender = undefined;
   }
 
-  /** The backup may have failed, or may think that we have: only the shared storage can tell (§2.3). */
+  /** The backup may have failed, or may think that we have. Only the shared storage can decide (§2.3). */
   async #goOnAlone(sender: LogSender): Promise<void> {
     const { host, devices } = this.#parts;
     if (sender.isBinding) {
@@ -194,7 +194,7 @@ export class Primary {
     this.#interrupt();
   }
 
-  /** Lets out what the backup knows of. A server that answers with a copy of the machine becomes the backup. */
+  /** Releases acknowledged outputs. A server with a fresh copy becomes the backup on its first reply. */
   #progress(sender: LogSender): void {
     if (!this.#isLive || sender !== this.#sender) return;
     if (!sender.isBinding) sender.bind();
@@ -202,9 +202,9 @@ export class Primary {
     this.#wake.raise();
   }
 
-  // The guest.
+  // Running the guest.
 
-  /** Something has come for the guest: it gets it as soon as it can be interrupted. */
+  /** Queues an input, and interrupts the guest to deliver it. */
   #arrived(arrival: Arrival): void {
     if (!this.#isLive) return;
     this.#arrivals.push(arrival);
@@ -261,7 +261,7 @@ export class Primary {
     }
   }
 
-  /** How far the machine may run: no further ahead of the backup's than is allowed (§2.2). */
+  /** Returns how far the machine may run without getting too far ahead of the backup (§2.2). */
   #limit(): number {
     const sender = this.#sender;
     if (this.#isHalted) return 0;
@@ -282,13 +282,13 @@ export class Primary {
     machine.inject(input);
   }
 
-  /** The guest's clock never goes back, whichever server's it is. */
+  /** Reads the clock for the guest, making sure that it never goes backward, even after a failover. */
   #readClock(): number {
     this.#clock = Math.max(this.#clock, this.#parts.devices.clock());
     return this.#clock;
   }
 
-  /** Has `act` happen once the backup knows that the machine has come to this point. */
+  /** Runs `act` once the backup has acknowledged that the machine reached this point. */
   #hold(act: () => void): void {
     const sender = this.#sender;
     const index = sender?.append({ count: this.#parts.machine.count }) ?? 0;
@@ -296,7 +296,7 @@ export class Primary {
     else act();
   }
 
-  /** A write changes what others see, so it waits as a packet does (§4.1); a read does not. */
+  /** A write is visible to others, so it is held like a packet (§4.1). A read isn't. */
   #request(request: DiskRequest): void {
     if (request.operation === 'read') void this.#execute(request);
     else this.#hold(() => void this.#execute(request));
@@ -315,7 +315,7 @@ export class Primary {
     }
   }
 
-  /** Has the guest's timer fire when it is due, which was armed at `armedAtMs`. */
+  /** Schedules the guest's timer, which was armed at `armedAtMs`. */
   #startTimer(armedAtMs: number): void {
     const { host, machine } = this.#parts;
     const { timer } = machine;
