@@ -1,9 +1,9 @@
 import { MachineError } from './machine.ts';
 
 /**
- * Writes a state down, little-endian. All numbers are words or pairs of words, and bytes are padded to words, so that
- * the result can be hashed by words. Stores go through a DataView: where intrinsics are frozen, a store into a typed
- * array costs a hundred times as much.
+ * Serializes state in little-endian order. Numbers take one or two words and byte arrays are padded to whole words,
+ * so the result can be hashed word by word. Stores use a DataView, because with frozen intrinsics a store into a
+ * typed array is a hundred times slower.
  */
 export class Writer {
   #view = new DataView(new ArrayBuffer(4096));
@@ -14,12 +14,12 @@ export class Writer {
     return this.#length;
   }
 
-  /** The bytes written, to be read before any more are. */
+  /** The bytes written so far. The view is valid only until the next write. */
   get view(): DataView {
     return this.#view;
   }
 
-  /** Begins again. */
+  /** Discards everything written so far. */
   clear(): void {
     this.#length = 0;
   }
@@ -30,7 +30,7 @@ export class Writer {
     this.#length += 4;
   }
 
-  /** A whole number from 0 to 2^53 - 1. */
+  /** Writes an integer from 0 to 2^53 - 1. */
   count(value: number): void {
     this.word(value | 0);
     this.word(Math.floor(value / 0x1_0000_0000));
@@ -40,13 +40,13 @@ export class Writer {
     this.word(value.length);
     const padded = (value.length + 3) & ~3;
     this.#reserve(padded);
-    // The last word is cleared first: what pads it must not depend on what was here before.
+    // Clear the last word first, so that the padding doesn't depend on old contents.
     if (padded > 0) this.#view.setInt32(this.#length + padded - 4, 0, true);
     new Uint8Array(this.#view.buffer).set(value, this.#length);
     this.#length += padded;
   }
 
-  /** A copy of all that was written. */
+  /** Returns a copy of everything written. */
   finish(): Uint8Array {
     return new Uint8Array(this.#view.buffer).slice(0, this.#length);
   }
@@ -60,7 +60,7 @@ export class Writer {
   }
 }
 
-/** Reads what a {@link Writer} wrote. Its errors are the caller's misuse: a snapshot that is none. */
+/** Reads what a {@link Writer} wrote. An invalid snapshot throws a `misuse` error. */
 export class Reader {
   readonly #view: DataView;
   #at = 0;
@@ -69,7 +69,7 @@ export class Reader {
     this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   }
 
-  /** True once all has been read. */
+  /** True once everything has been read. */
   get isAtEnd(): boolean {
     return this.#at === this.#view.byteLength;
   }
@@ -79,7 +79,7 @@ export class Reader {
     return this.#view.getInt32(at, true);
   }
 
-  /** A word as a number from 0 to 2^32 - 1. */
+  /** Reads a word as a number from 0 to 2^32 - 1. */
   unsigned(): number {
     return this.word() >>> 0;
   }

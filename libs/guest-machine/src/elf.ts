@@ -1,10 +1,10 @@
 import { MachineError } from './machine.ts';
 
-/** A part of the program and where it goes. */
+/** A segment of the program and its load address. */
 export interface Segment {
   readonly address: number;
   readonly bytes: Uint8Array;
-  /** Its size in memory: what exceeds `bytes` is zeros. */
+  /** The segment's size in memory. Anything beyond `bytes` is filled with zeros. */
   readonly memoryBytes: number;
 }
 
@@ -12,7 +12,7 @@ export interface Segment {
 export interface Executable {
   readonly entry: number;
   readonly segments: readonly Segment[];
-  /** The address of the symbol `tohost`: a word through which the official tests report their end. */
+  /** The address of the symbol `tohost`, where the official RISC-V tests write their result. */
   readonly tohost: number | undefined;
 }
 
@@ -25,9 +25,9 @@ const SEGMENT_LOAD = 1;
 const SECTION_SYMBOLS = 2;
 
 /**
- * Reads a 32-bit little-endian RISC-V executable.
+ * Parses a 32-bit little-endian RISC-V executable.
  *
- * @throws {@link MachineError} `image` if it is something else, or cut off
+ * @throws {@link MachineError} `image` if the file has another format or is truncated
  */
 export function readElf(image: Uint8Array): Executable {
   const view = new DataView(image.buffer, image.byteOffset, image.length);

@@ -11,13 +11,13 @@ import { Processor } from './processor/processor.ts';
 /** First word of a snapshot: "LGM1". */
 const SNAPSHOT_MAGIC = 0x314d_474c;
 
-/** Instructions that the fast loop is asked for at once, so that it can count in 32 bits. */
+/** The most instructions to give the fast loop at once, so that it can count them in 32 bits. */
 const SLICE = 0x3fff_ffff;
 
-/** The processor, memory and devices put together: see {@link Machine}, whose promises these are. */
+/** Implements {@link Machine} by combining the processor, memory and devices. */
 export class GuestMachine implements Machine {
   #count = 0;
-  /** How it ended, once it has. */
+  /** The final exit, once the machine has halted or faulted. */
   #end: Extract<Exit, { kind: 'halt' | 'fault' }> | undefined;
   readonly #memory: Memory;
   readonly #devices: Devices;
@@ -159,7 +159,7 @@ export class GuestMachine implements Machine {
     if (this.#memory.holds(offset, 4)) this.#memory.watch(offset);
   }
 
-  /** Why nothing can be executed now. */
+  /** Returns the reason why the machine can't execute anything right now, if there is one. */
   #whyStopped(): Exit | undefined {
     if (this.#end !== undefined) return this.#end;
     const { question } = this.#devices;
@@ -187,7 +187,7 @@ export class GuestMachine implements Machine {
     this.#count += 1;
   }
 
-  /** Everything but memory. */
+  /** Saves everything except memory. */
   #saveSmall(writer: Writer): void {
     writer.count(this.#count);
     const end = this.#end;
@@ -220,10 +220,10 @@ function misuse(message: string): MachineError {
 }
 
 /**
- * A machine with the program in its memory, about to execute its first instruction.
+ * Creates a machine with the program loaded, ready to execute its first instruction.
  *
- * @throws {@link MachineError} `image` if the program is not a 32-bit RISC-V executable that fits into memory;
- *   `misuse` for sizes that can't be
+ * @throws {@link MachineError} `image` if the program isn't a 32-bit RISC-V executable that fits in memory, or
+ * `misuse` if a size is invalid
  */
 export function createMachine(options: MachineOptions): Machine {
   return new GuestMachine(options);

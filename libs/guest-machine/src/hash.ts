@@ -1,12 +1,12 @@
-/** A hash of 64 bits in two halves, each an int32. */
+/** A 64-bit hash, stored as two int32 halves. */
 export interface Hash {
   low: number;
   high: number;
 }
 
 /**
- * Hashes the words of a range, whose length is a multiple of four. Both halves are MurmurHash3's mixing of words, with
- * different seeds and multipliers: not for adversaries, but two states that differ by accident do not collide.
+ * Hashes a range of words. `length` must be a multiple of four. Each half uses MurmurHash3's mixing step with
+ * different seeds and multipliers. That is enough to detect accidental differences, but it isn't cryptographic.
  */
 export function hashWords(view: DataView, start: number, length: number, into: Hash): void {
   let low = 0x9747_b28c | 0;
@@ -25,7 +25,7 @@ export function hashWords(view: DataView, start: number, length: number, into: H
   into.high = finish(high ^ length);
 }
 
-/** MurmurHash3's last step: each bit of the input changes half of those of the output. */
+/** MurmurHash3's finalizer. Each input bit affects about half of the output bits. */
 export function finish(half: number): number {
   let h = half;
   h = Math.imul(h ^ (h >>> 16), 0x85eb_ca6b);
@@ -33,7 +33,7 @@ export function finish(half: number): number {
   return h ^ (h >>> 16);
 }
 
-/** Sixteen hexadecimal digits. */
+/** Formats a hash as sixteen hexadecimal digits. */
 export function formatHash({ low, high }: Hash): string {
   return (high >>> 0).toString(16).padStart(8, '0') + (low >>> 0).toString(16).padStart(8, '0');
 }

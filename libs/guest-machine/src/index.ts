@@ -1,5 +1,5 @@
 /**
- * A deterministic RV32IM machine with devices, to be recorded, replayed and replicated.
+ * A deterministic RV32IM machine with devices, which can be recorded, replayed and replicated.
  *
  * @packageDocumentation
  */

@@ -1,10 +1,10 @@
-/** The first address of memory. Its end is `MEMORY_BASE + memoryBytes`. */
+/** The lowest memory address. Memory ends at `MEMORY_BASE + memoryBytes`. */
 export const MEMORY_BASE = 0x8000_0000;
 
-/** Bytes of a page: the unit in which memory is hashed, saved and watched. */
+/** The page size. Memory is hashed, saved and watched in pages. */
 export const PAGE_BYTES = 4096;
 
-/** Addresses of the device registers, all of them words. See the README for what each does. */
+/** The addresses of the device registers, which are one word each. The README describes them. */
 export const REGISTER = {
   power: 0x1000_0000,
   console: 0x1000_0004,

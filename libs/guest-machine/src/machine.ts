@@ -1,121 +1,122 @@
 import type { DiskRequest, GuestTimer, Input } from '@lockstep/api';
 
-/** How a machine is built. */
+/** Options for creating a machine. */
 export interface MachineOptions {
   /** The program: a 32-bit little-endian RISC-V executable in ELF form. */
   readonly image: Uint8Array;
-  /** Bytes of memory from address 0x80000000 on, a multiple of 4096. Default: 256 KiB. */
+  /** The memory size in bytes, a multiple of 4096. Memory starts at address 0x80000000. Default: 256 KiB. */
   readonly memoryBytes?: number;
-  /** The size of its disk that the guest reads, in sectors of 512 bytes. Default: 128. */
+  /** The disk size reported to the guest, in sectors of 512 bytes. Default: 128. */
   readonly diskSectors?: number;
 }
 
 /**
- * One RV32IM processor in machine mode, its memory and its devices.
+ * One RV32IM processor in machine mode, with its memory and devices.
  *
- * The machine is pure: it knows no time, draws nothing, and does nothing by itself. Two machines of the same options
- * that are given the same inputs at the same instruction counts are in the same state at every count. All that is
- * nondeterministic comes in through {@link Machine.inject}; all that the guest does to the world comes out as an
- * {@link Exit}. Neither registers nor memory can be reached in any other way.
+ * The machine is deterministic: it has no clock or randomness of its own, and runs only when you call it. Two
+ * machines with the same options stay in the same state if they get the same inputs at the same instruction counts.
+ * All nondeterminism enters through {@link Machine.inject}, and every effect of the guest comes out as an {@link
+ * Exit}. There is no other access to registers or memory.
  */
 export interface Machine {
-  /** Bytes of memory. */
+  /** The memory size in bytes. */
   readonly memoryBytes: number;
 
   /**
-   * Instructions that have been executed since the machine was built, those that trapped among them. A read of the
-   * clock or of entropy counts when it is answered. An interrupt is no instruction: it is taken between two.
+   * The number of instructions executed so far, including those that trapped. A read of the clock or entropy counts
+   * once its value is injected. Interrupts are taken between instructions and don't count.
    */
   readonly instructionCount: number;
 
-  /** The timer that the guest has armed and that has not fired yet. */
+  /** The timer that the guest has armed, if it hasn't fired yet. */
   readonly timer: GuestTimer | undefined;
 
-  /** Disk requests that have not completed yet, oldest first. A machine that goes live issues them again. */
+  /** Disk requests that haven't completed yet, oldest first. A machine that goes live must reissue them. */
   readonly pendingDisk: readonly DiskRequest[];
 
   /**
-   * Executes instructions until the count is reached or something needs the hypervisor. It returns `count` only with
-   * exactly `until` instructions executed; every other exit may come at or before that count.
+   * Executes instructions until it reaches the count `until` or the guest needs the hypervisor. The `count` exit
+   * occurs only at exactly `until`. Any other exit can occur at or before it.
    *
-   * A machine that waits for an interrupt, for an answer or for ever says so again each time, and executes nothing.
+   * If the machine has stopped or is waiting for an input, this executes nothing and returns the same exit again.
    *
-   * @param until a count not below {@link Machine.instructionCount}, at most 2^53 - 1
-   * @throws {@link MachineError} `misuse` if it is below
+   * @param until a count from {@link Machine.instructionCount} to 2^53 - 1
+   * @throws {@link MachineError} `misuse` if `until` is below the current count
    */
   run(until: number): Exit;
 
   /**
-   * Gives the machine an input, at the present instruction count. An answer to a read completes that read, and the
-   * count is one more afterwards. Anything else raises an interrupt, which the guest takes there and then if it
-   * has interrupts enabled, and otherwise as soon as it enables them.
+   * Delivers an input at the current instruction count. A clock or entropy value completes the waiting read and
+   * increases the count by one. Any other input raises an interrupt, which the guest takes as soon as it has
+   * interrupts enabled.
    *
-   * @returns false if the network device's queue was full and the packet is lost, as on a real card; otherwise true
-   * @throws {@link MachineError} `misuse` for an answer to no question, for another input while a read waits for its
-   *   answer, for a timer that is not armed, for a disk request that is not pending, for data of the wrong size, and
-   *   for a machine that has halted. The machine is unchanged then
+   * @returns false if the packet was dropped because the network card's queue was full, and true otherwise
+   * @throws {@link MachineError} `misuse` if the machine has halted or doesn't expect this input. That includes a
+   * value that the guest isn't reading, another input while a read is waiting, a timer that isn't armed, a disk
+   * request that isn't pending, and data of the wrong size. The machine is left unchanged.
    */
   inject(input: Input): boolean;
 
-  /** The whole state, as bytes that any machine of the same sizes can restore. Pages of zeros take no room. */
+  /** Returns the entire state, omitting all-zero pages. Any machine with the same sizes can restore it. */
   snapshot(): Uint8Array;
 
   /**
-   * Takes over a state. What `instructionCount`, `stateHash` and all else say is what they said when it was saved.
+   * Loads a snapshot. Afterward, `instructionCount`, `stateHash` and everything else match the saved machine.
    *
-   * @throws {@link MachineError} `misuse` if the bytes are no snapshot, or one of a machine of other sizes
+   * @throws {@link MachineError} `misuse` if the snapshot is invalid or comes from a machine with other sizes
    */
   restore(snapshot: Uint8Array): void;
 
   /**
-   * A hash of the whole state (registers, memory, devices, instruction count) as 16 hexadecimal digits. It depends on
-   * nothing but the state. Only pages that were written since the last call are read again, so it may be taken often.
+   * Returns a hash of the entire state (registers, memory, devices and instruction count) as 16 hexadecimal digits.
+   * It depends only on that state. It's cheap to call often, because it rehashes only the pages written since the
+   * last call.
    */
   stateHash(): string;
 }
 
-/** Bytes of a packet, at the most. */
+/** The maximum size of a packet in bytes. */
 export const MAX_PACKET_BYTES = 1500;
 
-/** Packets that the network device holds until the guest takes them, at the most. */
+/** How many incoming packets the network card can queue for the guest. */
 export const PACKET_QUEUE_LENGTH = 64;
 
-/** Bytes of a sector. */
+/** The size of a sector in bytes. */
 export const SECTOR_BYTES = 512;
 
-/** Sectors of one request, at the most. */
+/** The maximum number of sectors in one request. */
 export const MAX_REQUEST_SECTORS = 8;
 
-/** Disk requests that may be pending at the same time; further ones fail at once. */
+/** How many disk requests can be pending at once. Further requests fail immediately. */
 export const MAX_PENDING_REQUESTS = 8;
 
-/** Why {@link Machine.run} returned. Bytes in an exit are copies that are the caller's. */
+/** The reason {@link Machine.run} returned. Any bytes in an exit are copies that the caller may keep. */
 export type Exit =
   /** The count was reached. */
   | { readonly kind: 'count' }
-  /** The guest reads the wall clock: the instruction waits for the input `clock`. */
+  /** The guest is reading the wall clock, and waits for a `clock` input. */
   | { readonly kind: 'clock' }
-  /** The guest reads a random word: the instruction waits for the input `entropy`. */
+  /** The guest is reading a random word, and waits for an `entropy` input. */
   | { readonly kind: 'entropy' }
-  /** The guest has sent a packet. The count is that after the instruction which sent it. */
+  /** The guest has sent a packet. The count includes the instruction that sent it. */
   | { readonly kind: 'output'; readonly packet: Uint8Array }
-  /** The guest has asked for sectors to be read or written. Completed by the input `disk`, at any later time. */
+  /** The guest wants to read or write sectors. A `disk` input completes the request at any later time. */
   | { readonly kind: 'disk'; readonly request: DiskRequest }
-  /** The guest has armed its timer anew, or disarmed it: {@link Machine.timer} says which. */
+  /** The guest has armed or disarmed its timer. See {@link Machine.timer}. */
   | { readonly kind: 'timer' }
-  /** The guest waits, and executes nothing until an interrupt is pending. */
+  /** The guest is waiting for an interrupt, and executes nothing until one is pending. */
   | { readonly kind: 'wfi' }
-  /** The guest has printed a line, for people: a debugging aid, and not an output. */
+  /** The guest has printed a line. This is only for debugging, and doesn't count as output. */
   | { readonly kind: 'console'; readonly text: string }
   /** The guest has switched the machine off. */
   | { readonly kind: 'halt'; readonly code: number }
-  /** The guest trapped and has no handler for it: the machine stands still for ever. */
+  /** The guest trapped without a handler, so the machine has stopped permanently. */
   | { readonly kind: 'fault'; readonly cause: number; readonly pc: number; readonly value: number };
 
-/** The culprit: `image` is the program, `misuse` a call. */
+/** What was wrong: `image` means the program, and `misuse` means a method call. */
 export type MachineErrorCode = 'image' | 'misuse';
 
-/** The machine refuses. Never the guest's doing: what a guest does wrong is a trap in the guest. */
+/** An error in how the machine is used. A guest's own mistakes never cause this, because they trap instead. */
 export class MachineError extends Error {
   override readonly name = 'MachineError';
   readonly code: MachineErrorCode;

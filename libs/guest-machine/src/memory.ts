@@ -2,39 +2,39 @@ import { MachineError } from './machine.ts';
 import { finish, hashWords, type Hash } from './hash.ts';
 import { MEMORY_BASE, PAGE_BYTES } from './layout.ts';
 
-/** The hash of this page is known: a store must say that it no longer is. */
+/** This page's hash is up to date, so a store must invalidate it. */
 const CLEAN = 1;
-/** Instructions of this page are decoded: a store must make the processor forget them. */
+/** This page has decoded instructions, so a store must invalidate them. */
 const CODE = 2;
-/** The word `tohost` lies in this page: a store into it may end the run. */
+/** This page contains the word `tohost`, so a store may end the run. */
 const WATCHED = 4;
 
 const PAGE_SHIFT = 12;
 
-/** Bytes of a decoded instruction: a word with operation and registers, a word with the immediate. */
+/** The size of a decoded instruction: one word for the operation and registers, and one for the immediate. */
 const DECODED_BYTES = 8;
 
 /**
- * Memory, what the processor has decoded of it, and the hashes of its pages.
+ * The machine's memory, along with its decoded instructions and page hashes.
  *
- * A store is fast where its page has no flags. All flags mean that something has to be told of the store, and the
- * first store into a clean page takes that flag away: so pages cost something once after each hash.
+ * Stores take the fast path if their page has no flags. Each flag means that a store needs extra bookkeeping. The
+ * first store to a clean page clears that flag, so each page takes the slow path once after each hash.
  */
 export class Memory {
   readonly bytes: Uint8Array;
   readonly view: DataView;
-  /** For each page its flags. Read by the processor; 0 means that it may store without asking. */
+  /** The flags of each page. The processor can store directly to a page whose flags are 0. */
   readonly flags: Uint8Array;
   /**
-   * For each word of memory the instruction that it decodes to; an operation of 0 says that it has not been decoded.
-   * One more at the end, never decoded, stops a processor that runs beyond the last word.
+   * The decoded instruction for each word of memory. Operation 0 means "not decoded yet". An extra entry at the end
+   * is never decoded, and stops a processor that runs past the last word.
    */
   readonly decoded: DataView;
-  /** Offset of the word `tohost`, or one that no store overlaps. */
+  /** The offset of the word `tohost`, or a value that no store can overlap. */
   #tohost = -8;
-  /** Two words for each page, valid while it is clean. */
+  /** Each page's hash as two words. It's valid only while the page is clean. */
   readonly #pageHashes: DataView;
-  /** The sum of all page hashes, each mixed with its number. Pages that are not clean still count as they were. */
+  /** The sum of all page hashes, each mixed with its page number. Dirty pages still contribute their old hash. */
   readonly #sum: Hash = { low: 0, high: 0 };
   readonly #scratch: Hash = { low: 0, high: 0 };
 
@@ -54,23 +54,23 @@ export class Memory {
     return this.#tohost;
   }
 
-  /** The place of an address in memory; a number not below the size, or negative, if it has none. */
+  /** Converts an address to a memory offset. The result is out of range if the address isn't in memory. */
   offsetOf(address: number): number {
     return (address >>> 0) - MEMORY_BASE;
   }
 
-  /** True if so many bytes from an offset on are in memory. */
+  /** Returns true if `length` bytes starting at `offset` are all in memory. */
   holds(offset: number, length: number): boolean {
     return offset >= 0 && offset + length <= this.bytes.length;
   }
 
-  /** Has stores into the word at this offset reported by {@link Memory.touch}. */
+  /** Makes {@link Memory.touch} report stores to the word at this offset. */
   watch(offset: number): void {
     this.#tohost = offset;
     this.flags[offset >>> PAGE_SHIFT] = (this.flags[offset >>> PAGE_SHIFT] ?? 0) | WATCHED;
   }
 
-  /** Says that an instruction of this word is decoded. */
+  /** Records that this word has been decoded as an instruction. */
   markDecoded(word: number): void {
     const page = word >>> (PAGE_SHIFT - 2);
     const flags = this.flags[page] ?? 0;
@@ -78,10 +78,10 @@ export class Memory {
   }
 
   /**
-   * To be called for every store into a page with flags, and for every write by a device: hashes and decoded
-   * instructions of the range are forgotten.
+   * Invalidates the hashes and decoded instructions for a range. Call this for every store to a page with flags, and
+   * for every write by a device.
    *
-   * @returns whether the watched word lies in the range
+   * @returns true if the range overlaps the watched word
    */
   touch(offset: number, length: number): boolean {
     const end = offset + length;
@@ -95,19 +95,19 @@ export class Memory {
     return this.#tohost >= offset - 3 && this.#tohost < offset + length;
   }
 
-  /** Writes bytes, as a device does. */
+  /** Writes bytes on behalf of a device. */
   write(offset: number, bytes: Uint8Array): void {
     if (bytes.length === 0) return;
     this.touch(offset, bytes.length);
     this.bytes.set(bytes, offset);
   }
 
-  /** A copy of bytes, as a device reads them. */
+  /** Returns a copy of some bytes for a device. */
   read(offset: number, length: number): Uint8Array {
     return this.bytes.slice(offset, offset + length);
   }
 
-  /** True if a page holds nothing but zeros. */
+  /** Returns true if a page contains only zeros. */
   isZero(page: number): boolean {
     const start = page * PAGE_BYTES;
     for (let at = start; at < start + PAGE_BYTES; at += 4)
@@ -115,7 +115,7 @@ export class Memory {
     return true;
   }
 
-  /** The hash of all memory. Reads the pages again that were written since the last call. */
+  /** Computes the hash of all memory. Only the pages written since the last call are read again. */
   hash(into: Hash): void {
     for (let page = 0; page < this.flags.length; page++) {
       const flags = this.flags[page] ?? 0;

@@ -8,25 +8,25 @@ import { ASKED, FAULT, type Bus } from '../processor/processor.ts';
 import { Disk } from './disk.ts';
 import { Network } from './network.ts';
 
-/** A line of the console that is longer is printed in parts. */
+/** Longer console lines are printed in pieces. */
 const MAX_LINE_BYTES = 256;
 
-/** All devices, as the processor sees them: registers, and lines for interrupts. */
+/** All devices, exposed to the processor as registers and interrupt lines. */
 export class Devices implements Bus {
   readonly network: Network;
   readonly disk: Disk;
   timer: GuestTimer | undefined;
   isTimerPending = false;
-  /** The meaning of the last store for the world: the machine takes it from here. */
+  /** The exit caused by the last store. The machine reads and clears it. */
   exit: Exit | undefined;
-  /** The read that waits for its answer. Not state: executing the instruction again asks again. */
+  /** The read that is waiting for a value. It isn't saved, because re-executing the instruction sets it again. */
   question: 'clock' | 'entropy' | undefined;
   #clockHigh = 0;
   #line: number[] = [];
   readonly #memory: Memory;
   readonly #count: () => number;
 
-  /** @param count instructions retired before the one that is being executed */
+  /** @param count returns the number of instructions before the current one */
   constructor(memory: Memory, diskSectors: number, count: () => number) {
     this.#memory = memory;
     this.#count = count;
@@ -94,7 +94,7 @@ export class Devices implements Bus {
     if ((word & 1) !== 0) this.exit = { kind: 'halt', code: word >>> 1 };
   }
 
-  /** The low word of the time that was asked for; the guest reads the high one later, and gets the same time's. */
+  /** Returns the low word of a time, and latches the high word for the guest to read later. */
   latchClock(microseconds: number): number {
     this.#clockHigh = Math.floor(microseconds / 0x1_0000_0000);
     return microseconds | 0;

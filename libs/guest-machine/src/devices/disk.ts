@@ -8,7 +8,7 @@ const COMMAND_WRITE = 2;
 
 interface Pending {
   readonly request: DiskRequest;
-  /** The address in memory that the sectors come from or go to. */
+  /** The memory address to read the sectors from or write them to. */
   readonly address: number;
 }
 
@@ -18,15 +18,15 @@ interface Done {
 }
 
 /**
- * The disk's controller. A request takes the registers as they are when the command is written; what it writes is read
- * from memory at that moment, so that the guest may use its buffer again at once.
+ * The disk controller. A request uses the register values from the moment its command is written. A write request
+ * also copies its data at that moment, so the guest can reuse the buffer immediately.
  */
 export class Disk {
   readonly capacity: number;
   sector = 0;
   count = 0;
   address = 0;
-  /** The request that the last command began; 0 if it was refused. */
+  /** The id of the request that the last command started, or 0 if it was rejected. */
   lastRequest = 0;
   #nextId = 1;
   #pending: Pending[] = [];
@@ -49,12 +49,12 @@ export class Disk {
     return this.#done[0];
   }
 
-  /** Removes the oldest completion; false if there is none. */
+  /** Removes the oldest completion. Returns false if there is none. */
   acknowledge(): boolean {
     return this.#done.shift() !== undefined;
   }
 
-  /** Begins a request; undefined if the registers describe none that is possible. */
+  /** Starts a request. Returns undefined if the registers don't describe a valid one. */
   command(command: number): DiskRequest | undefined {
     this.lastRequest = 0;
     const length = this.count * SECTOR_BYTES;
@@ -76,7 +76,7 @@ export class Disk {
     return { ...request, data: request.data?.slice() };
   }
 
-  /** Ends a request, which for a read that went well writes to memory. */
+  /** Completes a request. A successful read copies its data to memory. */
   complete({ id, ok, data }: DiskCompletion): void {
     const index = this.#pending.findIndex(({ request }) => request.id === id);
     const found = this.#pending[index];

@@ -2,7 +2,7 @@ import type { Reader, Writer } from '../bytes.ts';
 import { MAX_PACKET_BYTES, PACKET_QUEUE_LENGTH, type Exit } from '../machine.ts';
 import type { Memory } from '../memory.ts';
 
-/** The network card: a queue of packets that have arrived, and a way to send one from memory. */
+/** The network card. It queues incoming packets and sends packets from memory. */
 export class Network {
   sendAddress = 0;
   #queue: Uint8Array[] = [];
@@ -12,19 +12,19 @@ export class Network {
     this.#memory = memory;
   }
 
-  /** Bytes of the packet that is next; 0 if there is none. */
+  /** The length of the next packet, or 0 if there is none. */
   get receiveLength(): number {
     return this.#queue[0]?.length ?? 0;
   }
 
-  /** Adds a packet to the queue; false if it is full. */
+  /** Adds a packet to the queue. Returns false if the queue is full. */
   deliver(packet: Uint8Array): boolean {
     if (this.#queue.length >= PACKET_QUEUE_LENGTH) return false;
     this.#queue.push(packet.slice());
     return true;
   }
 
-  /** Writes the next packet to memory and removes it. False if there is none or no memory. */
+  /** Moves the next packet to memory. Returns false if there is no packet or the address is invalid. */
   take(address: number): boolean {
     const packet = this.#queue[0];
     const offset = this.#memory.offsetOf(address);
@@ -34,7 +34,7 @@ export class Network {
     return true;
   }
 
-  /** Sends bytes from `sendAddress`; undefined if that is no memory, or no packet's length. */
+  /** Sends bytes from `sendAddress`. Returns undefined if the address or length is invalid. */
   send(length: number): Exit | undefined {
     const offset = this.#memory.offsetOf(this.sendAddress);
     if (length === 0 || length > MAX_PACKET_BYTES || !this.#memory.holds(offset, length)) return undefined;

@@ -1,22 +1,27 @@
 import { IMAGES } from './images.generated.ts';
 
-// Browsers and Node have it; the settings of a hidden suite load the types of neither.
+// Browsers and Node both have this, but a hidden suite's settings don't load the types of either.
 declare function atob(text: string): string;
 
 /**
- * The guests that come with the machine. `echo` sends back each packet. `counter` answers each packet of at least
- * eight bytes with the first eight of them and how many there have been; `gauge` does so after the work that a third
- * word of the packet asks for, and counts those that wait, too. `kv` is the key/value server of
- * {@link KvRequest}. For each packet `client:4 number:4`, `disk` writes random words to 16 sectors of its disk, reads
- * them again, and answers `client:4 number:4 wrong:4 checksum:4`. `compute` computes for 33 million instructions,
- * prints checksums, and stops; so does `corners`, which executes each instruction on words that are hard.
+ * The built-in guest programs.
+ *
+ * - `echo` sends back each packet.
+ * - `counter` replies to each packet of at least eight bytes with its first eight bytes and the number of packets so
+ *   far.
+ * - `gauge` does the same after the amount of work given in the packet's third word. It also counts waiting packets.
+ * - `kv` is the key/value server described in {@link KvRequest}.
+ * - `disk` handles a packet `client:4 number:4` by writing random words to 16 sectors and reading them back. It
+ *   replies with `client:4 number:4 wrong:4 checksum:4`.
+ * - `compute` runs for 33 million instructions, prints checksums and halts.
+ * - `corners` runs every instruction on edge-case values, prints checksums and halts.
  */
 export type GuestName = keyof typeof IMAGES;
 
-/** Those that have been asked for. */
+/** The images that have already been decoded. */
 const decoded = new Map<GuestName, Uint8Array>();
 
-/** A guest's executable, for {@link MachineOptions.image}. All fit into the memory that a machine has by default. */
+/** Returns a guest's executable for {@link MachineOptions.image}. Every guest fits in the default memory size. */
 export function guestImage(name: GuestName): Uint8Array {
   const known = decoded.get(name);
   if (known !== undefined) return known.slice();
@@ -26,7 +31,7 @@ export function guestImage(name: GuestName): Uint8Array {
   return image.slice();
 }
 
-/** True if there is a guest of this name. */
+/** Returns true if there is a guest with this name. */
 export function isGuestName(name: string): name is GuestName {
   return Object.hasOwn(IMAGES, name);
 }

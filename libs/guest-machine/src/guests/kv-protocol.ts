@@ -4,60 +4,63 @@
  *     request  client:4  number:4  operation:1  keyLength:1  valueLength:2  ttlMs:4  key  value
  *     reply    client:4  number:4  status:1     keyLength:1  valueLength:2  zero:4   key  value
  *
- * A client numbers its requests upwards and repeats one, under its number, until it is answered: the guest executes it
- * once, and answers repetitions with the first reply. It remembers the last request of each of {@link KV_CLIENTS}
- * clients.
+ * A client gives its requests increasing numbers, and retries with the same number until it gets a reply. The guest
+ * executes each request once, and sends the original reply to duplicates. It remembers the last request from each of
+ * {@link KV_CLIENTS} clients.
  */
 export interface KvRequest {
-  /** The sender, to whom the reply is addressed: from 1 to {@link KV_CLIENTS}. */
+  /** The sender, from 1 to {@link KV_CLIENTS}. The reply is addressed to it. */
   readonly client: number;
-  /** Higher than in all earlier requests of this client. */
+  /** Must be higher than in all of this client's earlier requests. */
   readonly number: number;
   /**
-   * `get` reads; `put` writes; `append` adds to the end of what is there; `create` writes under a new key of eight
-   * hexadecimal digits, which is random, and answers with that key.
+   * `get` reads a value, `put` replaces it, and `append` adds to its end. `create` stores the value under a new,
+   * random key of eight hexadecimal digits, and replies with that key.
    */
   readonly operation: KvOperation;
-  /** At most {@link KV_KEY_BYTES} bytes of UTF-8; empty for `create`. */
+  /** At most {@link KV_KEY_BYTES} bytes of UTF-8. Empty for `create`. */
   readonly key: string;
-  /** Empty for `get`. A value of more than {@link KV_VALUE_BYTES} bytes of UTF-8 is answered with `full`. */
+  /** Empty for `get`. A value of more than {@link KV_VALUE_BYTES} bytes of UTF-8 gets the reply `full`. */
   readonly value: string;
-  /** For `put` and `create`: milliseconds until the key expires. 0 or absent: never. */
+  /** For `put` and `create`, the milliseconds until the key expires. If this is 0 or absent, it never expires. */
   readonly ttlMs?: number;
 }
 
 /** The operations of the key/value guest. */
 export type KvOperation = 'get' | 'put' | 'append' | 'create';
 
-/** A reply of the key/value guest. */
+/** A reply from the key/value guest. */
 export interface KvReply {
   readonly client: number;
   readonly number: number;
-  /** `none`: no such key (`get` alone). `full`: no room, nothing was changed. `bad`: not a request. */
+  /**
+   * `none` means that a `get` found no such key. `full` means that there was no room, so nothing changed. `bad` means
+   * that the request was invalid.
+   */
   readonly status: 'ok' | 'none' | 'full' | 'bad';
-  /** The new key, after `create`; otherwise empty. */
+  /** The new key for a `create`, and empty otherwise. */
   readonly key: string;
-  /** The value read, after `get`; otherwise empty. */
+  /** The value for a `get`, and empty otherwise. */
   readonly value: string;
 }
 
-/** Clients that the guest knows. */
+/** The number of clients that the guest supports. */
 export const KV_CLIENTS = 16;
 
-/** Bytes of a key, at the most. */
+/** The maximum size of a key in bytes. */
 export const KV_KEY_BYTES = 32;
 
-/** Bytes of a value, at the most. */
+/** The maximum size of a value in bytes. */
 export const KV_VALUE_BYTES = 512;
 
-/** Keys, at the most. */
+/** The maximum number of keys. */
 export const KV_KEYS = 128;
 
 const OPERATIONS: readonly KvOperation[] = ['get', 'put', 'append', 'create'];
 const STATUSES: readonly KvReply['status'][] = ['ok', 'none', 'full', 'bad'];
 const HEADER_BYTES = 16;
 
-/** A request as the bytes of a packet. */
+/** Encodes a request as a packet. */
 export function encodeKvRequest(request: KvRequest): Uint8Array {
   const text = new TextEncoder();
   const key = text.encode(request.key);
@@ -75,7 +78,7 @@ export function encodeKvRequest(request: KvRequest): Uint8Array {
   return packet;
 }
 
-/** A packet of the guest as a reply; undefined if it is none. */
+/** Decodes a packet from the guest. Returns undefined if it isn't a valid reply. */
 export function decodeKvReply(packet: Uint8Array): KvReply | undefined {
   if (packet.length < HEADER_BYTES) return undefined;
   const view = new DataView(packet.buffer, packet.byteOffset, packet.length);

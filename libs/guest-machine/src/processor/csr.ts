@@ -1,4 +1,4 @@
-/** Numbers of the control and status registers that the processor has. */
+/** The numbers of the supported control and status registers. */
 export const CSR = {
   mstatus: 0x300,
   misa: 0x301,
@@ -12,7 +12,7 @@ export const CSR = {
   mip: 0x344,
 } as const;
 
-/** Bits of mstatus, of which only these two can change: there is no other mode than machine mode. */
+/** Bits of mstatus. Only MIE and MPIE can change, because the processor is always in machine mode. */
 const STATUS_MIE = 1 << 3;
 const STATUS_MPIE = 1 << 7;
 const STATUS_MPP = 3 << 11;
@@ -24,7 +24,7 @@ const INTERRUPT_MASK = (1 << INTERRUPT.timer) | (1 << INTERRUPT.external);
 /** RV32IM. */
 const MISA = (1 << 30) | (1 << 8) | (1 << 12);
 
-/** mcycle and cycle, minstret and instret; their upper halves are 0x80 above. */
+/** The counters mcycle, cycle, minstret and instret. Add 0x80 for their upper halves. */
 const CYCLES = [0xb00, 0xc00];
 const RETIRED = [0xb02, 0xc02];
 
@@ -33,14 +33,14 @@ const IDENTITIES = [0xf11, 0xf12, 0xf13, 0xf14, 0xf15];
 
 /** The counters of the processor. */
 export interface Counters {
-  /** One for each instruction, whether it retired or trapped. */
+  /** Counts every instruction, whether it retired or trapped. */
   readonly cycles: number;
   readonly retired: number;
 }
 
 /**
- * The control and status registers of machine mode. Each field that software cannot change reads as what the
- * specification lets it be; counters are the machine's own and ignore writes.
+ * The control and status registers for machine mode. Read-only fields have values that the specification allows. The
+ * counters come from the machine and ignore writes.
  */
 export class ControlRegisters {
   isEnabled = false;
@@ -53,7 +53,7 @@ export class ControlRegisters {
   value = 0;
 
   /**
-   * The value of a register, or undefined if there is no such register.
+   * Returns a register's value, or undefined if the register doesn't exist.
    *
    * @param pending the bits of mip
    */
@@ -84,7 +84,7 @@ export class ControlRegisters {
     }
   }
 
-  /** Writes a register that {@link ControlRegisters.read} knows. */
+  /** Writes a register that {@link ControlRegisters.read} supports. */
   write(csr: number, word: number): void {
     switch (csr) {
       case CSR.mstatus:
@@ -95,7 +95,7 @@ export class ControlRegisters {
         this.enabled = word & INTERRUPT_MASK;
         return;
       case CSR.mtvec:
-        // Bit 0: interrupts have entries of their own. Bit 1 is reserved, and reads as zero.
+        // Bit 0 selects vectored interrupts. Bit 1 is reserved and reads as zero.
         this.vector = word & ~2;
         return;
       case CSR.mscratch:
@@ -113,7 +113,7 @@ export class ControlRegisters {
     }
   }
 
-  /** Takes a trap: what the registers become, and the address of the handler. */
+  /** Updates the registers for a trap, and returns the handler's address. */
   enter(cause: number, isInterrupt: boolean, pc: number, value: number): number {
     this.exceptionPc = pc;
     this.cause = isInterrupt ? cause | (1 << 31) : cause;
@@ -124,7 +124,7 @@ export class ControlRegisters {
     return isInterrupt && (this.vector & 1) !== 0 ? base + 4 * cause : base;
   }
 
-  /** Returns from a trap: the address to go on at. */
+  /** Returns from a trap. The result is the address to resume at. */
   leave(): number {
     this.isEnabled = this.wasEnabled;
     this.wasEnabled = true;
@@ -139,7 +139,7 @@ function readCounter(csr: number, { cycles, retired }: Counters): number | undef
   return (csr & 0x80) === 0 ? counter | 0 : Math.floor(counter / 0x1_0000_0000) | 0;
 }
 
-/** True if a register may not be written, by its number alone. */
+/** Returns true if a register's number marks it as read-only. */
 export function isReadOnly(csr: number): boolean {
   return csr >>> 10 === 3;
 }

@@ -5,14 +5,13 @@ import { MEMORY_BASE } from '../layout.ts';
  *
  *     operation | rd * 4 << 8 | rs1 * 4 << 16 | rs2 * 4 << 24        immediate
  *
- * Registers are offsets in bytes, ready for a DataView. What would be written to x0 goes to a 33rd register that is
- * never read. Immediates are in the form that executing wants: the target of a jump is a word of memory, and what
- * depends on nothing but the instruction's own address (auipc) is computed here.
+ * Registers are stored as byte offsets, ready for a DataView. Writes to x0 go to a 33rd register that is never read.
+ * Immediates are precomputed: a jump target becomes a word index, and auipc becomes a constant.
  */
 
 /**
- * The operations. 0 must be that of a word which is not decoded. Up to {@link LAST_SIMPLE} the fast loop knows them;
- * the others always need the whole processor, and their immediate is the instruction word itself.
+ * The decoded operations. 0 must mean "not decoded yet". The fast loop handles everything up to {@link LAST_SIMPLE}.
+ * The rest need the full processor, and their immediate is the original instruction word.
  */
 export const OP = {
   undecoded: 0,
@@ -61,7 +60,7 @@ export const OP = {
   jal: 43,
   jalr: 44,
   fence: 45,
-  /** A branch or jump whose target is not in memory or not aligned. */
+  /** A branch or jump whose target is misaligned or outside memory. */
   farJump: 46,
   system: 47,
   illegal: 48,
@@ -87,10 +86,10 @@ export interface Decoded {
 }
 
 /**
- * Decodes the instruction at a word of memory.
+ * Decodes the instruction in one word of memory.
  *
- * @param index which word of memory it is
- * @param words how many words memory has
+ * @param index the word's position in memory
+ * @param words the size of memory in words
  */
 export function decode(word: number, index: number, words: number, into: Decoded): void {
   const funct3 = (word >>> 12) & 7;
@@ -114,7 +113,7 @@ export function decode(word: number, index: number, words: number, into: Decoded
     case 0x67:
       return put(into, funct3 === 0 ? OP.jalr : OP.illegal, word, word >> 20);
     case 0x0f:
-      // Memory is in order and decoded instructions never outlive their words: fence and fence.i have nothing to do.
+      // Memory accesses are in order and stores invalidate decoded instructions, so fence and fence.i are no-ops.
       return put(into, funct3 <= 1 ? OP.fence : OP.illegal, word, 0);
     case 0x73:
       return put(into, OP.system, word, word);
@@ -157,12 +156,12 @@ function putJump(into: Decoded, operation: number, word: number, target: number,
   put(into, isNear ? operation : OP.farJump, word, target >> 2);
 }
 
-/** The number that a branch adds to its own address. */
+/** Returns a branch's target, relative to its own address. */
 export function branchOffset(word: number): number {
   return ((word >> 31) << 12) | ((word & 0x80) << 4) | ((word >>> 20) & 0x7e0) | ((word >>> 7) & 0x1e);
 }
 
-/** The number that a `jal` adds to its own address. */
+/** Returns a `jal`'s target, relative to its own address. */
 export function jumpOffset(word: number): number {
   return ((word >> 31) << 20) | (word & 0xff000) | ((word >>> 9) & 0x800) | ((word >>> 20) & 0x7fe);
 }

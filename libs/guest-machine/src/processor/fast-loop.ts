@@ -14,20 +14,20 @@ import {
 export interface Registers {
   /** The address of the next instruction. */
   pc: number;
-  /** x0 to x31, then one that takes what is written to x0; each an int32. */
+  /** x0 to x31, plus a dummy register for writes to x0. Each is an int32. */
   readonly file: DataView;
 }
 
 /**
- * Executes instructions as long as they are simple: computation, jumps within memory, loads and stores that touch
- * memory alone and whose page is not watched. Before any other instruction it stops: that one is the processor's.
+ * Executes simple instructions: arithmetic, jumps within memory, loads from memory, and stores to pages without
+ * flags. It stops before any other instruction, and leaves that one to the processor.
  *
- * Everything here serves speed. Operations are literals, for only over literals a switch becomes a jump table: they
- * are those of `OP` in decode.ts. Registers, memory and decoded instructions are DataViews, and the constant parts of
- * an instruction are ready to use.
+ * This code is written for speed. The cases are the values of `OP` in decode.ts, spelled as literals so that the
+ * switch compiles to a jump table. Registers, memory and decoded instructions are DataViews, and each instruction's
+ * constant parts are precomputed.
  *
- * @param budget how many instructions to execute at the most; pc must lie in memory
- * @returns how many of these are left
+ * @param budget the maximum number of instructions to execute; pc must be in memory
+ * @returns the remaining budget
  */
 // oxlint-disable-next-line house/function-length -- split, it is several times slower
 export function runFast(cpu: Registers, memory: Memory, budget: number): number {

@@ -5,21 +5,21 @@ import { ControlRegisters, INTERRUPT, isReadOnly } from './csr.ts';
 import { branchOffset, decode, jumpOffset, OP, type Decoded } from './decode.ts';
 import { runFast, type Registers } from './fast-loop.ts';
 
-/** The devices that loads and stores outside of memory reach. Words are numbers from 0 to 2^32 - 1. */
+/** Connects loads and stores outside memory to the devices. Words are numbers from 0 to 2^32 - 1. */
 export interface Bus {
   /** Bits of mip. */
   pending(): number;
-  /** The register's word, {@link FAULT} if there is none, or {@link ASKED}. */
+  /** Returns the register's value, {@link FAULT} or {@link ASKED}. */
   load(address: number): number;
-  /** False if there is no such register, or it refuses the word. */
+  /** Returns false if the register doesn't exist or rejects the value. */
   store(address: number, word: number): boolean;
-  /** A store into the word `tohost`. */
+  /** Called after a store to the word `tohost`. */
   reported(word: number): void;
 }
 
-/** There is no such register. */
+/** The register doesn't exist. */
 export const FAULT = -1;
-/** The answer comes from outside: the instruction has to wait for it. */
+/** The value must come from outside the machine, so the instruction has to wait. */
 export const ASKED = -2;
 
 /** Causes of exceptions. */
@@ -38,7 +38,7 @@ const EBREAK = 0x0010_0073;
 const MRET = 0x3020_0073;
 const WFI = 0x1050_0073;
 
-/** The end of a single step. What retired or trapped counts as an instruction. */
+/** The result of a single step. Only `retired` and `trapped` count as an instruction. */
 export type Step = 'retired' | 'trapped' | 'decoded' | 'asked';
 
 /** A trap that was taken. */
@@ -49,18 +49,18 @@ export interface Trap {
 }
 
 /**
- * The processor: registers, traps, and everything that {@link runFast} leaves to it. It counts no instructions; the
- * machine does, and tells it how many there were.
+ * The processor. It holds the registers, and handles traps and every instruction that {@link runFast} can't. The
+ * machine counts the instructions and passes in the count.
  */
 export class Processor implements Registers {
   pc = 0;
   readonly file = new DataView(new ArrayBuffer(33 * 4));
   readonly control = new ControlRegisters();
-  /** True if it has executed `wfi`, and no interrupt has been pending since. */
+  /** True from a `wfi` until an interrupt is pending. */
   isWaiting = false;
-  /** Exceptions so far: so many of the instructions that were counted did not retire. */
+  /** The number of exceptions so far. These instructions were counted but didn't retire. */
   exceptions = 0;
-  /** The last exception, to be reported when the guest does not handle it. Not state. */
+  /** The last exception, for reporting if the guest doesn't handle it. It isn't part of the saved state. */
   trap: Trap = { cause: 0, pc: 0, value: 0 };
   readonly #memory: Memory;
   readonly #bus: Bus;
@@ -77,9 +77,9 @@ export class Processor implements Registers {
   }
 
   /**
-   * To be called whenever an interrupt may have become pending or enabled. Ends waiting, and takes the pending
-   * interrupt of the highest priority if interrupts are enabled. It happens at once and not before the next
-   * instruction, so that there is one state for each count and the inputs so far.
+   * Call this whenever an interrupt may have become pending or enabled. It wakes the processor and, if interrupts are
+   * enabled, takes the highest-priority one. Doing this immediately, rather than before the next instruction, makes
+   * the state depend only on the count and the inputs so far.
    */
   settle(): void {
     const wanted = this.#bus.pending() & this.control.enabled;
@@ -90,15 +90,15 @@ export class Processor implements Registers {
     this.pc = this.control.enter(cause, true, this.pc, 0);
   }
 
-  /** Executes simple instructions: see {@link runFast}. */
+  /** Executes simple instructions with {@link runFast}. */
   run(budget: number): number {
     return this.canFetch ? runFast(this, this.#memory, budget) : budget;
   }
 
   /**
-   * Executes one instruction of any kind, or decodes it.
+   * Executes or decodes one instruction of any kind.
    *
-   * @param count instructions so far
+   * @param count the number of instructions executed so far
    */
   step(count: number): Step {
     const memory = this.#memory;
@@ -120,7 +120,7 @@ export class Processor implements Registers {
     throw new Error(`The fast loop stopped at the simple operation ${operation}.`);
   }
 
-  /** Completes the load at pc with a word from outside. */
+  /** Completes the load at pc with an injected word. */
   complete(word: number): void {
     const offset = this.#memory.offsetOf(this.pc);
     const fields = this.#memory.decoded.getInt32(offset * 2, true);
@@ -173,7 +173,7 @@ export class Processor implements Registers {
     return this.file.getInt32((fields >> 16) & 255, true);
   }
 
-  /** Only loads outside of memory come here. */
+  /** Handles loads outside memory. */
   #load(fields: number, immediate: number): Step {
     const address = (this.#source(fields) + immediate) >>> 0;
     const isWord = (fields & 255) === OP.lw && (address & 3) === 0;
@@ -183,7 +183,7 @@ export class Processor implements Registers {
     return this.#retire((fields >> 8) & 255, word);
   }
 
-  /** Stores outside of memory, across words, and into pages with flags. */
+  /** Handles stores that are outside memory, misaligned, or in a page with flags. */
   #store(fields: number, immediate: number): Step {
     const address = (this.#source(fields) + immediate) >>> 0;
     const word = this.file.getInt32(fields >>> 24, true);
@@ -237,7 +237,7 @@ export class Processor implements Registers {
         this.pc = this.control.leave();
         return 'retired';
       case WFI:
-        // A handler may just have masked a device that has more: then no input would ever wake the guest again.
+        // Don't wait if a masked device still has work, because no new input might ever wake the guest.
         this.isWaiting = (this.#bus.pending() & (1 << INTERRUPT.external)) === 0;
         this.pc += 4;
         return 'retired';
@@ -250,7 +250,7 @@ export class Processor implements Registers {
     const csr = word >>> 20;
     const operation = (word >>> 12) & 3;
     const source = (word >>> 15) & 31;
-    // Setting or clearing no bits is no write, and so allowed everywhere; csrrw always writes.
+    // Setting or clearing no bits isn't a write, so it's allowed on any register. csrrw always writes.
     const isWrite = operation === 1 || source !== 0;
     const old = this.control.read(csr, this.#bus.pending(), {
       cycles: count,
