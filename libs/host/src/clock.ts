@@ -36,9 +36,9 @@ export class ProcessClock implements Clock {
   }
 
   after(ms: number, run: () => void): Timer {
-    if (typeof run !== 'function') throw new TypeError('after() wants a function to call');
+    if (typeof run !== 'function') throw new TypeError('after() needs a function to call');
     if (typeof ms !== 'number' || Number.isNaN(ms))
-      throw new TypeError(`after() wants a number of milliseconds, not ${String(ms)}`);
+      throw new TypeError(`after() needs a number of milliseconds, not ${String(ms)}`);
     if (!this.#life.isAlive) return Object.freeze({ cancel: ignore });
     const timer = new PendingTimer(this.now() + Math.max(0, ms), this.#sequence++, run);
     this.#timers.push(timer);

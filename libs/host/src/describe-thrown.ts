@@ -2,8 +2,8 @@
 export function describeThrown(error: unknown): string {
   try {
     if (error instanceof Error) return `${error.name}: ${error.message}`;
-    return typeof error === 'object' && error !== null ? 'an object that is no Error' : String(error);
+    return typeof error === 'object' && error !== null ? 'an object that is not an Error' : String(error);
   } catch {
-    return 'something that cannot be described';
+    return 'a value that cannot be printed';
   }
 }

@@ -18,7 +18,8 @@ export function makeRandom(seed?: string): Random {
       const count = hi - lo + 1;
       if (!Number.isSafeInteger(lo) || !Number.isSafeInteger(hi) || !(count >= 1 && count <= TWO_53)) {
         throw new RangeError(
-          `integer(lo, hi) wants two safe integers, lo <= hi, less than 2^53 apart; not ${String(lo)}, ${String(hi)}`,
+          `integer(lo, hi) needs two safe integers with lo <= hi, less than 2^53 apart; got ${String(lo)}, ` +
+            `${String(hi)}`,
         );
       }
       // Draws beyond the last whole multiple of `count` would make small results likelier.

@@ -58,7 +58,7 @@ export async function startHost(options: HostOptions): Promise<RunningHost> {
       options.diskFailed?.(error);
     });
     if (storage.droppedBytes > 0)
-      ownLog.info(`dropped ${storage.droppedBytes} bytes of writes that a crash had left unfinished`);
+      ownLog.info(`dropped ${storage.droppedBytes} bytes of unfinished writes after a crash`);
     const services = new Services(options.id, (scope) => log.scope(scope, life));
     const random = makeRandom();
     const secret = options.secret === undefined ? {} : { secret: new SharedSecret(options.secret) };

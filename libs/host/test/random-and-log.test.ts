@@ -46,7 +46,9 @@ describe('the randomness of a node', () => {
     [0, Infinity],
     [Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER],
   ])('refuses bounds %d and %d', (lo, hi) => {
-    expect(() => makeRandom().integer(lo, hi)).toThrow(/integer\(lo, hi\) wants two safe integers, lo <= hi/);
+    expect(() => makeRandom().integer(lo, hi)).toThrow(
+      /integer\(lo, hi\) needs two safe integers with lo <= hi/,
+    );
   });
 });
 

@@ -40,7 +40,7 @@ describe('starting a host', () => {
     const taken = { ...nodes.options('n2'), address: nodes.address('n1') };
     const { host, port } = nodes.address('n1');
     await expect(startHost(taken)).rejects.toThrow(
-      `can't listen at ${host}:${port}: another process listens there: end it, or choose another port`,
+      `can't listen on ${host}:${port}: the address is in use: stop the other process, or choose another port`,
     );
     await expect(nodes.start('n2')).resolves.toBeDefined();
   });
@@ -146,14 +146,14 @@ describe('a host', () => {
     appendFileSync(join(nodes.directory, 'n1', 'disk.log'), 'LSr1 torn');
     const again = await nodes.start('n1');
     expect(await again.host.disk.read('a')).toBe(1);
-    expect(nodes.log.messages).toContain('dropped 9 bytes of writes that a crash had left unfinished');
+    expect(nodes.log.messages).toContain('dropped 9 bytes of unfinished writes after a crash');
   });
 
   it('refuses batches that are no plain objects', async () => {
     const { host } = await nodes.start('n1');
     for (const batch of [null, 5, [], new Map(), new (class Batch {})()]) {
       expect(() => host.disk.write(batch as Record<string, unknown>)).toThrow(
-        new TypeError('write() wants a plain object: names to values'),
+        new TypeError('write() needs a plain object that maps names to values'),
       );
     }
     expect(() => host.serve(null as unknown as object)).toThrow(TypeError);

@@ -31,7 +31,7 @@ export class UnknownFields {
       if (meant !== undefined) return unknown(name, meant);
       const value = record[name];
       if (saysTrouble(name, value) && !isAccountedFor(record))
-        return `${JSON.stringify(name)} says that it went wrong: ${HOW_TO_TELL}`;
+        return `${JSON.stringify(name)} indicates a failure: ${HOW_TO_TELL}`;
       if (typeof value === 'number') this.#perhapsReturn ??= { line, name };
       this.#skipped.add(name);
     }
@@ -48,7 +48,7 @@ export class UnknownFields {
 
 /** How a file tells of operations that did not go well. */
 export const HOW_TO_TELL =
-  'a write that has failed has false as its `out`, and an operation of unknown outcome has no `ret`';
+  'mark a failed write with `out: false`, and leave out `ret` if the outcome is unknown';
 
 /** True if the response to a write is a report of trouble. */
 export function isTrouble(out: unknown): boolean {
@@ -56,7 +56,7 @@ export function isTrouble(out: unknown): boolean {
 }
 
 function unknown(name: string, meant: string): string {
-  return `unknown field ${JSON.stringify(name)}, perhaps a misspelt \`${meant}\``;
+  return `unknown field ${JSON.stringify(name)}, perhaps a misspelled \`${meant}\``;
 }
 
 /** The one begins with the other, or has its letters in another order. */

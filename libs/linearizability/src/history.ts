@@ -18,7 +18,7 @@ export function timeComplaint(call: unknown, ret: unknown): string | undefined {
   if (ret === undefined || ret === null) return undefined;
   if (typeof ret !== 'number' || !Number.isFinite(ret))
     return '`ret` must be a finite number, null or absent';
-  return ret < call ? '`ret` lies before `call`' : undefined;
+  return ret < call ? '`ret` is earlier than `call`' : undefined;
 }
 
 /** The operations that share an object, with their indexes in the whole history. */

@@ -18,20 +18,19 @@ export class MalformedLine extends Error {
   }
 }
 
-const WANTS_LINES =
-  'a JSON array, and not an object: a history has one operation a line, without brackets around them';
+const WANTS_LINES = 'a JSON array, not an object: write one operation per line, without brackets around them';
 
 /** Texts that are no JSON, but often stand where some should, by how the line looks without its texts. */
 const OFTEN: readonly (readonly [RegExp, string])[] = [
-  [/^\s*(?:#|\/\/|```)/, 'it is a comment or a mark, and a history holds operations alone'],
-  [/^\x1f\x8b/, 'it is compressed, and has to be unpacked first'],
-  [/^\s*\{\s*'/, 'names and texts need double quotes'],
+  [/^\s*(?:#|\/\/|```)/, 'it looks like a comment or a marker, but a history may contain only operations'],
+  [/^\x1f\x8b/, 'the file is compressed; unpack it first'],
+  [/^\s*\{\s*'/, 'names and strings need double quotes'],
   [
     /[:[,]\s*(?:-?Infinity|NaN|undefined|None|True|False)\b/,
-    'JSON knows null, true and false, and no None, NaN or Infinity; `ret` is null where nothing returned',
+    'JSON has null, true and false, but not None, NaN or Infinity; use null for a missing `ret`',
   ],
-  [/^\s*\{\s*$/, 'an operation has to stand in one line'],
-  [/\}\s*\{/, 'two operations need a line each'],
+  [/^\s*\{\s*$/, 'each operation must fit on one line'],
+  [/\}\s*\{/, 'each operation needs its own line'],
   [/\}\s*[,;]\s*$/, 'nothing may follow the last brace, not even a comma'],
 ];
 
@@ -172,7 +171,7 @@ export class HistoryReader {
     // If there is nothing to tell, false tells of a failure.
     if (returned && decoded.output === undefined) {
       if (out === false) return undefined;
-      if (isTrouble(out)) throw this.#complaint(`\`out\` says that it went wrong: ${HOW_TO_TELL}`);
+      if (isTrouble(out)) throw this.#complaint(`\`out\` indicates a failure: ${HOW_TO_TELL}`);
     }
     return {
       client: digitsOf(client) ?? client,
@@ -188,13 +187,13 @@ export class HistoryReader {
     const digits = digitsOf(time);
     if (digits === undefined) return time;
     throw this.#complaint(
-      `\`${name}\` ${digits} is too far from the first line's \`call\` for an exact number`,
+      `\`${name}\` ${digits} is too far from the first line's \`call\` to be represented exactly`,
     );
   }
 
   #valueIn(record: Line, name: 'arg' | 'out'): unknown {
     return plainValue(record[name], (digits) =>
-      this.#complaint(`${digits} is too large for an exact number: write such values as strings`),
+      this.#complaint(`${digits} is too large to be represented exactly: write it as a string`),
     );
   }
 

@@ -9,17 +9,17 @@ const ENGLISH = {
   'by a client, in time': '{operation} by client {client} {span}',
   span: '({from} to {to} ms)',
   'at once': '(at {at} ms)',
-  unanswered: '(from {from} ms, no answer)',
+  unanswered: '(from {from} ms, no reply)',
   list: '{first, }, and {last}',
   more: '{count} more',
-  'all of that': '{sentence} All of that is from {from} to {to} ms.',
+  'all of that': '{sentence} This all happened between {from} and {to} ms.',
   // A contradiction.
-  'no culprit': 'No operation is to blame.',
-  alone: '{operation}: no operations of this history, at whatever time and in whatever order, lead to that.',
-  contradiction: '{operation}, but {facts}; no other operation can make up for that.',
-  'returned before it': '{operation} had returned before it began',
-  'returned before another': '{operation} had returned before {other} began',
-  'began after it': '{operation} began only after it had returned',
+  'no culprit': 'No single operation is at fault.',
+  alone: '{operation}: no ordering of the operations in this history can produce this result.',
+  contradiction: '{operation}, but {facts}; no other operation can explain this.',
+  'returned before it': '{operation} had returned before it started',
+  'returned before another': '{operation} had returned before {other} started',
+  'began after it': '{operation} started only after it had returned',
   'never returned': '{operation} never returned',
   'at the same time': '{operation} ran at the same time',
   'more are involved': '{count} more operations are involved',
@@ -33,37 +33,39 @@ const ENGLISH = {
   'dequeued twice': '{operation} and {other} took the same value.',
   'value skipped': '{operation} skipped the value of {other}, which was still in the queue.',
   // The longest prefix.
-  'first without order':
-    'the first {count} to return can be put in order, but no order is left when {operation} returns.{changes}',
-  'without order': 'no order is left when {operation} returns, if not before.{changes}',
-  'last change': ' The last change to return before it began was {operation}.',
-  'changes under way': ' Changes under way while it ran: {operations, }.',
+  'first without order': [
+    'the first {count} operations to return are linearizable, but no valid order remains ',
+    'once {operation} returns.{changes}',
+  ],
+  'without order': 'no valid order remains by the time {operation} returns.{changes}',
+  'last change': ' The last write that returned before it started was {operation}.',
+  'changes under way': ' Concurrent writes: {operations, }.',
   // Fewer versions than writes.
   shortfall: [
-    '{witness} shows {key} at version {version}, though {writes} had returned before it began. The last one is ',
+    '{witness} shows {key} at version {version}, but {writes} had returned before it started. The last one was ',
     '{last}.',
   ],
   // Versions of two keys that there never were at once.
   skew: [
-    '{witness} shows {one} and {other} as they never were together: {next} had returned before {write} began, and ',
-    'only the later one is seen.',
+    '{witness} shows {one} and {other} in a state that never existed: {next} had returned before {write} started, but ',
+    'only the later write is visible.',
   ],
   // More versions than writes.
   surplus:
-    '{key} came to version {version}, as {witness} shows, but only {writes} had been called by then: {excess}',
+    '{key} reached version {version}, as {witness} shows, but only {writes} had started by then: {excess}',
   'surplus, or refused': [
-    '{key} came to version {version}, as {witness} shows, but only {writes} had been called by then and not been ',
-    'refused: {excess}',
+    '{key} reached version {version}, as {witness} shows, but only {writes} had started by then without being ',
+    'rejected: {excess}',
   ],
-  'one write': '1 write of it',
-  writes: '{count} writes of it',
+  'one write': '1 write to it',
+  writes: '{count} writes to it',
   'it twice': 'it took effect twice{doubt}. The write is {writes}.',
   'it more often': 'it took effect more than once{doubt}. The write is {writes}.',
   'one twice': 'one of them took effect twice{doubt}. {writes}.',
   'one more often': 'one of them took effect more than once{doubt}. {writes}.',
-  'or a refused one': ', or a refused one took effect after all',
+  'or a refused one': ', or a rejected write took effect anyway',
   'the writes': 'The writes are {writes}',
-  'the last writes': 'The last {count} of them are {writes}',
+  'the last writes': 'The last {count} writes are {writes}',
 } as const;
 
 /** All that is said of operations and their order. */

@@ -266,7 +266,7 @@ describe('limits', () => {
     expect(check(kv, impossible, { fastPaths: false, limit })).toMatchObject(unknown('time'));
   });
   test('times that are none are refused', () => {
-    expect(() => check(kv, [put(1, 'a', 2, 1)])).toThrow('Operation 0: `ret` lies before `call`');
+    expect(() => check(kv, [put(1, 'a', 2, 1)])).toThrow('Operation 0: `ret` is earlier than `call`');
     expect(() => check(kv, [put(1, 'a', Number.NaN, 1)])).toThrow('`call` must be a finite number');
   });
 });

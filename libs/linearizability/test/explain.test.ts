@@ -135,30 +135,31 @@ describe('in words', () => {
       failing: 3,
       prefixLength: 3,
       sentence:
-        'get(x) = "a" by client 3, but put(x, "b") by client 1 had returned before it began, and ' +
-        'put(x, "a") by client 2 had returned before put(x, "b") by client 1 began; ' +
-        'no other operation can make up for that.',
+        'get(x) = "a" by client 3, but put(x, "b") by client 1 had returned before it started, and ' +
+        'put(x, "a") by client 2 had returned before put(x, "b") by client 1 started; ' +
+        'no other operation can explain this.',
     });
   });
   test('when each operation ran, where a clock tells, and in the end what time they all lie in', () => {
     const history = [put(2, 'a', 0, 1), put(1, 'b', 2, 3), get(3, 'a', 5, 5)];
     expect(explain(kv, history, { msAt: (moment) => moment * 100.25 })?.sentence).toBe(
       'get(x) = "a" by client 3 (at 501.3 ms), but put(x, "b") by client 1 (200.5 to 300.8 ms) had returned before ' +
-        'it began, and put(x, "a") by client 2 (0.0 to 100.3 ms) had returned before put(x, "b") by client 1 began; ' +
-        'no other operation can make up for that. All of that is from 0.0 to 501.3 ms.',
+        'it started, and put(x, "a") by client 2 (0.0 to 100.3 ms) had returned before ' +
+        'put(x, "b") by client 1 started; ' +
+        'no other operation can explain this. This all happened between 0.0 and 501.3 ms.',
     );
   });
   test('a value from nowhere', () => {
     expect(explain(kv, [put(2, 'a', 0, 1), get(3, 'c', 5, 6)])?.sentence).toBe(
-      'get(x) = "c" by client 3: no operations of this history, at whatever time and in whatever order, lead to that.',
+      'get(x) = "c" by client 3: no ordering of the operations in this history can produce this result.',
     );
   });
   test('a value that others would have led to, had they begun in time', () => {
     const cas = { client: 0, call: 0, input: { op: 'cas', key: 'x', from: 'aa', to: 'b' } } as const;
     const append = { client: 4, call: 3, input: { op: 'append', key: 'x', value: 'a' } } as const;
     expect(explain(kv, [cas, put(2, 'a', 0, 1), get(3, 'b', 1, 2), append])?.sentence).toBe(
-      'get(x) = "b" by client 3, but append(x, "a") by client 4 began only after it had returned; ' +
-        'no other operation can make up for that.',
+      'get(x) = "b" by client 3, but append(x, "a") by client 4 started only after it had returned; ' +
+        'no other operation can explain this.',
     );
   });
   test('of several violated keys, the one that breaks first', () => {
@@ -185,9 +186,10 @@ describe('in words', () => {
       isEarliest: true,
       prefixLength: 3,
       sentence:
-        'the first 3 to return can be put in order, but no order is left when get(x) = "a" by client 3 returns. ' +
-        'The last change to return before it began was put(x, "b") by client 1. ' +
-        'Changes under way while it ran: put(x, "c") by client 5.',
+        'the first 3 operations to return are linearizable, but no valid order remains once ' +
+        'get(x) = "a" by client 3 returns. ' +
+        'The last write that returned before it started was put(x, "b") by client 1. ' +
+        'Concurrent writes: put(x, "c") by client 5.',
     });
   });
   test('a bound on the steps is owned up to', () => {
@@ -202,7 +204,7 @@ describe('in words', () => {
     const found = findLongestPrefix(quickOnTheWhole, history, { stepsPerQuestion: 1 });
     expect(found).toMatchObject({ failing: 3, isEarliest: false });
     expect(found?.sentence).toMatch(
-      /^no order is left when get\(x\) = "a" by client 3 returns, if not before\./,
+      /^no valid order remains by the time get\(x\) = "a" by client 3 returns\./,
     );
   });
 });

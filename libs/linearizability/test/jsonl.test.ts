@@ -17,7 +17,7 @@ function verdictOf(model: string, text: string, piece = 7): string {
 test('an integer that JSON would round is refused', () => {
   const line = '{"client":1,"op":"write","arg":1789012345678901248,"call":0,"ret":1}';
   expect(() => verdictOf('register', line)).toThrow(
-    'Line 1: 1789012345678901248 is too large for an exact number',
+    'Line 1: 1789012345678901248 is too large to be represented exactly',
   );
 });
 
@@ -47,7 +47,7 @@ describe('times of more digits than a number holds', () => {
   );
   test('are refused where they are too far from the first one', () => {
     expect(() => verdictOf('kv', history(['0.', '17662464001234567']))).toThrow(
-      "Line 2: `call` 1766246400123456703 is too far from the first line's `call` for an exact number.",
+      "Line 2: `call` 1766246400123456703 is too far from the first line's `call` to be represented exactly.",
     );
   });
 });
@@ -61,7 +61,7 @@ describe('what a history does not need', () => {
   });
   test('may be a `ret` under another name where no operation has one', () => {
     expect(() => verdictOf('kv', put.replace('"ret"', '"end"'))).toThrow(
-      'Line 1: unknown field "end", perhaps a misspelt `ret`, which no line has.',
+      'Line 1: unknown field "end", perhaps a misspelled `ret`, which no line has.',
     );
   });
 });
@@ -182,42 +182,39 @@ describe('a malformed line is named with its reason', () => {
   test.each([
     ['{"client":1,', 'not a JSON object'],
     ['"a"', 'not a JSON object'],
-    ['{', 'not a JSON object: an operation has to stand in one line'],
+    ['{', 'not a JSON object: each operation must fit on one line'],
     [`${good},`, 'not a JSON object: nothing may follow the last brace, not even a comma'],
-    [`${good}\r${good}`, 'not a JSON object: two operations need a line each'],
-    ['# a run', 'not a JSON object: it is a comment or a mark, and a history holds operations alone'],
-    ["{'client':1}", 'not a JSON object: names and texts need double quotes'],
+    [`${good}\r${good}`, 'not a JSON object: each operation needs its own line'],
+    [
+      '# a run',
+      'not a JSON object: it looks like a comment or a marker, but a history may contain only operations',
+    ],
+    ["{'client':1}", 'not a JSON object: names and strings need double quotes'],
     ...['Infinity', 'NaN', 'None'].map((word): [string, string] => [
       good.replace('"ret":1', `"ret": ${word}`),
-      'not a JSON object: JSON knows null, true and false, and no None, NaN or Infinity; ' +
-        '`ret` is null where nothing returned',
+      'not a JSON object: JSON has null, true and false, but not None, NaN or Infinity; ' +
+        'use null for a missing `ret`',
     ]),
     ['{"client":1,"key":": NaN", oops}', 'not a JSON object'],
-    ['\x1f\x8b\b', 'not a JSON object: it is compressed, and has to be unpacked first'],
-    [
-      '[1]',
-      'a JSON array, and not an object: a history has one operation a line, without brackets around them',
-    ],
-    [
-      '[',
-      'a JSON array, and not an object: a history has one operation a line, without brackets around them',
-    ],
+    ['\x1f\x8b\b', 'not a JSON object: the file is compressed; unpack it first'],
+    ['[1]', 'a JSON array, not an object: write one operation per line, without brackets around them'],
+    ['[', 'a JSON array, not an object: write one operation per line, without brackets around them'],
     [
       '{"client":1,"op":"get","out":"","call":0,"retrun":1}',
-      'unknown field "retrun", perhaps a misspelt `ret`',
+      'unknown field "retrun", perhaps a misspelled `ret`',
     ],
     [
       '{"client":1,"Key":"k","op":"get","out":"","call":0,"ret":1}',
-      'unknown field "Key", perhaps a misspelt `key`',
+      'unknown field "Key", perhaps a misspelled `key`',
     ],
     [
       '{"client":1,"key":"k","op":"put","arg":"a","call":0,"ret":1,"error":"timeout"}',
-      '"error" says that it went wrong: a write that has failed has false as its `out`, and an operation of unknown ' +
-        'outcome has no `ret`',
+      '"error" indicates a failure: mark a failed write with `out: false`, and leave out `ret` if the ' +
+        'outcome is unknown',
     ],
     ['{"op":"get","out":"","call":0,"ret":1}', '`client` must be a number or a string'],
     ['{"client":1,"op":"get","out":"","call":"0","ret":1}', '`call` must be a finite number'],
-    ['{"client":1,"op":"get","out":"","call":2,"ret":1}', '`ret` lies before `call`'],
+    ['{"client":1,"op":"get","out":"","call":2,"ret":1}', '`ret` is earlier than `call`'],
     [
       '{"client":1,"op":"get","out":null,"call":0,"ret":1}',
       '`out` of a get must be a string ("" for a missing key)',

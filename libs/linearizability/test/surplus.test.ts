@@ -33,8 +33,8 @@ describe('fewer versions than there were writes', () => {
   test('prove that an operation is out of date', () => {
     const writes = [put('a', 0, 1), put('b', 2, 3), put('c', 4, 9)];
     expect(String(explainShortfall(store, [...writes, get('a', 1, 5, 6), get('', 0, 7, 8)], { msAt }))).toBe(
-      'get(k) = "a" at version 1 by client c2 (5.0 to 6.0 ms) shows k at version 1, though 2 writes of it had ' +
-        'returned before it began. The last one is put(k, "b") by client c1 (2.0 to 3.0 ms).',
+      'get(k) = "a" at version 1 by client c2 (5.0 to 6.0 ms) shows k at version 1, but 2 writes to it had ' +
+        'returned before it started. The last one was put(k, "b") by client c1 (2.0 to 3.0 ms).',
     );
     expect(explainShortfall(store, [...writes, get('b', 2, 5, 6)])).toBeUndefined();
   });
@@ -57,8 +57,8 @@ test('versions of two keys that were never there at once are a skew', () => {
   });
   const writes = [write('k', 1, 1), write('l', 1, 3)];
   expect(String(explainSkew(transactions, [...writes, read(0, 1)]))).toContain(
-    'shows k and l as they never were together: put(k, "") made version 1 by client c1 had returned before ' +
-      'put(l, "") made version 1 by client c1 began',
+    'shows k and l in a state that never existed: put(k, "") made version 1 by client c1 had returned before ' +
+      'put(l, "") made version 1 by client c1 started',
   );
   expect(explainSkew(transactions, [...writes, read(1, 0)])).toBeUndefined();
 });
@@ -67,9 +67,10 @@ describe('more versions than there were writes', () => {
   test('prove that a write took effect twice', () => {
     const history = [put('a', 0, 1), put('b', 2), get('b', 3, 4, 5), get('b', 3, 6, 7)];
     expect(findSurplus(store, history, { msAt })).toBe(
-      'k came to version 3, as get(k) = "b" at version 3 by client c2 (4.0 to 5.0 ms) shows, but only 2 writes of it ' +
-        'had been called by then: one of them took effect twice. The writes are put(k, "a") by client c1 ' +
-        '(0.0 to 1.0 ms), and put(k, "b") by client c1 (from 2.0 ms, no answer). All of that is from 0.0 to 5.0 ms.',
+      'k reached version 3, as get(k) = "b" at version 3 by client c2 (4.0 to 5.0 ms) shows, but only 2 writes to it ' +
+        'had started by then: one of them took effect twice. The writes are put(k, "a") by client c1 ' +
+        '(0.0 to 1.0 ms), and put(k, "b") by client c1 (from 2.0 ms, no reply). This all ' +
+        'happened between 0.0 and 5.0 ms.',
     );
   });
 
@@ -78,15 +79,15 @@ describe('more versions than there were writes', () => {
     const last: Stored = { ...put('4', 8, 9), output: 7 };
     const sentence = findSurplus(store, [...writes, last]);
     expect(sentence).toContain(
-      'only 5 writes of it had been called by then: one of them took effect more than once',
+      'only 5 writes to it had started by then: one of them took effect more than once',
     );
-    expect(sentence).toContain('The last 3 of them are put(k, "2") by client c1,');
+    expect(sentence).toContain('The last 3 writes are put(k, "2") by client c1,');
   });
 
   test('are counted when they were seen: writes that were called later are no excuse', () => {
     const history = [put('a', 0, 1), get('a', 2, 2, 3), put('b', 4, 5)];
     expect(findSurplus(store, history)).toContain(
-      'only 1 write of it had been called by then: it took effect twice. The write is put(k, "a") by client c1.',
+      'only 1 write to it had started by then: it took effect twice. The write is put(k, "a") by client c1.',
     );
   });
 
@@ -99,8 +100,8 @@ describe('more versions than there were writes', () => {
       output: false,
     };
     expect(findSurplus(store, [put('a', 0, 1), refused, get('a', 2, 3, 4)])).toContain(
-      'but only 1 write of it had been called by then and not been refused: it took effect twice, or a refused one ' +
-        'took effect after all. The write is put(k, "a") by client c1.',
+      'but only 1 write to it had started by then without being rejected: it took effect twice, or a rejected write ' +
+        'took effect anyway. The write is put(k, "a") by client c1.',
     );
   });
 
@@ -143,7 +144,7 @@ describe('more versions than there were writes', () => {
     });
     expect(findSurplus(transactions, [write, read(1)])).toBeUndefined();
     expect(findSurplus(transactions, [write, read(2)])).toMatch(
-      /^l came to version 2, .* it took effect twice/,
+      /^l reached version 2, .* it took effect twice/,
     );
   });
 });

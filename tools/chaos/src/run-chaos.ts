@@ -128,7 +128,7 @@ async function emptyFolder(folder: string): Promise<void> {
   const names = await readdir(folder);
   const isOurs = names.length === 0 || names.includes(HISTORY);
   if (!isOurs || names.some((name) => !LEFT_BEHIND.has(name)))
-    throw new ChaosRefused(`${folder} holds other files: choose a folder for these runs alone`);
+    throw new ChaosRefused(`${folder} contains other files: choose a separate folder for chaos runs`);
   for (const name of names) await rm(join(folder, name), { recursive: true, force: true });
 }
 
@@ -137,7 +137,7 @@ async function seeThatItAnswers(address: RedisAddress, history: History): Promis
   const isThere = await client.do({ op: 'get', key: 'chaos-' });
   client.close();
   if (!isThere)
-    throw new ChaosRefused(`${address.host}:${address.port} does not answer: ${client.lastError}`);
+    throw new ChaosRefused(`${address.host}:${address.port} is not responding: ${client.lastError}`);
 }
 
 interface RoundParts {

@@ -77,14 +77,14 @@ export class StagedCluster {
           look();
         },
         died: (id, ending) => {
-          if (ending.signal !== 'SIGKILL') note(`${id} has ended: ${describeEnding(ending)}`);
+          if (ending.signal !== 'SIGKILL') note(`${id} stopped: ${describeEnding(ending)}`);
           stage?.isUp(id, false);
         },
       },
     });
     const ended = run.then((outcome) => {
       if (outcome.end === 'failed')
-        throw new ClusterFailed(`${outcome.id} can't be kept running: ${describeEnding(outcome.ending)}`);
+        throw new ClusterFailed(`${outcome.id} keeps crashing: ${describeEnding(outcome.ending)}`);
     });
     const interrupt = (): void => controller.abort();
     signal.addEventListener('abort', interrupt);

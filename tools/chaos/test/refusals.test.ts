@@ -36,15 +36,15 @@ function run(out: string): Promise<ChaosOutcome> {
 test('a folder with files of somebody else stays as it is', async () => {
   const theirs = join(folder, 'theirs');
   mkdirSync(join(theirs, 'cluster'), { recursive: true });
-  await expect(run(theirs)).rejects.toThrow('theirs holds other files');
+  await expect(run(theirs)).rejects.toThrow('theirs contains other files');
   writeFileSync(join(theirs, 'history.jsonl'), '');
   writeFileSync(join(theirs, 'notes.md'), '');
-  await expect(run(theirs)).rejects.toThrow('theirs holds other files');
+  await expect(run(theirs)).rejects.toThrow('theirs contains other files');
   expect(readdirSync(theirs).sort()).toEqual(['cluster', 'history.jsonl', 'notes.md']);
 });
 
 test('a server that does not answer is named at once, and the next run takes the same folder', async () => {
   const out = join(folder, 'out');
-  await expect(run(out)).rejects.toThrow(/127\.0\.0\.1:\d+ does not answer: /);
-  await expect(run(out)).rejects.toThrow(/127\.0\.0\.1:\d+ does not answer: /);
+  await expect(run(out)).rejects.toThrow(/127\.0\.0\.1:\d+ is not responding: /);
+  await expect(run(out)).rejects.toThrow(/127\.0\.0\.1:\d+ is not responding: /);
 });

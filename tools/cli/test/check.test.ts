@@ -68,9 +68,9 @@ describe('lockstep check', () => {
     const { status, out } = await lockstep('check', file('bad.jsonl', VIOLATED), '--html', html);
     expect(status).toBe(1);
     expect(out).toContain(
-      'get(x) = "a" by client 4, but put(x, "b") by client 2 had returned before it began',
+      'get(x) = "a" by client 4, but put(x, "b") by client 2 had returned before it started',
     );
-    expect(out).toContain('The longest linearizable prefix holds 3 of 4 operations.');
+    expect(out).toContain('The longest linearizable prefix has 3 of 4 operations.');
     const page = readFileSync(html, 'utf8');
     expect(page).toContain('<span class="badge violated">');
     expect(page.replace('http-equiv', '')).not.toMatch(/https?:|src=|href=|@import|url\(/);
@@ -98,7 +98,7 @@ describe('lockstep check', () => {
       `{"client":2,"key":"x","op":"get","out":"","call":${start}03,"ret":${start}04,"note":"stale"}`,
     ]);
     const { status, out, err } = await lockstep('check', path, '--json');
-    expect([status, err]).toEqual([1, `${path}: fields that no history needs were skipped: "note"`]);
+    expect([status, err]).toEqual([1, `${path}: skipped unknown fields: "note"`]);
     expect(JSON.parse(out)).toMatchObject({ failing: { index: 2, call: `${start}03`, ret: `${start}04` } });
   });
 
@@ -109,14 +109,14 @@ describe('lockstep check', () => {
     ]);
     const { status, err } = await lockstep('check', path);
     expect(status).toBe(2);
-    expect(err).toMatch(/odd\.jsonl, line 4: `ret` lies before `call`\.$/);
+    expect(err).toMatch(/odd\.jsonl, line 4: `ret` is earlier than `call`\.$/);
   });
 
   test('2: a history without operations is not linearizable, it is none', async () => {
     for (const lines of [[], ['', '  ']]) {
       const { status, out, err } = await lockstep('check', file('empty.jsonl', lines), '--json');
       expect({ status, out }).toEqual({ status: 2, out: '' });
-      expect(err).toMatch(/empty\.jsonl holds no operations: there is nothing to check\.$/);
+      expect(err).toMatch(/empty\.jsonl has no operations, so there is nothing to check\.$/);
     }
   });
 
@@ -137,6 +137,6 @@ describe('lockstep check', () => {
     const path = file('hard.jsonl', [...adds, read]);
     const { status, out } = await lockstep('check', path, '--model', 'counter', '--limit-ms', '20');
     expect(status).toBe(4);
-    expect(out).toMatch(/^unknown[^]*The limit of time was reached/);
+    expect(out).toMatch(/^unknown[^]*The check hit its time limit/);
   });
 });

@@ -41,7 +41,7 @@ describe('the package for the students of a course', () => {
   );
 
   test('says why it runs no jobs before', () => {
-    expect(() => demandJobs(makeFolder())).toThrow('our own MapReduce, which is not in this edition');
+    expect(() => demandJobs(makeFolder())).toThrow('needs the reference MapReduce');
     expect(() => demandJobs(ROOT)).not.toThrow();
   });
 });

@@ -27,7 +27,7 @@ test('a job whose workers do not answer says once what may be the reason', () =>
   const after = (ms: number, workers: number): string[] => {
     vi.advanceTimersByTime(ms);
     progress.show(progressWith(workers));
-    return lines.filter((line) => line.includes('endless loop'));
+    return lines.filter((line) => line.includes('infinite loop'));
   };
   after(0, 0);
   after(9_000, 1);

@@ -256,9 +256,9 @@ async function listen(frontEnd: FrontEnd, { host, port }: ClientAddress): Promis
     return await frontEnd.listen(host, port);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    const why = code === 'EADDRINUSE' ? 'another process listens there, perhaps a Redis' : message;
+    const why = code === 'EADDRINUSE' ? 'another process is listening on it, perhaps Redis' : message;
     throw new ClusterRefused(
-      `Port ${port} of ${host} cannot be used: ${why}. Choose another one with --port.`,
+      `Port ${port} on ${host} can't be used: ${why}. Choose another one with --port.`,
     );
   }
 }

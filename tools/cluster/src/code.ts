@@ -12,7 +12,7 @@ export function loadLog(path: string): typeof import('./log.ts') {
 export function loadRaft(path: string): RaftFactory {
   const raft = loadCode(path);
   if (typeof raft === 'function') return raft as RaftFactory;
-  throw new ClusterRefused('The default export of raft.ts must be a function that makes a server.');
+  throw new ClusterRefused('The default export of raft.ts must be a function that creates a server.');
 }
 
 /** The key/value store. */
@@ -29,7 +29,7 @@ export function loadKv(path: string): KvImplementation {
 export function loadDynamo(path: string): DynamoFactory {
   const dynamo = loadCode(path);
   if (typeof dynamo === 'function') return dynamo as DynamoFactory;
-  throw new ClusterRefused('The default export of dynamo.ts must be a function that makes a server.');
+  throw new ClusterRefused('The default export of dynamo.ts must be a function that creates a server.');
 }
 
 /** The sharded key/value store. */

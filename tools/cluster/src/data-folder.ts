@@ -99,9 +99,9 @@ export async function lockFolder(folder: string): Promise<DirectoryLock> {
     return await lockDirectory(resolve(folder));
   } catch (error) {
     if (error instanceof DiskError)
-      throw new ClusterRefused(`Another command runs the cluster in ${folder}: ${error.message}.`);
+      throw new ClusterRefused(`Another command is running the cluster in ${folder}: ${error.message}.`);
     throw new ClusterRefused(
-      `${folder} can't be made: ${error instanceof Error ? error.message : String(error)}.`,
+      `${folder} can't be created: ${error instanceof Error ? error.message : String(error)}.`,
     );
   }
 }
@@ -116,7 +116,7 @@ async function checkManifest(path: string, folder: string, identity: ClusterIden
   }
   const elsewhere = 'remove the folder, or choose another one with --data';
   if (found.version !== VERSION)
-    throw new ClusterRefused(`${join(folder, MANIFEST)} is of another version: ${elsewhere}.`);
+    throw new ClusterRefused(`${join(folder, MANIFEST)} was written by another version: ${elsewhere}.`);
   if (JSON.stringify(found) === JSON.stringify(wanted)) return;
   const { system, servers, code } = found;
   const sources = Object.entries(code).map(([name, source]) => `${name} from ${source}`);
@@ -137,6 +137,8 @@ async function readManifest(
   try {
     return JSON.parse(text) as ClusterIdentity & { readonly version: string };
   } catch {
-    throw new ClusterRefused(`${file} is damaged: remove it if the data is of the cluster that you start.`);
+    throw new ClusterRefused(
+      `${file} is damaged. Remove it if the data belongs to the cluster that you are starting.`,
+    );
   }
 }

@@ -29,8 +29,8 @@ const ASK_AGAIN_MS = 500;
 /** The advice for the user of a server on another machine when its disk is gone. */
 export function diskIsGone(id: NodeId): string {
   return (
-    `The disk of ${id} is gone: take a backup from another node, and restore it on all of them. ` +
-    'If the cluster has never begun, remove the folders of all nodes.'
+    `The disk of ${id} is gone: take a backup from another node, and restore it on all nodes. If the ` +
+    'cluster has never started, remove the folders of all nodes instead.'
   );
 }
 
@@ -51,7 +51,7 @@ export async function identityOf(host: Host, servers: readonly NodeId[]): Promis
   };
   let [identity] = await ask((peer) => peer.identity(undefined));
   for (const server of servers) identity ??= (await ask((peer) => peer.diskOf(server)))[0];
-  if (identity === undefined) throw new Error('no server answers');
+  if (identity === undefined) throw new Error('no server is responding');
   await ask((peer) => peer.identity(identity));
   return identity;
 }

@@ -40,7 +40,7 @@ export class Embedded implements Pick<Supervisor<Settings, News>, 'start' | 'sig
   /** @throws {@link ClusterRefused} because no part can end alone. */
   signal(): void {
     throw new ClusterRefused(
-      'A server has lost its disk, and needs an election: start once without --embedded.',
+      'A server has lost its disk and needs an election to recover: start once without --embedded.',
     );
   }
 

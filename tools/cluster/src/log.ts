@@ -137,7 +137,7 @@ export class LogClerk {
     };
     const outcome = await this.#ask<Appended>((server, options) => server.append(entry, options));
     this.#numbers.settle(sequence);
-    if (outcome.kind === 'settled') throw new Error('the servers think that this entry is over');
+    if (outcome.kind === 'settled') throw new Error('the servers consider this entry already finished');
     return outcome.length;
   }
 

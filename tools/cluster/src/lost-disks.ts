@@ -71,8 +71,8 @@ export class LostDisks {
     const lost = servers.filter((each) => this.#waiting.has(each));
     if (2 * (servers.length - lost.length) <= servers.length)
       throw new ClusterRefused(
-        `The disks of ${lost.join(', ')} are gone, and without them there is no majority of ${name}: ` +
-          'restore a backup into a new folder.',
+        `The disks of ${lost.join(', ')} are gone, so ${name} has no majority: restore a backup into a new ` +
+          'folder.',
       );
     this.#options.lost(id);
     this.#look();

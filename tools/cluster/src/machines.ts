@@ -47,19 +47,21 @@ export function checkMachines({ node, peers, secret }: Machines): void {
   const names = Object.keys(peers);
   const unusable = names.find((name) => !NODE_NAME.test(name));
   if (unusable !== undefined)
-    throw new ClusterRefused(`"${unusable}" is no name for a node: use up to 32 letters, digits, - and _.`);
+    throw new ClusterRefused(
+      `"${unusable}" is not a valid node name: use up to 32 letters, digits, - and _.`,
+    );
   if (!names.includes(node))
-    throw new ClusterRefused(`${node} is not among the peers (${names.join(', ')}): name it there, too.`);
+    throw new ClusterRefused(`${node} is not among the peers (${names.join(', ')}): add it to --peers.`);
   if (secret !== undefined && secret.length < MIN_SECRET_CHARACTERS)
     throw new ClusterRefused(
-      `The secret of the servers has ${secret.length} characters; it needs ${MIN_SECRET_CHARACTERS}: ` +
-        'take the output of "openssl rand -hex 32".',
+      `The servers' secret has ${secret.length} characters, but needs at least ${MIN_SECRET_CHARACTERS}: ` +
+        'generate one with "openssl rand -hex 32".',
     );
   const open = names.find((name) => !isLoopback(peers[name]?.host ?? ''));
   if (secret === undefined && open !== undefined)
     throw new ClusterRefused(
-      `Other machines can connect to ${open} at ${peers[open]?.host}: ` +
-        'the servers need a secret, in a file that --secret-file names.',
+      `Other machines can connect to ${open} at ${peers[open]?.host}, so the servers need a secret: pass ` +
+        '--secret-file.',
     );
 }
 
@@ -90,7 +92,7 @@ function moved(address: PortAddress | undefined, offset: number, node: string): 
   if (address === undefined) throw new RangeError(`there is no address for ${node}`);
   const port = address.port + offset;
   if (port > MAX_PORT)
-    throw new ClusterRefused(`${node} needs the ports from ${address.port} to ${port}: choose lower ones.`);
+    throw new ClusterRefused(`${node} needs ports ${address.port} to ${port}: choose lower ones.`);
   return { host: address.host, port };
 }
 

@@ -8,7 +8,7 @@ export async function referenceCode(...ids: readonly string[]): Promise<Record<s
   for (const id of ids) {
     const lab = labs.find((each) => each.id === id);
     const built = lab === undefined ? undefined : await buildReference(lab);
-    if (built?.ok !== true) throw new Error(`there is no reference of ${id}`);
+    if (built?.ok !== true) throw new Error(`there is no reference implementation of ${id}`);
     code[id] = { bundle: built.bundle, source: 'reference' };
   }
   return code;

@@ -119,7 +119,8 @@ async function logProgram(): Promise<string> {
   } catch (error) {
     if (IS_CHECKOUT) throw error;
     throw new ClusterRefused(
-      'A log cannot run alone in this edition of Lockstep: run a store on it, as in "run kv --with raft=work/raft".',
+      'This edition of Lockstep can\'t run a bare log. Run a store on top of it, as in "run kv --with ' +
+        'raft=work/raft".',
     );
   }
 }
@@ -133,10 +134,10 @@ export async function runCluster(options: RunClusterOptions): Promise<ClusterOut
   const { system, servers, groups, code, listenAt, machines } = options;
   if (listenAt.password === undefined && !isLoopback(listenAt.host))
     throw new ClusterRefused(
-      `Other machines can connect to ${listenAt.host}: name a file with a password for them.`,
+      `Other machines can connect to ${listenAt.host}, so clients need a password: pass --password-file.`,
     );
   if (machines !== undefined) {
-    if (system === 'dynamo') throw new ClusterRefused('dynamo runs on one machine alone.');
+    if (system === 'dynamo') throw new ClusterRefused('dynamo runs on one machine only.');
     checkMachines(machines);
   }
   const part = machines === undefined ? {} : { node: machines.node, nodes: nodesOf(machines) };

@@ -76,7 +76,7 @@ test('a folder follows a cluster, and the cluster that is started there takes ov
   const other = await clusters.start('other');
   const again = new AbortController();
   await expect(followCluster({ at: other.at, data, signal: again.signal })).rejects.toThrow(
-    'has followed another cluster so far',
+    'is the standby of another cluster',
   );
   await other.stop();
 
@@ -84,6 +84,6 @@ test('a folder follows a cluster, and the cluster that is started there takes ov
   expect(await second.redis.incr('n')).toBe(5);
   await second.stop();
   await expect(followCluster({ at: first.at, data, signal: again.signal })).rejects.toThrow(
-    'A cluster has begun in',
+    'A cluster has already run in',
   );
 });

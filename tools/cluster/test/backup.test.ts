@@ -67,7 +67,7 @@ test('what is damaged, no backup, or of something else is refused', async () => 
       Buffer.from(bytes.map((byte, n) => (n === bytes.length - 80 ? byte ^ 1 : byte))),
       'checksum does not match',
     ],
-    [Buffer.from('# notes\n'), 'is no backup of lockstep'],
+    [Buffer.from('# notes\n'), 'is not a Lockstep backup'],
   ];
   for (const [changed, reason] of refusals) {
     writeFileSync(join(folder, 'changed'), changed);
@@ -77,6 +77,8 @@ test('what is damaged, no backup, or of something else is refused', async () => 
 
   await restoreBackup(file, join(folder, 'log'));
   const other = await clusters.begin('log', { system: 'raft', servers: 1 });
-  await expect(other.ready()).rejects.toThrow("is of kv (the reference); it can't be read by a log alone");
-  await expect(takeBackup(firstAt, file)).rejects.toThrow('No backup was taken of 127.0.0.1:');
+  await expect(other.ready()).rejects.toThrow(
+    "was written by kv (the reference); it can't be read by a bare log",
+  );
+  await expect(takeBackup(firstAt, file)).rejects.toThrow('Could not back up 127.0.0.1:');
 });

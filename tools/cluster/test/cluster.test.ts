@@ -27,7 +27,9 @@ test('a store survives the death of its leader, and of all its processes', async
   expect(next.term).toBeGreaterThan(leader.term);
   await first.until(() => (first.deaths.includes(leader.id) ? true : undefined));
 
-  await expect(new RunningCluster(data, code).ready()).rejects.toThrow('Another command runs the cluster');
+  await expect(new RunningCluster(data, code).ready()).rejects.toThrow(
+    'Another command is running the cluster',
+  );
   redis.disconnect();
   expect(await first.stop()).toEqual({ end: 'stopped' });
 
@@ -52,7 +54,7 @@ test('a store that other machines could reach needs a password', async () => {
     signal: AbortSignal.abort(),
   });
   await expect(run).rejects.toThrow(
-    'Other machines can connect to 0.0.0.0: name a file with a password for them.',
+    'Other machines can connect to 0.0.0.0, so clients need a password: pass --password-file.',
   );
 });
 

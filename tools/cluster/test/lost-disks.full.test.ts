@@ -20,6 +20,6 @@ test('servers lose their disks one after the other, and the data stays', async (
   for (const id of ['n2', 'n1'])
     await runWithout([id], async (redis) => expect(await redis.get('x')).toBe('kept'));
   await expect(runWithout(['n1', 'n2'], () => Promise.resolve())).rejects.toThrow(
-    'The disks of n1, n2 are gone, and without them there is no majority of the store',
+    'The disks of n1, n2 are gone, so the store has no majority',
   );
 });

@@ -26,8 +26,8 @@ test.each<[string, Partial<Machines>]>([
     { peers: { n1: LOOPBACK, n2: { host: '10.0.0.2', port: 1 } } },
   ],
   ['n1 is not among the peers (n3)', { peers: { n3: LOOPBACK } }],
-  ['"../n2" is no name for a node', { peers: { n1: LOOPBACK, '../n2': LOOPBACK } }],
-  ['has 5 characters; it needs 16', { secret: 'short' }],
+  ['"../n2" is not a valid node name', { peers: { n1: LOOPBACK, '../n2': LOOPBACK } }],
+  ['has 5 characters, but needs at least 16', { secret: 'short' }],
 ])('what cannot be, or not safely, is refused: %s', async (reason, machines) => {
   const run = runCluster({
     system: 'kv',

@@ -21,7 +21,7 @@ export const app: AppExport<number> = ({ options }) => {
 };
 
 function compile(pattern: string | undefined, flags = ''): RegExp {
-  if (pattern === undefined) throw new AppError('grep wants a pattern: --set pattern=REGEXP');
+  if (pattern === undefined) throw new AppError('grep needs a pattern: --set pattern=REGEXP');
   try {
     // With `g` or `y` a test would begin where the last one has ended.
     return new RegExp(pattern, flags.replace(/[gy]/g, ''));

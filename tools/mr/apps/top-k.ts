@@ -15,7 +15,7 @@ const byScore = (a: Scored, b: Scored): number => b[0] - a[0] || (a[1] < b[1] ? 
  */
 export const app: AppExport<readonly Scored[]> = ({ options }) => {
   const k = Number(options['k'] ?? DEFAULT_K);
-  if (!Number.isInteger(k) || k < 1) throw new AppError('top-k wants a whole number from 1 up: --set k=10');
+  if (!Number.isInteger(k) || k < 1) throw new AppError('top-k needs a positive integer: --set k=10');
   const top = (lists: readonly (readonly Scored[])[]): readonly Scored[] =>
     lists.flat().sort(byScore).slice(0, k);
   return {

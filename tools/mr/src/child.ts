@@ -123,5 +123,5 @@ function checkedProgress(progress: JobProgress): JobProgress {
     areCounts(inputBytes, ['total', 'done'])
   )
     return progress;
-  throw new TypeError('the progress() of its coordinator does not give what the contract says');
+  throw new TypeError("the coordinator's progress() returned a value that doesn't match the contract");
 }

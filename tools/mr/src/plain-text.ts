@@ -11,7 +11,7 @@ import { findUtf8Damage, linesOf } from './utf8-file.ts';
 const GZIP = '\x1f\x8b';
 /** Files that are no text yet, and that Node can't unpack, by how they begin. */
 const OTHERS: readonly (readonly [RegExp, string])[] = [
-  [/^PK[\x03\x05][\x04\x06]/, 'a zip archive, or a document that is one'],
+  [/^PK[\x03\x05][\x04\x06]/, 'a zip archive, or a document in zip format'],
   [/^BZh[1-9]1AY&SY/, 'compressed with bzip2'],
   [/^\xfd7zXZ\0/, 'compressed with xz'],
   [/^\x28\xb5\x2f\xfd/, 'compressed with zstd'],
@@ -66,7 +66,7 @@ async function plainTextOf(
   const start = await startOf(path);
   const [, kind] = OTHERS.find(([beginning]) => beginning.test(start)) ?? [];
   if (kind !== undefined)
-    throw new JobRefused(`${name} is ${kind}, and jobs read text and gzip: unpack it first.`);
+    throw new JobRefused(`${name} is ${kind}, but jobs read only text and gzip: unpack it first.`);
   const text = /^\xff\xfe|^\xfe\xff|\0/.test(start)
     ? decodeUtf16(name, await readFile(path))
     : await decodeUnlessUtf8(name, path, start.startsWith(UTF8_MARK), encoding);

@@ -29,7 +29,7 @@ export async function buildApp(nameOrFile: string): Promise<BuiltApp> {
   if (file === undefined) {
     const names = Object.keys(SHIPPED_APPS).join(', ');
     throw new JobRefused(
-      `There is no file ${nameOrFile}, and no application of that name: there is ${names}.`,
+      `There is no file ${nameOrFile}, and no application with that name: choose from ${names}.`,
     );
   }
   try {
@@ -90,7 +90,7 @@ export async function findInputs(typed: readonly string[]): Promise<InputFile[]>
   if (inputs.length === 0) throw new JobRefused('There are no input files.');
   const paths = new Set<string>();
   for (const { name, path } of inputs) {
-    if (paths.has(path)) throw new JobRefused(`${name} is there twice.`);
+    if (paths.has(path)) throw new JobRefused(`${name} is listed twice.`);
     paths.add(path);
   }
   return inputs;
@@ -101,7 +101,8 @@ async function describe(name: string): Promise<InputFile | 'folder'> {
   try {
     const found = await stat(path);
     if (found.isDirectory()) return 'folder';
-    if (!found.isFile()) throw new JobRefused(`${name} is no file that can be read twice.`);
+    if (!found.isFile())
+      throw new JobRefused(`${name} is not a regular file, so it can't be read more than once.`);
     return { name, path, bytes: found.size, mtimeMs: found.mtimeMs };
   } catch (error) {
     if (error instanceof JobRefused) throw error;
@@ -159,11 +160,11 @@ export function sampleLines(inputs: readonly InputFile[]): string[] {
 /** The applications that come with Lockstep, by name, each with what it does. */
 export const SHIPPED_APPS: Readonly<Record<string, string>> = {
   'word-count': 'how often each word occurs',
-  indexer: 'in which files each word is',
+  indexer: 'the files that contain each word',
   grep: 'the lines that match --set pattern=REGEXP (--set flags=i ignores case)',
-  'inverted-links': 'which pages link to a page; a line of input is a page and those that it links to',
-  sort: 'all lines in order, over all outputs',
-  'top-k': 'the lines whose last field is the largest number: --set k=10',
+  'inverted-links': 'the pages that link to each page; an input line is a page followed by its links',
+  sort: 'all lines, sorted across all outputs',
+  'top-k': 'the lines with the largest numbers in their last field: --set k=10',
 };
 
 /** The file of a shipped application. */

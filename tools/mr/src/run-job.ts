@@ -151,7 +151,7 @@ class JobRun {
       },
       ended: (id, ending) => {
         const isHopeless = ++this.#deaths > DEATHS_PER_MACHINE * count;
-        if (isHopeless) this.#end('failed', `${id} can't be kept running: ${describeEnding(ending)}`);
+        if (isHopeless) this.#end('failed', `${id} keeps crashing: ${describeEnding(ending)}`);
         else options.events?.died?.(id, ending);
         this.#tellProcesses();
         return !isHopeless;

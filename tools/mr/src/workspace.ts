@@ -72,7 +72,7 @@ export class Workspace {
     const control = join(out, CONTROL);
     const names = await namesIn(out);
     if (names.length > 0 && !names.includes(CONTROL))
-      throw new JobRefused(`${out} is not empty, and what it holds is of no job: choose another --out.`);
+      throw new JobRefused(`${out} is not empty and doesn't belong to a job: choose another --out.`);
     const lock = await lockFor(control, out);
     try {
       const stored = await readManifest(control);
@@ -190,8 +190,10 @@ async function lockFor(control: string, out: string): Promise<DirectoryLock> {
     return await lockDirectory(control);
   } catch (error) {
     if (error instanceof DiskError)
-      throw new JobRefused(`Another command is at work in ${out}: ${error.message}.`);
-    throw new JobRefused(`${out} can't be made: ${error instanceof Error ? error.message : String(error)}.`);
+      throw new JobRefused(`Another command is using ${out}: ${error.message}.`);
+    throw new JobRefused(
+      `${out} can't be created: ${error instanceof Error ? error.message : String(error)}.`,
+    );
   }
 }
 
@@ -205,7 +207,8 @@ async function readManifest(control: string): Promise<Manifest | undefined> {
   const { version, job } = JSON.parse(text) as Partial<Manifest>;
   if (version === VERSION && job !== undefined) return { version, job };
   throw new JobRefused(
-    `${join(control, MANIFEST)} is of another version: remove its folder, or choose another --out.`,
+    `${join(control, MANIFEST)} was written by another version: remove its folder, or choose another ` +
+      '--out.',
   );
 }
 
@@ -229,7 +232,7 @@ async function namesIn(folder: string): Promise<string[]> {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT') return [];
-    if (code === 'ENOTDIR') throw new JobRefused(`${folder} is no folder.`);
+    if (code === 'ENOTDIR') throw new JobRefused(`${folder} is not a folder.`);
     throw error;
   }
 }

@@ -24,13 +24,16 @@ describe('a job', () => {
         },
       },
     });
-    expect(String(await second)).toMatch(/Another command is at work in .*out/);
+    expect(String(await second)).toMatch(/Another command is using .*out/);
     expect(first.end).toBe('succeeded');
   });
 
   it.each([
-    ['word-cuont', /There is no file word-cuont, and no application of that name: there is word-count, /],
-    ['grep', /grep can't be used: grep wants a pattern: --set pattern=REGEXP\./],
+    [
+      'word-cuont',
+      /There is no file word-cuont, and no application with that name: choose from word-count, /,
+    ],
+    ['grep', /grep can't be used: grep needs a pattern: --set pattern=REGEXP\./],
   ])('cannot be done with the application %s', async (app, why) => {
     await expect(folder.run(app, [text])).rejects.toThrow(why);
     // The folder is free for the command as it should have been.
@@ -90,6 +93,6 @@ describe('a job', () => {
     const app = folder.write('app.ts', `export const app = { map() { process.exit(7); }, reduce() {} };`);
     const outcome = await folder.run(app, [text]);
     expect(outcome.end).toBe('failed');
-    expect(outcome.failure).toMatch(/w\d can't be kept running: it ended with status 7/);
+    expect(outcome.failure).toMatch(/w\d keeps crashing: it exited with status 7/);
   });
 });

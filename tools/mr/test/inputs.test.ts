@@ -84,7 +84,7 @@ describe('the input of a job', () => {
     await expect(folder.runHere('word-count', [folder.in('none.txt')])).rejects.toThrow(
       /There is no input .*none\.txt\./,
     );
-    await expect(folder.runHere('word-count', [text, folder.in('in')])).rejects.toThrow(/is there twice/);
+    await expect(folder.runHere('word-count', [text, folder.in('in')])).rejects.toThrow(/is listed twice/);
     folder.write('empty/.hidden', '');
     await expect(folder.runHere('word-count', [folder.in('empty')])).rejects.toThrow(
       /There are no input files/,

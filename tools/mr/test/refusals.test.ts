@@ -11,7 +11,7 @@ describe('a job', () => {
   it('is refused a folder that holds anything else', async () => {
     folder.write('out/diary.txt', 'dear diary');
     await expect(folder.run('word-count', [text])).rejects.toThrow(
-      /out is not empty, and what it holds is of no job/,
+      /out is not empty and doesn't belong to a job/,
     );
     expect(folder.outputs()).toEqual(['diary.txt']);
   });

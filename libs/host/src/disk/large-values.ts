@@ -155,7 +155,7 @@ function keyOf(scope: string, name: string): string {
 
 function missing(files: Files, { file, position, length }: Place): DiskError {
   return new DiskError(
-    `${files.path(nameOf(file))} is corrupt: it does not hold the ${length} bytes from ${position} on that were ` +
-      'confirmed. Restore the directory from a copy, or let the node join again as a new one',
+    `${files.path(nameOf(file))} is corrupt: the ${length} acknowledged bytes at offset ${position} are ` +
+      'damaged or missing. Restore the directory from a copy, or let the node rejoin as a new node',
   );
 }

@@ -59,7 +59,8 @@ export async function lockDirectory(directory: string): Promise<DirectoryLock> {
       if (kernelLock === 'taken') {
         await free();
         throw new DiskError(
-          `${path} is in use by a process of another container: end it first, or give each node a directory of its own`,
+          `${path} is in use by a process in another container: stop it first, or give each node its own ` +
+            'directory',
         );
       }
       await removeOthers(path, mine);
@@ -92,7 +93,7 @@ async function findFree(path: string): Promise<number> {
   const owner = await readOwner(join(path, `lock-${highest}`));
   if (owner === undefined || !(await isHeld(owner))) return highest;
   throw new DiskError(
-    `${path} is in use by process ${owner.pid}: end it first, or give each node a directory of its own`,
+    `${path} is in use by process ${owner.pid}: stop it first, or give each node its own directory`,
   );
 }
 

@@ -158,7 +158,7 @@ function toHeader(header: Omit<Header, 'end'>): Uint8Array {
 }
 
 function readHeader(path: string, file: Buffer, node: NodeId): Header {
-  const broken = (): DiskError => corrupt(path, 0, 'its header is broken or of an unknown format');
+  const broken = (): DiskError => corrupt(path, 0, 'its header is damaged or has an unknown format');
   if (file.length < PREFIX_BYTES || !FORMAT.equals(file.subarray(0, FORMAT.length))) throw broken();
   const length = file.readUInt32LE(FORMAT.length);
   const end = PREFIX_BYTES + length;
@@ -170,7 +170,7 @@ function readHeader(path: string, file: Buffer, node: NodeId): Header {
   if (typeof owner !== 'string' || typeof salt !== 'number' || typeof initialBytes !== 'number')
     throw broken();
   if (owner !== node)
-    throw new DiskError(`${path} belongs to ${owner}, not to ${node}: give each node a directory of its own`);
+    throw new DiskError(`${path} belongs to ${owner}, not to ${node}: give each node its own directory`);
   return { node, salt, initialBytes, end };
 }
 
@@ -192,7 +192,11 @@ function readRecords(
   durableUpTo = Math.max(durableUpTo, vouchedBehind(file, position, header.salt));
   if (position < durableUpTo) {
     const what = position >= file.length ? 'it ends too early' : 'a record does not match its checksum';
-    throw corrupt(path, position, `${what}, and everything up to byte ${durableUpTo} had been confirmed`);
+    throw corrupt(
+      path,
+      position,
+      `${what}, although everything up to byte ${durableUpTo} had been acknowledged`,
+    );
   }
   return { contents, end: position, durableUpTo };
 }
@@ -211,8 +215,8 @@ function vouchedBehind(file: Buffer, broken: number, salt: number): number {
 
 function corrupt(path: string, position: number, why: string): DiskError {
   return new DiskError(
-    `${path} is corrupt at byte ${position}: ${why}. What it confirmed is lost, so the node must not go on with it: ` +
-      'restore the directory from a copy, or let the node join again as a new one',
+    `${path} is corrupt at byte ${position}: ${why}. Acknowledged data is lost, so the node must not use ` +
+      'this log. Restore the directory from a copy, or let the node rejoin as a new node',
   );
 }
 
@@ -220,5 +224,7 @@ function corrupt(path: string, position: number, why: string): DiskError {
 export function checkBatchBytes({ changes }: Batch): void {
   const bytes = changes.reduce((sum, [name, value]) => sum + encode(name).length + (value?.length ?? 0), 0);
   if (bytes > MAX_BATCH_BYTES)
-    throw new DiskError(`a batch takes ${bytes} bytes; ${MAX_BATCH_BYTES} are allowed: write less at a time`);
+    throw new DiskError(
+      `a batch has ${bytes} bytes, but the limit is ${MAX_BATCH_BYTES}: write less at a time`,
+    );
 }

@@ -28,7 +28,7 @@ function toChanges(batch: Readonly<Record<string, unknown>>): Change[] {
   const isObject = typeof batch === 'object' && batch !== null && !Array.isArray(batch);
   const prototype: unknown = isObject ? Object.getPrototypeOf(batch) : undefined;
   if (!isObject || (prototype !== null && prototype !== Object.prototype))
-    throw new TypeError('write() wants a plain object: names to values');
+    throw new TypeError('write() needs a plain object that maps names to values');
   return Object.keys(batch).map((name) => {
     const value = batch[name];
     return [name, value === undefined ? undefined : encode(value, `batch.${name}`)];

@@ -146,7 +146,7 @@ export class Storage {
   /** The contents of the device are unknown now, and to try again may hide that: the node has to be started anew. */
   #fail(group: readonly PendingWrite[], error: unknown): void {
     this.#failure = new DiskError(
-      `the disk failed, and takes no writes until the node is started again: ${describeThrown(error)}`,
+      `the disk failed and rejects writes until the node restarts: ${describeThrown(error)}`,
       { cause: error },
     );
     this.#options.failed?.(this.#failure);

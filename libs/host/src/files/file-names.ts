@@ -32,7 +32,7 @@ export class FileNames {
 
   /** The path at which a file is written, renamed or removed. */
   toChange(name: string): string {
-    if (this.#files.has(name)) throw new FileError('failed', `${show(name)} can only be read`);
+    if (this.#files.has(name)) throw new FileError('failed', `${show(name)} is read-only`);
     return this.#inFolder(name);
   }
 
@@ -53,7 +53,7 @@ export class FileNames {
     const folder = named ?? this.#folders.get('');
     const rest = named === undefined ? parts : parts.slice(1);
     if (folder === undefined || rest.length === 0 || name.length > MAX_NAME_CHARACTERS || !rest.every(isPart))
-      throw new FileError('not-found', `there is no place for a file named ${show(name)}`);
+      throw new FileError('not-found', `there is no folder for a file named ${show(name)}`);
     return join(folder, ...rest);
   }
 }

@@ -66,7 +66,7 @@ class DirectoryStore {
       const path = this.#names.toRead(name);
       await this.#changes.get(path);
       const found = await stat(path);
-      if (!found.isFile()) throw new FileError('not-found', `${name} is no file`);
+      if (!found.isFile()) throw new FileError('not-found', `${name} is not a file`);
       return found.size;
     });
   }
@@ -148,7 +148,7 @@ class DirectoryStore {
     if (length <= this.blockBytes) return;
     throw new FileError(
       'too-large',
-      `${length} bytes of ${name} at once; a block has ${this.blockBytes} at most`,
+      `${length} bytes of ${name} at once, but a block has at most ${this.blockBytes}`,
     );
   }
 }
@@ -175,7 +175,7 @@ async function linkNew(source: string, target: string, name: string): Promise<vo
     await link(source, target);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST')
-      throw new FileError('exists', `there is a file ${name} already`);
+      throw new FileError('exists', `the file ${name} already exists`);
     throw error;
   }
 }

@@ -15,7 +15,8 @@ export interface ParentProcess<Message> {
 export function runAsChild<Settings, Message>(
   main: (settings: Settings, parent: ParentProcess<Message>) => Promise<void>,
 ): void {
-  if (process.send === undefined) throw new Error('this program is run by another one, not by hand');
+  if (process.send === undefined)
+    throw new Error('this program must be started by its parent process, not by hand');
   process.on('SIGINT', () => undefined);
   process.on('disconnect', () => process.exit(0));
   process.once('message', (settings) => {

@@ -74,7 +74,7 @@ function endingOf(child: ChildProcess): Promise<Ending> {
   });
 }
 
-/** The end of a process in a phrase: `it was ended by SIGKILL`. */
+/** The end of a process in a phrase: `it was killed by SIGKILL`. */
 export function describeEnding({ status, signal, output }: Ending): string {
   // After an error that was not caught, Node says last which version it is.
   const lines = output
@@ -88,6 +88,6 @@ export function describeEnding({ status, signal, output }: Ending): string {
     lines.findLast(isThrown) ??
     lines.at(-1) ??
     '';
-  const how = signal === null ? `it ended with status ${status ?? 'unknown'}` : `it was ended by ${signal}`;
+  const how = signal === null ? `it exited with status ${status ?? 'unknown'}` : `it was killed by ${signal}`;
   return reason === '' ? how : `${how}: ${reason.slice(0, 300)}`;
 }

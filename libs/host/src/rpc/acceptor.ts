@@ -69,7 +69,7 @@ export class Acceptor {
         server.off('error', failed);
         server.on('error', (error) => this.#parts.log.warn('a connection could not be accepted', error));
         const bound = server.address();
-        if (bound === null) return reject(new Error('listening at no address'));
+        if (bound === null) return reject(new Error('the server has no address'));
         resolve(typeof bound === 'string' ? { path: bound } : { host: bound.address, port: bound.port });
       });
     });
@@ -109,7 +109,7 @@ export class Acceptor {
         this.#wires.delete(wire);
         peer?.leave(wire);
         const who = peer === undefined ? String(socket.remoteAddress) : peer.id;
-        this.#parts.log.debug(`a connection from ${who} has ended: ${reason}`);
+        this.#parts.log.debug(`the connection from ${who} closed: ${reason}`);
       },
     });
     this.#wires.add(wire);
@@ -143,33 +143,34 @@ export class Acceptor {
   #answerProof(wire: Wire, message: Message, { caller = '', challenge }: Greeting): string | undefined {
     const { secret, self } = this.#parts;
     if (message.kind !== 'proof' || challenge === undefined || secret === undefined)
-      return `${self} wants a proof first`;
+      return `${self} expects a proof first`;
     const { challenge: callerChallenge, proof } = message;
     const encounter = { caller, called: self, calledChallenge: challenge, callerChallenge };
     if (!SharedSecret.isChallenge(callerChallenge) || !secret.isProof(proof, 'caller', encounter))
-      return `${self} has another secret, or is of another cluster`;
+      return `${self} has a different secret, or belongs to another cluster`;
     wire.send({ kind: 'proof', proof: secret.prove('called', encounter), challenge: callerChallenge });
     return undefined;
   }
 
   #refusal(message: Message): string | undefined {
     const { self } = this.#parts;
-    if (message.kind !== 'hello') return `${self} wants a greeting first`;
+    if (message.kind !== 'hello') return `${self} expects a greeting first`;
     if (message.protocol !== PROTOCOL)
       return `${self} speaks ${PROTOCOL}, not ${message.protocol.slice(0, 40)}`;
     if (message.to !== self) return `this is ${self}, not ${message.to.slice(0, 40)}`;
-    if (!this.#options.callers.has(message.from)) return `${message.from.slice(0, 40)} is no peer of ${self}`;
+    if (!this.#options.callers.has(message.from))
+      return `${message.from.slice(0, 40)} is not a peer of ${self}`;
     return undefined;
   }
 }
 
 function explain(address: PeerAddress, error: NodeJS.ErrnoException): Error {
   const advice: Readonly<Record<string, string>> = {
-    EADDRINUSE: 'another process listens there: end it, or choose another port',
-    EADDRNOTAVAIL: 'this machine has no such address: choose one of its own, or 0.0.0.0 for all of them',
-    EACCES: 'this user may not: choose a port from 1024 on',
-    ENOTFOUND: 'the name is not known: correct it, or give an IP address',
+    EADDRINUSE: 'the address is in use: stop the other process, or choose another port',
+    EADDRNOTAVAIL: 'this machine has no such address: choose one of its addresses, or 0.0.0.0 for all',
+    EACCES: 'permission denied: choose a port of 1024 or higher',
+    ENOTFOUND: 'unknown host name: correct it, or use an IP address',
   };
   const why = advice[error.code ?? ''] ?? error.message;
-  return new Error(`can't listen at ${showAddress(address)}: ${why}`, { cause: error });
+  return new Error(`can't listen on ${showAddress(address)}: ${why}`, { cause: error });
 }

@@ -81,7 +81,8 @@ function encodeArguments(target: CallTarget, args: unknown, limits: HostLimits):
   if (encoded.length + BYTES_PER_UNIT * names + ENVELOPE_BYTES > limits.maxFrameBytes) {
     throw refusal(
       target,
-      `the arguments take ${encoded.length} bytes; a message may take ${limits.maxFrameBytes}: send less at a time`,
+      `the arguments have ${encoded.length} bytes, but the message limit is ${limits.maxFrameBytes}: send ` +
+        'less at a time',
     );
   }
   return encoded;
@@ -115,7 +116,7 @@ class Call {
         if (this.#parts.life.isAlive) reject(error);
       };
       const cancel = (): void =>
-        fail(new RpcError('cancelled', `${method} to ${peer}: the caller's signal ended the call`));
+        fail(new RpcError('cancelled', `${method} to ${peer}: the caller cancelled the call`));
       const withdraw = link.submit({
         request: { scope, method, args },
         settle: (outcome) => {

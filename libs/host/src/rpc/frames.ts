@@ -66,7 +66,7 @@ export class FrameReader {
     let used = 0;
     while (filled < length) {
       const chunk = this.#chunks[used];
-      if (chunk === undefined) throw new RangeError('took more than has arrived');
+      if (chunk === undefined) throw new RangeError('read past the end of the received data');
       const part = chunk.subarray(0, length - filled);
       bytes.set(part, filled);
       filled += part.length;

@@ -34,7 +34,7 @@ export class InboundPeer {
     this.#wire = wire;
     this.#running.clear();
     if (this.#isCutOff) wire.mute();
-    earlier?.destroy('the caller has made another connection');
+    earlier?.destroy('the caller opened a new connection');
   }
 
   get isCutOff(): boolean {
@@ -73,7 +73,7 @@ export class InboundPeer {
       this.#running.delete(old);
     }
     if (this.#running.size >= limits.maxHandledPerPeer) {
-      const reason = `${self} is handling ${this.#running.size} calls of ${this.id} already`;
+      const reason = `${self} is already handling ${this.#running.size} calls from ${this.id}`;
       return this.#answer(wire, id, unavailable(reason));
     }
     this.#running.add(call);
@@ -91,14 +91,14 @@ export class InboundPeer {
     // The connection has ended, and with it the caller's hope.
     if (this.#wire !== wire) return;
     if (wire.backlogBytes > limits.maxQueuedBytes)
-      return log.warn(`${this.id} does not take its replies: dropped one`);
+      return log.warn(`${this.id} is not reading its replies: dropped one`);
     if (!outcome.ok) {
       const reason = outcome.reason.slice(0, MAX_REASON_CHARACTERS);
       return wire.send({ kind: 'failure', id, code: outcome.code, reason });
     }
     const bytes = frameBytes(outcome.result.length) + ENVELOPE_BYTES;
     if (bytes <= limits.maxFrameBytes) return wire.send({ kind: 'reply', id, result: outcome.result });
-    const reason = `the result takes ${outcome.result.length} bytes; a message may take ${limits.maxFrameBytes}`;
+    const reason = `the result has ${outcome.result.length} bytes, but the message limit is ${limits.maxFrameBytes}`;
     wire.send({ kind: 'failure', id, code: 'handler-failed', reason });
   }
 }

@@ -63,7 +63,7 @@ export function encodeMessage(message: Message): Uint8Array {
  */
 export function decodeMessage(content: Uint8Array): Message {
   const message = parse(decodeValue(content));
-  if (message === undefined) throw new FrameError('a frame holds no message of this protocol');
+  if (message === undefined) throw new FrameError('a frame is not a message of this protocol');
   return message;
 }
 
@@ -72,7 +72,7 @@ export function decodeValue(bytes: Uint8Array): Value {
   try {
     return decode(bytes);
   } catch (error) {
-    throw new FrameError('a frame holds no plain data', { cause: error });
+    throw new FrameError('a frame does not contain plain data', { cause: error });
   }
 }
 

@@ -110,10 +110,10 @@ export class PeerLink {
   #refusal({ request }: Exchange): string | undefined {
     const { maxCallsPerPeer, maxQueuedBytes } = this.#parts.limits;
     if (this.#waiting.size + this.#sent.size >= maxCallsPerPeer)
-      return `${maxCallsPerPeer} calls to ${this.#peer} are under way already`;
+      return `${maxCallsPerPeer} calls to ${this.#peer} are already in flight`;
     const queued = this.#waitingBytes + (this.#wire?.backlogBytes ?? 0);
     if (queued > 0 && queued + request.args.length > maxQueuedBytes)
-      return `${queued} bytes are waiting to be sent to ${this.#peer} already`;
+      return `${queued} bytes are already queued for ${this.#peer}`;
     return undefined;
   }
 
@@ -152,7 +152,7 @@ export class PeerLink {
     this.#encounter = undefined;
     this.#isTrusted = this.#parts.secret === undefined;
     socket.on('connect', () => {
-      if (isConnectedToItself(socket)) return wire.destroy('nobody listens there');
+      if (isConnectedToItself(socket)) return wire.destroy('connection refused');
       wire.send({ kind: 'hello', protocol: PROTOCOL, from: self, to: this.#peer });
     });
     this.#deadline = clock.after(limits.handshakeTimeoutMs, () =>
@@ -188,7 +188,7 @@ export class PeerLink {
     if (message.kind === 'proof') return this.#checkProof(wire, message.proof);
     if (message.kind !== 'welcome') return wire.destroy(`got a message "${message.kind}" before the welcome`);
     if (message.id !== this.#peer) return wire.destroy(`${message.id} answers at its address`);
-    if (!this.#isTrusted) return wire.destroy(`${this.#peer} has not shown that it knows the secret`);
+    if (!this.#isTrusted) return wire.destroy(`${this.#peer} has not proved that it knows the secret`);
     this.#deadline?.cancel();
     this.#isWelcome = true;
     this.#lastComplaint = '';
@@ -201,9 +201,9 @@ export class PeerLink {
 
   #answerChallenge(wire: Wire, calledChallenge: Uint8Array): void {
     const { secret, self } = this.#parts;
-    if (secret === undefined) return wire.destroy(`${this.#peer} wants a secret, and this node has none`);
+    if (secret === undefined) return wire.destroy(`${this.#peer} requires a secret, but this node has none`);
     if (!SharedSecret.isChallenge(calledChallenge) || this.#encounter !== undefined)
-      return wire.destroy('got a challenge that is none');
+      return wire.destroy('got an invalid challenge');
     const callerChallenge = drawChallenge();
     this.#encounter = { caller: self, called: this.#peer, calledChallenge, callerChallenge };
     wire.send({ kind: 'proof', proof: secret.prove('caller', this.#encounter), challenge: callerChallenge });
@@ -213,7 +213,7 @@ export class PeerLink {
     const { secret } = this.#parts;
     const encounter = this.#encounter;
     if (encounter === undefined || secret?.isProof(proof, 'called', encounter) !== true)
-      return wire.destroy(`${this.#peer} has another secret, or is of another cluster`);
+      return wire.destroy(`${this.#peer} has a different secret, or belongs to another cluster`);
     this.#isTrusted = true;
   }
 

@@ -19,7 +19,7 @@ export class Services {
 
   register(scope: string, service: object): void {
     if (typeof service !== 'object' || service === null)
-      throw new TypeError('serve() wants an object whose methods are the handlers');
+      throw new TypeError('serve() needs an object whose methods are the handlers');
     this.#services.set(scope, service);
   }
 

@@ -113,7 +113,7 @@ describe('a large value', () => {
     const path = join(directory, 'values-0');
     if (how === 'removed') rmSync(path);
     else truncateSync(path, 10);
-    await expect(open()).rejects.toThrow(/values-0 is corrupt: it does not hold the 5003 bytes/);
+    await expect(open()).rejects.toThrow(/values-0 is corrupt: the 5003 acknowledged bytes/);
     writeFileSync(path, LARGE);
     storage = await open();
   });

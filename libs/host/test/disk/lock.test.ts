@@ -25,9 +25,7 @@ describe('the lock of a directory', () => {
     const lock = await lockDirectory(directory);
     await expect(lockDirectory(directory)).rejects.toThrow(DiskError);
     await expect(lockDirectory(directory)).rejects.toThrow(
-      new RegExp(
-        `is in use by process ${process.pid}: end it first, or give each node a directory of its own`,
-      ),
+      new RegExp(`is in use by process ${process.pid}: stop it first, or give each node its own directory`),
     );
     await lock.release();
     await lockAndRelease(2);
@@ -95,7 +93,7 @@ describe('the lock of a directory', () => {
       const other = spawn('flock', [directory, 'cat'], { stdio: ['pipe', 'pipe', 'inherit'] });
       other.stdin.write('locked');
       await new Promise((resolve) => other.stdout.once('data', resolve));
-      await expect(lockDirectory(directory)).rejects.toThrow('in use by a process of another container');
+      await expect(lockDirectory(directory)).rejects.toThrow('in use by a process in another container');
       other.stdin.end();
       await new Promise((resolve) => other.on('exit', resolve));
       const lock = await lockDirectory(directory);

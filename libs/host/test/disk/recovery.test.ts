@@ -93,9 +93,9 @@ describe('a log of three groups', () => {
     const files = new MemoryFiles();
     files.setContent('disk.log', flipped(grown.log, header + 20));
     await expect(Storage.open(files, 'n1', OPTIONS)).rejects.toThrow(
-      /disk\.log is corrupt at byte \d+: a record does not match its checksum, and everything up to byte \d+ had been/,
+      /disk\.log is corrupt at byte \d+: a record does not match its checksum, although everything up to byte \d+/,
     );
-    await expect(Storage.open(files, 'n1', OPTIONS)).rejects.toThrow(/restore the directory from a copy/);
+    await expect(Storage.open(files, 'n1', OPTIONS)).rejects.toThrow(/Restore the directory from a copy/);
   });
 });
 

@@ -25,7 +25,7 @@ describe('a disk whose fsync fails', () => {
     await storage.write(set('a', 'confirmed'));
     files.failingSync = files.syncs + 1;
     await expect(storage.write(set('b', 'in doubt'))).rejects.toThrow('input/output error');
-    await expect(storage.write(set('c', 'too late'))).rejects.toThrow('until the node is started again');
+    await expect(storage.write(set('c', 'too late'))).rejects.toThrow('until the node restarts');
 
     const restarted = await Storage.open(files, 'n1', OPTIONS);
     const shown = restarted.contents.entries('', '');
@@ -54,7 +54,7 @@ describe('a disk', () => {
     await (await open()).close();
     const files = await openDirectory(directory);
     await expect(Storage.open(files, 'n2', OPTIONS)).rejects.toThrow(
-      /disk\.log belongs to n1, not to n2: give each node a directory of its own/,
+      /disk\.log belongs to n1, not to n2: give each node its own directory/,
     );
   });
 
@@ -144,9 +144,7 @@ describe('a disk that fails', () => {
     await storage.write(set('a', 1));
     files.failAt(what === 'writing' ? 1 : 2);
     await expect(storage.write(set('b', 2))).rejects.toThrow(DiskError);
-    await expect(storage.write(set('c', 3))).rejects.toThrow(
-      /until the node is started again.*no space left/,
-    );
+    await expect(storage.write(set('c', 3))).rejects.toThrow(/until the node restarts.*no space left/);
     const again = await Storage.open(files, 'n1', OPTIONS);
     expect(again.contents.read('', 'a')).toEqual(encode(1));
     expect(again.contents.read('', 'c')).toBeUndefined();

@@ -86,7 +86,7 @@ describe('calls between two nodes', () => {
     const self = host.peer<Service & { long(args: unknown): string }>('n1');
     await expect(self.echo('x'.repeat(1_000))).rejects.toMatchObject({
       code: 'invalid-argument',
-      message: 'echo: the arguments take 1003 bytes; a message may take 1000: send less at a time',
+      message: 'echo: the arguments have 1003 bytes, but the message limit is 1000: send less at a time',
     });
     await expect(self.long(1)).rejects.toMatchObject({ code: 'handler-failed' });
     for (let length = 850; length < 1_000; length++) {
@@ -102,7 +102,7 @@ describe('calls between two nodes', () => {
     const hanging = [1, 2].map((n) => self.hang(n, { timeoutMs: 50 }));
     let turns = 0;
     setImmediate(() => turns++);
-    await expect(self.echo(1)).rejects.toThrow('2 calls to n1 are under way already');
+    await expect(self.echo(1)).rejects.toThrow('2 calls to n1 are already in flight');
     expect(turns).toBe(1);
     expect(await Promise.all(hanging.map(codeOf))).toEqual(['unavailable', 'unavailable']);
     expect(await self.echo(1)).toBe(1);
@@ -114,7 +114,7 @@ describe('calls between two nodes', () => {
     const self = host.peer<Service>('n1');
     const large = 'x'.repeat(5_000);
     const [first, second] = [self.echo(large, LONG), self.echo(large, LONG)];
-    await expect(second).rejects.toThrow(/bytes are waiting to be sent to n1 already/);
+    await expect(second).rejects.toThrow(/bytes are already queued for n1/);
     expect(await first).toBe(large);
   });
 
@@ -147,7 +147,14 @@ describe('calls between two nodes', () => {
     );
     expect(
       messages.map((message) => message.replace('fail to n1: fail of the node itself on n1 threw ', '')),
-    ).toEqual(['TypeError: no such thing', 'a text', 'undefined', 'null', 'an object that is no Error', '5']);
+    ).toEqual([
+      'TypeError: no such thing',
+      'a text',
+      'undefined',
+      'null',
+      'an object that is not an Error',
+      '5',
+    ]);
     expect(nodes.log.messages.filter((message) => message === 'the handler fail threw')).toHaveLength(6);
   });
 });

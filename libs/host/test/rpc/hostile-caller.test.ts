@@ -67,10 +67,10 @@ describe('a node that anybody can connect to', () => {
       heard.map((message) => Object.values(message)),
     );
     expect(reasons).toEqual([
-      [['refused', 'n7 is no peer of n1']],
+      [['refused', 'n7 is not a peer of n1']],
       [['refused', 'this is n1, not n3']],
       [['refused', 'n1 speaks lockstep-rpc/1, not lockstep-rpc/0']],
-      [['refused', 'n1 wants a greeting first']],
+      [['refused', 'n1 expects a greeting first']],
     ]);
   });
 
@@ -151,7 +151,7 @@ describe('a node that anybody can connect to', () => {
       kind: 'failure',
       id: 3,
       code: 'unavailable',
-      reason: 'n1 is handling 2 calls of n2 already',
+      reason: 'n1 is already handling 2 calls from n2',
     });
   });
 
@@ -186,7 +186,7 @@ describe('a node that anybody can connect to', () => {
     for (let id = 0; id < 60; id++)
       caller.say({ kind: 'request', id, scope: '', method: 'big', args: encode(0) });
     await until(() => handled === 60);
-    await until(() => nodes.log.messages.includes('n2 does not take its replies: dropped one'));
+    await until(() => nodes.log.messages.includes('n2 is not reading its replies: dropped one'));
     caller.socket.resume();
     caller.say({ kind: 'ping' });
     await until(() => caller.kinds().includes('pong'));

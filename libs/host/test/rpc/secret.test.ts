@@ -43,9 +43,9 @@ it('nodes that know the same secret talk', async () => {
 });
 
 it.each([
-  [{ secret: 'one' }, { secret: 'two' }, 'refused: n1 has another secret, or is of another cluster'],
-  [{ secret: 'one' }, {}, 'n1 wants a secret, and this node has none'],
-  [{}, { secret: 'one' }, 'n1 has not shown that it knows the secret'],
+  [{ secret: 'one' }, { secret: 'two' }, 'refused: n1 has a different secret, or belongs to another cluster'],
+  [{ secret: 'one' }, {}, 'n1 requires a secret, but this node has none'],
+  [{}, { secret: 'one' }, 'n1 has not proved that it knows the secret'],
 ])('nodes with %j and %j do not', async (of1, of2, reason) => {
   expect(await callWith(of1, of2)).toContain(reason);
 });
@@ -64,9 +64,9 @@ it('a caller that sends back a proof, or no proof, is refused', async () => {
   await until(() => mirror.isClosed && rude.isClosed);
   expect(mirror.heard.at(-1)).toEqual({
     kind: 'refused',
-    reason: 'n1 has another secret, or is of another cluster',
+    reason: 'n1 has a different secret, or belongs to another cluster',
   });
-  expect(rude.heard.at(-1)).toEqual({ kind: 'refused', reason: 'n1 wants a proof first' });
+  expect(rude.heard.at(-1)).toEqual({ kind: 'refused', reason: 'n1 expects a proof first' });
 });
 
 it('a proof is good for one connection', async () => {

@@ -126,7 +126,7 @@ function drawBar({ operation: { client, call, ret }, text, key, isCore, effect }
     `client ${client} · from ${call}${ret === undefined ? ', never returned' : ` to ${ret}`}`,
     effect === undefined
       ? 'no linearization point in the explained prefix'
-      : `takes effect at ${effect.at}, as number ${effect.place} of its key`,
+      : `takes effect at ${effect.at}, at position ${effect.place} for its key`,
     ...(isCore ? ['part of the contradiction'] : []),
   ];
   const kind = `${isCore ? 'core' : ''} ${ret === undefined ? 'open' : ''}`.trim();

@@ -78,13 +78,13 @@ function noteFor(total: number, drawn: number, explanation: Explanation | undefi
   const parts: string[] = [];
   if (explanation !== undefined) {
     const which = explanation.isEarliest
-      ? 'The longest linearizable prefix holds'
-      : 'A linearizable prefix holds';
+      ? 'The longest linearizable prefix has'
+      : 'A linearizable prefix has';
     parts.push(`${which} ${explanation.prefixLength} of ${total} operations.`);
     if (!explanation.hasConflict && !explanation.isMinimal)
-      parts.push('A limit kept the contradiction from being reduced any further.');
+      parts.push('The search hit a limit, so some of these operations may be unnecessary.');
   }
-  if (drawn < total) parts.push(`${drawn} of ${total} operations are drawn.`);
+  if (drawn < total) parts.push(`Showing ${drawn} of ${total} operations.`);
   return parts.join(' ');
 }
 

@@ -67,17 +67,19 @@ describe('the judge of linearizability', () => {
       property: 'linearizability',
       message:
         'The 5 operations on "x" are not linearizable: read(x) = 1 by client c3 (12.0 to 13.5 ms), but ' +
-        'write(x, 2) by client c1 (6.0 to 7.5 ms) had returned before it began, and write(x, 1) by client c1 ' +
-        '(0.0 to 1.5 ms) had returned before write(x, 2) by client c1 began; ' +
-        'no other operation can make up for that. All of that is from 0.0 to 13.5 ms.',
+        'write(x, 2) by client c1 (6.0 to 7.5 ms) had returned before it started, and write(x, 1) by client c1 ' +
+        '(0.0 to 1.5 ms) had returned before write(x, 2) by client c1 started; ' +
+        'no other operation can explain this. This all happened between 0.0 and 13.5 ms.',
     });
   });
 
   test('says of a long history where its longest linearizable prefix ends', () => {
     const history = [...writesAndReads(range(150)), ...staleRead(3), ...writesAndReads([500, 501])];
     expect(judged(history)?.message).toBe(
-      'The 305 operations on "x" are not linearizable: the first 300 to return can be put in order, but no order is ' +
-        'left when read(x) = 3 by client c3 (900.0 to 901.5 ms) returns. The last change to return before it began ' +
+      'The 305 operations on "x" are not linearizable: the first 300 operations to return ' +
+        'are linearizable, but no valid ' +
+        'order remains once read(x) = 3 by client c3 (900.0 to 901.5 ms) returns. The ' +
+        'last write that returned before it started ' +
         'was write(x, 149) by client c1 (894.0 to 895.5 ms).',
     );
   });
@@ -86,7 +88,7 @@ describe('the judge of linearizability', () => {
     const pending = call('c4', { op: 'write', key: 'x', value: 900 });
     const history = [pending.called, ...writesAndReads(range(150)), ...staleRead(3)];
     expect(judged(history)?.message).toContain(
-      'Changes under way while it ran: write(x, 900) by client c4 (from 0.0 ms, no answer).',
+      'Concurrent writes: write(x, 900) by client c4 (from 0.0 ms, no reply).',
     );
   });
 });

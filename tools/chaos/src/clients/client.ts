@@ -93,6 +93,6 @@ async function ask(redis: Redis, input: KvInput): Promise<string | boolean> {
     case 'append':
       return (await redis.append(input.key, input.value)) > 0;
     case 'cas':
-      throw new Error('Redis has no command that compares and sets');
+      throw new Error('Redis has no compare-and-set command');
   }
 }

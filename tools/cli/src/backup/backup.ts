@@ -23,7 +23,8 @@ export async function backup(io: Io, file: string, options: BackupOptions): Prom
   const { kind, groups } = await refusing(takeBackup({ host, port, ...readPassword(options) }, file));
   const bytes = groups.reduce((sum, part) => sum + part.bytes, 0);
   io.out(
-    `${shortPath(file)} has all that ${host}:${port} had confirmed (${kind.system}, ${describeSize(bytes)})`,
+    `${shortPath(file)} has every write that ${host}:${port} had acknowledged (${kind.system}, ` +
+      `${describeSize(bytes)})`,
   );
   return EXIT.ok;
 }
@@ -36,9 +37,9 @@ export async function restore(io: Io, file: string, options: RestoreOptions): Pr
   const data = options.data ?? `.lockstep/run/${system}`;
   await refusing(restoreBackup(file, data));
   const { bold } = io.colors;
-  io.out(said(io, `${shortPath(data)} begins with the backup of ${header.taken}`));
+  io.out(said(io, `restored ${shortPath(data)} from the backup taken at ${header.taken}`));
   const start = bold(`lockstep run ${system} --data ${shortPath(data)}`);
-  io.out(said(io, `${start} starts it; add all other options as before`));
+  io.out(said(io, `start it with ${start}, plus the options that you used before`));
   return EXIT.ok;
 }
 

@@ -10,22 +10,20 @@ export function addBackup(program: Command, io: Io, settle: Settle): void {
   program
     .command('backup')
     .description(
-      'Write all data of a cluster that "lockstep run" runs into one file: as it was at one moment, with a checksum.',
+      'Back up a running cluster to one file. The backup is a consistent snapshot with a checksum.',
     )
-    .argument('<file>', 'the backup; one that is there is replaced once the new one is whole')
+    .argument('<file>', 'the backup file; an existing file is replaced only once the new one is complete')
     .addOption(new Option('--port <port>', "the cluster's port").default(6379).argParser(parsePort))
     .option('--host <address>', "the cluster's address", '127.0.0.1')
-    .option('--password-file <file>', "the cluster's password, in the first line of this file")
+    .option('--password-file <file>', "read the cluster's password from the first line of this file")
     .action(async (file: string, options: BackupOptions) => {
       const { backup } = await import('./backup.ts');
       settle(await backup(io, file, options));
     });
   program
     .command('restore')
-    .description(
-      'Prepare a new folder from a backup; the cluster that "lockstep run" starts there begins with it.',
-    )
-    .argument('<file>', 'a backup of "lockstep backup"')
+    .description('Restore a backup into a new folder. Then start the cluster there with "lockstep run".')
+    .argument('<file>', 'a file written by "lockstep backup"')
     .option('--data <folder>', "the new cluster's folder (default: .lockstep/run/LAB)")
     .action(async (file: string, options: RestoreOptions) => {
       const { restore } = await import('./backup.ts');
@@ -34,13 +32,13 @@ export function addBackup(program: Command, io: Io, settle: Settle): void {
   program
     .command('standby')
     .description(
-      'Follow a cluster that "lockstep run" runs, until Ctrl-C: a folder gets all that is confirmed there. ' +
-        'The cluster that "lockstep run" starts in that folder takes over.',
+      'Keep a folder in sync with a running cluster until you press Ctrl-C. To take over, use "lockstep ' +
+        'run" on that folder.',
     )
     .addOption(new Option('--port <port>', "the cluster's port").default(6379).argParser(parsePort))
     .option('--host <address>', "the cluster's address", '127.0.0.1')
-    .option('--password-file <file>', "the cluster's password, in the first line of this file")
-    .option('--data <folder>', 'the folder that follows', '.lockstep/standby')
+    .option('--password-file <file>', "read the cluster's password from the first line of this file")
+    .option('--data <folder>', "the standby's folder", '.lockstep/standby')
     .action(async (options: BackupOptions & Required<RestoreOptions>) => {
       const { standby } = await import('./standby.ts');
       settle(await standby(io, options));

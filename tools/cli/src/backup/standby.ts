@@ -30,14 +30,14 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
           system = kind.system;
           tell(true, `${folder} follows ${where}  ${dim('Ctrl-C stops')}`);
         },
-        lost: (reason) => tell(false, `${where} does not answer, and is asked again: ${reason}`),
+        lost: (reason) => tell(false, `${where} is not responding, retrying: ${reason}`),
       }),
     );
   } catch (error) {
     if (error instanceof ClusterRefused) throw new UsageError(error.message);
     throw error;
   }
-  if (system === undefined) io.out(said(io, 'stopped; nothing was there to be followed'));
-  else io.out(said(io, `stopped; ${bold(`lockstep run ${system} --data ${folder}`)} takes over`));
+  if (system === undefined) io.out(said(io, 'stopped; no data was received'));
+  else io.out(said(io, `stopped; to take over, run ${bold(`lockstep run ${system} --data ${folder}`)}`));
   return EXIT.ok;
 }

@@ -72,14 +72,14 @@ async function judge(
   isInterrupted: boolean,
 ): Promise<number> {
   if (operations === 0) {
-    if (stuck === undefined) io.err(said(io, 'chaos: no operation was answered.'));
-    else io.err(said(io, `chaos: no operation was answered: ${stuck}.`));
+    if (stuck === undefined) io.err(said(io, 'chaos: no operation got a reply.'));
+    else io.err(said(io, `chaos: no operation got a reply: ${stuck}.`));
     return stuck === undefined ? EXIT.unknown : EXIT.failed;
   }
   const html = join(folder, 'picture.html');
   const status = await checkHistory(io, shortPath(history), { model: 'kv', html, drawsViolationsOnly: true });
   if (stuck !== undefined)
-    io.err(said(io, `chaos: the store did not recover when all faults were over: ${stuck}.`));
+    io.err(said(io, `chaos: the store did not recover after the faults ended: ${stuck}.`));
   if (status !== EXIT.ok) return status;
   if (stuck !== undefined) return EXIT.failed;
   return isInterrupted ? EXIT.interrupted : EXIT.ok;
@@ -90,7 +90,7 @@ function faultsOf({ faults }: ChaosCommandOptions): readonly FaultKind[] {
   return wordsOf(faults).map((name) => {
     const kind = FAULT_KINDS.find((each) => each === name);
     if (kind === undefined)
-      throw new UsageError(`There are no faults "${name}": choose from ${FAULT_KINDS.join(', ')}.`);
+      throw new UsageError(`Unknown fault "${name}": choose from ${FAULT_KINDS.join(', ')}.`);
     return kind;
   });
 }
@@ -99,12 +99,13 @@ async function targetOf(labId: string, options: ChaosCommandOptions): Promise<Ch
   const labs = await engine.discoverLabs();
   const lab = findLab(labs, labId);
   if (lab.id !== 'kv' && lab.id !== 'shardkv')
-    throw new UsageError(`There is no chaos for ${lab.title}: choose kv or shardkv.`);
+    throw new UsageError(`chaos doesn't support ${lab.title}: choose kv or shardkv.`);
   if (options.redis !== undefined)
     return { redis: { ...addressOf(options.redis), ...readPassword(options) } };
   const loaded = await loadImplementation(labs, lab, options);
   const { servers, reads, groups = DEFAULT_GROUPS } = options;
-  if (lab.id === 'kv' && options.groups !== undefined) throw new UsageError('--groups is for shardkv.');
+  if (lab.id === 'kv' && options.groups !== undefined)
+    throw new UsageError('--groups applies only to shardkv.');
   const size = lab.id === 'kv' ? {} : { groups };
   return { system: lab.id, servers, ...size, code: codeOf(lab.id, loaded), reads };
 }
@@ -112,7 +113,7 @@ async function targetOf(labId: string, options: ChaosCommandOptions): Promise<Ch
 function addressOf(text: string): RedisAddress {
   const [, host = '', port = ''] = /^(.+):(\d{1,5})$/.exec(text) ?? [];
   if (host === '' || Number(port) < 1 || Number(port) > 65_535)
-    throw new UsageError(`--redis ${text} is no address: write it as 127.0.0.1:6379.`);
+    throw new UsageError(`--redis ${text} is not an address: use the form 127.0.0.1:6379.`);
   return { host: host.replace(/^\[(.*)\]$/, '$1'), port: Number(port) };
 }
 
@@ -133,7 +134,7 @@ class ChaosView {
 
   answered(operations: number): void {
     this.#operations = operations;
-    if (this.#io.isLive) this.#show('all is read again');
+    if (this.#io.isLive) this.#show('reading all keys again');
   }
 
   /** How many faults there were of each kind. */

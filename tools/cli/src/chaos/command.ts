@@ -10,29 +10,26 @@ export function addChaos(program: Command, io: Io, settle: Settle): void {
   program
     .command('chaos')
     .description(
-      'Run a key/value store for real, kill, stop and cut off its servers while clients use it, and decide whether ' +
-        'what they saw is linearizable.',
+      'Run a key/value store under load while killing, pausing and partitioning its servers. Then check ' +
+        'that the history is linearizable.',
     )
-    .argument('<lab>', 'whose system to run: kv or shardkv')
+    .argument('<lab>', 'the system to run: kv or shardkv')
     .addOption(new Option('--seconds <n>', 'how long').default(60).argParser(parseCount))
     .addOption(new Option('--servers <n>', 'how many servers').default(3).argParser(parseCount))
-    .addOption(new Option('--groups <n>', 'groups of shardkv (default: 2)').argParser(parseCount))
+    .addOption(new Option('--groups <n>', 'number of shardkv groups (default: 2)').argParser(parseCount))
     .option('--impl <folder>', 'your implementation (default: the reference)')
     .option('--with <layer=folder>', 'the layer below from this folder, e.g. raft=work/raft', collect)
-    .option('--patch <bug.json>', 'the reference with this bug')
+    .option('--patch <bug.json>', 'apply this bug to the reference')
     .addOption(
-      new Option('--reads <how>', 'how servers answer gets')
+      new Option('--reads <how>', 'how servers handle reads')
         .choices(['log', 'index', 'lease'])
         .default('log'),
     )
     .option('--faults <kinds>', 'kill, pause, partition, disk, lying-disk (default: all but the last)')
-    .option('--seed <n>', 'chooses the faults; the machine chooses the rest (default: a new one)')
-    .option(
-      '--redis <host:port>',
-      'a server of your own that speaks the Redis protocol; no faults are caused',
-    )
-    .option('--password-file <file>', 'the password of that server is in the first line of this file')
-    .option('--out <folder>', 'the history, the faults and the picture (default: .lockstep/chaos)')
+    .option('--seed <n>', 'the seed for the order of faults; timing still varies (default: random)')
+    .option('--redis <host:port>', 'test your own Redis-compatible server, without injecting faults')
+    .option('--password-file <file>', "read that server's password from the first line of this file")
+    .option('--out <folder>', 'folder for the history, faults and picture (default: .lockstep/chaos)')
     .action(async (lab: string, options: ChaosCommandOptions) => {
       const { chaos } = await import('./chaos.ts');
       settle(await chaos(io, lab, options));

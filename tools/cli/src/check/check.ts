@@ -49,12 +49,11 @@ export async function checkHistory(io: Io, file: string, options: CheckOptions):
     throw new UsageError(`There is no model ${options.model}: choose from ${modelNames.join(', ')}.`);
   const { reader, history } = await readHistory(file, format);
   const skipped = reader.skippedFields.map((name) => JSON.stringify(name)).join(', ');
-  if (skipped !== '')
-    io.err(visibleText(said(io, `${file}: fields that no history needs were skipped: ${skipped}`)));
+  if (skipped !== '') io.err(visibleText(said(io, `${file}: skipped unknown fields: ${skipped}`)));
   if (history.length === 0) {
     throw reader.failed > 0
-      ? new UsageError(`${file} holds no operations but failed ones: there is nothing to check.`)
-      : new UsageError(`${file} holds no operations: there is nothing to check.`);
+      ? new UsageError(`${file} has only failed operations, so there is nothing to check.`)
+      : new UsageError(`${file} has no operations, so there is nothing to check.`);
   }
   const began = performance.now();
   const time =
@@ -190,11 +189,11 @@ function show(io: Io, found: Found, options: CheckOptions): void {
   io.out(`${bold(paint(verdict.verdict))}  ${file}: ${size}`);
   if (verdict.verdict === 'unknown') {
     const limit = verdict.reached === 'configurations' ? 'memory' : verdict.reached;
-    io.out(said(io, `The limit of ${limit} was reached after ${verdict.steps} steps; that is no pass.`));
+    io.out(said(io, `The check hit its ${limit} limit after ${verdict.steps} steps. This is not a pass.`));
   }
   if (verdict.verdict === 'violated' && explanation === undefined)
     io.out(
-      said(io, `The operations on ${visibleText(JSON.stringify(verdict.partition))} cannot be explained.`),
+      said(io, `The operations on ${visibleText(JSON.stringify(verdict.partition))} are not linearizable.`),
     );
   if (explanation !== undefined) {
     io.out(visibleText(said(io, explanation.phrase)));
@@ -207,12 +206,10 @@ function show(io: Io, found: Found, options: CheckOptions): void {
       io.out(`  ${visibleText(describeOperation(model, operation))}  ${dim(who)}`);
     }
     if (!isMinimal(explanation))
-      io.out(dim(said(io, 'A limit kept this contradiction from being reduced any further.')));
+      io.out(dim(said(io, 'The search hit a limit, so some of these operations may be unnecessary.')));
     const { prefixLength } = explanation;
-    io.out(
-      said(io, `The longest linearizable prefix holds ${prefixLength} of ${history.length} operations.`),
-    );
+    io.out(said(io, `The longest linearizable prefix has ${prefixLength} of ${history.length} operations.`));
   }
   const picture = pictureFor(options, verdict);
-  if (picture !== undefined) io.out(said(io, `Drawn in ${picture}`));
+  if (picture !== undefined) io.out(said(io, `Picture: ${picture}`));
 }

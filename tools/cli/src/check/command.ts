@@ -7,11 +7,15 @@ import type { CheckOptions } from './check.ts';
 export function addCheck(program: Command, io: Io, settle: (status: number) => void): void {
   program
     .command('check')
-    .description('Check a recorded history: is it linearizable?')
-    .argument('<history.jsonl>', 'one JSON object a line, see docs/histories.md; - for the standard input')
-    .addOption(new Option('--model <name>', 'what the history is of, see docs/histories.md').default('kv'))
-    .option('--limit-ms <n>', 'give up after this time: the outcome is then unknown', parseCount)
-    .option('--html <file>', 'draw the history, as one HTML file')
+    .description('Check whether a recorded history is linearizable.')
+    .argument('<history.jsonl>', 'one JSON object per line (see docs/histories.md), or - for standard input')
+    .addOption(
+      new Option('--model <name>', 'the data type that the history uses; see docs/histories.md').default(
+        'kv',
+      ),
+    )
+    .option('--limit-ms <n>', 'give up after this many milliseconds and report "unknown"', parseCount)
+    .option('--html <file>', 'draw the history in a self-contained HTML file')
     .option('--json', 'print JSON (lockstep-check/1, see docs/histories.md)')
     .action(async (file: string, options: CheckOptions) => {
       const { checkHistory } = await import('./check.ts');

@@ -8,7 +8,7 @@ type Settle = (status: number) => void;
 
 /** Adds `lockstep mr`, which runs MapReduce jobs on processes of this machine. */
 export function addMr(program: Command, io: Io, settle: Settle): void {
-  const mr = program.command('mr').description('Run MapReduce jobs for real, on processes of this machine.');
+  const mr = program.command('mr').description('Run MapReduce jobs as real processes on this machine.');
   mr.hook('preAction', async () => {
     const { demandJobs } = await import('./demand-jobs.ts');
     demandJobs();
@@ -26,29 +26,32 @@ export function addMr(program: Command, io: Io, settle: Settle): void {
 function addRun(mr: Command, io: Io, settle: Settle): void {
   mr.command('run')
     .description(
-      'Run a job: a coordinator and workers, each a process. The same command again finishes what was interrupted.',
+      'Run a job with a coordinator and worker processes. Repeat the command to resume an interrupted job.',
     )
-    .argument('<app>', 'an application: a name of `mr apps`, or a TypeScript file that exports `app`')
-    .argument('<input...>', 'text files, also compressed with gzip, or folders of them')
-    .requiredOption('--out <folder>', 'where the outputs go: part-00000 and so on')
-    .addOption(new Option('--workers <n>', 'worker processes (default: one a core)').argParser(parseCount))
-    .addOption(new Option('--reduce <r>', 'reduce tasks, and so outputs').default(4).argParser(parseCount))
+    .argument('<app>', 'a name from `mr apps`, or a TypeScript file that exports `app`')
+    .argument('<input...>', 'text files (plain or gzip), or folders of them')
+    .requiredOption('--out <folder>', 'folder for the output files (part-00000 and so on)')
+    .addOption(new Option('--workers <n>', 'worker processes (default: one per core)').argParser(parseCount))
+    .addOption(
+      new Option('--reduce <r>', 'number of reduce tasks and output files').default(4).argParser(parseCount),
+    )
+    .option('--split <bytes>', 'input size per map task, e.g. 16MB (default: 32 MiB)', parseBytes)
     .option(
-      '--split <bytes>',
-      'how much of an input one map task covers, e.g. 16MB (default: 32 MiB)',
-      parseBytes,
+      '--encoding <name>',
+      'encoding of non-Unicode inputs, e.g. windows-1252; utf-8 tolerates invalid bytes',
+      parseEncoding,
     )
-    .option('--encoding <name>', 'what inputs are in that are not Unicode, e.g. windows-1252', parseEncoding)
     .addOption(
       new Option('--impl <folder>', 'your coordinator and workers (default: the reference)').conflicts(
         'sequential',
       ),
     )
-    .option('--set <name=value>', 'an option of the application; may be repeated', collect)
+    .option('--set <name=value>', 'set an application option (repeatable)', collect)
     .addOption(
-      new Option('--sequential', 'one process, and one task after the other: the reference answer').conflicts(
-        'workers',
-      ),
+      new Option(
+        '--sequential',
+        'run the tasks one by one in a single process, to get the expected output',
+      ).conflicts('workers'),
     )
     .option('--json', 'print the outcome as JSON (lockstep-mr-run/1)')
     .action(async (app: string, inputs: string[], options: MrRunOptions) => {
@@ -59,11 +62,11 @@ function addRun(mr: Command, io: Io, settle: Settle): void {
 
 function addInput(mr: Command, io: Io, settle: Settle): void {
   mr.command('input')
-    .description('Generate text to run jobs on; the same seed gives the same bytes.')
-    .argument('<folder>', 'where text-00.txt and so on go')
+    .description('Generate input text for jobs. The same seed always gives the same text.')
+    .argument('<folder>', 'folder for the files (text-00.txt and so on)')
     .option('--seed <seed>', 'any text', '1')
-    .addOption(new Option('--files <n>', 'how many files').default(8).argParser(parseCount))
-    .addOption(new Option('--bytes <n>', 'how much in all').default(30_000_000, '30MB').argParser(parseBytes))
+    .addOption(new Option('--files <n>', 'number of files').default(8).argParser(parseCount))
+    .addOption(new Option('--bytes <n>', 'total size').default(30_000_000, '30MB').argParser(parseBytes))
     .addOption(new Option('--words <n>', 'distinct words').default(20_000).argParser(parseCount))
     .action(async (folder: string, options: MrInputOptions) => {
       const { mrInput } = await import('./input.ts');

@@ -11,6 +11,7 @@ import { UsageError } from '../shared/exit.ts';
 export function demandJobs(root: string = REPO_ROOT): void {
   if (existsSync(join(root, 'tools/mr'))) return;
   throw new UsageError(
-    'Jobs run on our own MapReduce, which is not in this edition of Lockstep: the lab is still to be written.',
+    "This command needs the reference MapReduce, which isn't included in this edition of Lockstep " +
+      'because writing it is a lab.',
   );
 }

@@ -65,7 +65,7 @@ export class MrProgress {
       return;
     this.#hasSaidAlone = true;
     this.line(
-      said(this.#io, 'no worker has answered for 10 s: is there an endless loop in the application?'),
+      said(this.#io, 'no worker has responded for 10 s: does the application have an infinite loop?'),
     );
   }
 

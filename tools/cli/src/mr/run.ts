@@ -61,7 +61,7 @@ export async function mrRun(
           started: (found, committed) => {
             if (found === 'unfinished')
               progress.line(
-                said(io, `goes on in ${options.out}: ${committed} of ${options.reduce} outputs are there`),
+                said(io, `resuming in ${options.out}: ${committed} of ${options.reduce} outputs are done`),
               );
           },
           verifying: () =>
@@ -69,7 +69,7 @@ export async function mrRun(
               said(io, 'another version wrote these outputs; running the job again to check them'),
             ),
           progress: (news) => progress.show(news),
-          died: (id, ending) => progress.line(said(io, `${id} is started again: ${describeEnding(ending)}`)),
+          died: (id, ending) => progress.line(said(io, `restarting ${id}: ${describeEnding(ending)}`)),
         },
       }),
     );
@@ -88,7 +88,8 @@ function parseSettings(texts: readonly string[]): Record<string, string> {
   return Object.fromEntries(
     texts.map((text) => {
       const [name = '', value] = text.split(/=(.*)/s, 2);
-      if (name === '' || value === undefined) throw new UsageError(`--set ${text} must be --set name=value.`);
+      if (name === '' || value === undefined)
+        throw new UsageError(`--set ${text} must have the form --set name=value.`);
       return [name, value];
     }),
   );
@@ -106,7 +107,7 @@ function report(io: Io, outcome: JobOutcome, options: MrRunOptions, ms: number):
   const some = `${outcome.committed} of ${reduce} outputs`;
   switch (outcome.end) {
     case 'finished-before':
-      say(green, 'finished before', `all ${reduce} outputs are in ${out}; nothing had to be done`);
+      say(green, 'finished before', `all ${reduce} outputs are already in ${out}; nothing to do`);
       break;
     case 'succeeded': {
       const bytes = outcome.progress?.inputBytes.total ?? 0;
@@ -115,24 +116,18 @@ function report(io: Io, outcome: JobOutcome, options: MrRunOptions, ms: number):
       break;
     }
     case 'failed':
-      say(red, 'failed', outcome.failure ?? 'for no known reason');
+      say(red, 'failed', outcome.failure ?? 'reason unknown');
       break;
     case 'interrupted':
-      say(
-        yellow,
-        'interrupted',
-        `${some} are in ${out}, each of them whole; the same command goes on from there`,
-      );
+      say(yellow, 'interrupted', `${some} in ${out} are complete; run the same command to resume`);
   }
   const { counters = {}, skipped = 0, map, reduce: reducing } = outcome.progress ?? {};
   for (const [name, value] of Object.entries(counters)) io.out(dim(`  ${name}: ${value}`));
-  if (skipped > 0) io.out(dim(`  ${said(io, `left out: ${skipped}`)}`));
+  if (skipped > 0) io.out(dim(`  ${said(io, `skipped: ${skipped}`)}`));
   const again = (map?.attempts ?? 0) - (map?.total ?? 0) + (reducing?.attempts ?? 0) - (reducing?.total ?? 0);
   const backups = (map?.backups ?? 0) + (reducing?.backups ?? 0);
   if (outcome.end === 'succeeded' && again > 0)
     io.out(
-      dim(
-        `  ${said(io, `tasks executed more than once: ${again}, of them as backups of slow ones: ${backups}`)}`,
-      ),
+      dim(`  ${said(io, `tasks executed more than once: ${again}, including backup tasks: ${backups}`)}`),
     );
 }

@@ -52,7 +52,7 @@ export class ClusterView implements ClusterEvents {
 
   leader(group: string, leader: Leader | undefined): void {
     this.#leaders.set(group, leader);
-    if (leader === undefined) return this.#say(`no server leads ${group}`);
+    if (leader === undefined) return this.#say(`no leader for ${group}`);
     const pid = this.#pids.get(leader.id);
     const { id, term } = leader;
     if (pid === undefined) this.#say(`${id} leads ${group} in term ${term} (on another machine)`);
@@ -68,11 +68,11 @@ export class ClusterView implements ClusterEvents {
   }
 
   died(id: string, ending: Ending): void {
-    this.#say(`${id} is gone, and is started again: ${describeEnding(ending)}`);
+    this.#say(`${id} stopped and will be restarted: ${describeEnding(ending)}`);
   }
 
   diskLost(id: string): void {
-    this.#say(`the disk of ${id} is gone: it begins with an empty one after an election`);
+    this.#say(`${id} has lost its disk; it will rejoin with an empty one after an election`);
   }
 
   end(): void {

@@ -11,7 +11,8 @@ export function readFirstLine(what: string, file: string): string {
     throw new UsageError(`The ${what} can't be read from ${file}: ${why}.`);
   }
   const [line = ''] = text.split(/\r?\n/, 1);
-  if (line === '') throw new UsageError(`The first line of ${file} is empty: it has to be the ${what}.`);
+  if (line === '')
+    throw new UsageError(`The first line of ${file} is empty, but it must contain the ${what}.`);
   return line;
 }
 

@@ -48,10 +48,10 @@ export async function run(io: Io, labId: string, options: RunOptions): Promise<n
   const system = Object.hasOwn(SYSTEMS, id) ? SYSTEMS[id] : undefined;
   if (system === undefined)
     throw new UsageError(
-      `${lab.title} does not run as a cluster: choose ${Object.keys(SYSTEMS).join(', ')}.`,
+      `${lab.title} can't run as a cluster: choose one of ${Object.keys(SYSTEMS).join(', ')}.`,
     );
   if (system !== 'shardkv' && options.groups !== undefined)
-    throw new UsageError(`--groups is for shardkv: the servers of ${id} are one group.`);
+    throw new UsageError(`--groups applies only to shardkv: ${id} has a single group.`);
   const loaded = await loadImplementation(labs, lab, options);
   const machines = readMachines(options);
   const data = options.data ?? `.lockstep/run/${machines === undefined ? id : `${id}-${machines.node}`}`;
@@ -71,10 +71,10 @@ export async function run(io: Io, labId: string, options: RunOptions): Promise<n
     const outcome = await interruptible((signal) => runCluster({ ...cluster, signal, events: view }));
     view.end();
     if (outcome.end === 'failed') {
-      io.err(`run: ${said(io, `${outcome.id} can't be kept running: ${describeEnding(outcome.ending)}`)}`);
+      io.err(`run: ${said(io, `${outcome.id} keeps crashing: ${describeEnding(outcome.ending)}`)}`);
       return EXIT.failed;
     }
-    io.out(said(io, `stopped; the same command continues with the data in ${shortPath(data)}`));
+    io.out(said(io, `stopped; run the same command to continue with the data in ${shortPath(data)}`));
     return EXIT.ok;
   } catch (error) {
     if (error instanceof ClusterRefused) throw new UsageError(error.message);
@@ -87,13 +87,15 @@ export async function run(io: Io, labId: string, options: RunOptions): Promise<n
 /** The node that this command is, if it is one of several. */
 function readMachines({ node, peers, secretFile, servers }: RunOptions): Machines | undefined {
   if (node === undefined && peers === undefined) {
-    if (secretFile !== undefined)
-      throw new UsageError('--secret-file is for nodes: use it with --node and --peers.');
+    if (secretFile !== undefined) throw new UsageError('--secret-file requires --node and --peers.');
     return undefined;
   }
   if (node === undefined || peers === undefined)
-    throw new UsageError('--node and --peers go together: --peers names all nodes, and --node this one.');
-  if (servers !== undefined) throw new UsageError('--servers is what --peers says already: leave it out.');
+    throw new UsageError(
+      'Use --node and --peers together: --peers lists all nodes, and --node names this one.',
+    );
+  if (servers !== undefined)
+    throw new UsageError('Leave out --servers: --peers already sets the number of servers.');
   const secret = secretFile === undefined ? {} : { secret: readFirstLine('secret', secretFile) };
   return { node, peers, ...secret };
 }

@@ -40,7 +40,9 @@ export function backupCommand(
       throw new RedisError('ERR there is no such server');
     const piece = await peer(server).read({ id, offset }, { timeoutMs: PIECE_WITHIN_MS });
     if (piece === undefined)
-      throw new RedisError(`ERR ${server} has not kept this backup: it was restarted, or asked for others`);
+      throw new RedisError(
+        `ERR ${server} no longer has this backup: it restarted, or newer backups replaced it`,
+      );
     return Buffer.from(piece.buffer, piece.byteOffset, piece.byteLength).toString('latin1');
   };
   return async ([word = '', ...args]) => {
@@ -79,5 +81,5 @@ function readPositions(text: string | undefined): Positions {
   } catch {
     // As if they were none.
   }
-  throw new RedisError('ERR syntax error: positions are JSON');
+  throw new RedisError('ERR syntax error: positions must be JSON');
 }

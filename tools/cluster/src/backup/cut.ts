@@ -73,7 +73,7 @@ export class Cuts {
     }
     throw new Error(
       missing.length > 0
-        ? `${missing.join(', ')} can't be reached: a backup of several groups needs all their servers`
+        ? `${missing.join(', ')} can't be reached, and a backup of several groups needs every server`
         : 'servers keep failing, or other backups are being taken: try again',
     );
   }

@@ -15,10 +15,10 @@ export function decodeMessage(bytes: Uint8Array): ApplyMessage {
   const value = decode(bytes);
   const [kind, index, term, content] = Array.isArray(value) ? value : [];
   if (typeof index !== 'number' || typeof term !== 'number')
-    throw new RangeError('an entry without its place in the log');
+    throw new RangeError('an entry has no index or term');
   if (kind === 'snapshot') return { kind, index, term, data: content };
   if (kind === 'command') return { kind, index, term, command: content };
-  throw new RangeError('an entry of no known kind');
+  throw new RangeError('an entry has an unknown kind');
 }
 
 /** Several pieces as one. */
@@ -52,7 +52,7 @@ export function splitEntries(joined: Uint8Array): Uint8Array[] {
   for (let position = 0; position < joined.length;) {
     const start = position + HEADER_BYTES;
     position = start + view.getUint32(position);
-    if (position > joined.length) throw new RangeError('an entry that is cut off');
+    if (position > joined.length) throw new RangeError('an entry is truncated');
     entries.push(joined.slice(start, position));
   }
   return entries;

@@ -93,9 +93,7 @@ export async function checkBackup(file: string): Promise<CheckedBackup> {
     const { header, start } = await readHeader(input, file);
     const end = start + header.groups.reduce((sum, { bytes }) => sum + bytes, 0);
     if (size !== end + SUM_BYTES)
-      throw new ClusterRefused(
-        `${file} is damaged: it has ${size} bytes, and should have ${end + SUM_BYTES}.`,
-      );
+      throw new ClusterRefused(`${file} is damaged: it has ${size} bytes instead of ${end + SUM_BYTES}.`);
     const hash = createHash('sha256');
     for (let position = 0; position < end; position += CHUNK_BYTES)
       hash.update(await readAt(input, position, Math.min(CHUNK_BYTES, end - position)));
@@ -115,7 +113,7 @@ export async function readGroup(file: string, group: string): Promise<Uint8Array
       if (part.group === group) return splitEntries(await readAt(input, position, part.bytes));
       position += part.bytes;
     }
-    throw new ClusterRefused(`${file} has nothing of ${group}.`);
+    throw new ClusterRefused(`${file} has no data for ${group}.`);
   });
 }
 
@@ -138,7 +136,7 @@ async function readHeader(
   file: string,
 ): Promise<{ readonly header: BackupHeader; readonly start: number }> {
   const text = (await readAt(input, 0, MAX_HEADER_BYTES)).toString('latin1');
-  if (!text.startsWith(FIRST_LINE)) throw new ClusterRefused(`${file} is no backup of lockstep.`);
+  if (!text.startsWith(FIRST_LINE)) throw new ClusterRefused(`${file} is not a Lockstep backup.`);
   const end = text.indexOf('\n', FIRST_LINE.length);
   try {
     const header = JSON.parse(
@@ -149,7 +147,7 @@ async function readHeader(
   } catch {
     // Damaged, like one whose numbers make no sense.
   }
-  throw new ClusterRefused(`${file} is damaged: its first lines can't be read.`);
+  throw new ClusterRefused(`${file} is damaged: its header can't be read.`);
 }
 
 /** Fewer bytes only at the end of the file. */

@@ -39,7 +39,7 @@ export async function followCluster(options: FollowOptions): Promise<void> {
   let source: BackupSource | undefined;
   try {
     if (existsSync(join(data, MANIFEST)))
-      throw new ClusterRefused(`A cluster has begun in ${data}: choose another folder with --data.`);
+      throw new ClusterRefused(`A cluster has already run in ${data}: choose another folder with --data.`);
     let parts = await findParts(data);
     while (!signal.aborted) {
       try {
@@ -66,9 +66,7 @@ async function takePart(source: BackupSource, data: string, parts: Parts): Promi
   const known = files.length < MAX_PARTS ? last : undefined;
   let offer = await source.offer(known);
   if (last !== undefined && offer.history !== last.history)
-    throw new ClusterRefused(
-      `${data} has followed another cluster so far: choose another folder with --data.`,
-    );
+    throw new ClusterRefused(`${data} is the standby of another cluster: choose another folder with --data.`);
   if (known !== undefined && offer.groups.every(({ index }, n) => index === known.groups[n]?.index))
     return parts;
   // One group may have replaced what follows by a snapshot, and the others not.

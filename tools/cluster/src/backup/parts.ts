@@ -49,7 +49,7 @@ export async function findParts(folder: string): Promise<Parts> {
       files = [];
       first = header;
     } else if (last === undefined || !continues(last, header))
-      throw new ClusterRefused(`${file} does not continue what is before it: a file is missing.`);
+      throw new ClusterRefused(`The backup file before ${file} is missing.`);
     files.push(file);
     last = header;
   }

@@ -12,7 +12,7 @@ import { findParts, isWhole, partFile } from './parts.ts';
 export async function restoreBackup(file: string, data: string): Promise<BackupHeader> {
   const given = await checkBackup(file);
   if (!isWhole(given.header))
-    throw new ClusterRefused(`${file} only continues another backup: use the folder that it is from.`);
+    throw new ClusterRefused(`${file} is an incremental backup: use the folder that it came from.`);
   await mkdir(data, { recursive: true });
   if ((await readdir(data)).length > 0)
     throw new ClusterRefused(`${data} is not empty: remove it, or choose another folder with --data.`);
@@ -43,13 +43,14 @@ export async function findRestored(folder: string, kind: BackupKind): Promise<Re
   const id = first === undefined ? undefined : `${first.history} ${first.taken}`;
   if (last === undefined || describe(last.kind) === describe(kind)) return { files, id };
   throw new ClusterRefused(
-    `The backup in ${folder} is of ${describe(last.kind)}; it can't be read by ${describe(kind)}.`,
+    `The backup in ${folder} was written by ${describe(last.kind)}; it can't be read by ` +
+      `${describe(kind)}.`,
   );
 }
 
 /** Only the service above the log has made what is in a backup: it can be restored on any replicated log. */
 function describe({ system, servers, code }: BackupKind): string {
-  if (system === 'raft') return 'a log alone';
-  const which = code[system] === 'reference' ? 'the reference' : 'code of your own';
+  if (system === 'raft') return 'a bare log';
+  const which = code[system] === 'reference' ? 'the reference' : 'your own code';
   return `${system} (${which}${servers === undefined ? '' : `, on ${servers.join(' ')}`})`;
 }

@@ -76,7 +76,7 @@ export class BackupSource {
       for (let offset = 0; offset < bytes;) {
         const piece = await this.#redis.callBuffer('LOCKSTEP', 'READ', server, id, offset);
         if (!Buffer.isBuffer(piece) || piece.length === 0)
-          throw new Error(`${server} has sent less than it said`);
+          throw new Error(`${server} sent less data than it announced`);
         offset += piece.length;
         yield piece;
       }
@@ -85,9 +85,8 @@ export class BackupSource {
 
 /** The meaning of a server's error for the user who wants a backup. */
 function explained({ message }: Error): Error {
-  if (/unknown command/i.test(message))
-    return new Error('what listens there is no cluster of "lockstep run"');
-  if (message.startsWith('NOAUTH')) return new Error('it wants a password');
+  if (/unknown command/i.test(message)) return new Error('that server was not started by "lockstep run"');
+  if (message.startsWith('NOAUTH')) return new Error('it requires a password');
   if (message.startsWith('WRONGPASS')) return new Error('the password is wrong');
   return new Error(message.replace(/^ERR /, ''));
 }
@@ -104,7 +103,7 @@ export async function takeBackup(at: ClientAddress, file: string): Promise<Backu
     source = await BackupSource.connect(at);
     return await source.write(await source.offer(), file);
   } catch (error) {
-    throw new ClusterRefused(`No backup was taken of ${at.host}:${at.port}: ${(error as Error).message}.`);
+    throw new ClusterRefused(`Could not back up ${at.host}:${at.port}: ${(error as Error).message}.`);
   } finally {
     source?.close();
   }

@@ -120,7 +120,7 @@ class FaultyFile implements OpenFile {
 }
 
 function systemError(code: string, why: string): Error {
-  return Object.assign(new Error(`${code}: ${why} (a fault that was asked for)`), { code });
+  return Object.assign(new Error(`${code}: ${why} (injected fault)`), { code });
 }
 
 /** The faults of a process, as its parent orders them, from before the process has a Host. */

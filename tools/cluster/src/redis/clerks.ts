@@ -37,7 +37,7 @@ export class Clerks<Clerk> {
     const late = new Promise<never>((_, reject) => {
       timer = setTimeout(() => {
         if (this.#current === used) this.#current = undefined;
-        reject(new Unanswered('the servers do not answer'));
+        reject(new Unanswered('the servers are not responding'));
       }, this.#patienceMs);
     });
     used.waiting++;

@@ -23,7 +23,7 @@ interface KeyTask {
   readonly isReplacing: boolean;
 }
 
-const REASON = 'this store promises nothing for several keys at once; shardkv does';
+const REASON = 'this store has no atomic multi-key operations; use shardkv';
 
 /**
  * Commands on strings over the key/value store, whose contract knows one key at a time. What depends on the old value
@@ -57,7 +57,9 @@ export class KvStrings implements Store<StringCommand> {
     return commands.map(({ name, command }, place) => {
       const own = answers.splice(0, parts[place]?.length);
       if (own.length > 1) return sumOf(own, command.isWrite);
-      return own[0] ?? Promise.resolve(new RedisError(`ERR ${name.toUpperCase()} is refused: ${REASON}`));
+      return (
+        own[0] ?? Promise.resolve(new RedisError(`ERR ${name.toUpperCase()} is not supported: ${REASON}`))
+      );
     });
   }
 

@@ -108,7 +108,7 @@ export function cutCommand(
   return async ([word = '', ...servers]) => {
     const isCut = word.toLowerCase() === 'cut' && servers.length > 0;
     if (!isCut && (word.toLowerCase() !== 'heal' || servers.length > 0))
-      throw new RedisError('ERR there is LOCKSTEP CUT server ..., and LOCKSTEP HEAL');
+      throw new RedisError('ERR syntax error: use LOCKSTEP CUT server ... or LOCKSTEP HEAL');
     const unknown = servers.find((server) => !peers.includes(server));
     if (unknown !== undefined)
       throw new RedisError(`ERR ${unknown} is not one of the other servers: ${peers.join(', ')}`);

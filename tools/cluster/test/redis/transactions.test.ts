@@ -13,7 +13,7 @@ test('a transaction that the store cannot promise is not carried out, though all
     '+OK',
     '+QUEUED',
     '+QUEUED',
-    '-EXECABORT Transaction discarded: this store promises nothing for several keys at once; shardkv does',
+    '-EXECABORT Transaction discarded: this store has no atomic multi-key operations; use shardkv',
     '+OK',
   ]);
   expect([...clerk.entries.keys()]).toEqual(['after']);
