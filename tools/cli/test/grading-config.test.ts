@@ -61,7 +61,7 @@ describe('lockstep grade --config', () => {
     const report = readFileSync(join(cwd, 'out/report.html'), 'utf8');
     expect(report).toMatch(/Doe, Jane.*half of it was there/s);
     expect(report).toContain('Nothing was handed in.');
-    expect(report).toContain('Students do not have one of the tests');
+    expect(report).toContain('Students do not have the test marked');
   });
 
   test('tells of a misspelt lab, though another one is named', async () => {

@@ -26,41 +26,41 @@ import type { LabPlan } from './config/plan.ts';
 import { roundPoints, sum } from './points/credit.ts';
 import type { ResultsHeader } from './output/merge-rows.ts';
 
-/** The events of a grading. */
+/** Callbacks that report a grading's progress. */
 export interface GradeProgress {
-  /** So many submissions are to be graded. */
+  /** Called once with the number of submissions to grade. */
   begins?(submissions: number): void;
-  /** So many more runs of this submission are planned. */
+  /** Called when more runs are planned for a submission. */
   planned(runs: number, submission: string): void;
-  /** A run of this submission has ended. */
+  /** Called after each run of a submission. */
   ran(submission: string): void;
-  /** A run had to be made: others are known from an earlier grading. */
+  /** Called for each run that was executed rather than reused. */
   made?(): void;
-  /** @param spentMs wall time that its runs took, now. */
+  /** @param spentMs wall time that the submission's runs took in this grading. */
   finished(result: SubmissionResult, spentMs: number): void;
 }
 
-/** How the grading of a class goes about it; nothing of it changes a score. */
+/** Options for {@link gradeClass}. None of them affects a score. */
 export interface GradeOptions {
-  /** Submissions at the same time. */
+  /** How many submissions to grade at once. */
   readonly jobs: number;
-  /** Tells when it is more or fewer of them. */
+  /** Registers a callback that changes `jobs` during the grading. */
   readonly watchJobs?: ((onChange: (jobs: number) => void) => void) | undefined;
-  /** Walls of the operating system that stand, for the record; asked for at the end. */
+  /** The operating system's sandbox layers, for `times.json`. A function is called at the end. */
   readonly walls?: readonly string[] | (() => readonly string[]) | undefined;
   readonly progress?: GradeProgress | undefined;
   readonly signal?: AbortSignal | undefined;
-  /** The failure file of an earlier grading, by its path in the output folder. */
+  /** Returns a failure file from an earlier grading, given its path in the output folder. */
   readonly earlierFailure?: (path: string) => Failure | undefined;
-  /** Takes failure files, by their paths in the output folder, as they come. */
+  /** Receives each failure file with its path in the output folder. */
   readonly onFailure?: (path: string, failure: Failure) => Promise<void>;
-  /** Leaves out students that this grading is not for. Default: it is for all. */
+  /** Selects the students to grade. Default: all. */
   readonly select?: (everybody: MatchedClass) => MatchedClass;
-  /** There are others in the class who are not known here, and whom a list may name. */
+  /** Allows the lists to name students who aren't part of this grading. */
   readonly hasUnknownOthers?: boolean;
 }
 
-/** A graded class: what goes into `results.json`, and into `times.json`. */
+/** A graded class: the contents of `results.json` and `times.json`. */
 export interface Graded {
   readonly results: Results;
   readonly times: Times;
@@ -69,8 +69,8 @@ export interface Graded {
 }
 
 /**
- * Grades a class. Never throws for what a submission does; our own faults leave it "not graded". Throws `BadGrading`,
- * before anything is run, for lists that name students who are not there.
+ * Grades a class. A submission can't make this throw, and an internal error leaves the submission "not graded".
+ * Throws `BadGrading` before anything runs if a list names an unknown student.
  */
 export async function gradeClass(
   engine: Engine,
@@ -134,7 +134,7 @@ export async function gradeClass(
   };
 }
 
-/** How a class is graded, as its results say it. */
+/** The header of the results, which records the grading's settings. */
 export function describeGrading(grading: Grading): ResultsHeader {
   return {
     version: RESULTS_VERSION,
@@ -156,9 +156,9 @@ interface SubmissionTask extends Pick<LabTask, 'engine' | 'references' | 'gradin
 
 class SubmissionGrader {
   readonly #task: SubmissionTask;
-  /** For the teacher, on where the sources were. */
+  /** Notes for the teacher on where the sources were found. */
   readonly notes: string[] = [];
-  /** A hash of what the code of each lab says. */
+  /** A hash of each lab's code without comments and white space. */
   readonly code: Record<string, string> = {};
   runs = 0;
   spentMs = 0;
@@ -167,7 +167,7 @@ class SubmissionGrader {
     this.#task = task;
   }
 
-  /** The result as the suite has it, before overrides and lateness. */
+  /** Returns the result before ceilings, overrides and lateness. */
   async grade(): Promise<SubmissionResult> {
     const { grading, submission } = this.#task;
     const labs: LabResult[] = [];
@@ -201,7 +201,7 @@ class SubmissionGrader {
         const work = misplacedWork(lab, read.sources, this.#task.allLabs);
         return work === undefined ? unscored(lab, 'missing', missing) : forReview(lab, 'missing', work);
       }
-      if (spelled !== undefined) this.notes.push(`${show(spelled)} was taken for ${lab.entry}.`);
+      if (spelled !== undefined) this.notes.push(`Used ${show(spelled)} as ${lab.entry}.`);
       if (folder !== undefined) this.notes.push(`${lab.entry} was found in ${show(folder)}.`);
       this.code[lab.id] = hashOfCode(lab.entry, sources.files);
       const built = await this.#task.engine.buildSources(sources, lab);
@@ -253,12 +253,12 @@ class SubmissionGrader {
     };
   }
 
-  /** The place of the work, as one would type it. */
+  /** The submission's path relative to the working directory. */
   get #path(): string {
     return relative(process.cwd(), this.#task.submission.handin.path) || '.';
   }
 
-  /** The layers below; a sentence when the submission's own can't be had. */
+  /** Returns the lower layers, or a message if the submission's own are missing or don't build. */
   async #layersOf(plan: LabPlan, everything: Sources): Promise<Record<string, LoadedLayer> | string> {
     const { engine, references } = this.#task;
     const layers = await references.layersOf(plan.lab);
@@ -266,7 +266,8 @@ class SubmissionGrader {
     for (const id of plan.lab.layers) {
       const below = references.lab(id);
       const { sources, missing = '' } = locateEntry(below, everything);
-      if (sources === undefined) return `${missing} ${plan.lab.title} is graded on the submission's own.`;
+      if (sources === undefined)
+        return `${missing} ${plan.lab.title} is graded on top of the student's own implementation.`;
       const built = await engine.buildSources(sources, below);
       if (!built.ok) return built.message;
       layers[id] = { bundle: built.bundle, path: this.#path, reference: await references.bundle(id) };
@@ -278,7 +279,7 @@ class SubmissionGrader {
     return `failures/${safeFolderName(this.#task.submission.name)}/${failureFileName(test, seed)}`;
   }
 
-  /** A recording of this very run; the trace's hash says so. */
+  /** Finds an earlier recording with the same trace hash. */
   #earlierFailure(hash: string, { test, seed, traceHash, verdict }: Row): Failure | undefined {
     const earlier = this.#task.options.earlierFailure?.(this.#artefact(test, seed));
     const isSame =
@@ -291,7 +292,7 @@ class SubmissionGrader {
     return isSame ? earlier : undefined;
   }
 
-  /** The score as results have it, with the failure file if there is one. */
+  /** Converts a score for the results, and emits its failure file if there is one. */
   async #testResult(
     plan: LabPlan,
     { failure, interval: { low, high }, ...score }: TestScore,
@@ -300,7 +301,7 @@ class SubmissionGrader {
     const { grading, options } = this.#task;
     const whole = { ...score, interval: { low: roundPoints(low), high: roundPoints(high) } };
     if (failure === undefined) return whole;
-    // What a search finds has the id of the world that it has varied.
+    // A search's failure has the id of the scenario that it varied.
     const recorded = failures.find(({ test: { id } }) => id === score.id || id.startsWith(`${score.id}/`));
     if (recorded === undefined) {
       const { seed: _, ...hidden } = failure;

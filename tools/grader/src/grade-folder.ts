@@ -20,18 +20,18 @@ import { isClass, Regrade } from './regrade.ts';
 import type { Results, SubmissionResult } from './results.ts';
 import { withStoredRuns } from './stored-runs/stored-runs.ts';
 
-/** How {@link gradeIntoFolder} goes about it. */
+/** Options for {@link gradeIntoFolder}. */
 export interface FolderOptions extends Pick<
   GradeOptions,
   'jobs' | 'watchJobs' | 'walls' | 'progress' | 'signal'
 > {
-  /** Only these students, by any name, number or address of theirs. Default: all. */
+  /** Grade only these students, given by name, id or email. Default: all. */
   readonly students?: readonly string[];
-  /** Make every run again. */
+  /** Discard the stored runs. */
   readonly isFresh?: boolean;
-  /** Told of each row that this grading makes, as soon as it is there. */
+  /** Called with each new row as soon as it is ready. */
   readonly onResult?: (result: SubmissionResult) => void;
-  /** Told, in a sentence, when results of before will not be in `results.json` any more; before anything is run. */
+  /** Called with a message, before anything runs, if existing results will be moved to `earlier/`. */
   readonly onSetAside?: (sentence: string) => void;
   /** Called with a message if this grading has to wait for another one in the same folder. */
   readonly onWait?: (sentence: string) => void;
@@ -39,19 +39,19 @@ export interface FolderOptions extends Pick<
 
 /** The state of the folder after a grading. */
 export interface FolderGrade {
-  /** All that `results.json` holds. */
+  /** The contents of `results.json`. */
   readonly results: Results;
-  /** Names of the rows that this grading made; the others are as they were. */
+  /** The names of the rows that this grading wrote. Other rows are unchanged. */
   readonly updated: ReadonlySet<string>;
-  /** The grading was interrupted, and has left the results of before in their place, as they say more. */
+  /** The grading was interrupted and kept the earlier, more complete results. */
   readonly hasKeptEarlier?: true;
-  /** Stacks of faults of ours, of which the results have the first lines. */
+  /** Stack traces of internal errors. The results hold only their first lines. */
   readonly faults: readonly string[];
 }
 
 /**
- * Grades submissions, and brings the results of a class in the folder up to date: those of students who are not graded
- * here stay as they were. Throws `BadGrading` before anything is run.
+ * Grades submissions and updates the class's results in the folder. Rows of other students stay unchanged. Waits
+ * while another grading uses the folder. Throws `BadGrading` before anything runs.
  */
 export async function gradeIntoFolder(
   engine: Engine,
@@ -111,7 +111,7 @@ async function update(
   });
   const { graded: short, faults } = withoutStacks(graded);
   const updated = new Set(short.results.submissions.map(({ name }) => name));
-  // Of those who have handed in nothing there was nothing to wait for.
+  // Absent students never reach the progress callback, so report their rows here.
   for (const row of short.results.submissions) if (!soFar.has(row)) options.onResult?.(row);
   const rows = mergeRows(regrade.kept, short.results.submissions);
   const results = { ...short.results, submissions: rows };
@@ -127,23 +127,22 @@ async function update(
 }
 
 /**
- * Rows of tests that `results.json` can hold: each takes some 700 bytes, and Node reads and writes no text of more than
- * 512 MiB.
+ * The most test results that fit in `results.json`. Each takes about 700 bytes, and Node limits strings to 512 MiB.
  */
 const MOST_ROWS = 750_000;
 
-/** Better said now than after a night. */
+/** Fails now rather than after a night of grading. */
 function refuseTooMany(submissions: number, { plans }: Grading): void {
   const tests = plans.reduce((sum, { lab }) => sum + testsOf(lab).length, 0);
   if (submissions * tests <= MOST_ROWS) return;
   const how = plans.length > 1 ? 'one lab at a time (--lab)' : 'the class in parts';
   throw new BadGrading(
     `The results of ${submissions} submissions with ${tests} tests each are too large for one file: ` +
-      `grade ${how}, each into a folder of its own (--out).`,
+      `grade ${how}, each into its own folder (--out).`,
   );
 }
 
-/** Shows the class's page while it is graded, with what is there. */
+/** Keeps a partial report up to date during the grading. */
 class SoFar {
   readonly progress: GradeProgress;
   readonly #rows: SubmissionResult[] = [];
@@ -182,7 +181,7 @@ class SoFar {
   }
 }
 
-/** Reasons of our own faults in one sentence, and their stacks apart. */
+/** Cuts internal errors to their first line, and returns the stack traces separately. */
 function withoutStacks(graded: Graded): { readonly graded: Graded; readonly faults: readonly string[] } {
   const all = graded.results.submissions.map(withoutStack);
   const submissions = all.map(({ result }) => result);

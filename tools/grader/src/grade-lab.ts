@@ -9,7 +9,7 @@ import { keyOf, runMany, type RunRequest, type RunsOutcome } from './runs/run-ma
 import { assess, scoreBroken, type Evidence, type TestScore } from './points/score.ts';
 import { dividePoints, type UndividedScore } from './points/shares.ts';
 
-/** An implementation that is to be scored in one lab. */
+/** The inputs for scoring one implementation in one lab. */
 export interface LabTask {
   readonly engine: Engine;
   readonly references: ReferenceShelf;
@@ -17,20 +17,20 @@ export interface LabTask {
   readonly plan: LabPlan;
   readonly grading: Grading;
   readonly signal: AbortSignal | undefined;
-  /** The failure of this very run, if it has been recorded before. */
+  /** Returns an earlier recording of this run, if there is one. */
   readonly known: (row: Row) => Failure | undefined;
-  /** Told when more runs are planned than were so far. */
+  /** Called with the number of runs that were added to the plan. */
   readonly onPlanned: (runs: number) => void;
   readonly onRun: (row: Row) => void;
   /** How many child processes to use. Default 1. */
   readonly parallel?: number | undefined;
 }
 
-/** An implementation's scores, with the files of its failures. */
+/** An implementation's scores and failure files. */
 export interface LabScores {
   /** In the order of the tests. */
   readonly scores: readonly TestScore[];
-  /** The tests that failed, from which a search learns which cost bounds are charged already. */
+  /** The failed tests. The search uses them to see which cost bounds are already charged. */
   readonly undivided?: readonly UndividedScore[];
   readonly failures: readonly Failure[];
   /** The runs, under the ids of their scores. For a search, only the failing run. */
@@ -41,33 +41,33 @@ export interface LabScores {
 }
 
 /**
- * If runs end once a test's points are decided, each round has so many times as many of its seeds as there were before:
- * one alone, to begin with. A round costs a process.
+ * With `untilDecided`, seeds run in rounds. The first round has one seed, and each later one has this many times the
+ * seeds run so far. Every round costs a process start.
  */
 const ROUND = 3;
 
 /**
- * Runs every test with every seed, draws more where needed, and scores.
+ * Runs every test with every seed, draws more seeds where needed, and scores the tests.
  *
- * @throws `Error` after an interruption, and when our own machinery is at fault.
+ * @throws `Error` after an interrupt or an internal error.
  */
 export function scoreLab(task: LabTask): Promise<LabScores> {
   return new Scoring(task).run();
 }
 
-/** Goes on unless that would be in vain. */
+/** Throws after an interrupt or an internal error. */
 export function refuseFault(signal: AbortSignal | undefined, internalError: string | undefined): void {
   if (signal?.aborted === true) throw new Error('Interrupted.');
   if (internalError !== undefined) throw new Error(internalError);
 }
 
-/** One test under way. */
+/** The state of one test. */
 interface Progress {
   readonly test: TestInfo;
   readonly runs: Row[];
   drawn: number;
   reference?: readonly Row[];
-  /** Runs in which the test itself has thrown. */
+  /** Runs in which the test itself threw. */
   readonly defects: RunDefect[];
   score?: TestScore | undefined;
 }
@@ -75,7 +75,7 @@ interface Progress {
 class Scoring {
   readonly #task: LabTask;
   readonly #tests: readonly Progress[];
-  /** Wall time that runs have taken so far, in ms: what `limits.wallMs` bounds is not each job, but all of them. */
+  /** Wall time of all runs so far, in ms. `limits.wallMs` applies to this total, not to each job. */
   #spentMs = 0;
 
   constructor(task: LabTask) {
@@ -88,7 +88,7 @@ class Scoring {
 
   async run(): Promise<LabScores> {
     const { plan, grading, onPlanned } = this.#task;
-    // Seed by seed, not test by test: what is hopeless shows on the first seed.
+    // Order by seed, not by test, so that hopeless code is detected on the first seed.
     let wanted: RunRequest[] = [];
     const most = grading.untilDecided
       ? 1
@@ -143,7 +143,7 @@ class Scoring {
     const earlier = this.#tests.flatMap(({ runs }) => runs);
     const base = { ...jobBase(loaded), earlier, spentMs: this.#spentMs, limits: grading.limits };
     const outcome = await runMany(engine, base, requests, { signal, parallel, onRow: onRun });
-    // Where a test of the teacher's own throws, that costs at most its own points.
+    // If one of the teacher's tests throws, only that test's points are affected.
     const areAdded = outcome.defects.every(({ test }) => plan.hidden.has(test));
     refuseFault(signal, outcome.isOfRuns === true && areAdded ? undefined : outcome.internalError);
     this.#spentMs += outcome.spentMs;
@@ -156,7 +156,7 @@ class Scoring {
     }
   }
 
-  /** Scores what can be scored; the runs that are still wanted. */
+  /** Scores the tests that are decided, and returns the runs that are still needed. */
   async #assessAll(): Promise<RunRequest[]> {
     const wanted: RunRequest[] = [];
     for (const progress of this.#tests) {
@@ -178,7 +178,7 @@ class Scoring {
     return wanted;
   }
 
-  /** How many of the wanted runs come next. Those that were asked for are first, as they are without rounds. */
+  /** The size of the next round. The requested seeds run before any extra ones, as they do without rounds. */
   #roundOf({ test, runs }: Progress, wanted: number): number {
     const { plan, grading } = this.#task;
     if (!grading.untilDecided) return wanted;
@@ -199,8 +199,8 @@ class Scoring {
   }
 
   /**
-   * The score of a test of the teacher's that throws. Where it does so with the reference, it counts for none of the
-   * class, also where a submission has failed before it came to that place.
+   * Scores a teacher's test that throws. If it also throws on the reference, it counts for no one, including students
+   * who failed before the throwing line.
    */
   async #scoreBroken(progress: Progress): Promise<TestScore | undefined> {
     const { plan, references, loaded } = this.#task;
@@ -212,7 +212,7 @@ class Scoring {
     if (mistake !== undefined) return scoreBroken(this.#evidence(progress), mistake, defects.length, true);
     const [defect] = defects;
     if (defect === undefined) return undefined;
-    // It was a further seed, which the reference has not had.
+    // This was an extra seed, which the reference hasn't run yet.
     const isOwnFault = this.#defectsOf(await this.#tryReference(test, [defect.seed])).length > 0;
     return scoreBroken(this.#evidence(progress), defect, defects.length, isOwnFault);
   }

@@ -6,10 +6,10 @@ import { recordFailures } from './runs/artefacts.ts';
 import { jobBase } from './runs/implementation.ts';
 
 /**
- * Searches a lab's drawn worlds for a run that breaks the code, if that is planned, and scores the search as a test.
+ * Runs the planned search, if any, and scores it like a test.
  *
  * @param tested the outcome of the submission's tests in this lab.
- * @throws `Error` after an interruption, and when our own machinery is at fault.
+ * @throws `Error` after an interrupt or an internal error.
  */
 export async function scoreSearch(
   task: LabTask & { readonly onRun: () => void },
@@ -19,7 +19,7 @@ export async function scoreSearch(
   const { engine, plan, grading, signal, known, onPlanned, onRun } = task;
   if (plan.search === undefined) return { scores: [], failures: [], rows: [], runs: 0, spentMs: 0 };
   const { test, runs: most } = plan.search;
-  // A private suite has no part in it.
+  // The search doesn't use private suites.
   const loaded = { ...task.loaded, suites: [] };
   let left = most;
   const ran = (): void => {
@@ -33,14 +33,14 @@ export async function scoreSearch(
   refuseFault(signal, search === undefined ? internalError : undefined);
   if (search === undefined) throw new Error('The runner gave no result for the search.');
   const { found, runs } = search;
-  // The runs that a finding saves are done, too.
+  // A finding ends the search early. Count the remaining runs as done.
   while (left > 0) ran();
   const passed = { seed: '', verdict: { status: 'pass' }, reached: [] } as const;
   const rows = Array.from({ length: runs }, (_, i) => (i === runs - 1 ? found?.row : undefined) ?? passed);
   const assessment = assess({ test, asked: runs, credit: 'all-seeds', runs: rows });
-  if (assessment.next !== 'done') throw new Error('a search has no situations to come to');
+  if (assessment.next !== 'done') throw new Error('a search never needs more seeds');
   const [defect] = defects;
-  const note = `In ${defects.length} of the search's runs the suite is at fault; they do not count`;
+  const note = `${defects.length} of the search's runs hit an error in the suite and don't count`;
   const { costs = [] } = plan.lab;
   // A search that finds only a cost bound is scored like a general test, so that the bound is charged once.
   const own = { test: { ...test, general: true }, runs: rows, asked: runs, points: 0 } as const;

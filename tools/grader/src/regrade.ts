@@ -22,32 +22,32 @@ import type { Engine } from './runs/engine.ts';
 import { hasOtherSeeds } from './stored-runs/released-seeds.ts';
 
 /**
- * A grading beside the results that its folder has. It depends on what was named:
+ * Decides how a grading treats the results already in its folder. That depends on what the teacher named:
  *
- * | named | rows of the others | files that were graded in place of the class's work |
+ * | named | other students' rows | earlier corrections |
  * |---|---|---|
- * | the folder of a class | go | count |
- * | single submissions, most of a class | stay | count |
- * | fewer of them, or students | stay | give way to what is graded now |
+ * | a class folder | are removed | still apply |
+ * | single submissions, covering most of the class | stay | still apply |
+ * | a few submissions, or `--student` | stay | are updated by this grading |
  */
 export class Regrade {
-  /** The work to grade, unless there is a {@link replacement}. */
+  /** The submissions to grade, unless {@link replacement} returns others. */
   readonly submissions: readonly Submission[];
-  /** Rows of before that stay where this grading makes none. */
+  /** Existing rows that stay unless this grading replaces them. */
   readonly kept: readonly SubmissionResult[];
   /** The existing results are for other students, or for another part of the same labs. */
   readonly isOfOthers: boolean;
   readonly #folder: ResultsFolder;
   readonly #grading: Grading;
   readonly #students: readonly string[] | undefined;
-  /** The submissions as they were found, before it was said whose they are. */
+  /** The submissions as found, before `--student` assigned them to anyone. */
   readonly #found: readonly Submission[];
   readonly #replacements: Replacements;
   readonly #isOfFew: boolean;
   readonly #header: ResultsHeader;
   readonly #hasOtherSecret: boolean;
 
-  /** @throws {@link BadGrading} when students are named, and their rows cannot stand beside those that are there. */
+  /** @throws {@link BadGrading} if single students are regraded with settings that differ from the class's. */
   constructor(
     found: readonly Submission[],
     grading: Grading,
@@ -79,7 +79,7 @@ export class Regrade {
     const where = relative(process.cwd(), path) || '.';
     const areStudents = this.#students !== undefined;
     if (areStudents && isUnreadable)
-      throw new BadGrading(`The results in ${where} cannot be read, so no student can be updated in them.`);
+      throw new BadGrading(`The results in ${where} cannot be read, so single students cannot be updated.`);
     if (results === undefined || !(areStudents || (isClass(results) && areNamedAlone(this.#found))))
       return [];
     const difference = differenceOf(results, this.#header);
@@ -91,12 +91,12 @@ export class Regrade {
       );
     if (!areStudents) return [];
     throw new BadGrading(
-      `The results in ${where} ${difference}, so single students cannot be updated in them: grade in the same ` +
-        'way, grade the whole class again, or name another --out.',
+      `The results in ${where} ${difference}, so single students cannot be updated. Use the same settings, ` +
+        'grade the whole class again, or name another --out.',
     );
   }
 
-  /** The work that is graded in place of the class's own, and from now on counts; `undefined` where there is none. */
+  /** The corrected submissions that replace those in the class folder from now on, if any. */
   async replacement(engine: Engine): Promise<Replacing | undefined> {
     if (!this.#isOfFew && !this.isOfOthers) {
       const graded = await this.#replacements.preferNewer(engine, this.submissions, this.#found);
@@ -117,17 +117,17 @@ export class Regrade {
     const isOfClass =
       (last?.place === place && !this.#replacements.isFrom(own.name, place)) ||
       (row?.exportName !== undefined && row.exportName === found?.exportName);
-    // Once it is named itself, the class's own work counts again.
+    // Naming the original submission undoes the correction.
     if (isOfClass) return { graded: [own], keep: () => this.#replacements.drop(own.name) };
     const [identity] = matchClass([own], this.#grading.roster).identities.values();
     const person = { name: own.name, students: [...(identity?.students ?? [])] };
-    // Work of a student who is not in the class takes no place there.
+    // A student outside the class has no submission to replace.
     if (!this.kept.some((one) => isSameRow(one, person))) return { graded: [own], keep: () => undefined };
     const { submission, keep } = await this.#replacements.correct(engine, own, row, last);
     return { graded: [submission], keep };
   }
 
-  /** The students of the class for whom this grading makes rows. */
+  /** Selects the students that this grading writes rows for. */
   select(everybody: MatchedClass): MatchedClass {
     if (this.#students !== undefined)
       return this.#withWork(selectStudents(everybody, this.#students, this.#grading.roster));
@@ -137,15 +137,15 @@ export class Regrade {
     return { ...everybody, absent: everybody.absent.filter(isNew) };
   }
 
-  /** A student who is named, and has work in the results but none here, would stand there twice. */
+  /** Refuses a named student who has graded work but no submission here. They would end up with two rows. */
   #withWork(chosen: MatchedClass): MatchedClass {
     const graded = this.kept.filter(hasWork);
     for (const { name, identity } of chosen.absent) {
       const row = graded.find((one) => isSameRow(one, { name, students: [...identity.students] }));
       if (row !== undefined)
         throw new BadGrading(
-          `There is no submission of ${name} here, but the results have one, which stays as it is. ` +
-            'Name the file or folder that is to be graded, or grade the whole class again.',
+          `There is no submission for ${name} here, so the existing result stays. Name the file or folder to ` +
+            'grade, or grade the whole class again.',
         );
     }
     return chosen;
@@ -155,16 +155,16 @@ export class Regrade {
     return this.#found.length === 1 && areNamedAlone(this.#found);
   }
 
-  /** True if overrides may be for students who are not here: without a roster, the rest of the class is unknown. */
+  /** True if overrides may name absent students. Without a roster, we don't know the rest of the class. */
   get hasUnknownOthers(): boolean {
     return (this.#students !== undefined || this.#isOfOne) && this.#grading.roster.length === 0;
   }
 
-  /** The results that will be gone from the folder, in a sentence. */
+  /** A message that explains which results will be moved aside, if any. */
   warning(): string | undefined {
     const { results, isUnreadable } = this.#folder;
     const place = relative(process.cwd(), this.#folder.nextAside());
-    if (isUnreadable) return `The results there cannot be read; they go to ${place}.`;
+    if (isUnreadable) return `The existing results cannot be read. They will be moved to ${place}.`;
     if (results === undefined || this.kept.length > 0) return undefined;
     const change = results.submissions.some(hasWork) ? this.#changeFrom(results) : undefined;
     if (change !== undefined) return `The existing results ${change}. They will be moved to ${place}.`;
@@ -179,8 +179,8 @@ export class Regrade {
     const names = lost.slice(0, 3).map(({ name }) => name);
     const more = lost.length > names.length ? ' …' : '';
     return (
-      `${lost.length} of the ${results.submissions.length} results there are of work that is not graded here ` +
-      `(${names.join(', ')}${more}): the results of before go to ${place}.`
+      `${lost.length} of the ${results.submissions.length} existing results are for submissions that are ` +
+      `not in this grading (${names.join(', ')}${more}). The existing results will be moved to ${place}.`
     );
   }
 
@@ -218,14 +218,14 @@ function hasOtherSecret({ results, runs }: ResultsFolder, { secretCheck, plans }
 
 interface Replacing {
   readonly graded: readonly Submission[];
-  /** Called once it has been graded. */
+  /** Saves the correction. Called after it has been graded. */
   readonly keep: () => void;
 }
 
 /**
- * The results whose settings this grading has where nothing else was said: those in which it updates single rows.
+ * The existing results, if this grading updates single rows in them. Their settings are then the defaults.
  *
- * @param students those that the teacher named.
+ * @param students the students that the teacher named.
  */
 export function gradedAgain(
   { results }: ResultsFolder,
@@ -237,7 +237,7 @@ export function gradedAgain(
   return areUpdates && submissions.every((one) => hasRow(results, one)) ? results : undefined;
 }
 
-/** The results that the folder has of this class, if any of these submissions is in them. */
+/** The folder's results, if they are for a class that includes any of these submissions. */
 export function classBefore(
   { results }: ResultsFolder,
   submissions: readonly Submission[],
@@ -257,7 +257,7 @@ function isOfRow(row: SubmissionResult, { name, students }: Submission): boolean
   return isSameRow(row, { name, students: [...students] });
 }
 
-/** False for the results of one submission alone: those of the next one take their place. */
+/** False for the results of a single submission, which the next grading simply replaces. */
 export function isClass(results: Results | undefined): results is Results {
   return (results?.submissions.length ?? 0) > 1;
 }

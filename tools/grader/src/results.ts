@@ -2,47 +2,47 @@ import { explanationSchema, phraseSchema } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
 import { CREDIT_POLICIES } from './points/credit.ts';
 
-/** The version of `results.json`. Raised when a reader of the old one would misread the new one. */
+/** The version of `results.json`. It changes when an old reader would misread the new format. */
 export const RESULTS_VERSION = 'lockstep-results/2';
 
 const failure = z
   .strictObject({
     kind: z
       .enum(['safety', 'liveness', 'budget', 'crash', 'hang', 'not-reached'])
-      .describe('`not-reached`: all runs passed, but did not come to what the test is about.'),
-    property: z.string().describe("The broken property, in the field's words."),
+      .describe('`not-reached`: every run passed, but the runs missed the situation that the test is about.'),
+    property: z.string().describe('The name of the violated property.'),
     message: z.string(),
     phrase: phraseSchema.exactOptional(),
     seed: z
       .string()
       .exactOptional()
-      .describe('The first failing seed; absent when no single run shows the failure, or seeds are hidden.'),
+      .describe('The failing seed. Absent if seeds are hidden or no single run shows the failure.'),
     node: z.string().exactOptional(),
     atMs: z.number().exactOptional().describe('Virtual time of the failure in ms.'),
-    stack: z.string().exactOptional().describe("The submission's own frames, when its code threw."),
+    stack: z.string().exactOptional().describe("The submission's own stack frames, if its code threw."),
     notImplemented: z.literal(true).exactOptional(),
     explanation: explanationSchema
       .exactOptional()
-      .describe('The first invariant that was seen broken inside, usually earlier and nearer to the cause.'),
+      .describe('The first violated internal invariant. It is usually earlier and closer to the cause.'),
     artefact: z
       .string()
       .exactOptional()
-      .describe('The failure file, from the folder of results.json; `lockstep replay` takes it.'),
+      .describe('The path of the failure file, relative to results.json. Pass it to `lockstep replay`.'),
   })
-  .describe('Why the test failed: its first failing seed.');
+  .describe('Why the test failed: its first failing seed, or the most serious one of a general test.');
 
 const override = z
   .strictObject({
-    earned: z.number().describe('The points before.'),
+    earned: z.number().describe('The points without the override.'),
     reason: z.string(),
   })
-  .describe('The points are those of the list of overrides.');
+  .describe('Present if the teacher overrode the points.');
 
 const late = z.strictObject({
-  days: z.int().describe('Days begun after the due date of this student.'),
-  charged: z.number().describe('Those of them that cost points.'),
-  factor: z.number().describe('The part of the points that is left, from 0 to 1.'),
-  before: z.number().describe('The points before.'),
+  days: z.int().describe("Days after the student's deadline, rounded up."),
+  charged: z.number().describe('The late days that cost points.'),
+  factor: z.number().describe('The fraction of the points that remains, from 0 to 1.'),
+  before: z.number().describe('The points before the late penalty.'),
 });
 
 const test = z.strictObject({
@@ -51,23 +51,25 @@ const test = z.strictObject({
     .enum(['pass', 'fail', 'suite-fault'])
     .describe(
       '`pass`: all points. `fail`: a run failed, or too few counted; the test may still earn points. ' +
-        "`suite-fault`: the reference does not reach the test's situations either, or the test throws with it; " +
-        'the points count for nobody.',
+        '`suite-fault`: the test misses its situations or throws on the reference too, so it counts for no ' +
+        'one.',
     ),
   points: z.number(),
-  possible: z.number().describe('0 for `suite-fault`, the points of the test otherwise.'),
-  runs: z.int().describe('Runs made, one a seed.'),
+  possible: z.number().describe("The test's points, or 0 for `suite-fault`."),
+  runs: z.int().describe('The number of executed runs, one per seed.'),
   passed: z.int(),
   failed: z.int(),
-  void: z.int().describe('Runs that passed without a situation that each must have; they count neither way.'),
+  void: z
+    .int()
+    .describe('Runs that passed but missed a required situation. They count as neither passed nor failed.'),
   skipped: z
     .int()
     .describe(
-      'Runs not made, because earlier ones took their process down, or all the time; they count as failed.',
+      'Runs skipped because earlier ones killed their process or used up the time. They count as failed.',
     ),
   interval: z
     .strictObject({ low: z.number(), high: z.number() })
-    .describe('95 % interval (Wilson) of the share of all seeds that pass, from those that were run.'),
+    .describe('The 95 % Wilson interval of the pass rate over all seeds, estimated from these runs.'),
   override: override.exactOptional(),
   failure: failure.exactOptional(),
   note: z.string().exactOptional(),
@@ -87,10 +89,10 @@ const labResult = z.strictObject({
   status: z
     .enum(['graded', 'missing', 'refused', 'not-graded'])
     .describe(
-      '`missing`: no entry file. `refused`: could not be built. Both score 0. ' +
-        '`not-graded`: our own fault, or interrupted, or the lists do not tell whether anything was handed in.',
+      '`missing`: no entry file. `refused`: the code did not build. Both score 0. `not-graded`: an ' +
+        'internal error, an interrupt, or it is unclear whether the student handed in.',
     ),
-  reason: z.string().exactOptional().describe('For every status but `graded`, in one sentence.'),
+  reason: z.string().exactOptional().describe('One sentence that explains any status other than `graded`.'),
   needsReview: z
     .literal(true)
     .exactOptional()
@@ -99,7 +101,7 @@ const labResult = z.strictObject({
   below: z
     .record(z.string(), z.string())
     .exactOptional()
-    .describe("Hashes of the submission's own layers below that it was graded on, by lab."),
+    .describe("Hashes of the student's own lower layers that the lab was graded on, by lab."),
   points: z.number(),
   possible: z.number(),
   ceiling: ceiling.exactOptional(),
@@ -117,11 +119,11 @@ const person = z.strictObject({
 });
 
 const submission = z.strictObject({
-  name: z.string().describe('Unique in the class: an id, a folder, an archive.'),
+  name: z.string().describe('An id, folder name or archive name that is unique in the class.'),
   students: z
     .array(person)
     .exactOptional()
-    .describe('Whose it is, as the roster or the learning platform says; several for a group.'),
+    .describe('The authors according to the roster or platform. A group has several.'),
   status: z
     .enum(['graded', 'not-graded'])
     .describe('`not-graded` if a lab is not graded or needs review, unless an override sets the total.'),
@@ -129,24 +131,22 @@ const submission = z.strictObject({
   exportName: z
     .string()
     .exactOptional()
-    .describe('What the learning platform called the work, or its first file; ends with `/` for a folder.'),
+    .describe("The platform's name for the submission or its first file. A folder ends with `/`."),
   late: late.exactOptional(),
   override: override.exactOptional(),
-  notes: z.array(z.string()).exactOptional().describe('What the teacher should know, in sentences.'),
-  points: z
-    .number()
-    .describe('With overrides, and less what lateness cost; those of the labs are before lateness.'),
+  notes: z.array(z.string()).exactOptional().describe('Notes for the teacher.'),
+  points: z.number().describe("The total after overrides and lateness. The labs' points exclude lateness."),
   possible: z.number(),
   labs: z.array(labResult),
 });
 
-/** The scores of a class. The same inputs give the same bytes; times are in `times.json`. */
+/** The scores of a class. The same inputs give the same bytes, so timings are in `times.json`. */
 export const resultsSchema = z.strictObject({
   version: z.literal(RESULTS_VERSION),
-  nodeMajor: z.int().describe('Major version of Node that the runs were made with.'),
-  credit: z.enum(CREDIT_POLICIES).describe('What passing seeds give.'),
-  seeds: z.int().describe('Seeds of each test, unless it says otherwise; some tests draw more.'),
-  hasSecretSeeds: z.boolean().describe('Seeds are derived from a secret of the course.'),
+  nodeMajor: z.int().describe('The major version of Node that graded the class.'),
+  credit: z.enum(CREDIT_POLICIES).describe('The policy for partial credit.'),
+  seeds: z.int().describe('The default number of seeds per test. Some tests draw extra seeds.'),
+  hasSecretSeeds: z.boolean().describe('True if the seeds are derived from a course secret.'),
   secretCheck: z
     .string()
     .exactOptional()
@@ -155,7 +155,7 @@ export const resultsSchema = z.strictObject({
     .literal(true)
     .exactOptional()
     .describe(
-      'Of a test whose points were decided, no more seeds were run: counts are lower, points the same.',
+      'Tests stopped once their points were decided. The counts are lower, but the points are the same.',
     ),
   labs: z.array(
     z.strictObject({
@@ -168,11 +168,11 @@ export const resultsSchema = z.strictObject({
           id: z.string(),
           part: z
             .string()
-            .describe('`search` for the row of a search, whose `seeds` are the runs that it may take.'),
+            .describe("`search` for a search's row. Its `seeds` is then the maximum number of runs."),
           title: z.string(),
           about: z.string(),
           points: z.number(),
-          seeds: z.int().exactOptional().describe('Where they are not as many as of the others.'),
+          seeds: z.int().exactOptional().describe('Present if it differs from the default.'),
           hidden: z.literal(true).exactOptional().describe('Students do not have this test.'),
         }),
       ),
@@ -180,13 +180,11 @@ export const resultsSchema = z.strictObject({
       edition: z
         .int()
         .exactOptional()
-        .describe('Whose tests the class has: those of the first release (when absent), the second …'),
+        .describe('The release whose tests the class is graded on: 1 (if absent), 2, and so on.'),
       laterTests: z
         .array(z.string())
         .exactOptional()
-        .describe(
-          'Tests that came with a later release; they count for this class once `grading.yaml` names them.',
-        ),
+        .describe('Tests from a later release. They count for this class only if `grading.yaml` lists them.'),
     }),
   ),
   submissions: z.array(submission).describe('Sorted by name.'),
@@ -204,25 +202,26 @@ export type TestResult = z.infer<typeof test>;
 /** The version of `times.json`. */
 export const TIMES_VERSION = 'lockstep-times/1';
 
-/** How long grading took: what is not the same when it is repeated. */
+/** Timings and other details that differ each time a class is graded. */
 export const timesSchema = z.strictObject({
   version: z.literal(TIMES_VERSION),
   startedAt: z.string().describe('ISO 8601, UTC.'),
   wallMs: z.int(),
-  jobs: z.int().describe('Submissions graded at the same time.'),
+  jobs: z.int().describe('How many submissions were graded at once.'),
   walls: z
     .array(z.string())
     .describe(
-      'Walls of the operating system that stood around the children; those of the language always do.',
+      "The operating system's sandbox layers around the child processes. The JavaScript sandbox is always " +
+        'on.',
     ),
   submissions: z.array(
     z.strictObject({
       name: z.string(),
-      place: z.string().exactOptional().describe('Where the work lay, or its first file.'),
+      place: z.string().exactOptional().describe('The path of the submission or its first file.'),
       code: z
         .record(z.string(), z.string())
         .exactOptional()
-        .describe('By lab, a hash of the code without comments and spaces, by which copies are found.'),
+        .describe("A hash of each lab's code without comments and white space, used to find copies."),
       wallMs: z.int(),
       runs: z.int(),
     }),

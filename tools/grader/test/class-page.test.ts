@@ -9,7 +9,7 @@ import { renderReport, type Results, type SubmissionResult } from '../src/index.
 const COUNT = 100;
 const tests = ['toy/A/one', 'toy/A/two'];
 
-/** One of a class in which each has a point more than the one before; the names say nothing of it. */
+/** Each student has one point more than the previous one. The names are in a different order. */
 function student(place: number): SubmissionResult {
   const name = `Zoë ${((place * 37) % COUNT) + 100}`;
   const failure = { kind: 'safety', property: 'order', message: `--><b>of ${name}</b>` } as const;

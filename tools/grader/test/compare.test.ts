@@ -36,7 +36,7 @@ const results = (...submissions: SubmissionResult[]): Results => ({
 });
 
 describe('two gradings of a class', () => {
-  test('differ in the points of some, each with the tests and the reason', () => {
+  test('list the students whose points differ, with the tests and the reason', () => {
     const late = { days: 1, charged: 1, factor: 0.9, before: 10 };
     const before = results(row('ann', 2), row('bob', 1), row('eve', 2), row('gone', 1));
     const after = results(row('ann', 2), row('bob', 2), row('eve', 2, { points: 9, late }), row('new', 2));
@@ -54,7 +54,7 @@ describe('two gradings of a class', () => {
     expect(comparePoints(before, before)).toEqual([]);
   });
 
-  test('name an override of a whole lab, and when it is gone', () => {
+  test('report an override of a whole lab, and its removal', () => {
     const [lab] = row('ann', 1).labs;
     if (lab === undefined) throw new Error('no lab');
     const labs = [{ ...lab, points: 8, override: { earned: 5, reason: 'shown in person' } }];
@@ -67,12 +67,12 @@ describe('two gradings of a class', () => {
     ]);
   });
 
-  test('are the same where only the last decimals of a sum differ', () => {
+  test('are equal if only the last decimals of a sum differ', () => {
     const before = results(row('ann', 2, { points: 10.000001 }));
     expect(comparePoints(before, results(row('ann', 2)))).toEqual([]);
   });
 
-  test('say once what many have in common, and of single students only what is their own', () => {
+  test('report a common cause once, and individual causes per student', () => {
     const names = Array.from({ length: 600 }, (_, i) => `s${i}`);
     const withNew = (one: SubmissionResult): SubmissionResult => {
       const [lab] = one.labs;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { renderComparisonPage } from '../src/index.ts';
 
-test('the page of a comparison has a column and a run for each algorithm, and shows text as text', () => {
+test('the comparison page has a column and a run for each algorithm, and escapes text', () => {
   const page = renderComparisonPage({
     figures: [{ name: 'calls for a <command>', values: [2, undefined] }],
     runs: [

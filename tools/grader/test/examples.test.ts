@@ -25,24 +25,24 @@ import type { Difference, Engine, Expected } from '../src/index.ts';
 import { makeToyGrading } from './helpers.ts';
 
 const EXAMPLES = join(REPO_ROOT, 'examples/submissions');
-/** By lab and submission: faults that people make, as changes of it. */
+/** Typical student mistakes, as patches to the examples, by lab and submission. */
 const BUGS = join(REPO_ROOT, 'examples/bugs');
-/** Our own code needs no child to bundle it. */
+/** Our own code can be bundled without a child process. */
 const buildSources: Engine['buildSources'] = (sources, { entry }) =>
   bundleOwnSources(sources, entry, { name: sources.name, debug: false });
 const engine: Engine = { discoverLabs, readSubmission, buildSources, buildReference, runIdentity, runJob };
 const isFull = process.env['LOCKSTEP_FULL'] === '1';
-/** Their runs last until a watchdog ends them; the tests of hostile submissions have the like. */
+/** These examples run until a watchdog stops them. The tests of hostile submissions cover that case. */
 const LONG = ['never-yields', 'memory-hog'];
-/** On a machine that is busy with other things. */
+/** Generous, because the machine may be busy. */
 const PATIENCE_MS = 600_000;
 
 const classes = readdirSync(EXAMPLES).filter((name) => existsSync(join(EXAMPLES, name, 'expected.json')));
 
-/** What is expected of one submission, by lab. */
+/** One submission's expected scores, by lab. */
 type OfOne = Expected['submissions'][string];
 
-/** Of the tests that a submission is to pass in a lab, the first. */
+/** The first test that a submission is expected to pass in a lab. */
 function shortened(own: OfOne): OfOne {
   const labs = Object.entries(own).map(([id, { passes = [], ...rest }]) => [
     id,
@@ -51,7 +51,7 @@ function shortened(own: OfOne): OfOne {
   return Object.fromEntries(labs) as OfOne;
 }
 
-/** Tests that are named for a submission, for they show what it is about; or else the lab's first. */
+/** The tests that the expectation names, which show the example's point. Defaults to the lab's first test. */
 function testsFor(expected: OfOne, { id, parts }: LabInfo): string[] {
   const { fails = {}, passes = [] } = expected[id] ?? {};
   const named = [...Object.keys(fails), ...passes];
@@ -61,7 +61,7 @@ function testsFor(expected: OfOne, { id, parts }: LabInfo): string[] {
 beforeAll(() => shareChildren());
 
 describe('the examples in examples/submissions', () => {
-  // A full run grades them in all tests, as `lockstep grade --expect` does.
+  // A full run grades them on all tests, as `lockstep grade --expect` does.
   test.each(classes)('get what expected.json says: %s', { timeout: PATIENCE_MS }, async (name) => {
     const folder = join(EXAMPLES, name);
     const expected = expectedSchema.parse(JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8')));
@@ -70,7 +70,7 @@ describe('the examples in examples/submissions', () => {
     const names = submissions.map((submission) => submission.name);
     expect(names.toSorted()).toEqual(Object.keys(expected.submissions).toSorted());
     const differences: Difference[] = [];
-    // One after the other, so that they can share children.
+    // Run in sequence so that they can share child processes.
     for (const submission of submissions) {
       if (!isFull && LONG.includes(submission.name)) continue;
       const all = expected.submissions[submission.name] ?? {};
@@ -106,7 +106,7 @@ describe('the examples in examples/submissions', () => {
     expect(bug.breaks).toContain(rows[0]?.verdict.status === 'fail' ? rows[0].verdict.property : 'nothing');
   });
 
-  test('have no fault but the one that they show: figure-8', { timeout: PATIENCE_MS }, async () => {
+  test('have only their intended bug: figure-8', { timeout: PATIENCE_MS }, async () => {
     const known = await discoverLabs();
     const labs = known.filter(({ id }) => id === 'raft');
     const mended: Engine = {

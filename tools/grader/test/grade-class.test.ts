@@ -28,7 +28,7 @@ function handIn(name: string, ...entries: string[]): void {
   for (const entry of entries) toy.write(`class/${name}/${entry}`);
 }
 
-/** Passes everything, and reaches everything. */
+/** Passes every test and reaches every situation. */
 const perfect: Script = () => ({ reached: ['split'] });
 
 const grade = (script: Script, how: How = {}): Promise<ToyGrade> =>
@@ -46,7 +46,7 @@ describe('finding submissions', () => {
     expect(await find(toy.in('class/ann'))).toEqual(['ann']);
   });
 
-  test('takes the sub-folders of another one, with or without an entry file, sorted', async () => {
+  test('otherwise takes its subfolders in sorted order, even those without an entry file', async () => {
     handIn('zoe', 'toy.ts');
     handIn('ann', 'toy.ts');
     handIn('bob');
@@ -54,7 +54,7 @@ describe('finding submissions', () => {
     expect(await find(toy.in('class'))).toEqual(['ann', 'bob', 'zoe']);
   });
 
-  test('grades the labs that anybody has handed in, unless told which', async () => {
+  test('grades every lab that someone handed in, unless the labs are given', async () => {
     handIn('ann', 'toy.ts');
     handIn('bob', 'other.ts');
     const labs = async (chosen?: (typeof LAB)[]): Promise<string[]> =>
@@ -73,7 +73,7 @@ describe('finding submissions', () => {
     ]);
   });
 
-  test('says what it was looking for when there is nothing', async () => {
+  test('says what it was looking for if it finds nothing', async () => {
     await expect(find(toy.in('class'))).rejects.toThrow(NothingToGrade);
     await expect(find(toy.in('class'))).rejects.toThrow(
       'no folder or archive there contains toy.ts or other.ts',
@@ -83,7 +83,7 @@ describe('finding submissions', () => {
 });
 
 describe('grading a class', () => {
-  test('scores whoever passes, and writes results that fit their schema', async () => {
+  test('scores passing submissions, and writes results that match the schema', async () => {
     handIn('ann', 'toy.ts');
     const { results } = await grade(perfect);
     expect(resultsSchema.parse(results).submissions[0]).toMatchObject({
@@ -118,7 +118,7 @@ describe('grading a class', () => {
     ]);
   });
 
-  test('gives the same bytes again, whatever the order in which submissions end', async () => {
+  test('gives the same bytes in whatever order submissions finish', async () => {
     for (const name of ['ann', 'bob', 'eve']) handIn(name, 'toy.ts');
     const script: Script = ({ name, seed }) =>
       name === 'bob' && seed > '8' ? 'fail' : { reached: ['split'] };
@@ -139,7 +139,7 @@ describe('grading a class', () => {
     expect(engine.jobs.filter(({ record }) => record === true)).toHaveLength(1);
   });
 
-  test('draws more seeds for a rare situation, and compares with the reference before it blames anybody', async () => {
+  test('draws more seeds for a rare situation, and checks the reference before it blames the student', async () => {
     handIn('ann', 'toy.ts');
     const { results } = await grade(({ name }) => (name === 'reference' ? { reached: ['split'] } : 'pass'));
     const two = results.submissions[0]?.labs[0]?.tests[1];
@@ -147,7 +147,7 @@ describe('grading a class', () => {
     expect(results.submissions[0]).toMatchObject({ points: 11, possible: 16 });
   });
 
-  test('bounds the time of all rounds together', async () => {
+  test('limits the total time of all rounds', async () => {
     handIn('ann', 'toy.ts');
     const { engine } = await grade(({ name }) => (name === 'reference' ? { reached: ['split'] } : 'pass'));
     const rounds = engine.jobs.filter(({ implementation: { name } }) => name === 'ann');
@@ -155,13 +155,13 @@ describe('grading a class', () => {
     expect(rounds.at(-1)?.spentMs).toBeGreaterThan(0);
   });
 
-  test('takes points away from nobody for what the reference cannot do either', async () => {
+  test('deducts nothing for a situation that the reference misses too', async () => {
     handIn('ann', 'toy.ts');
     const { results } = await grade(() => 'pass');
     expect(results.submissions[0]).toMatchObject({ points: 11, possible: 11 });
   });
 
-  test('never counts our own fault against a submission', async () => {
+  test('never counts an internal error against a submission', async () => {
     handIn('ann', 'toy.ts');
     const engine = new ScriptedEngine([LAB], perfect);
     engine.runJob = () => Promise.resolve({ rows: [], internalError: 'the child would not start' });
@@ -172,7 +172,7 @@ describe('grading a class', () => {
     });
   });
 
-  test('finds out when a run is not the same the second time', async () => {
+  test('detects a run that differs when it is repeated', async () => {
     handIn('ann', 'toy.ts');
     const engine = new ScriptedEngine([LAB], () => 'fail');
     const { runJob } = engine;
@@ -182,7 +182,7 @@ describe('grading a class', () => {
     expect(results.submissions[0]?.labs[0]?.reason).toContain('gave two different runs of the same code');
   });
 
-  test('believes a run that is another one only when somebody looks inside, and says so', async () => {
+  test('accepts a run that differs only under inspect(), and says so', async () => {
     handIn('ann', 'toy.ts');
     const engine = new ScriptedEngine([LAB], () => 'fail');
     const { runJob } = engine;
@@ -194,7 +194,7 @@ describe('grading a class', () => {
     expect(lab?.tests.map(({ status }) => status)).not.toContain('pass');
   });
 
-  test('an interruption leaves what was not finished ungraded', async () => {
+  test('leaves unfinished submissions ungraded after an interrupt', async () => {
     for (const name of ['ann', 'bob']) handIn(name, 'toy.ts');
     const interruption = new AbortController();
     const { results } = await grade(perfect, {

@@ -38,14 +38,14 @@ describe('a class that was graded', () => {
     expect(stored().submissions.filter(({ name }) => name !== '2')).toEqual(
       before.filter(({ name }) => name !== '2'),
     );
-    // Failure files go with their rows.
+    // The other students' failure files stay too.
     const artefact = before[0]?.labs[0]?.tests[0]?.failure?.artefact ?? '';
     expect(existsSync(toy.in(`out/${artefact}`))).toBe(true);
     expect(existsSync(toy.in('out/failures/2'))).toBe(false);
     expect(toy.said).toEqual([]);
   });
 
-  test('takes in work that came later, in place of the row that said there was none', async () => {
+  test("replaces a missing student's row when their work arrives late", async () => {
     await grade(['class']);
     toy.handIn('late/eve fox_3_assignsubmission_file');
     await grade(['late/eve fox_3_assignsubmission_file']);
@@ -70,7 +70,7 @@ describe('a class that was graded', () => {
     expect(rows()).toEqual(corrected);
     await grade(['class'], { script });
     expect([rows(), toy.said]).toEqual([corrected, []]);
-    // Named itself, the class's own work counts again.
+    // Naming the original submission undoes the correction.
     await grade([bob], { script });
     rmSync(toy.in('out/replacements/3'), { recursive: true });
     await grade(['class'], { script });
@@ -84,7 +84,7 @@ describe('a class that was graded', () => {
     expect(readdirSync(toy.in('out/replacements'))).toEqual([]);
   });
 
-  test('is the same again where its results lie among the submissions', async () => {
+  test('gives the same results if the output folder is among the submissions', async () => {
     for (const name of ['ann', 'bob']) toy.handIn(`own/${name}`);
     for (let time = 0; time < 2; time++) {
       const { results } = await toy.grade({ paths: ['own'], out: 'own/results', script: fails });
@@ -96,12 +96,12 @@ describe('a class that was graded', () => {
     await grade(['class']);
     toy.handIn('mail/Ann Lee');
     await expect(grade(['mail'], { students: ['2'] })).rejects.toThrow(
-      'There is no submission of 2 here, but the results have one',
+      'There is no submission for 2 here, so the existing result stays',
     );
     expect(points()).toEqual({ '1': 15, '2': 15, '3': 0 });
   });
 
-  test('refuses a student whom nobody knows, and one graded in another way', async () => {
+  test('refuses an unknown student, and a regrade with other settings', async () => {
     await grade(['class']);
     await expect(grade(['class'], { students: ['bbo'] })).rejects.toThrow('There is no student "bbo"');
     const config = { labs: { toy: { points: { 'toy/A/one': 3 } } } };
@@ -111,13 +111,13 @@ describe('a class that was graded', () => {
     expect(points()).toEqual({ '1': 15, '2': 15, '3': 0 });
   });
 
-  test('says first what is not in the new results, and puts the old ones aside', async () => {
+  test('warns about students who drop out of the results, and moves the old results aside', async () => {
     await grade(['class']);
     const before = stored();
     toy.handIn('other/bob ray_2_assignsubmission_file');
     await grade(['other']);
     expect(toy.said).toEqual([
-      expect.stringMatching(/^1 of the 3 results there .*\(1\).* go to .*earlier\/1\.$/),
+      expect.stringMatching(/^1 of the 3 existing results .*\(1\).* moved to .*earlier\/1\.$/),
     ]);
     expect(points()).toEqual({ '1': 0, '2': 15, '3': 0 });
     const aside = toy.read('out/earlier/1/results.json');
@@ -133,12 +133,12 @@ describe('a class that was graded', () => {
   });
 });
 
-describe('whose a submission is', () => {
+describe('the author of a submission', () => {
   const list = (text: string): string => toy.write('roster.csv', text);
   const owners = (): unknown[] =>
     stored().submissions.map(({ students = [], points: own }) => [students.map(({ id }) => id).join(), own]);
 
-  test('stays with the whole group when one member is named', async () => {
+  test('is the whole group when one member is named', async () => {
     list('id,name,group\n1,Ann Lee,Team 1\n2,Bob Ray,Team 1\n');
     toy.handIn('teams/Team 1_9_assignsubmission_file');
     toy.handIn('fixed');
@@ -147,7 +147,7 @@ describe('whose a submission is', () => {
     expect(owners()).toEqual([['1,2', 15]]);
   });
 
-  test('is known where the same student has a folder in two sections', async () => {
+  test('is recognised when a student has a folder in two sections', async () => {
     for (const section of ['monday', 'tuesday']) toy.handIn(`${section}/2`);
     await grade(['monday', 'tuesday']);
     expect(owners()).toEqual([
@@ -156,10 +156,10 @@ describe('whose a submission is', () => {
       ['1', 0],
       ['3', 0],
     ]);
-    expect(stored().submissions[0]?.notes?.[0]).toContain('there is more of the same student');
+    expect(stored().submissions[0]?.notes?.[0]).toContain('matches this student to other submissions');
   });
 
-  test('is told by its whole name before the end of it', async () => {
+  test('is matched by the full name before a suffix', async () => {
     list('id,github username\npaul,schmidt\nanna,anna-schmidt\n');
     toy.handIn('folders/anna-schmidt');
     await grade(['folders']);
@@ -169,7 +169,7 @@ describe('whose a submission is', () => {
     ]);
   });
 
-  test('is told by the number of the platform, though a classmate has it at the university', async () => {
+  test('is matched by platform id, even if a classmate has the same university id', async () => {
     list('Student,ID,SIS User ID,SIS Login ID,Section\n"Doe, Jane",11,70,jdoe,A\n"Roe, Mary",12,11,mroe,A\n');
     toy.write('canvas/doejane_11_811_toy.ts', '');
     await grade(['canvas']);
@@ -180,14 +180,14 @@ describe('whose a submission is', () => {
   });
 });
 
-describe('one submission alone', () => {
-  test('has no rows of others, whatever the lists say of them', async () => {
+describe('a single submission', () => {
+  test('gets no rows for other students, whatever the lists contain', async () => {
     toy.write('overrides.csv', 'student,test,points,reason\n1,total,4,agreed\n');
     await grade(['class/bob ray_2_assignsubmission_file'], { config: { overrides: 'overrides.csv' } });
     expect(points()).toEqual({ '2': 15 });
   });
 
-  test('takes the place of another that was alone', async () => {
+  test('replaces the results of another single submission', async () => {
     toy.handIn('first');
     toy.handIn('second');
     await grade(['first'], { config: {} });

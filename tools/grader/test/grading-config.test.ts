@@ -15,7 +15,7 @@ beforeEach(() => {
 
 const write = (name: string, text: string): string => toy.write(name, text);
 
-/** The grading by a `grading.yaml` of this text. */
+/** Loads a `grading.yaml` with this text. */
 async function gradingOf(text: string): Promise<Grading> {
   const read = readGradingConfig(write('grading.yaml', `version: lockstep-grading/1\n${text}`));
   return makeGrading({
@@ -41,7 +41,7 @@ async function pointsWith(text: string): Promise<Record<string, number>> {
 }
 
 describe('grading.yaml', () => {
-  test('a class has several lists, the names in one and the times in another', async () => {
+  test('merges names from one list with times from another', async () => {
     write(
       'classroom_roster.csv',
       'identifier,github_username,github_id,name\njane@x.edu,JDoe,7,Jane Doe\nomar@x.edu,,,Omar Khan\n',
@@ -61,7 +61,7 @@ describe('grading.yaml', () => {
     ]);
   });
 
-  test('need say nothing', async () => {
+  test('has a default for everything', async () => {
     const grading = await gradingOf('');
     expect(grading).toMatchObject({
       credit: 'all-seeds',
@@ -72,15 +72,14 @@ describe('grading.yaml', () => {
     expect(grading.limits).toEqual({ lostRuns: 1, lostTests: 3, wallMs: 3_600_000 });
   });
 
-  test('is in the documentation as it is in the code', () => {
+  test('has every option in the documented example', () => {
     const page = readFileSync(join(REPO_ROOT, 'docs/grading.md'), 'utf8');
     const example = /```yaml\n(.*?)```/s.exec(page)?.[1] ?? '';
     const config = gradingSchema.parse(parse(example));
-    // Whatever there is to be said is said in the example.
     expect(Object.keys(config).sort()).toEqual(Object.keys(gradingSchema.shape).sort());
   });
 
-  test('says what tests are worth: by pattern, by part, and the whole lab', async () => {
+  test('sets points by pattern, by part and for the whole lab', async () => {
     expect(await pointsWith('labs: { toy: { points: { "toy/A/t*": 1, toy/A/two: 3 } } }')).toEqual({
       'toy/A/one': 10,
       'toy/A/two': 3,
@@ -97,7 +96,7 @@ describe('grading.yaml', () => {
     });
   });
 
-  test('says how many seeds each test gets', async () => {
+  test('sets the number of seeds for each test', async () => {
     const { plans } = await gradingOf('seeds: 20\nlabs: { toy: { seeds: { toy/A/one: 50 } } }');
     expect(['toy/A/one', 'toy/A/two'].map((id) => plans[0]?.seedsOf(id))).toEqual([50, 20]);
   });
@@ -109,7 +108,7 @@ describe('grading.yaml', () => {
     expect(plans[0]?.suites).toEqual([toy.in('extra.ts')]);
   });
 
-  test('is told which hidden tests its list of tests leaves out', async () => {
+  test('warns about hidden tests that its list of tests excludes', async () => {
     write('extra.ts', '');
     const { notes } = await gradingOf('labs: { toy: { suites: [extra.ts], tests: [toy/A/one] } }');
     expect(notes).toEqual([expect.stringMatching(/hidden tests that are not graded: toy\/A\/hidden\./)]);
@@ -117,7 +116,7 @@ describe('grading.yaml', () => {
     expect(all.notes).toEqual([]);
   });
 
-  test('says where the secret is, from which each test has seeds of its own', async () => {
+  test('names the secret, from which each test gets its own seeds', async () => {
     const { plans, hasSecret } = await gradingOf('secret: { env: COURSE_SECRET }');
     expect(hasSecret).toBe(true);
     write('secret.txt', 'not so easily guessed\n');
@@ -128,7 +127,7 @@ describe('grading.yaml', () => {
     expect(new Set(seeds(same)).size).toBe(2);
   });
 
-  test('gives partial credit three lost runs of a test, unless told otherwise', async () => {
+  test('allows three lost runs per test by default under partial credit', async () => {
     expect((await gradingOf('credit: share')).limits).toMatchObject({ lostRuns: 3, lostTests: Infinity });
     expect((await gradingOf('limits: { lostRuns: 2, seconds: 60 }')).limits).toMatchObject({
       lostRuns: 2,
@@ -136,7 +135,7 @@ describe('grading.yaml', () => {
     });
   });
 
-  test('has the due date in its zone, with what lateness costs', async () => {
+  test('sets the due date, its zone and the late penalty', async () => {
     const { late } = await gradingOf('late: { due: 2026-10-01T23:59:00+02:00, freeDays: 2 }');
     expect(late).toEqual({
       dueMs: Date.UTC(2026, 9, 1, 21, 59),
@@ -159,7 +158,7 @@ describe('grading.yaml', () => {
     ['labs:\n\ttoy: 1', 'is not valid YAML: Tabs are not allowed as indentation at line 3, column 1.'],
     ['labs: { toy: { points: { toy/A/four: 1 } } }', 'has no test "toy/A/four"'],
     ['labs: { toy: { parts: { Z: 1 } } }', 'has no part "Z"; it has A'],
-    ['labs: { toy: { tests: [] } }', 'no test is left'],
+    ['labs: { toy: { tests: [] } }', 'no tests left'],
     ['labs: { toy: { suites: [nowhere.ts] } }', 'There is no suite nowhere.ts'],
     ['secret: { env: NOT_SET }', 'There is no course secret in the variable NOT_SET'],
     ['secret: { file: nowhere }', 'There is no file'],
@@ -179,7 +178,7 @@ describe('grading.yaml', () => {
 });
 
 describe('a roster', () => {
-  test('without any student is refused, with who else is on it', async () => {
+  test('without students is refused, and the message names its other entries', async () => {
     write('roster.csv', 'id,name\n');
     await expect(gradingOf('roster: { file: roster.csv }')).rejects.toThrow(
       /no students under its header \(id, name\)\.$/,
@@ -222,7 +221,7 @@ describe('a roster', () => {
     expect([...(roster[0]?.keys ?? [])]).toEqual(expect.arrayContaining(keys));
   });
 
-  test('may have headers of its own', async () => {
+  test('may have custom headers', async () => {
     write('roster.csv', 'Matrikel,Wer,Abgabe\n77,Jane,2026-10-02 09:14\n');
     const columns = '{ id: Matrikel, name: Wer, handedIn: Abgabe }';
     const { roster } = await gradingOf(`roster: { file: roster.csv, columns: ${columns} }`);
@@ -250,7 +249,7 @@ describe('overrides', () => {
   });
 });
 
-test('overrides may be typed as a spreadsheet leaves them', async () => {
+test('overrides may use the spellings that a spreadsheet produces', async () => {
   write('roster.csv', 'id,name\n0042,Jane\n77,Omar\n');
   write('overrides.csv', 'Comment;Score;Lab;Student ID\nviva;4,5;Toy/a/One;42\nviva;3;TOTAL;omar\n');
   const { overrides } = await gradingOf('roster: { file: roster.csv }\noverrides: overrides.csv');
@@ -290,11 +289,11 @@ describe('a class that the first release has graded', () => {
   test.each(['', 'labs: { raft: { tests: ["raft/A/*"] } }'])('keeps its tests: %s', async (labs) => {
     expect(await tests(labs)).toEqual([
       ['raft/A/initial-election'],
-      [expect.stringMatching(/do not count for it: raft\/A\/new-one\./)],
+      [expect.stringMatching(/don't count for it: raft\/A\/new-one\./)],
     ]);
   });
 
-  test('has a later one too when grading.yaml names it', async () => {
+  test('gets a newer test when grading.yaml names it', async () => {
     const labs = 'labs: { raft: { tests: ["raft/*", "raft/A/new-*"] } }';
     expect(await tests(labs)).toEqual([['raft/A/initial-election', 'raft/A/new-one'], []]);
   });

@@ -25,8 +25,8 @@ import type {
 } from '../src/index.ts';
 
 /**
- * The outcome of a run of a made-up implementation; a hang takes the child down, `charged` is not made at all, and with
- * `test-throws` the test itself is at fault.
+ * The scripted outcome of a run. `hang` kills the child process, `charged` is never executed, and `test-throws` is an
+ * error in the test itself.
  */
 export type Outcome =
   | 'pass'
@@ -81,7 +81,7 @@ export function makeRow(test: string, seed: string, outcome: Exclude<Outcome, 't
   return { ...hashed, reached: outcome.reached, verdict: { status: 'pass' } };
 }
 
-/** The grading by a `grading.yaml` with this content; `folder` is where it would be. */
+/** Builds a grading as if `folder` had a `grading.yaml` with this content. */
 export function makeToyGrading(
   labs: readonly LabInfo[],
   config: Partial<GradingConfig> = {},
@@ -105,10 +105,10 @@ export type Script = (run: {
   readonly seed: string;
 }) => Outcome;
 
-/** An engine whose implementations are what a script says; keeps what it was asked for. */
+/** An engine that takes its outcomes from a script and records its jobs. */
 export class ScriptedEngine implements Engine {
   readonly jobs: Job[] = [];
-  /** The edition of the suite. */
+  /** Stands for the version of the suite. */
   identity = 'first edition';
   readonly #labs: readonly LabInfo[];
   readonly #script: Script;
@@ -155,23 +155,23 @@ export class ScriptedEngine implements Engine {
     return defects.length === 0 ? { rows } : { rows, defects, isOfRun: true, internalError: 'a slip' };
   };
 
-  /** Runs asked for, of all jobs that record nothing. */
+  /** The requested runs, excluding those repeated for a recording. */
   get runs(): readonly { readonly test: string; readonly seed: string }[] {
     return this.jobs.filter(({ record }) => record !== true).flatMap(({ runs }) => runs);
   }
 }
 
-/** The usual lab: two tests, of 10 points and of 5. */
+/** The default lab: two tests, worth 10 and 5 points. */
 export const TOY = makeLab([makeTest('toy/A/one', 10), makeTest('toy/A/two', 5)]);
 
 /** How a {@link ToyClass} is graded. */
 export interface How extends Partial<FolderOptions> {
-  /** What is named; default: the folder of the class. */
+  /** The paths to grade. Default: the class folder. */
   readonly paths?: readonly string[];
   readonly out?: string;
   readonly config?: Partial<GradingConfig> | undefined;
   readonly more?: Partial<GradingInput>;
-  /** The lab that is graded, and those that it stands on. */
+  /** The lab to grade, followed by its lower layers. */
   readonly labs?: readonly [LabInfo, ...LabInfo[]];
   /** Grades all of `labs`, not just the first. */
   readonly gradesAll?: true;
@@ -179,18 +179,18 @@ export interface How extends Partial<FolderOptions> {
   readonly engine?: ScriptedEngine;
 }
 
-/** What came out, and what the engine was asked for. */
+/** The results, and the engine with its recorded jobs. */
 export interface ToyGrade extends FolderGrade {
   readonly engine: ScriptedEngine;
 }
 
-/** A class in a folder of its own, which is gone after the test. */
+/** A class in a temporary folder that is deleted after the test. */
 export class ToyClass {
   readonly folder = mkdtempSync(join(tmpdir(), 'lockstep-class-'));
-  /** What was said of results that give way to others. */
+  /** The messages about results that were moved aside. */
   readonly said: string[] = [];
 
-  /** @param names of students who have handed in. */
+  /** @param names the students who have handed in. */
   constructor(...names: string[]) {
     onTestFinished(() => rmSync(this.folder, { recursive: true, force: true }));
     mkdirSync(this.in('class'));
@@ -215,7 +215,7 @@ export class ToyClass {
     return readFileSync(this.in(path), 'utf8');
   }
 
-  /** The contents of all files below a folder, by their paths: of JSON, the data. */
+  /** The contents of all files under a folder, by path. JSON files are parsed. */
   contents(path: string): Record<string, unknown> {
     const items = readdirSync(this.in(path), { recursive: true, withFileTypes: true });
     const files = items.filter((item) => item.isFile()).map((item) => join(item.parentPath, item.name));
@@ -227,14 +227,14 @@ export class ToyClass {
     );
   }
 
-  /** Brings the results in a folder up to date, as `lockstep grade` does. */
+  /** Updates the results in a folder, as `lockstep grade` does. */
   async grade(how: How = {}): Promise<ToyGrade> {
     const { arguments: given, options } = await this.#prepare(how);
     const onSetAside = (sentence: string): void => void this.said.push(sentence);
     return { ...(await gradeIntoFolder(...given, { onSetAside, ...options })), engine: given[0] };
   }
 
-  /** Says what that would do. */
+  /** Previews a grading, as `--dry-run` does. */
   async preview(how: How = {}): Promise<Preview> {
     const { arguments: given, options } = await this.#prepare(how);
     return previewClass(...given, options);

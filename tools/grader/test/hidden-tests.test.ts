@@ -6,7 +6,7 @@ const OWN = [makeTest('toy/A/one', 9), makeTest('toy/A/two', 5)];
 const LAB = makeLab(OWN);
 const WHOLE = makeLab([...OWN, makeTest('toy/H/mine', 10)]);
 
-/** Whatever is handed in, the hidden test throws on its second seed; bob's code fails before. */
+/** The hidden test throws on its second seed for any code. Bob's code fails before that point. */
 const script: Script = ({ name, test: id, seed }) => {
   if (name === 'bob') return id === 'toy/A/one' ? 'pass' : 'fail';
   return id === 'toy/H/mine' && seed === graderSeed(1) ? 'test-throws' : 'pass';
@@ -30,8 +30,8 @@ async function grade(overrides = ''): Promise<Results> {
   return results;
 }
 
-describe('a hidden test that throws with the reference', () => {
-  test('counts for nobody, also not for those whose code fails before it does', async () => {
+describe('a hidden test that throws on the reference', () => {
+  test('counts for no one, even students whose code fails before it throws', async () => {
     const { submissions } = await grade();
     expect(submissions.map(({ name, points, possible }) => [name, points, possible])).toEqual([
       ['ann', 14, 14],
@@ -40,7 +40,7 @@ describe('a hidden test that throws with the reference', () => {
     ]);
   });
 
-  test('leaves points that are given by hand as they are, in the gradebook, too', async () => {
+  test('leaves overridden points unchanged, including in the gradebook', async () => {
     const results = await grade('ann,total,10,agreed\nbob,toy,7,agreed\ncem,toy/H/mine,4,agreed\n');
     expect(results.submissions.map(({ points, possible }) => [points, possible])).toEqual([
       [10, 24],

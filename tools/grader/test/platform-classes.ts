@@ -104,7 +104,7 @@ export function canvasClass(root: string): PlatformClass {
       status: 'graded',
       files: both,
       ...renamed,
-      ...(late === '' ? {} : { says: /marked it as late/ }),
+      ...(late === '' ? {} : { says: /marked this as late/ }),
     };
   });
   // The student's own name ends in a number, too.

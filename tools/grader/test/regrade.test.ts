@@ -25,14 +25,14 @@ beforeEach(() => {
   toy = new ToyClass('ann', 'bob');
 });
 
-/** Of three seeds of its second test, bob fails one. */
+/** Bob fails one of the second test's three seeds. */
 const script: Script = ({ name, test: id, seed }) =>
   name === 'bob' && id === 'toy/A/two' && seed === seeds()[1] ? 'fail' : 'pass';
 
 const SECRET = 'a secret of the course';
 const seeds = (): string[] => [0, 1, 2].map((i) => secretSeed(SECRET, 'toy/A/two', i));
 
-/** Grades the class, with what earlier gradings have left behind. */
+/** Grades the class into the folder of earlier gradings. */
 async function grade(config: Partial<GradingConfig> = {}, how: How = {}): Promise<ToyGrade> {
   const graded = await toy.grade({ script, ...how, config: { secret: { env: 'COURSE_SECRET' }, ...config } });
   resultsSchema.parse(graded.results);
@@ -65,7 +65,7 @@ describe('a regrade', () => {
     expect((await grade({ seeds: 4 })).engine.runs).toHaveLength(6);
   });
 
-  test('with another edition of the suite, or after a change of the secret, runs everything', async () => {
+  test('runs everything after the suite or the secret has changed', async () => {
     await grade();
     const engine = new ScriptedEngine([TOY], script);
     engine.identity = 'second edition';
@@ -75,7 +75,7 @@ describe('a regrade', () => {
     expect((await grade({ secret: { file: 'secret.txt' } })).engine.runs).toHaveLength(12);
   });
 
-  test('with a hidden test that has changed runs only that one', async () => {
+  test('reruns only the hidden test that has changed', async () => {
     const lab = makeLab([makeTest('toy/A/one', 10), makeTest('toy/H/mine', 5), makeTest('toy/H/other', 5)]);
     const files: Record<string, string[]> = { 'toy/H/mine': ['mine.ts'], 'toy/H/other': ['other.ts'] };
     const runsWith = async (mine: string): Promise<readonly string[]> => {
@@ -93,14 +93,14 @@ describe('a regrade', () => {
     expect(await runsWith('second')).toEqual(['toy/H/mine']);
   });
 
-  test('goes on where an interruption cut a line off', async () => {
+  test('resumes after an interrupt has truncated a line', async () => {
     await grade();
     for (const [name, text] of Object.entries(toy.contents('out/runs')))
       toy.write(`out/runs${name}`, String(text).slice(0, -40));
     expect((await grade()).engine.runs).toHaveLength(2);
   });
 
-  test('makes charged runs again when the limits have changed, and only then', async () => {
+  test('repeats charged runs only if the limits have changed', async () => {
     const hangs: Script = ({ test: id }) => (id === 'toy/A/one' ? 'charged' : 'pass');
     await grade({}, { script: hangs });
     expect((await grade({}, { script: hangs })).engine.runs).toEqual([]);
@@ -109,38 +109,39 @@ describe('a regrade', () => {
   });
 });
 
-test('what one test has cost another is made good when only the other counts', async () => {
+test("a test that was charged for another's hang is rerun when it is graded alone", async () => {
   const charged: Script = ({ test: id }) => (id === 'toy/A/one' ? 'hang' : 'charged');
   await grade({}, { script: charged });
   const alone = await grade({ labs: { toy: { tests: ['toy/A/two'] } } }, { script: () => 'pass' });
   expect(rowOf(alone, 'ann').points).toBe(5);
 });
 
-describe('what lies below', () => {
+describe('a lower layer', () => {
   const upper = { ...TOY, layers: ['base'] };
   const base = makeLab([makeTest('base/A/one', 1)], 'base');
 
   const gradeUpper = (layers: 'reference' | 'own'): Promise<ToyGrade> =>
     toy.grade({ labs: [upper, base], config: { labs: { toy: { layers } } } });
 
-  test('is the reference, or the own implementation, which has to be there', async () => {
+  test("is the reference or the student's own, which must be present", async () => {
     toy.write('class/ann/base.ts');
     const onReference = await gradeUpper('reference');
     expect(onReference.engine.jobs[0]?.layers['base']?.name).toBe('reference');
     const onOwn = await gradeUpper('own');
-    // Runs on another layer are other runs.
+    // Stored runs don't carry over to a different layer.
     expect(onOwn.engine.jobs[0]?.layers['base']?.name).toBe('ann');
     expect(onOwn.engine.jobs[0]?.references?.['base']?.name).toBe('reference');
     expect(rowOf(onOwn, 'ann').points).toBe(15);
     expect(rowOf(onOwn, 'bob').labs[0]).toMatchObject({
       status: 'refused',
-      reason: 'There is no base.ts; there is only "toy.ts". The toy lab is graded on the submission\'s own.',
+      reason:
+        'There is no base.ts; there is only "toy.ts". The toy lab is graded on top of the student\'s own implementation.',
     });
   });
 });
 
 describe('seeds that are derived from a secret', () => {
-  test('are shown nowhere, and nothing is recorded of them', async () => {
+  test('are neither shown nor recorded', async () => {
     const graded = await grade();
     expect(rowOf(graded, 'bob').labs[0]?.tests[1]).toMatchObject({ status: 'fail', passed: 2, failed: 1 });
     const everything = JSON.stringify(toy.contents('out'));
@@ -149,7 +150,7 @@ describe('seeds that are derived from a secret', () => {
     expect(everything).not.toContain(SECRET);
   });
 
-  test('are shown where they fail, if the teacher wants it', async () => {
+  test('are shown for failures if the teacher allows it', async () => {
     const graded = await grade({ hiddenFailures: 'shown' });
     const failure = rowOf(graded, 'bob').labs[0]?.tests[1]?.failure;
     expect(failure?.seed).toBe(seeds()[1]);
@@ -184,7 +185,7 @@ describe('overrides and the roster', () => {
     });
   });
 
-  test('give students their names, and whoever has handed in nothing a row', async () => {
+  test('add names to the rows, and a row for each student without a submission', async () => {
     const graded = await grade(lists);
     expect(rowOf(graded, 'ann')).toMatchObject({
       students: [{ id: 'ann', name: 'Ann A.', email: 'a@x.edu' }],
@@ -197,14 +198,14 @@ describe('overrides and the roster', () => {
     });
   });
 
-  test('tell when the platform has a time for work that is not there', async () => {
+  test('flag a submission time for which there is no submission', async () => {
     toy.write('roster.csv', 'id,Handed in\nann,2026-10-01 20:00\nbob,-\ncyd,-\ndan,2026-10-01 20:00\n');
     toy.write('overrides.csv', 'student,test,points,reason\n');
     const graded = await grade(lists);
     expect(['cyd', 'dan'].map((name) => rowOf(graded, name).status)).toEqual(['graded', 'not-graded']);
   });
 
-  test('take off what lateness costs, after free days, and after overrides', async () => {
+  test('apply the late penalty after free days and overrides', async () => {
     const graded = await grade(lists);
     expect(rowOf(graded, 'ann').late).toBeUndefined();
     expect(rowOf(graded, 'bob')).toMatchObject({
@@ -214,7 +215,7 @@ describe('overrides and the roster', () => {
     });
   });
 
-  test('may replace a lab, or the total, which no lateness lowers', async () => {
+  test('may override a lab, or the total, which ignores lateness', async () => {
     const text = 'student,test,points,reason\nann,toy,12,oral exam\nBob B.,total,9,settled in person\n';
     toy.write('overrides.csv', text);
     const graded = await grade(lists);
@@ -225,7 +226,7 @@ describe('overrides and the roster', () => {
     expect(rowOf(graded, 'bob')).toMatchObject({ points: 9, override: { reason: 'settled in person' } });
   });
 
-  test('are noted where they give more than there is', async () => {
+  test('get a note if they exceed the maximum', async () => {
     toy.write(
       'overrides.csv',
       'student,test,points,reason\nann,toy/A/one,10,x\nbob,toy/A/one,100,x\ncyd,total,15.5,x\n',
@@ -234,8 +235,8 @@ describe('overrides and the roster', () => {
     const graded = await grade(rest);
     expect(['ann', 'bob', 'cyd'].map((name) => rowOf(graded, name).notes)).toEqual([
       undefined,
-      ['The override of toy/A/one gives 100 points, and 10 are all.'],
-      ['The override of total gives 15.5 points, and 15 are all.'],
+      ['The override of toy/A/one gives 100 points, but the maximum is 10.'],
+      ['The override of total gives 15.5 points, but the maximum is 15.'],
     ]);
   });
 
@@ -249,7 +250,7 @@ describe('overrides and the roster', () => {
     await expect(grade(rest)).rejects.toThrow('who is not in the class. Did you mean Ames, Ann (ann)?');
   });
 
-  test('give points to whose work could not be run', async () => {
+  test('can give points for code that did not run', async () => {
     toy.write('overrides.csv', 'student,test,points,reason\ncyd,toy/A/one,7,shown on paper\n');
     expect(rowOf(await grade(lists), 'cyd')).toMatchObject({
       points: 7,
@@ -261,12 +262,12 @@ describe('overrides and the roster', () => {
     ['student,test,points,reason\ndan,total,1,x\n', 'for "dan", who is not in the class'],
     ['student,test,points,reason\nann,toy/A/three,1,x\n', 'for "toy/A/three", which is not a test or lab'],
     ['student,test,points,reason\nann,toy/A,1,x\n', 'Try toy/A/one, toy/A/two …'],
-  ])('are refused before anything is run when they mean nothing: %j', async (text, message) => {
+  ])('are refused before anything runs if they name something unknown: %j', async (text, message) => {
     toy.write('overrides.csv', text);
     await expect(grade(lists)).rejects.toThrow(message);
   });
 
-  test('for a member of a group hold for all of it, and are refused where they contradict each other', async () => {
+  test('apply to a whole group, and are refused if they conflict', async () => {
     toy.handIn('class/Team 1_9_assignsubmission_file');
     toy.write(
       'roster.csv',
@@ -276,25 +277,29 @@ describe('overrides and the roster', () => {
     const { late: _, ...rest } = lists;
     expect(rowOf(await grade(rest), '9')).toMatchObject({
       points: 3,
-      notes: ['The override for cyd holds for the whole group.'],
+      notes: ['The override for cyd applies to the whole group.'],
     });
     toy.write('overrides.csv', 'student,test,points,reason\ncyd,total,3,copied\ndan,total,9,did not\n');
     await expect(grade(rest)).rejects.toThrow('for "cyd" and "dan" are for the same submission');
   });
 
-  test('name whoever is not on the list', async () => {
+  test('flag a student who is not on the roster', async () => {
     toy.handIn('class/eve');
     expect(rowOf(await grade(lists), 'eve').notes).toEqual([
       'Not on the roster.',
-      'Nobody knows when it was handed in; nothing was taken off for lateness.',
+      'The submission time is unknown, so no late penalty was applied.',
     ]);
   });
 
-  test('show whoever has taken the name of a classmate, beside them', async () => {
+  test("flag two submissions under the same student's name", async () => {
     toy.handIn('class/Ann A._9_assignsubmission_file');
     const graded = await grade(lists);
-    expect(rowOf(graded, '9').notes).toEqual(['By the roster, there is more of the same student: "ann".']);
-    expect(rowOf(graded, 'ann').notes).toEqual(['By the roster, there is more of the same student: "9".']);
+    expect(rowOf(graded, '9').notes).toEqual([
+      'The roster matches this student to other submissions too: "ann".',
+    ]);
+    expect(rowOf(graded, 'ann').notes).toEqual([
+      'The roster matches this student to other submissions too: "9".',
+    ]);
     expect(rowOf(graded, 'bob').notes).toBeUndefined();
   });
 
@@ -303,7 +308,7 @@ describe('overrides and the roster', () => {
     ['12/10/2026 20:30', ' (day and month are ambiguous); write'],
     ['#######', ' (the column was too narrow when the file was saved); write'],
     ['46372.854167', ' (a spreadsheet date serial number); write'],
-  ])('are refused with a time that nobody can read: %s', async (time, why) => {
+  ])('are refused if a time is unreadable: %s', async (time, why) => {
     toy.write('roster.csv', `ID,Handed in\nann,${time}\n`);
     toy.write('overrides.csv', 'student,test,points,reason\n');
     await expect(grade(lists)).rejects.toThrow(`The roster has "${time}" for ann${why}`);

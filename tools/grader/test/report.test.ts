@@ -2,15 +2,15 @@ import { visibleLines } from '@lockstep/test-harness/trace';
 import { describe, expect, test } from 'vitest';
 import { renderReport, type Results, type SubmissionResult, type TestResult } from '../src/index.ts';
 
-/** Clears a screen, turns text around, and would be a picture. */
+/** Would clear a terminal, reverse the text direction and embed an image. */
 const HOSTILE = '\u001b[2J\u202e\u2066<img src=x onerror=alert(1)>" \'&';
 
-/** Nothing that a browser would make anything of but letters, and nothing that turns them around. */
+/** Checks that the page has no injected markup or direction overrides. */
 function expectSafe(page: string): void {
   expect(page).toContain('␛[2J\u{fffd}\u{fffd}&lt;img src=x');
   expect(visibleLines(page)).toBe(page);
   expect(page).not.toContain('<img');
-  // The text in an attribute does not end it.
+  // The text must not break out of an attribute.
   expect(page).not.toContain('alert(1)>"');
 }
 
@@ -71,12 +71,12 @@ const RESULTS: Results = {
   ],
 };
 
-describe('text that a submission has chosen', () => {
-  test('can only be read in the report of the class', () => {
+describe('text from a submission', () => {
+  test('is escaped in the class report', () => {
     expectSafe(renderReport(RESULTS));
   });
 
-  test('can only be read in that of a large class, which keeps details as comments', () => {
+  test("is escaped in a large class's report, which keeps details in comments", () => {
     const ending = `--><img src=x onerror=alert(1)> ${HOSTILE}`;
     const [first] = RESULTS.submissions;
     const submissions = Array.from({ length: 61 }, (_, i) => ({

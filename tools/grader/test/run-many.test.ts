@@ -16,15 +16,15 @@ function engine(script: Script): ScriptedEngine {
   return new ScriptedEngine([LAB], script);
 }
 
-describe('running many', () => {
-  test('makes each run once, in as many children as it may', async () => {
+describe('runMany', () => {
+  test('executes each run once, in the given number of child processes', async () => {
     const scripted = engine(() => 'pass');
     const { rows } = await runMany(scripted, BASE, everySeed(3), { parallel: 2 });
     expect(new Set(rows.map(({ test: id, seed }) => `${id} ${seed}`)).size).toBe(15);
     expect(scripted.jobs.map(({ runs }) => runs.length)).toEqual([8, 7]);
   });
 
-  test('gives every child as much to do as the others, where it is known what tests cost', async () => {
+  test('balances the child processes when test costs are known', async () => {
     const scripted = engine(() => 'pass');
     const costs = new Map([
       ['toy/A/one', 50],
@@ -41,7 +41,7 @@ describe('running many', () => {
     ]);
   });
 
-  test('has all seeds of a test count, unless the job says otherwise', async () => {
+  test('defaults to the limits for all-or-nothing credit', async () => {
     const scripted = engine(() => 'pass');
     await runMany(scripted, BASE, everySeed(1));
     await runMany(scripted, { ...BASE, limits: { lostRuns: 3 } }, everySeed(1));
@@ -51,7 +51,7 @@ describe('running many', () => {
     ]);
   });
 
-  test('tells runs that were charged from those that were made', async () => {
+  test('separates charged runs from executed ones', async () => {
     const scripted = engine(({ seed }) => (seed === '2' ? 'charged' : 'pass'));
     const { rows, charged } = await runMany(scripted, BASE, everySeed(2));
     expect([rows.length, charged.length]).toEqual([5, 5]);
@@ -64,7 +64,7 @@ describe('running many', () => {
     expect(rows).toHaveLength(6);
   });
 
-  test('keeps what there is when interrupted', async () => {
+  test('keeps the finished runs when interrupted', async () => {
     const interruption = new AbortController();
     const scripted = engine(() => 'pass');
     const { rows, internalError } = await runMany(scripted, BASE, everySeed(5), {
@@ -77,7 +77,7 @@ describe('running many', () => {
     expect(internalError).toBeUndefined();
   });
 
-  test('says so when the runner itself is at fault', async () => {
+  test('reports an internal error of the runner', async () => {
     const scripted = engine(() => 'pass');
     scripted.runJob = () => Promise.resolve({ rows: [], internalError: 'the child would not start' });
     expect(await runMany(scripted, BASE, everySeed(1))).toMatchObject({
@@ -85,7 +85,7 @@ describe('running many', () => {
     });
   });
 
-  test('does not wait for ever for runs that never come', async () => {
+  test('reports runs that the runner silently dropped', async () => {
     const scripted = engine(() => 'pass');
     scripted.runJob = () => Promise.resolve({ rows: [] });
     const { internalError } = await runMany(scripted, BASE, everySeed(1));

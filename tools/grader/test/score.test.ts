@@ -58,7 +58,7 @@ describe('a test', () => {
     });
   });
 
-  test('counts runs in which it has thrown itself as failed, however many seeds were drawn', () => {
+  test('counts runs in which it threw as failed, however many seeds were drawn', () => {
     const evidence = {
       test: { id: 'toy/A/one', points: 10, situations: {} },
       asked: 2,
@@ -79,13 +79,13 @@ describe('a test', () => {
     expect(settled(scored({ runs: runs(['not-implemented']) })).failure?.notImplemented).toBe(true);
   });
 
-  test('fails when its runs were given up, with the reason', () => {
+  test('fails with the reason when its runs were skipped', () => {
     const score = settled(scored({ runs: runs(['charged', 'charged']) }));
     expect(score).toMatchObject({ status: 'fail', points: 0, runs: 0, skipped: 2 });
     expect(score.failure).toEqual({ kind: 'hang', property: 'yields control', message: 'it broke' });
   });
 
-  test('says between which shares of all seeds the truth is, runs that were not made among the failed', () => {
+  test('reports a confidence interval, counting skipped runs as failed', () => {
     const score = settled(scored({ runs: runs(['pass', 'pass', 'pass', 'fail', 'charged']) }));
     expect(score).toMatchObject({ runs: 4, passed: 3, failed: 1, skipped: 1 });
     expect(score.interval).toEqual(wilson95(3, 5));
@@ -106,13 +106,13 @@ describe('partial credit', () => {
     'pass',
   ];
 
-  test('by the share of seeds gives that share', () => {
+  test('with "share" is the pass rate', () => {
     const score = settled(scored({ credit: 'share', runs: runs(outcomes) }));
     expect(score).toMatchObject({ status: 'fail', points: 8, passed: 8, failed: 2 });
     expect(score.failure?.seed).toBe('2');
   });
 
-  test('with confidence gives what is certain, as a part of what is certain of the faultless', () => {
+  test('with "share-confident" is the lower bound, relative to a perfect score', () => {
     const score = settled(scored({ credit: 'share-confident', runs: runs(outcomes) }));
     expect(score.points).toBeCloseTo((10 * wilson95(8, 10).low) / wilson95(10, 10).low, 5);
     expect(score.points).toBeLessThan(8);
@@ -120,18 +120,18 @@ describe('partial credit', () => {
     expect(most).toMatchObject({ status: 'pass', points: 10 });
   });
 
-  test('counts runs that were not made as failed', () => {
+  test('counts skipped runs as failed', () => {
     const lost: Outcome[] = ['pass', 'hang', 'hang', 'hang', 'charged', 'charged', 'charged', 'charged'];
     expect(settled(scored({ credit: 'share', runs: runs(lost) })).points).toBe(1.25);
   });
 
-  test('draws more seeds for void runs though one has failed', () => {
+  test('replaces void runs even after a run has failed', () => {
     const test1 = { id: 'toy/A/one', points: 10, situations: ALWAYS };
     const all = runs([reached('two leaders met'), 'pass', 'fail']);
     expect(scored({ test: test1, credit: 'share', runs: all })).toEqual({ next: 'more', count: 1 });
   });
 
-  test('holds void runs against whom the reference shows to be at fault, and against nobody else', () => {
+  test('counts void runs against a submission only if the reference avoids them', () => {
     const test1 = { id: 'toy/A/one', points: 10, situations: ALWAYS };
     const mine = runs([reached('two leaders met'), ...Array.from({ length: 7 }, (): Outcome => 'pass')]);
     const base = { test: test1, asked: 2, credit: 'share' as const, runs: mine };
@@ -147,7 +147,7 @@ describe('partial credit', () => {
     });
   });
 
-  test('gives nothing when no run comes to what the test is about', () => {
+  test('is zero when no run reaches the situation', () => {
     const test1 = { id: 'toy/A/one', points: 10, situations: SOMETIMES };
     const all = runs(Array.from({ length: 16 }, () => 'pass'));
     const reference = runs(Array.from({ length: 16 }, () => reached('a split vote')));
@@ -156,15 +156,15 @@ describe('partial credit', () => {
   });
 });
 
-describe('a situation that each run must have', () => {
+describe('a situation that every run must reach', () => {
   const test1 = { id: 'toy/A/one', points: 10, situations: ALWAYS };
 
-  test('makes a passing run without it void, and another seed is drawn', () => {
+  test('voids a passing run that misses it, and another seed is drawn', () => {
     const assessment = scored({ test: test1, runs: runs([reached('two leaders met'), 'pass']) });
     expect(assessment).toEqual({ next: 'more', count: 1 });
   });
 
-  test('is enough when enough runs of all have it; the void ones count neither way', () => {
+  test('is satisfied once enough runs reach it, and void runs do not count', () => {
     const all = runs([reached('two leaders met'), 'pass', reached('two leaders met')]);
     expect(settled(scored({ test: test1, asked: 2, runs: all }))).toMatchObject({
       points: 10,
@@ -177,14 +177,14 @@ describe('a situation that each run must have', () => {
     expect(settled(scored({ test: test1, runs: runs(['fail']) }))).toMatchObject({ status: 'fail', void: 0 });
   });
 
-  test('is looked for on the reference once four times the seeds were drawn', () => {
+  test('is checked on the reference after four times as many seeds', () => {
     const all = runs(Array.from({ length: 8 }, () => 'pass'));
     expect(scored({ test: test1, asked: 2, runs: all })).toMatchObject({ next: 'reference' });
     expect(scored({ test: test1, asked: 2, runs: all.slice(0, 7) })).toEqual({ next: 'more', count: 1 });
   });
 });
 
-describe('a situation that some runs must have', () => {
+describe('a situation that some runs must reach', () => {
   const test1 = { id: 'toy/A/one', points: 10, situations: SOMETIMES };
 
   test('voids nothing', () => {
@@ -192,24 +192,24 @@ describe('a situation that some runs must have', () => {
     expect(settled(scored({ test: test1, runs: all }))).toMatchObject({ status: 'pass', passed: 4, void: 0 });
   });
 
-  test('makes more seeds be drawn when too few runs had it', () => {
+  test('causes more seeds to be drawn if too few runs reach it', () => {
     const all = runs([reached('a split vote'), 'pass', 'pass', 'pass']);
     expect(scored({ test: test1, runs: all })).toEqual({ next: 'more', count: 4 });
   });
 
-  test('is looked for on the reference, on the same seeds, after four times as many', () => {
+  test('is checked on the reference with the same seeds, after four times as many', () => {
     const all = runs(Array.from({ length: 16 }, () => 'pass'));
     const seeds = all.map(({ seed }) => seed);
     expect(scored({ test: test1, asked: 4, runs: all })).toEqual({ next: 'reference', seeds });
   });
 
-  test('fails the submission if the reference has it there', () => {
+  test('fails the submission if the reference reaches it', () => {
     const all = runs(Array.from({ length: 16 }, () => 'pass'));
     const reference = runs(Array.from({ length: 16 }, (_, i) => (i < 5 ? reached('a split vote') : 'pass')));
     const score = settled(scored({ test: test1, asked: 4, runs: all, reference }));
     expect(score).toMatchObject({ status: 'fail', points: 0, possible: 10 });
     expect(score.failure?.message).toBe(
-      'never reached "a split vote" in 16 runs; the reference does in 5 of the same',
+      'never reached "a split vote" in 16 runs; the reference reaches it in 5 of them',
     );
   });
 
@@ -220,7 +220,7 @@ describe('a situation that some runs must have', () => {
     expect(score.note).toContain('The suite is at fault');
   });
 
-  test('is not waited for when a run has failed', () => {
+  test('draws no more seeds once a run has failed', () => {
     expect(settled(scored({ test: test1, runs: runs(['pass', 'fail']) }))).toMatchObject({ status: 'fail' });
   });
 });
@@ -237,7 +237,7 @@ describe('seeds', () => {
     expect([0, 1, 2].map(homeSeed)).toEqual(['1', '2', '3']);
   });
 
-  test('derived from a secret are 64 bits long, the same again, and others for another test or secret', () => {
+  test('derived from a secret are 64 bits long, repeatable, and different for each test and secret', () => {
     const seeds = (secret: string, id: string): string[] => [0, 1, 2].map((i) => secretSeed(secret, id, i));
     const all = ['one', 'two'].flatMap((secret) => ['toy/A/one', 'toy/A/two'].map((id) => seeds(secret, id)));
     expect(all.flat().every((seed) => /^[0-9a-f]{16}$/.test(seed))).toBe(true);

@@ -5,7 +5,7 @@ import { makeLab, makeTest, makeToyGrading, rowOf, ScriptedEngine, ToyClass } fr
 
 const LAB = { ...makeLab([makeTest('toy/A/one', 10)]), searched: [makeTest('toy/search/worlds', 0)] };
 
-/** Passes all tests; in bob's code, one run in sixteen of a search finds a fault. */
+/** Everyone passes all tests. One search run in sixteen finds a bug in Bob's code. */
 const engine = new ScriptedEngine([LAB], ({ name, test: id, seed }) =>
   name === 'bob' && id === 'toy/search/worlds' && seed.startsWith('0') ? 'fail' : 'pass',
 );
@@ -24,7 +24,7 @@ const searchOf = (graded: FolderGrade, name: string): TestResult | undefined =>
   rowOf(graded, name).labs[0]?.tests.find(({ id }) => id === 'toy/search');
 
 describe('a search in a grading', () => {
-  test('is a row of its own, with the failure that it finds, and the points that the teacher gives', async () => {
+  test('gets its own row, with its finding and the configured points', async () => {
     const graded = await grade('plain');
     expect(graded.results.submissions.map(({ points, possible }) => [points, possible])).toEqual([
       [15, 15],
@@ -63,7 +63,7 @@ describe('a search in a grading', () => {
     expect(searchOf(graded, 'bob')?.status).toBe('fail');
   });
 
-  test('is not made again for the same work, and gives the same bytes', async () => {
+  test('is not repeated for the same code, and gives the same bytes', async () => {
     const first = JSON.stringify((await grade('again')).results);
     const made = engine.jobs.length;
     expect(JSON.stringify((await grade('again')).results)).toBe(first);
@@ -79,7 +79,7 @@ describe('a search in a grading', () => {
     expect(shown?.seed).toMatch(/^0[0-9a-f]{15}$/);
   });
 
-  test('is part of what a preview counts, and known afterwards', async () => {
+  test('is counted by a preview until its result is stored', async () => {
     const preview = async (out: string): Promise<number[]> => {
       const { runs, known } = await toy.preview({ out, labs: [LAB], engine, config: { labs: SEARCH } });
       return [runs, known];
@@ -89,7 +89,7 @@ describe('a search in a grading', () => {
     expect(await preview('previewed')).toEqual([0, 2 * 203]);
   });
 
-  test('is refused for a lab without worlds to vary', async () => {
+  test('is refused for a lab without random scenarios', async () => {
     const { searched: _, ...plain } = LAB;
     await expect(makeToyGrading([plain], { labs: SEARCH })).rejects.toThrow(BadGrading);
   });

@@ -12,7 +12,7 @@ import {
   type Script,
 } from './helpers.ts';
 
-/** Of the second test, everybody fails one seed. */
+/** Everyone fails one seed of the second test. */
 const oneFails: Script = ({ test, seed }) =>
   test === 'toy/A/two' && seed === graderSeed(1) ? 'fail' : 'pass';
 
@@ -22,8 +22,8 @@ beforeEach(() => {
 });
 
 /**
- * @param onJob called when the runs of this submission are about to be made.
- * @returns what the engine was asked for: bundles by their names, and runs.
+ * @param onJob called just before a submission's runs start.
+ * @returns the bundle names and the runs that the engine was asked for.
  */
 async function grade(
   how: How = {},
@@ -48,7 +48,7 @@ const rows = (out = 'out'): SubmissionResult[] =>
   (JSON.parse(toy.read(`${out}/results.json`)) as { submissions: SubmissionResult[] }).submissions;
 
 describe('while a class is graded', () => {
-  test('its page shows what is there, and each row is told as soon as it is', async () => {
+  test('a partial report is written, and each row is emitted when it is ready', async () => {
     const told: string[] = [];
     const seen: string[] = [];
     const onJob = (name: string): void => {
@@ -65,7 +65,7 @@ describe('while a class is graded', () => {
     expect(existsSync(toy.in('out/unfinished'))).toBe(false);
   });
 
-  test('it can be killed: what was run and recorded is not made again, and the results are the same', async () => {
+  test('it can be killed and resumed without repeating runs or changing the results', async () => {
     const onJob = (name: string): void => {
       if (name === 'bob') cpSync(toy.in('out'), toy.in('killed'), { recursive: true, force: true });
     };
@@ -90,7 +90,7 @@ test('a class whose results would not fit into a file is refused before anything
   );
 });
 
-test('a class that has grown is graded in the time of what is new', async () => {
+test('when a class grows, only the new submissions are run', async () => {
   await grade();
   toy.handIn('class/cem');
   const { bundled, engine } = await grade();
@@ -99,7 +99,7 @@ test('a class that has grown is graded in the time of what is new', async () => 
   expect(rows().map(({ name }) => name)).toEqual(['ann', 'bob', 'cem']);
 });
 
-test('on request, a test has no more runs when its points are decided', async () => {
+test('with untilDecided, a test stops once its points are decided', async () => {
   const config = { seeds: 20 };
   await grade({ config });
   const { engine } = await grade({ config, out: 'short', more: { untilDecided: true } });
@@ -116,7 +116,7 @@ test('on request, a test has no more runs when its points are decided', async ()
   expect(engine.runs.length).toBe(2 * 24);
 });
 
-test('the seed that most submissions failed before has its turn right after the first', async () => {
+test('the seed that failed most often runs right after the first', async () => {
   const script: Script = ({ test: id, seed }) =>
     id === 'toy/A/two' && seed === graderSeed(15) ? 'fail' : 'pass';
   const how: How = { config: { seeds: 20 }, script, more: { untilDecided: true } };
@@ -131,7 +131,7 @@ test('the seed that most submissions failed before has its turn right after the 
   expect(runs('second')).toEqual([20, 4]);
 });
 
-test('a test that is ended when it is decided has no run that it would not have had', async () => {
+test('stopping a test early never adds a run', async () => {
   const lab = makeLab([makeTest('toy/A/rare', 10, { split: { atLeast: 8, of: 10 } })]);
   const script: Script = ({ seed }) => (seed === graderSeed(12) ? 'fail' : { reached: ['split'] });
   await grade({ labs: [lab], script, config: { seeds: 10 }, more: { untilDecided: true } });

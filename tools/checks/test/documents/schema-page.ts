@@ -26,7 +26,7 @@ interface Format {
 const FORMATS: readonly Format[] = [
   {
     version: RESULTS_VERSION,
-    what: '`results.json` of `lockstep grade`, also printed by its `--json`. The same inputs give the same bytes.',
+    what: '`results.json` of `lockstep grade`, also printed with `--json`. The same inputs give the same bytes.',
     schema: resultsSchema,
   },
   {
@@ -42,18 +42,18 @@ const FORMATS: readonly Format[] = [
   },
   {
     version: FAILURE_VERSION,
-    what: 'A failure file, as `lockstep test` and `lockstep grade` write it and `lockstep replay` reads it.',
+    what: 'A failure file. `lockstep test` and `lockstep grade` write it, and `lockstep replay` reads it.',
     schema: failureSchema,
   },
-  { version: TEST_VERSION, what: 'What `lockstep test --json` writes.', schema: suiteReportSchema },
-  { version: LABS_VERSION, what: 'What `lockstep labs --json` prints.', schema: labsSchema },
-  { version: BUGS_VERSION, what: 'What `lockstep bugs --json` prints.', schema: bugsSchema },
+  { version: TEST_VERSION, what: 'The output of `lockstep test --json`.', schema: suiteReportSchema },
+  { version: LABS_VERSION, what: 'The output of `lockstep labs --json`.', schema: labsSchema },
+  { version: BUGS_VERSION, what: 'The output of `lockstep bugs --json`.', schema: bugsSchema },
   {
     version: COMPARISON_VERSION,
-    what: 'What `lockstep compare --json` prints.',
+    what: 'The output of `lockstep compare --json`.',
     schema: comparisonSchema,
   },
-  { version: MUTANTS_VERSION, what: 'What `lockstep mutants --json` writes.', schema: mutantsSchema },
+  { version: MUTANTS_VERSION, what: 'The output of `lockstep mutants --json`.', schema: mutantsSchema },
   {
     version: EXPLAINED_VERSION,
     what: '`labs/<lab>/mutants.json`: mutants that the suite need not notice, with the reasons.',
@@ -65,8 +65,8 @@ const HEAD = `# Files that Lockstep writes and reads
 
 <!-- Generated from the schemas in the code: UPDATE_DOCS=1 npx vitest run --project checks docs -->
 
-All of them are JSON, but for one in YAML, and say in \`version\` what they are. The number goes up when a reader of the
-old format would misread the new one; fields may be added without that. Virtual times are those of the simulated world.
+All files are JSON except \`grading.yaml\`. Each names its format in \`version\`. The number changes when an old reader would
+misread the new format, but not when fields are added. Virtual time is time in the simulation.
 `;
 
 /** The page that describes every format, made from the schemas that check them. */

@@ -15,22 +15,22 @@ import { suiteFiles } from './suite-files.ts';
 import { readRoster, withList, type ReadRoster, type Roster } from './roster.ts';
 import { GRADING_VERSION, type GradingConfig } from './schema.ts';
 
-/** All that decides how a class is graded. */
+/** All settings for grading a class. */
 export interface Grading {
   readonly plans: readonly LabPlan[];
   readonly credit: Credit;
-  /** Seeds of a test, unless its lab says otherwise. */
+  /** The default number of seeds per test. */
   readonly seeds: number;
-  /** Seeds are derived from a secret, so they cannot be known. */
+  /** Seeds are derived from a secret, so students can't predict them. */
   readonly hasSecret: boolean;
   /** A fingerprint of the secret. */
   readonly secretCheck?: string;
-  /** Of a test whose points are decided, no more seeds are run. */
+  /** Stop running a test once its points are decided. */
   readonly untilDecided: boolean;
   readonly showsHiddenFailures: boolean;
   readonly limits: Partial<Limits>;
   readonly roster: Roster;
-  /** Notes for the teacher before anything is run, in sentences: what was not taken from lists, and why. */
+  /** Messages to show the teacher before anything runs, such as unused roster columns. */
   readonly notes: readonly string[];
   readonly overrides: readonly Override[];
   readonly late?: LatePolicy;
@@ -41,31 +41,31 @@ export interface GradingInput {
   /** The labs to grade. */
   readonly labs: readonly LabInfo[];
   readonly read: ReadConfig;
-  /** Seeds of each test, unless the configuration says otherwise for it. */
+  /** The default number of seeds per test. */
   readonly seeds: number;
-  /** Makes no more runs of a test once its points are decided. */
+  /** Stop running a test once its points are decided. */
   readonly untilDecided?: boolean;
-  /** Begins with the seeds that most submissions failed there. Only with {@link untilDecided}. */
+  /** Run the seeds that failed most often in these results first. Requires {@link untilDecided}. */
   readonly hardestFirst?: Results | undefined;
-  /** Private suites beside those of the configuration, by lab, absolute. */
+  /** Absolute paths of private suites to add to those in the configuration, by lab. */
   readonly suites?: Readonly<Record<string, readonly string[]>>;
-  /** The layers below a lab of which the configuration does not name them. Default: the references. */
+  /** The lower layers of labs that don't set `layers`. Default: the references. */
   readonly below?: 'reference' | 'own';
   readonly env?: Readonly<Record<string, string | undefined>>;
-  /** The results in which the class was graded before: it keeps its tests. */
+  /** The class's earlier results. The class keeps their tests. */
   readonly before?: ResultsHeader | undefined;
   /** The scores that will be checked. Replaced tests that they name are graded too. */
   readonly expected?: Expected | undefined;
-  /** The lab with further suite files beside its own. */
+  /** Loads a lab with additional suite files. */
   readonly withSuites: (lab: LabInfo, suites: readonly string[]) => Promise<LabInfo>;
 }
 
-/** The configuration of a grading without any. */
+/** The configuration to use when there is no `grading.yaml`. */
 export const NO_CONFIG: ReadConfig = { config: { version: GRADING_VERSION }, folder: '.' };
 
 const DEFAULT_SECONDS = 3600;
 
-/** Reads all that a configuration names, and plans each lab. Throws `BadGrading`. */
+/** Reads the files that a configuration names and plans each lab. Throws `BadGrading`. */
 export async function makeGrading(input: GradingInput): Promise<Grading> {
   const { labs, read, seeds, suites = {}, below = 'reference', env = {}, before, withSuites } = input;
   const { config, folder } = read;
@@ -120,7 +120,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
       ...plans.flatMap(noteOnLeftOut),
       ...(needsAllSeeds === undefined ? [] : [needsAllSeeds]),
       ...(earlier !== undefined && !namesSeeds(earlier)
-        ? ['The earlier results name no seed that failed, so the seeds have their usual order.']
+        ? ['The earlier results name no failing seeds, so the seeds run in their usual order.']
         : []),
     ],
     overrides: asNamed(overrides, roster, overrideTargets(plans)),
@@ -128,7 +128,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
   };
 }
 
-/** True if a failing seed of the test may be shown: either all could know it, or the teacher says so. */
+/** True if a test's failing seed may be shown, because it is public anyway or the teacher allows it. */
 export function isShown(
   test: string,
   { hidden }: LabPlan,
@@ -150,8 +150,8 @@ function whyAllSeedsRun(config: GradingConfig, labs: readonly LabInfo[]): string
 function noteOnLater({ lab, laterTests }: LabPlan): string[] {
   if (laterTests.length === 0) return [];
   return [
-    `${lab.title} has tests that came after this class was first graded, and do not count for it: ` +
-      `${laterTests.join(', ')}. To count them, name them in grading.yaml, under labs: ${lab.id}: tests.`,
+    `${lab.title} has tests that were added after this class was first graded and don't count for it: ` +
+      `${laterTests.join(', ')}. To count them, list them in grading.yaml under labs: ${lab.id}: tests.`,
   ];
 }
 
@@ -163,24 +163,24 @@ function noteOnRestored({ lab, restoredTests = [] }: LabPlan): string[] {
   ];
 }
 
-/** A suite that is named is there for its tests; a list of tests that was there before may leave them out. */
+/** A teacher who adds a suite wants its tests, but an older `tests` list may exclude them. */
 function noteOnLeftOut({ lab, hidden }: LabPlan): string[] {
   const graded = new Set(testsOf(lab).map(({ id }) => id));
   const left = [...hidden].filter((id) => !graded.has(id));
   if (left.length === 0) return [];
   return [
-    `${lab.title} has hidden tests that are not graded: ${left.join(', ')}. ` +
-      `To grade them, name them in grading.yaml, under labs: ${lab.id}: tests.`,
+    `${lab.title} has hidden tests that are not graded: ${left.join(', ')}. To grade them, list them in ` +
+      `grading.yaml under labs: ${lab.id}: tests.`,
   ];
 }
 
-/** The release whose tests a lab has that the class was graded in before. */
+/** The release that first graded this lab for the class. */
 function editionOf(lab: string, before: ResultsHeader | undefined): number | undefined {
   const then = before?.labs.find(({ id }) => id === lab);
   return then === undefined ? undefined : (then.edition ?? 1);
 }
 
-/** Which tests each private suite file adds; one that changes makes only its own runs again. */
+/** Finds the tests that each private suite file adds, so that editing a file invalidates only its own runs. */
 async function testsBySuite(
   lab: LabInfo,
   files: readonly string[],
@@ -195,7 +195,7 @@ async function testsBySuite(
   return tests;
 }
 
-/** If all seeds have to pass, one loss decides a test; and a submission that loses run after run passes none. */
+/** If every seed must pass, one lost run decides a test, and code that loses runs in three tests is given up on. */
 function limitsOf(limits: GradingConfig['limits'] = {}, credit: Credit): Partial<Limits> {
   const isAllOrNothing = credit === 'all-seeds' && limits.lostRuns === undefined;
   return {

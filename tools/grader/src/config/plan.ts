@@ -8,55 +8,55 @@ import type { LabConfig } from './schema.ts';
 import { planSearch, searchPart, type SearchPlan } from './search-plan.ts';
 import { BadGrading } from './bad-grading.ts';
 
-/** The graded part of a lab, and how it is graded. */
+/** Which tests of a lab are graded, and how. */
 export interface LabPlan {
-  /** The lab with only the tests that are graded, hidden ones among them, at the points that they are worth. */
+  /** The lab with only the graded tests, including hidden ones, at their configured points. */
   readonly lab: LabInfo;
-  /** Suite files beside the lab's own, absolute. */
+  /** Absolute paths of additional suite files. */
   readonly suites: readonly string[];
   readonly layers: 'reference' | 'own';
-  /** The lab's own due date, in place of that of the class. */
+  /** The lab's own due date, which replaces the class's. */
   readonly late?: LatePolicy;
-  /** The search for what no test describes, if there is one; its row is in `lab`, after the tests. */
+  /** The search, if any. Its row is in `lab`, after the tests. */
   readonly search?: SearchPlan;
   /** The percentage of the lab's points that code with a safety violation can earn at most. */
   readonly safetyCeiling?: number;
-  /** Ids of tests that students do not have. */
+  /** The ids of the tests that students don't have. */
   readonly hidden: ReadonlySet<string>;
-  /** The release whose tests the class has. */
+  /** The release whose tests the class is graded on. */
   readonly edition: number;
-  /** Those that came after the class was first graded, and count once the teacher says so. */
+  /** Tests added after the class was first graded. They count only if the teacher lists them. */
   readonly laterTests: readonly string[];
   /** Replaced tests that are graded because something names them, and that took their points back. */
   readonly restoredTests?: readonly string[];
-  /** The suite files beside the lab's own that a test is in. */
+  /** The additional suite files that define a test. */
   suitesOf(test: string): readonly string[];
-  /** Seeds of a test, at least. */
+  /** The minimum number of seeds for a test. */
   seedsOf(test: string): number;
-  /** A test's seed of this index. */
+  /** A test's seed at this index. */
   seedAt(test: string, index: number): string;
 }
 
-/** The input of a plan. */
+/** The input of {@link planLab}. */
 export interface PlanInput {
   /** The lab without private tests. */
   readonly lab: LabInfo;
-  /** The same with the private suites; the lab itself when there are none. */
+  /** The lab including its private suites. */
   readonly whole: LabInfo;
   readonly suites: readonly string[];
-  /** The tests that each of these files adds. */
+  /** The tests that each suite file adds. */
   readonly testsBySuite: ReadonlyMap<string, ReadonlySet<string>>;
   readonly config: LabConfig;
-  /** The release whose tests the class has. Default: the current one. */
+  /** The release whose tests the class is graded on. Default: the current one. */
   readonly edition?: number | undefined;
   /** Test ids that other files name: overrides and expected scores. */
   readonly namedTests?: readonly string[];
-  /** Seeds of each test, unless the lab's own part says otherwise. */
+  /** The default number of seeds per test. */
   readonly seeds: number;
   readonly secret?: string | undefined;
 }
 
-/** Plans the grading of a lab. Throws {@link BadGrading} when the configuration names what is not there. */
+/** Plans the grading of a lab. Throws {@link BadGrading} if the configuration names an unknown test or part. */
 export function planLab(input: PlanInput): LabPlan {
   const { suites, testsBySuite, config, seeds, secret, edition = CURRENT_EDITION } = input;
   const patterns = config.tests ?? ['*'];
@@ -82,7 +82,7 @@ export function planLab(input: PlanInput): LabPlan {
   const graded = whole.parts
     .map((part) => planPart(part, isGraded, config))
     .filter(({ tests }) => tests.length > 0);
-  if (graded.length === 0) throw new BadGrading(`Of ${lab.title} no test is left to grade.`);
+  if (graded.length === 0) throw new BadGrading(`${lab.title} has no tests left to grade.`);
   const search = planSearch(lab, config);
   const unweighted = search === undefined ? graded : [...graded, searchPart(search)];
   const parts = config.weight === undefined ? unweighted : scaled(unweighted, config.weight);
@@ -122,15 +122,15 @@ function patternsOf({ tests = [], points = {}, seeds = {} }: LabConfig): string[
   return [...tests, ...Object.keys(points), ...Object.keys(seeds)];
 }
 
-/** All that an override may be for. */
+/** The valid targets of an override. */
 export function overrideTargets(plans: readonly LabPlan[]): string[] {
   const tests = plans.flatMap(({ lab }) => lab.parts.flatMap(({ tests: own }) => own.map(({ id }) => id)));
   return ['total', ...plans.map(({ lab }) => lab.id), ...tests];
 }
 
 /**
- * Tests that would be graded, but came with a later release than the class was first graded by. A pattern that was
- * written before cannot have meant them: one does that fits none of the older tests.
+ * Tests that match the patterns but are newer than the class's release. An existing pattern can't have meant them. A
+ * pattern that matches no older test does mean them, so those tests count.
  */
 function laterTests(
   all: ReadonlySet<string>,
@@ -153,7 +153,7 @@ function planPart(part: PartInfo, isGraded: (test: TestInfo) => boolean, config:
   return worth === undefined ? planned : (scaled([planned], worth)[0] ?? planned);
 }
 
-/** The same parts, worth so many points together. */
+/** Scales the parts' points to the given total. */
 function scaled(parts: readonly PartInfo[], worth: number): PartInfo[] {
   const sum = parts.flatMap(({ tests }) => tests).reduce((total, { points }) => total + points, 0);
   if (sum === 0) return [...parts];
@@ -163,7 +163,7 @@ function scaled(parts: readonly PartInfo[], worth: number): PartInfo[] {
   }));
 }
 
-/** A misspelt name would be without effect, and without a word. */
+/** A misspelled name would otherwise be ignored silently. */
 function checkNames(lab: LabInfo, tests: readonly TestInfo[], config: LabConfig): void {
   for (const pattern of patternsOf(config)) {
     if (!tests.some(({ id }) => fitsPattern(id, pattern)))
@@ -175,13 +175,13 @@ function checkNames(lab: LabInfo, tests: readonly TestInfo[], config: LabConfig)
     throw new BadGrading(`${lab.title} has no part "${unknown}"; it has ${letters.join(', ')}.`);
 }
 
-/** True if a test's id fits a pattern: an id, with `*` for anything. */
+/** True if a test id matches a pattern, in which `*` matches anything. */
 function fitsPattern(id: string, pattern: string): boolean {
   const escaped = pattern.replace(/[.+?^${}()|[\]\\]/g, '\\$&').replace(/\*/g, '.*');
   return new RegExp(`^${escaped}$`).test(id);
 }
 
-/** The value of the last pattern that fits. */
+/** The value of the last matching pattern. */
 export function lastFitting<T>(id: string, values: Readonly<Record<string, T>> = {}): T | undefined {
   return Object.entries(values).findLast(([pattern]) => fitsPattern(id, pattern))?.[1];
 }

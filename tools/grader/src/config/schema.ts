@@ -6,23 +6,27 @@ export const GRADING_VERSION = 'lockstep-grading/1';
 
 const amount = z.number().min(0).max(1e6);
 const countOf = z.int().min(1).max(100_000);
-const pattern = 'by the id of a test, or a pattern with `*`; the last that fits counts';
+const pattern = 'by test id or by a pattern with `*`. The last match wins';
 
 const late = z.strictObject({
-  due: z.string().describe('Date and time with a zone, ISO 8601: `2026-10-01T23:59:00+02:00`.'),
+  due: z.string().describe('Date and time with an offset, in ISO 8601: `2026-10-01T23:59:00+02:00`.'),
   zone: z
     .string()
     .exactOptional()
     .describe("The course's time zone, such as `Europe/Berlin`. Default: the offset of `due`."),
-  graceMinutes: amount.exactOptional().describe('Minutes after the due time that do not count. Default 0.'),
-  freeDays: amount.exactOptional().describe('Late days that cost nothing. Default 0.'),
+  graceMinutes: amount
+    .exactOptional()
+    .describe('Minutes after the deadline that are still on time. Default 0.'),
+  freeDays: amount.exactOptional().describe('Late days without a penalty. Default 0.'),
   penaltyPerDay: z
     .number()
     .min(0)
     .max(100)
     .exactOptional()
-    .describe('Per cent of the points that each further late day, begun or whole, takes away. Default 10.'),
-  lastDay: amount.exactOptional().describe('The last late day on which work counts at all. Default: any.'),
+    .describe('The percentage deducted for each further late day, even a partial one. Default 10.'),
+  lastDay: amount
+    .exactOptional()
+    .describe('The last late day on which work earns any points. Default: no limit.'),
 });
 
 const safetyCeiling = z
@@ -34,76 +38,73 @@ const safetyCeiling = z
 const labConfig = z.strictObject({
   weight: amount
     .exactOptional()
-    .describe(
-      'What the whole lab is worth, in points; its tests keep their proportions. Default: their sum.',
-    ),
+    .describe("The lab's total points. Its tests are scaled in proportion. Default: their sum."),
   parts: z
     .record(z.string(), amount)
     .exactOptional()
-    .describe('What a part is worth, in points, by its letter; its tests keep their proportions.'),
-  tests: z.array(z.string()).exactOptional().describe('Only these tests: ids, or patterns with `*`.'),
-  points: z.record(z.string(), amount).exactOptional().describe(`What a test is worth, ${pattern}.`),
-  seeds: z.record(z.string(), countOf).exactOptional().describe(`Seeds of a test, ${pattern}.`),
+    .describe("A part's total points, by its letter. Its tests are scaled in proportion."),
+  tests: z.array(z.string()).exactOptional().describe('Grade only these tests: ids, or patterns with `*`.'),
+  points: z.record(z.string(), amount).exactOptional().describe(`A test's points, ${pattern}.`),
+  seeds: z.record(z.string(), countOf).exactOptional().describe(`A test's number of seeds, ${pattern}.`),
   suites: z
     .array(z.string())
     .exactOptional()
-    .describe('Hidden tests: suite files, or folders with such, from a private place.'),
+    .describe('Hidden tests: private suite files, or folders that contain them.'),
   search: z
     .strictObject({
-      runs: countOf.describe('Runs for each submission, at the most: it ends with what it finds.'),
-      points: amount.exactOptional().describe('What it is worth that nothing is found. Default 0.'),
+      runs: countOf.describe(
+        'The maximum number of runs per submission. The search stops at its first finding.',
+      ),
+      points: amount.exactOptional().describe('Points awarded if the search finds nothing. Default 0.'),
     })
     .exactOptional()
-    .describe('A search for faults that no test describes, in worlds that it varies; a row of its own.'),
+    .describe('A search that varies scenarios to find bugs that no test targets. It gets its own row.'),
   safetyCeiling: safetyCeiling.exactOptional().describe("This lab's own safety ceiling. 100 turns it off."),
   layers: z
     .enum(['reference', 'own'])
     .exactOptional()
-    .describe("What lies below: the reference (default), or the submission's own implementation."),
-  late: late.exactOptional().describe('A due date of its own, in place of that of the class.'),
+    .describe("The lower layers: the reference (default), or the student's own implementation."),
+  late: late.exactOptional().describe("The lab's own due date, which replaces the class's."),
 });
 
 const columns = z.strictObject({
-  id: z.string().exactOptional().describe('The id by which the report calls a student.'),
+  id: z.string().exactOptional().describe("The student's id in the report."),
   name: z.string().exactOptional(),
   email: z.string().exactOptional(),
   handedIn: z.string().exactOptional().describe('When the work was handed in.'),
-  extraDays: z
-    .string()
-    .exactOptional()
-    .describe('Days by which this student’s due date is put off, or the date to which it is.'),
-  group: z.string().exactOptional().describe('The group that hands in together.'),
+  extraDays: z.string().exactOptional().describe("The student's extension, as a number of days or a date."),
+  group: z.string().exactOptional().describe("The student's group."),
 });
 
 const limits = z.strictObject({
   lostRuns: countOf
     .exactOptional()
     .describe(
-      'Runs of a test that may hang or crash their process; then its other seeds count as failed, without being ' +
-        'run. Default 3, and 1 when all seeds have to pass.',
+      'How many runs of a test may hang or crash their process. Its remaining seeds then count as failed ' +
+        'without running. Default 3, or 1 if every seed must pass.',
     ),
   lostSeconds: amount
     .exactOptional()
-    .describe('Real time, in s, that such runs of a submission may take in all. Default 180.'),
+    .describe('Total wall time, in seconds, that a submission may spend in those runs. Default 180.'),
   seconds: amount
     .exactOptional()
-    .describe('Real time, in s, that all runs of a submission may take in a lab. Default 3600.'),
+    .describe("Total wall time, in seconds, for a submission's runs in one lab. Default 3600."),
 });
 
-/** How a class is graded: `grading.yaml`. */
+/** The format of `grading.yaml`. */
 export const gradingSchema = z.strictObject({
   version: z.literal(GRADING_VERSION),
   labs: z
     .record(z.string(), labConfig.nullable())
     .exactOptional()
-    .describe('The labs to grade, by id. Default: those that anybody has handed in.'),
-  seeds: countOf.exactOptional().describe('Seeds of each test. Default 10.'),
+    .describe('The labs to grade, by id. Default: every lab that someone handed in.'),
+  seeds: countOf.exactOptional().describe('Seeds per test. Default 10.'),
   credit: z
     .enum(CREDIT_POLICIES)
     .exactOptional()
     .describe(
-      'What passing seeds give. `all-seeds` (default): all points or none. `share`: the share of seeds that pass. ' +
-        '`share-confident`: what is certain of that share, by its 95 % interval.',
+      'Partial credit. `all-seeds` (default): all points or none. `share`: in proportion to the pass rate. ' +
+        "`share-confident`: by the lower bound of the pass rate's 95 % interval.",
     ),
   safetyCeiling: safetyCeiling
     .exactOptional()
@@ -113,42 +114,38 @@ export const gradingSchema = z.strictObject({
   secret: z
     .union([z.strictObject({ file: z.string() }), z.strictObject({ env: z.string() })])
     .exactOptional()
-    .describe(
-      "Where the course's secret is, from which seeds are derived: a file, or a variable of the environment.",
-    ),
+    .describe('The file or environment variable that holds the course secret. Seeds are derived from it.'),
   hiddenFailures: z
     .enum(['shown', 'hidden'])
     .exactOptional()
-    .describe(
-      'Whether failing seeds that nobody can know, and failing hidden tests, are shown. Default: hidden.',
-    ),
+    .describe('Whether to show the failing seeds of hidden tests, and secret seeds. Default: hidden.'),
   roster: z
     .strictObject({
       file: z
         .union([z.string(), z.array(z.string()).min(1)])
-        .describe('A file, or several: what a later one says of a student is added, or takes the place.'),
-      columns: columns
-        .exactOptional()
-        .describe("The first file's own headers, where they are not the usual ones."),
+        .describe(
+          'One or more files. A later file adds to or replaces what earlier ones say about a student.',
+        ),
+      columns: columns.exactOptional().describe("The first file's column headers, if they are unusual."),
       groups: z
         .string()
         .exactOptional()
-        .describe('A further CSV that names the groups, as Canvas exports those of a group set.'),
+        .describe("Another CSV file that lists the groups, such as Canvas's export of a group set."),
     })
     .exactOptional()
-    .describe("The class, as CSV: the learning platform's own export."),
+    .describe('The class list, as exported by the learning platform in CSV.'),
   overrides: z.string().exactOptional().describe('CSV with the columns student, test, points, reason.'),
   encoding: z
     .string()
     .exactOptional()
-    .describe('The encoding of these lists where they are not in Unicode, such as `windows-1252`.'),
+    .describe('The encoding of the roster and overrides if it is not Unicode, such as `windows-1252`.'),
   late: late.exactOptional(),
   limits: limits.exactOptional(),
 });
 
 /** See {@link gradingSchema}. */
 export type GradingConfig = z.infer<typeof gradingSchema>;
-/** The part of `grading.yaml` that is about one lab. */
+/** One lab's settings in `grading.yaml`. */
 export type LabConfig = z.infer<typeof labConfig>;
-/** Which columns of a roster mean what. */
+/** Maps roster fields to column headers. */
 export type RosterColumns = z.infer<typeof columns>;

@@ -13,15 +13,15 @@ import { UnfinishedFolder } from './unfinished-folder.ts';
 const RESULTS = 'results.json';
 const TIMES = 'times.json';
 const REPLACEMENTS = 'replacements';
-/** The folder for results that others take the place of. */
+/** The subfolder for replaced results. */
 const SET_ASIDE = 'earlier';
-/** The folder of results while they are made. */
+/** The subfolder for a grading in progress. */
 const UNFINISHED = 'unfinished';
 
-/** A folder with the results of a class: what `--out` names. */
+/** A class's results folder, as given by `--out`. */
 export class ResultsFolder {
   readonly path: string;
-  /** The results of a grading under way. */
+  /** The output of a grading in progress. */
   readonly unfinished: UnfinishedFolder;
 
   readonly #speech: PageSpeech | undefined;
@@ -29,7 +29,7 @@ export class ResultsFolder {
   #times: Times | undefined;
   #version = '';
 
-  /** @param speech what its pages speak, where that is not English. */
+  /** @param speech the language of the pages, if not English. */
   constructor(path: string, speech?: PageSpeech) {
     this.path = resolve(path);
     this.#speech = speech;
@@ -58,22 +58,22 @@ export class ResultsFolder {
     this.#times = readJson(join(this.path, TIMES), (data) => timesSchema.parse(data));
   }
 
-  /** The folder of the runs that were made so far. */
+  /** The folder of stored runs. */
   get runs(): string {
     return join(this.path, 'runs');
   }
 
-  /** The folder of the work that was graded in place of some of the class's. */
+  /** The folder of corrected submissions. */
   get replacements(): string {
     return join(this.path, REPLACEMENTS);
   }
 
-  /** True if there are results that cannot be read, as after an edit by hand. */
+  /** True if `results.json` exists but is invalid, for example after a manual edit. */
   get isUnreadable(): boolean {
     return this.results === undefined && existsSync(join(this.path, RESULTS));
   }
 
-  /** The failure file that an earlier grading has left at this path in the folder, finished or not. */
+  /** Reads a failure file that an earlier grading left at this path, even an interrupted one. */
   readonly earlierFailure = (path: string): Failure | undefined => {
     const own = this.unfinished.failure(path);
     if (own !== undefined) return own;
@@ -84,7 +84,7 @@ export class ResultsFolder {
     }
   };
 
-  /** The folder that the next {@link setAside} makes. */
+  /** The folder that the next {@link setAside} will create. */
   nextAside(): string {
     const aside = join(this.path, SET_ASIDE);
     const taken = existsSync(aside) ? readdirSync(aside).map(Number).filter(Number.isFinite) : [];
@@ -92,9 +92,9 @@ export class ResultsFolder {
   }
 
   /**
-   * Moves the results that are there to a folder of their own, with their pages.
+   * Moves the existing results and their pages to a new folder under `earlier/`.
    *
-   * @param isOtherClass what counted in place of its work goes, too.
+   * @param isOtherClass also move the corrected submissions.
    */
   setAside(isOtherClass: boolean): void {
     const aside = this.nextAside();
@@ -105,10 +105,10 @@ export class ResultsFolder {
   }
 
   /**
-   * Writes the results and the report, and brings the failure files into place. Throws {@link BadGrading} when the
-   * folder can't be written.
+   * Writes the results and the report, and moves the failure files into place. Throws {@link BadGrading} if the
+   * folder isn't writable.
    *
-   * @param updated the rows that this grading made; those of others keep their failure files. Default: all.
+   * @param updated the rows that this grading wrote. Other rows keep their failure files. Default: all.
    */
   async write(
     { results, times }: Pick<Graded, 'results' | 'times'>,
@@ -127,7 +127,7 @@ export class ResultsFolder {
   }
 
   #removeFailures(updated: ReadonlySet<string> | undefined): void {
-    // Only a folder that we have written to is ours to clear.
+    // Don't delete anything from a folder that we haven't written to before.
     if (!existsSync(join(this.path, RESULTS))) return;
     const stale = updated === undefined ? [''] : [...updated].map(safeFolderName);
     for (const name of stale) rmSync(join(this.path, FAILURES, name), { recursive: true, force: true });
@@ -140,7 +140,7 @@ export class ResultsFolder {
   }
 }
 
-/** Reads a `results.json`, under whatever name; `undefined` when it is none. */
+/** Reads a results file with any name. Returns `undefined` if it is missing or invalid. */
 export function readResults(file: string): Results | undefined {
   return readJson(file, (data) => resultsSchema.parse(data));
 }

@@ -6,14 +6,14 @@ import { avoidedNote, isAvoidable, isVoid, missedSituations, type ScoredRun } fr
 
 export { isVoid, type ScoredRun };
 
-/** A failure as reports show it: the run's own, or one that only all runs together show. */
+/** A failure for reports. It comes from one run, or from all of a test's runs together. */
 export interface ScoredFailure {
-  /** `not-reached`: every run passed, but the runs never came to what the test is about. */
+  /** `not-reached`: every run passed, but the runs missed the situation that the test is about. */
   readonly kind: 'safety' | 'liveness' | 'budget' | 'crash' | 'hang' | 'not-reached';
   readonly property: string;
   readonly message: string;
   readonly phrase?: Phrase;
-  /** The run that shows it; absent when none was made or no single one does. */
+  /** Absent if the run was skipped or no single run shows the failure. */
   readonly seed?: string;
   readonly node?: string;
   readonly atMs?: number;
@@ -25,39 +25,39 @@ export interface ScoredFailure {
 export interface TestScore {
   readonly id: string;
   /**
-   * `pass`: all points. `fail`: a run failed, or too few counted. `suite-fault`: the reference does not reach the
-   * test's situations either, so the points count for nobody.
+   * `pass`: all points. `fail`: a run failed, or too few counted. `suite-fault`: the reference misses the test's
+   * situations too, so the test counts for no one.
    */
   readonly status: 'pass' | 'fail' | 'suite-fault';
   /** Not rounded, so that the points of all tests add up. */
   readonly points: number;
-  /** The test's part of the denominator. */
+  /** The test's contribution to the possible total. */
   readonly possible: number;
   readonly runs: number;
   readonly passed: number;
   readonly failed: number;
-  /** Runs that passed without a situation that each must have: they count neither way. */
+  /** Runs that passed but missed a required situation. They count as neither passed nor failed. */
   readonly void: number;
-  /** Runs that were not made because earlier ones took their process down: they count as failed. */
+  /** Runs skipped because earlier ones killed their process. They count as failed. */
   readonly skipped: number;
-  /** The 95 % interval of the share of all seeds that pass, from those that were run. */
+  /** The 95 % interval of the pass rate over all seeds, estimated from these runs. */
   readonly interval: Interval;
   readonly failure?: ScoredFailure;
-  /** For the teacher: what is odd about this score. */
+  /** Tells the teacher what is unusual about this score. */
   readonly note?: string;
 }
 
-/** Runs of one test, and what more is known about them. */
+/** A test's runs and the settings needed to score them. */
 export interface Evidence {
   readonly test: Pick<TestInfo, 'id' | 'points' | 'situations' | 'avoidable' | 'general'>;
   /** The lab's cost bounds. */
   readonly costs?: Costs | undefined;
-  /** Seeds that were asked for. */
+  /** The requested number of seeds. */
   readonly asked: number;
   readonly credit: Credit;
-  /** All runs so far, in the order of their seeds; with some that were charged, no more are drawn. */
+  /** All runs so far, in seed order. Once a run is charged without executing, no more seeds are drawn. */
   readonly runs: readonly ScoredRun[];
-  /** The reference on the same seeds, once it was asked for. */
+  /** The reference's runs on the same seeds, once {@link assess} has asked for them. */
   readonly reference?: readonly ScoredRun[] | undefined;
 }
 
@@ -67,17 +67,17 @@ export type Assessment =
   | { readonly next: 'reference'; readonly seeds: readonly string[] }
   | { readonly next: 'done'; readonly score: TestScore };
 
-/** More seeds are drawn until there are so many times as many as asked for. */
+/** Extra seeds are drawn up to this multiple of the requested number. */
 const MOST_TIMES = 4;
 
 /**
- * Scores one test, by the policy of partial credit.
+ * Scores one test under the partial-credit policy, or says which runs it still needs.
  *
- * A situation marked `always` that a passing run lacks makes the run void, and another seed is drawn
- * for it. A situation wanted in k of n seeds that fewer than k runs had makes more seeds be drawn, up
- * to 4 n; where a run has failed, it is not waited for, as a run that fails ends early. What is then
- * still missing is held against the submission only if the reference, on the same seeds, has it, and
- * never if the situation is avoidable. `dividePoints` then divides the points of general tests.
+ * A passing run that misses an `always` situation is void, and another seed replaces it. If a situation is required
+ * in k of n seeds and too few runs reach it, more seeds are drawn, up to 4n. That is skipped once a run has failed,
+ * because failing runs end early. A situation that is still missing counts against the submission only if the
+ * reference reaches it on the same seeds, and never if it is avoidable. `dividePoints` then splits the points of
+ * general tests.
  */
 export function assess(evidence: Evidence): Assessment {
   const { test, runs, credit, costs = [] } = evidence;
@@ -106,7 +106,7 @@ export function assess(evidence: Evidence): Assessment {
   return done(evidence, judgement ?? { status: 'pass' }, evidence.asked);
 }
 
-/** The first failing run; of a general test, the first of those that cost most. */
+/** The first failing run. For a general test, the first among the most costly failures. */
 function failureToShow({ test, runs, costs = [] }: Evidence): ScoredRun | undefined {
   const failed = runs.filter(({ verdict }) => verdict.status === 'fail');
   const made = failed.filter(({ notRun }) => notRun !== true);
@@ -123,7 +123,7 @@ function lacksRequired(evidence: Evidence): boolean {
 interface Missing {
   readonly name: string;
   readonly rule: 'always' | 'some';
-  /** In how many counted runs it came about, and in how many it should have. */
+  /** How many counted runs reached the situation, and how many had to. */
   readonly reached: number;
   readonly wanted: number;
 }
@@ -134,10 +134,10 @@ function missesSituation(test: Evidence['test'], run: ScoredRun): boolean {
 }
 
 /**
- * Scores a test that has itself thrown an error.
+ * Scores a test that threw an error itself.
  *
- * @param thrown in how many runs: they have no row, and count as failed.
- * @param isOwnFault whether it does so with the reference, too.
+ * @param thrown the number of runs that threw. They have no row and count as failed.
+ * @param isOwnFault true if the test also throws on the reference.
  */
 export function scoreBroken(
   evidence: Evidence,
@@ -149,14 +149,14 @@ export function scoreBroken(
   const judgement: Judgement = isOwnFault
     ? {
         status: 'suite-fault',
-        note: `The suite is at fault: with the reference, too, the test throws ${what}.`,
+        note: `The suite is at fault: the test also throws on the reference: ${what}.`,
       }
     : {
         status: 'fail',
         failure: {
           kind: 'crash',
           property: 'the test comes to its end',
-          message: `the test threw an error, which it does not with the reference: ${what}`,
+          message: `the test threw an error on this code, but not on the reference: ${what}`,
         },
       };
   return done(evidence, judgement, Math.max(evidence.asked, evidence.runs.length + thrown)).score;
@@ -188,7 +188,7 @@ function countReached(runs: readonly ScoredRun[], name: string): number {
 }
 
 type Judgement = Pick<TestScore, 'status' | 'failure' | 'note'> & {
-  /** Nothing that was run counts: no run came to what the test is about. */
+  /** No run reached the test's situation, so none earns credit. */
   readonly isWorthless?: boolean;
   /** Runs that missed only avoidable situations count as passed. */
   readonly countsAvoided?: boolean;
@@ -205,7 +205,7 @@ function judgeMissing(
   const total = evidence.runs.length;
   if (own === undefined) {
     const names = missing.map(({ name }) => `"${name}"`).join(', ');
-    const note = `The suite is at fault: on these ${total} seeds the reference, too, reaches ${names} too seldom.`;
+    const note = `The suite is at fault: on these ${total} seeds, even the reference reaches ${names} too rarely.`;
     return { status: 'suite-fault', note };
   }
   const [mine, theirs] = [own.reached, countReached(reference, own.name)];
@@ -217,8 +217,9 @@ function judgeMissing(
       property: own.name,
       message:
         mine === 0
-          ? `never reached "${own.name}" in ${total} runs; the reference does in ${theirs} of the same`
-          : `reached "${own.name}" in ${mine} of ${total} runs only; the reference does in ${theirs} of the same`,
+          ? `never reached "${own.name}" in ${total} runs; the reference reaches it in ${theirs} of them`
+          : `reached "${own.name}" in only ${mine} of ${total} runs; the reference reaches it in ${theirs} of ` +
+            'them',
     },
   };
 }
@@ -241,7 +242,7 @@ function failedJudgement({ seed, verdict, notRun }: ScoredRun): Judgement {
   return { status: 'fail', failure };
 }
 
-/** @param atLeast seeds that the share is of, if fewer counted: that the others were void is the code's own fault. */
+/** @param atLeast the minimum denominator of the pass rate, so that void runs caused by the code count against it. */
 function done(
   evidence: Evidence,
   { isWorthless, countsAvoided, ...judgement }: Judgement,

@@ -12,18 +12,18 @@ import { roundPoints, shortPoints, sum } from './credit.ts';
 import { deadlineOf, lateness, withClockChange, type Lateness, type LatePolicy } from './late.ts';
 import { parseMoment } from './moments.ts';
 
-/** A submission as it was handed in, beside its code. */
+/** What we know about a submission besides its code. */
 export interface HandedIn extends Pick<
   Submission,
   'handedInAt' | 'extendedTo' | 'isMarkedLate' | 'notes' | 'exportName' | 'platform'
 > {
-  /** Other submissions of the same students. */
+  /** Other submissions by the same students. */
   readonly others?: readonly string[];
 }
 
 /**
- * Applies to the points that the suite has given: overrides of tests, then those of labs, then lateness, then an
- * override of the total, which no lateness lowers. The same runs and the same lists give the same results.
+ * Adjusts the suite's points in this order: test overrides, the safety ceiling, lab overrides, lateness, and an
+ * override of the total. The result depends only on the runs and the lists.
  */
 export function settle(
   result: SubmissionResult,
@@ -39,7 +39,7 @@ class Settlement {
   readonly #handin: HandedIn;
   readonly #grading: Grading;
   readonly #overrides: readonly Override[];
-  /** The time of handing in, in ms since 1970, if it is known. */
+  /** The submission time in ms since 1970, if known. */
   readonly #time: number | undefined;
 
   constructor(identity: Identity, handin: HandedIn, grading: Grading) {
@@ -47,7 +47,7 @@ class Settlement {
     this.#handin = handin;
     this.#grading = grading;
     this.#overrides = overridesOf(identity, grading);
-    // The roster's time before the export's: a teacher may have corrected it.
+    // Prefer the roster's time to the export's, because a teacher may have corrected it.
     const zone = anyPolicy(grading)?.zone ?? 'Z';
     const times = identity.entries.flatMap(({ handedIn = '' }) => parseMoment(handedIn, zone) ?? []);
     const exported = handin.handedInAt === undefined ? undefined : Date.parse(handin.handedInAt);
@@ -85,8 +85,8 @@ class Settlement {
   }
 
   /**
-   * All points of a lab, of a test, or of everything. Points given by hand are of these: a test that was left out of a
-   * submission's own total does not change what they are worth in a gradebook.
+   * The full points of a test, a lab or the total. Overrides are out of this number, even if a broken test was
+   * dropped from the student's own total.
    */
   #worth(target: string): number {
     const tests = this.#grading.plans.flatMap(({ lab }) =>
@@ -98,7 +98,7 @@ class Settlement {
   #settleLab(lab: LabResult): LabResult {
     const exact = lab.tests.map((test) => this.#settleTest(test));
     const tests = exact.map(roundTest);
-    // A test of something that could not be run has no row to stand in.
+    // If the code couldn't run, an overridden test has no row to hold its points.
     const given = this.#overrides.filter(
       ({ target }) => target.startsWith(`${lab.lab}/`) && !tests.some(({ id }) => id === target),
     );
@@ -137,7 +137,7 @@ class Settlement {
     return this.#grading.plans.find(({ lab }) => lab.id === id)?.late;
   }
 
-  /** The lateness of all labs together. */
+  /** The combined lateness of all labs. */
   #lateness(labs: readonly LabResult[]): Lateness | undefined {
     const common = this.#latenessBy(this.#grading.late);
     if (this.#grading.plans.every(({ late }) => late === undefined)) return common;
@@ -154,7 +154,7 @@ class Settlement {
     };
   }
 
-  /** A student's own due date counts where it is later; in a group, that of the member who has most time. */
+  /** A personal deadline applies if it is later. A group gets its members' latest deadline. */
   #latenessBy(policy: LatePolicy | undefined): Lateness | undefined {
     if (policy === undefined || this.#time === undefined) return undefined;
     const { entries } = this.#identity;
@@ -163,7 +163,7 @@ class Settlement {
     return lateness(this.#time, 0, { ...local, dueMs: deadlineOf(entries, { ...local, dueMs }) });
   }
 
-  /** @param isGraded lateness has an effect only then. */
+  /** @param isGraded true if any lab was graded. Lateness matters only then. */
   #notes(isGraded: boolean): string[] {
     const { entries, notes: found } = this.#identity;
     const { isMarkedLate, others = [], notes: read = [], platform } = this.#handin;
@@ -172,21 +172,23 @@ class Settlement {
       ({ student }) => entries.filter(({ keys }) => keys.has(plainKey(student))).length === 1,
     );
     if (entries.length > 1 && ofOne !== undefined)
-      notes.push(`The override for ${ofOne.student} holds for the whole group.`);
+      notes.push(`The override for ${ofOne.student} applies to the whole group.`);
     if (this.#grading.roster.length > 0 && entries.length === 0) notes.push('Not on the roster.');
     if (others.length > 0)
-      notes.push(`By the roster, there is more of the same student: ${others.map(show).join(', ')}.`);
+      notes.push(`The roster matches this student to other submissions too: ${others.map(show).join(', ')}.`);
     const hasNoTime = isGraded && this.#time === undefined;
     if (isMarkedLate === true && hasNoTime)
-      notes.push('The platform marked it as late, without a time; nothing was taken off for it.');
-    // Canvas marks what is late, so what it has not marked was in time.
+      notes.push('The platform marked this as late but gave no time, so no penalty was applied.');
+    // Canvas marks late work, so unmarked work was on time.
     else if (anyPolicy(this.#grading) !== undefined && hasNoTime && platform !== 'Canvas')
-      notes.push('Nobody knows when it was handed in; nothing was taken off for lateness.');
+      notes.push('The submission time is unknown, so no late penalty was applied.');
     for (const { target, points } of this.#overrides) {
-      // More than all points may be meant, and may be a slip of the keyboard.
+      // This may be a bonus or a typo.
       const most = roundPoints(this.#worth(target));
       if (points > most)
-        notes.push(`The override of ${target} gives ${points} points, and ${shortPoints(most)} are all.`);
+        notes.push(
+          `The override of ${target} gives ${points} points, but the maximum is ${shortPoints(most)}.`,
+        );
     }
     return notes;
   }
@@ -204,7 +206,7 @@ function reviewed(lab: LabResult): LabResult {
   return { ...rest, status: lab.status === 'not-graded' ? 'missing' : lab.status };
 }
 
-/** Rounded only after all were added up: three thirds of 100 points are 100. */
+/** Round only after adding up, so that three thirds of 100 points make 100. */
 function roundTest(test: TestResult): TestResult {
   const { override } = test;
   const before =

@@ -10,7 +10,7 @@ import { LARGE_CLASS, later } from './later.tsx';
 type LabColumn = Results['labs'][number];
 type TestColumn = LabColumn['tests'][number];
 
-/** One lab's table: a row a submission, a column a test. */
+/** One lab's table, with a row per submission and a column per test. */
 export function Matrix({ results, lab }: { readonly results: Results; readonly lab: LabColumn }): VNode {
   const parts = [...new Set(lab.tests.map(({ part }) => part))];
   const widthOf = (part: string): number => lab.tests.filter((test) => test.part === part).length;
@@ -78,7 +78,7 @@ function startsPart(lab: LabColumn, i: number): boolean {
 interface RowProps {
   readonly submission: SubmissionResult;
   readonly lab: LabColumn;
-  /** The cells of the tests are shown when the row is looked at. */
+  /** Defer the test cells until the row scrolls into view. */
   readonly isLater: boolean;
 }
 
@@ -103,7 +103,7 @@ interface HeadProps {
 
 function RowHead({ submission, result }: HeadProps): VNode {
   const people = peopleOf(submission);
-  // If there is but one lab, its column has what counts in the end.
+  // With a single lab, show the final points after lateness and overrides.
   const isWhole = submission.labs.length === 1;
   const total = (isWhole ? submission.points : result?.points) ?? 0;
   return (
@@ -143,15 +143,15 @@ function TestCells({ result, lab }: Pick<HeadProps, 'result'> & Pick<RowProps, '
   return (
     <td class="no-score first" colSpan={lab.tests.length}>
       {result === undefined
-        ? say('not asked for')
+        ? say('not assigned')
         : `${say(statusWord(result))}: ${visibleText(say(result.reason ?? ''))}`}
     </td>
   );
 }
 
-/** How the points in the end came from those of the tests. */
+/** A tooltip that explains why the total differs from the sum of the tests. */
 function finalTitle({ labs, late, override }: SubmissionResult): string | undefined {
-  if (override !== undefined) return visibleText(`${say('by hand')}: ${override.reason}`);
+  if (override !== undefined) return visibleText(`${say('override')}: ${override.reason}`);
   if (late === undefined) return visibleText(labs[0]?.override?.reason ?? '') || undefined;
   return say(`${formatPoints(late.before)} before lateness`);
 }
@@ -178,7 +178,7 @@ function Cell({ test, result, isFirst }: CellProps): VNode {
       </td>
     );
   }
-  // Most cells of a large class: whatever they say more makes the page slow.
+  // Most cells of a large class are passes, and a tooltip on each would slow the page down.
   if (score.status === 'pass') return <td class={isFirst ? 'first pass' : 'pass'}>✓</td>;
   if (score.status === 'suite-fault') {
     return (
@@ -225,7 +225,7 @@ function PassCounts({ results, lab }: { readonly results: Results; readonly lab:
   );
 }
 
-/** The page that shows a failure, beside its file. */
+/** The URL of a failure file's page. */
 export function pageOf(artefact: string): string {
   return encodeURI(artefact.replace(/\.json$/, '.html'));
 }

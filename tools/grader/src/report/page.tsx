@@ -13,9 +13,9 @@ import { SCRIPT } from './script.ts';
 import { SubmissionSection } from './submission.tsx';
 
 /**
- * The class's report: one page, readable from a file, in a browser or on paper.
+ * Renders the class report as one page that works offline and in print.
  *
- * @param all submissions that there will be, while the class is still being graded.
+ * @param all the final number of submissions, while grading is still in progress.
  */
 export function renderReport(results: Results, times?: Times, all?: number, speech?: PageSpeech): string {
   return speaking(speech, () =>
@@ -48,7 +48,7 @@ function Report({
   return (
     <main class={isLarge ? 'large' : undefined}>
       <h1>{titlesOf(results)}</h1>
-      <p class="soft">{say(`${results.submissions.length} submissions, ${results.seeds} seeds a test`)}</p>
+      <p class="soft">{say(`${results.submissions.length} submissions, ${results.seeds} seeds per test`)}</p>
       {all !== undefined && <SoFar done={results.submissions.length} all={all} />}
       {ungraded !== '' && (
         <div class="failure odd">
@@ -60,7 +60,7 @@ function Report({
       <Distribution earned={results.submissions.filter(hasWork)} />
       {results.labs.map((lab) => (
         <>
-          <h2>{say(results.labs.length > 1 ? `${lab.title}: failed by most` : 'Failed by most')}</h2>
+          <h2>{say(results.labs.length > 1 ? `${lab.title}: hardest tests` : 'Hardest tests')}</h2>
           <HardestTests results={results} lab={lab} />
         </>
       ))}
@@ -78,7 +78,7 @@ function Report({
       <IdenticalSources results={results} times={times} />
       <HowToRead results={results} walls={times?.walls} />
       <div class="each">
-        <h2>{say('Submission by submission')}</h2>
+        <h2>{say('Details by submission')}</h2>
         {isLarge && <p class="soft">{say('Choose a student in the table.')}</p>}
         {byName.submissions.map((submission) => (
           <SubmissionSection submission={submission} isLater={isLarge} />
@@ -101,9 +101,7 @@ function HowToRead({ results, walls }: HowToReadProps): VNode {
       <p class="soft">{explanationOf(results).map(say).join(' ')}</p>
       {hidden > 0 && (
         <p class="soft">
-          {say(
-            `Students do not have ${hidden === 1 ? 'one of the tests' : `${hidden} of the tests`}, marked “hidden”.`,
-          )}
+          {say(`Students do not have the ${hidden === 1 ? 'test' : `${hidden} tests`} marked “hidden”.`)}
         </p>
       )}
       {walls !== undefined && <Walls walls={walls} />}
@@ -119,16 +117,16 @@ function explanationOf({
   credit,
   untilDecided,
 }: Results): string[] {
-  const secret = hasSecretSeeds ? ' that the course keeps secret' : '';
-  const link = hasSecretSeeds ? '' : ', and leads to the first one that did not';
+  const secret = hasSecretSeeds ? ' secret' : '';
+  const link = hasSecretSeeds ? '' : ' and links to a failing run';
   return [
-    `${submissions.length} submissions, each test run with ${seeds} seeds${secret} on Node ${nodeMajor}.`,
+    `${submissions.length} submissions, graded with ${seeds}${secret} seeds per test on Node ${nodeMajor}.`,
     CREDIT[credit],
-    `A cell shows how many seeds passed${link}; “–” is not implemented; “n/r”: all runs passed, but never came to ` +
-      'what the test is about.',
-    'The range beside a count is where the share of all seeds is, with 95 % confidence.',
+    `A cell shows how many seeds passed${link}. “–” means not implemented. “n/r” means that all runs passed but ` +
+      'missed the situation under test.',
+    'The range next to a count is the 95 % confidence interval of the pass rate.',
     ...(untilDecided === true
-      ? ['A test ended with the seeds among which the first one failed, for that decides its points.']
+      ? ['Each test stopped soon after its first failing seed, which decides its points.']
       : []),
   ];
 }
@@ -136,12 +134,12 @@ function explanationOf({
 function SoFar({ done, all }: { readonly done: number; readonly all: number }): VNode {
   return (
     <div class="failure odd">
-      <p>{say(`${done} of ${all} submissions are graded so far. Load this page again to see more.`)}</p>
+      <p>{say(`${done} of ${all} submissions are graded so far. Reload this page to see more.`)}</p>
     </div>
   );
 }
 
-/** By the family name, as class lists are; it comes last unless there is a comma. */
+/** Sorts by family name, which comes last unless the name has a comma. */
 function compareNames(one: SubmissionResult, other: SubmissionResult): number {
   const [a, b] = [one, other].map((row) => {
     const name = row.students?.[0]?.name ?? row.name;
@@ -151,7 +149,7 @@ function compareNames(one: SubmissionResult, other: SubmissionResult): number {
   return (a ?? '') < (b ?? '') ? -1 : (a ?? '') > (b ?? '') ? 1 : 0;
 }
 
-/** The same sources, handed in by several: a place to look. */
+/** Lists submissions with identical code. */
 function IdenticalSources({
   results,
   times,
@@ -163,10 +161,11 @@ function IdenticalSources({
   if (same.length === 0) return null;
   return (
     <>
-      <h2>{say('The same sources')}</h2>
+      <h2>{say('Identical code')}</h2>
       <p class="soft">
         {say(
-          'Handed in by more than one. That may be a group, or a classmate’s help: look before you judge.',
+          'These students handed in the same code. They may be a group, or one may have helped another, so ' +
+            'check before you judge.',
         )}
       </p>
       <ul>
@@ -187,28 +186,28 @@ function IdenticalSources({
 }
 
 const CREDIT: Readonly<Record<Results['credit'], string>> = {
-  'all-seeds': 'A test gives its points when every seed passes.',
-  share: 'A test gives the share of its points that is the share of seeds which pass.',
+  'all-seeds': 'A test earns its points only if every seed passes.',
+  share: 'A test earns points in proportion to its passing seeds.',
   'share-confident':
-    'A test gives the share of its points that its passing seeds make certain (the lower end of the interval, as a ' +
-    'part of that of a submission without fault).',
+    "A test earns points by the lower bound of its pass rate's confidence interval, relative to the " +
+    'bound for a perfect score.',
 };
 
 const WALLS: Readonly<Record<string, string>> = {
-  limits: 'limits on memory, stack, files and cores',
-  bubblewrap: 'namespaces of its own: no files but the program’s, no network, no other processes',
-  'other-user': 'another user without any capability',
+  limits: 'limits on memory, stack, files and core dumps',
+  bubblewrap: 'separate namespaces: no network, no other processes, and only the program’s files',
+  'other-user': 'a separate user without capabilities',
   'no-network': 'no network',
 };
 
 function Walls({ walls }: { readonly walls: readonly string[] }): VNode {
   return (
     <p class="soft">
-      {say('Around every process: the hardened language and Node’s permissions, as always;')}{' '}
+      {say('Every process ran in the JavaScript sandbox and under Node’s permission flags.')}{' '}
       {walls.length === 0
-        ? say('of the operating system no wall stood on this machine.')
+        ? say('This machine had no operating-system sandbox.')
         : say(
-            `of the operating system ${walls.map((wall) => `${wall} (${say(WALLS[wall] ?? '')})`).join('; ')}.`,
+            `The operating system added ${walls.map((wall) => `${wall} (${say(WALLS[wall] ?? '')})`).join('; ')}.`,
           )}
     </p>
   );

@@ -10,11 +10,11 @@ import { pageOf } from './matrix.tsx';
 
 interface SectionProps {
   readonly submission: SubmissionResult;
-  /** It is shown when it is asked for. */
+  /** Defer the section until the reader opens it. */
   readonly isLater: boolean;
 }
 
-/** One submission's scores in words: what failed and why, failures of one kind together. */
+/** One submission's details: what failed and why, grouped by kind of failure. */
 export function SubmissionSection({ submission, isLater }: SectionProps): VNode {
   const frame = { class: 'submission', id: anchorOf(submission.name) };
   const content = <Scores submission={submission} />;
@@ -49,7 +49,7 @@ function Scores({ submission }: { readonly submission: SubmissionResult }): VNod
   );
 }
 
-/** The way from the suite's points to those that count, and notes for the teacher. */
+/** Explains lateness and overrides, and shows the notes for the teacher. */
 function Remarks({ submission }: { readonly submission: SubmissionResult }): VNode | null {
   const { late, override, handedInAt, notes = [] } = submission;
   const remarks = [
@@ -67,10 +67,11 @@ function Remarks({ submission }: { readonly submission: SubmissionResult }): VNo
 
 function describeLate({ days, charged, factor, before }: NonNullable<SubmissionResult['late']>): string {
   const late = `${days} ${days === 1 ? 'day' : 'days'} late`;
-  if (factor === 1) return `${late}, which costs nothing.`;
-  if (factor === 0) return `${late}, too late to count: of ${formatPoints(before)} points nothing is left.`;
-  const kept = `${formatPoints(Math.round(factor * 1000) / 10)} % of ${formatPoints(before)} points are left`;
-  return `${late}, ${charged} of them charged: ${kept}.`;
+  if (factor === 1) return `${late}, with no penalty.`;
+  if (factor === 0)
+    return `${late}, past the last accepted day: all ${formatPoints(before)} points are lost.`;
+  const kept = `${formatPoints(Math.round(factor * 1000) / 10)} % of ${formatPoints(before)} points remain`;
+  return `${late}, ${charged} with a penalty: ${kept}.`;
 }
 
 function describeOverride(
@@ -78,7 +79,7 @@ function describeOverride(
   points: number,
   { earned, reason }: NonNullable<TestResult['override']>,
 ): string {
-  return `By hand: ${what} is ${formatPoints(points)} instead of ${formatPoints(earned)} points (${reason}).`;
+  return `Override: ${what} gets ${formatPoints(points)} instead of ${formatPoints(earned)} points (${reason}).`;
 }
 
 function LabSection({
@@ -134,7 +135,7 @@ function LabSection({
   );
 }
 
-/** Tests that failed for the same reason are one thing to look into. */
+/** Tests that failed for the same reason probably share one bug. */
 function grouped(failed: readonly TestResult[]): TestResult[][] {
   const groups = new Map<string, TestResult[]>();
   for (const test of failed) {
@@ -164,7 +165,7 @@ function FailureGroup({ tests }: { readonly tests: readonly TestResult[] }): VNo
       <p class="soft">{say(`Seen in ${first.id}${where}${when}${seed}.`)}</p>
       {failure.artefact !== undefined && (
         <p class="soft">
-          {say('The same run again, from the folder of this report:')}{' '}
+          {say("To replay the run, from this report's folder:")}{' '}
           <code>npx lockstep replay {failure.artefact}</code>
         </p>
       )}
@@ -177,7 +178,7 @@ function FailureGroup({ tests }: { readonly tests: readonly TestResult[] }): VNo
   );
 }
 
-/** The kind, where the headline does not say it already. */
+/** Shows the kind of failure unless the headline already does. */
 function Kind({ kind }: { readonly kind: string }): VNode | null {
   return ['safety', 'liveness', 'budget'].includes(kind) ? <span class="tag">{say(kind)}</span> : null;
 }
