@@ -135,7 +135,8 @@ describe('a lower layer', () => {
     expect(rowOf(onOwn, 'bob').labs[0]).toMatchObject({
       status: 'refused',
       reason:
-        'There is no base.ts; there is only "toy.ts". The toy lab is graded on top of the student\'s own implementation.',
+        'There is no base.ts; there is only "toy.ts". ' +
+        "The toy lab is graded on top of the student's own implementation.",
     });
   });
 });

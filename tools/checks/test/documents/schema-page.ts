@@ -65,8 +65,8 @@ const HEAD = `# Files that Lockstep writes and reads
 
 <!-- Generated from the schemas in the code: UPDATE_DOCS=1 npx vitest run --project checks docs -->
 
-All files are JSON except \`grading.yaml\`. Each names its format in \`version\`. The number changes when an old reader would
-misread the new format, but not when fields are added. Virtual time is time in the simulation.
+All files are JSON except \`grading.yaml\`. Each names its format in \`version\`. The number changes when an old
+reader would misread the new format, but not when fields are added. Virtual time is time in the simulation.
 `;
 
 /** The page that describes every format, made from the schemas that check them. */
