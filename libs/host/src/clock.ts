@@ -4,26 +4,25 @@ import type { Life } from './life.ts';
 import { ignore } from './promises.ts';
 import { TimerHeap } from './timer-heap.ts';
 
-/** The longest delay that Node's own timers take; a longer one is waited for in parts. */
+/** The longest delay that Node's timers accept. Longer waits are split. */
 const MAX_DELAY_MS = 0x7fff_ffff;
 
 /**
- * A process whose timer is so late has stood still, or had something large to do. What it was sent meanwhile comes
- * first: a timer that waits for news, such as an election's, must not run out because nothing could be heard.
+ * A timer this late means that the process was paused or busy. Messages that arrived in the meantime go first, so
+ * that an election timer doesn't fire just because the process wasn't reading.
  */
-const STOOD_STILL_MS = 50;
+const PAUSED_MS = 50;
 
 /**
- * The process's monotonic clock with timers that keep two promises which Node's own do not: none runs before its time
- * by `now()`, and they run in the order of their due times. Each is an event of its own: what a timer's function has
- * left to microtasks is done before the next one runs.
+ * A monotonic clock. Unlike Node's timers, its timers never fire early by `now()`, and always fire in order. Each
+ * timer is a separate event, so its microtasks finish before the next timer fires.
  */
 export class ProcessClock implements Clock {
   readonly #life: Life;
   readonly #timers = new TimerHeap<PendingTimer>();
   #sequence = 0;
   #wakeUp: { readonly dueMs: number; cancel(): void } | undefined;
-  /** Timers that were due by then have waited for the news once. */
+  /** Timers due before this time have already waited once for incoming messages. */
   #caughtUpAtMs = -Infinity;
   #stoppedAtMs: number | undefined;
 
@@ -54,7 +53,7 @@ export class ProcessClock implements Clock {
     return new Promise((resolve) => void this.after(ms, resolve));
   }
 
-  /** The node is no more: time stands still, and no timer runs. */
+  /** Stops the clock and cancels all timers. */
   stop(): void {
     this.#stoppedAtMs ??= performance.now();
     this.#wakeUp?.cancel();
@@ -74,21 +73,21 @@ export class ProcessClock implements Clock {
     this.#wakeUp = undefined;
     const next = this.#timers.peek();
     const nowMs = this.now();
-    if (next !== undefined && next.dueMs > this.#caughtUpAtMs && nowMs - next.dueMs > STOOD_STILL_MS) {
+    if (next !== undefined && next.dueMs > this.#caughtUpAtMs && nowMs - next.dueMs > PAUSED_MS) {
       this.#caughtUpAtMs = nowMs;
-      this.#wakeUp = { dueMs: next.dueMs, cancel: afterNews(() => this.#wake()) };
+      this.#wakeUp = { dueMs: next.dueMs, cancel: afterMessages(() => this.#wake()) };
       return;
     }
     const isDue = next !== undefined && next.dueMs <= nowMs;
     if (isDue) this.#timers.pop();
-    // Before the timer's function runs, for it may throw.
+    // Do this first, because the timer's function may throw.
     this.#setWakeUp();
     if (isDue) next.fire();
   }
 }
 
-/** Connections are read in the next turn of the event loop, and messages are handled at its end. */
-function afterNews(run: () => void): () => void {
+/** Sockets are read in the next turn of the event loop, and messages are handled at the end of that turn. */
+function afterMessages(run: () => void): () => void {
   let immediate = setImmediate(() => {
     immediate = setImmediate(() => (immediate = setImmediate(run)));
   });
@@ -120,7 +119,7 @@ class PendingTimer {
     return this.#run === undefined && !this.#hasFired;
   }
 
-  /** False when there was nothing left to cancel. */
+  /** Returns false if the timer had already fired or been cancelled. */
   cancel(): boolean {
     if (this.#run === undefined) return false;
     this.#run = undefined;

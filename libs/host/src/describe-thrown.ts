@@ -1,4 +1,4 @@
-/** A thrown value in one line, without trusting it. */
+/** Describes a thrown value in one line, even if converting it throws. */
 export function describeThrown(error: unknown): string {
   try {
     if (error instanceof Error) return `${error.name}: ${error.message}`;

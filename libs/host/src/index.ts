@@ -1,5 +1,5 @@
 /**
- * The real world behind the node API: a process of the operating system, TCP, a directory, and the machine's clock.
+ * The node API on a real machine, with a process, TCP, a directory and the system clock.
  *
  * @packageDocumentation
  */

@@ -1,12 +1,12 @@
 /**
- * The life of a Host: it ends with the boot that the Host belongs to. Everything that a Host does asks first: once the
- * life has ended, calls do nothing and promises stay as they are.
+ * Tracks whether a Host's boot is still running. Once it has ended, the Host's methods do nothing and its promises
+ * never settle.
  */
 export class Life {
   readonly #whole: Life | undefined;
   #isAlive = true;
 
-  /** @param whole the life that this one is a part of, and ends with. */
+  /** @param whole the parent; this life ends when the parent's does. */
   constructor(whole?: Life) {
     this.#whole = whole;
   }

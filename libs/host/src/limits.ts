@@ -1,34 +1,32 @@
-/** Bounds of a real Host, all with defaults; see {@link DEFAULT_LIMITS}. */
+/** The limits of a real Host. See {@link DEFAULT_LIMITS} for the defaults. */
 export interface HostLimits {
-  /** The largest message, in bytes, that is sent or accepted. A larger one is an error where it is handed over. */
+  /** The maximum message size in bytes. Sending or receiving a larger message is an error. */
   readonly maxFrameBytes: number;
-  /** Bytes that may wait to be sent to one peer. Calls beyond them fail, and replies beyond them are dropped. */
+  /** The maximum number of bytes queued for one peer. Beyond that, calls fail and replies are dropped. */
   readonly maxQueuedBytes: number;
-  /** Calls to one peer that may be under way; further ones fail. */
+  /** The maximum number of calls in flight to one peer. Further calls fail. */
   readonly maxCallsPerPeer: number;
-  /** Calls of one peer that may be handled at the same time; further ones are turned away. */
+  /** The maximum number of calls from one peer that are handled at once. Further calls are rejected. */
   readonly maxHandledPerPeer: number;
   /** How long an unanswered call counts against `maxHandledPerPeer`, unless its connection ends first. */
   readonly handlerCountsForMs: number;
-  /** How long a connection may take to be made, the exchange of ids included. */
+  /** The time limit for connecting, including the handshake. */
   readonly handshakeTimeoutMs: number;
-  /** A peer that owes replies and has been silent for so long is asked for a sign of life. */
+  /** A peer that owes replies is pinged after this much silence. */
   readonly probeAfterMs: number;
-  /** A peer that owes replies and has been silent for so long counts as cut off. */
+  /** A peer that owes replies counts as unreachable after this much silence. */
   readonly cutOffAfterMs: number;
-  /** The wait after a failed connection; it doubles with each further failure … */
+  /** The delay after a failed connection. It doubles with each further failure. */
   readonly backOffMs: number;
-  /** … up to so long. */
+  /** The maximum delay between connection attempts. */
   readonly maxBackOffMs: number;
-  /**
-   * The log on disk is rewritten when what it holds in vain exceeds what it holds to some purpose, and so many bytes.
-   */
+  /** The log is rewritten when its garbage exceeds both its live data and this many bytes. */
   readonly minGarbageBytes: number;
-  /** A stored value of so many bytes, encoded, is kept in a file of its own and not in memory. */
+  /** Values of at least this encoded size are stored in separate files instead of memory. */
   readonly largeValueBytes: number;
 }
 
-/** The limits unless `startHost` is told otherwise. */
+/** The default limits of `startHost`. */
 export const DEFAULT_LIMITS: HostLimits = {
   maxFrameBytes: 16 * 1_048_576,
   maxQueuedBytes: 64 * 1_048_576,

@@ -3,18 +3,18 @@ import type { Logger, NodeId } from '@lockstep/api';
 import type { Life } from './life.ts';
 import { ignore } from './promises.ts';
 
-/** Lines that wait for a slow reader may take so many bytes; further ones are dropped, and counted. */
+/** How many bytes may queue up for a slow reader. Further lines are dropped and counted. */
 const MAX_BACKLOG_BYTES = 1_048_576;
 const MAX_LINE_CHARACTERS = 65_536;
 
-/** Writables whose errors are listened to: a log that can't be written must not end the node. */
+/** Streams that already have an error listener. A failing log must not crash the node. */
 const guarded = new WeakSet<Writable>();
 
 type Level = 'debug' | 'info' | 'warn';
 
 /**
- * A node's log: one JSON object a line, with `time` (the machine's wall clock), `atMs` (the node's clock), `node`,
- * `scope`, `level`, `message` and `data`. Logging never fails, and never makes the node wait.
+ * A node's log. Each line is a JSON object with `time` (wall clock), `atMs` (the node's clock), `node`, `scope`,
+ * `level`, `message` and `data`. Logging never throws or blocks.
  */
 export class LogLines {
   readonly #out: Writable;
@@ -71,7 +71,7 @@ function toLine(head: object, data: unknown): string {
   return JSON.stringify({ ...head, message: '(too long)' });
 }
 
-/** Undefined for what can't be printed: it is cyclic, or a getter of it throws. */
+/** Returns undefined if the value is cyclic or has a getter that throws. */
 function toJson(value: object): string | undefined {
   try {
     return JSON.stringify(value, printable);
@@ -80,7 +80,7 @@ function toJson(value: object): string | undefined {
   }
 }
 
-/** Words for values that JSON has none for. */
+/** Converts values that JSON can't represent. */
 function printable(_key: string, value: unknown): unknown {
   if (typeof value === 'bigint') return `${value}n`;
   if (typeof value === 'number' && !Number.isFinite(value)) return String(value);

@@ -9,67 +9,63 @@ import type { PeerAddress } from './rpc/address.ts';
 export interface HostOptions {
   /** This node's id. */
   readonly id: NodeId;
-  /** The address to listen at; port 0 lets the system choose. */
+  /** The address to listen on. Port 0 lets the system choose. */
   readonly address: PeerAddress;
-  /** The other nodes, and where they listen. An entry of this node's own is allowed, and ignored. */
+  /** The other nodes and their addresses. An entry for this node is ignored. */
   readonly peers: Readonly<Record<NodeId, PeerAddress>>;
-  /** Nodes that call this one, and are not called by it. */
+  /** Nodes that may call this one, but that it never calls. */
   readonly callers?: readonly NodeId[];
   /**
-   * The secret that the nodes alone know: both sides of a connection have to show it before anything else is said.
-   * Without one, any process that can connect is taken for the node that it names. What is said is not encrypted either
-   * way.
+   * A shared secret. Both sides of a connection must prove that they know it before sending anything else. Without
+   * it, any process that connects can claim to be any node. Traffic is never encrypted.
    */
   readonly secret?: string;
-  /** The directory of the node's disk: its own, and made if need be. */
+  /** The directory for this node's disk. It is created if necessary, and can't be shared. */
   readonly directory: string;
-  /** The stream for log lines; standard error unless given. */
+  /** The stream for log lines. Default: standard error. */
   readonly log?: Writable;
   /** Makes `host.random` repeatable. The same seed gives the same numbers at each boot. */
   readonly seed?: string;
-  /** Bounds that differ from `DEFAULT_LIMITS`. */
+  /** Overrides for `DEFAULT_LIMITS`. */
   readonly limits?: Partial<HostLimits>;
   /**
-   * Is told when the disk has failed. It takes no writes until the node is started again, so a process that runs one
-   * node should end.
+   * Called when the disk fails. It rejects writes until the node restarts, so a process with a single node should
+   * exit.
    */
   readonly diskFailed?: (error: DiskError) => void;
-  /** Puts something between the node's disk and the file system, to cause faults on purpose. */
+  /** Wraps the file system under the node's disk, for fault injection. */
   readonly wrapFiles?: (files: Files) => Files;
 }
 
-/** A Host that can be ended while its node goes on. */
+/** A Host that can be stopped while its node keeps running. */
 export interface HostPart {
   readonly host: Host;
   end(): void;
 }
 
-/** A Host that is up. */
+/** A running Host. */
 export interface RunningHost {
   readonly host: Host;
-  /** The address at which it listens, with the port that the system chose. */
+  /** The address that it listens on, with the actual port. */
   readonly address: PeerAddress;
   /**
-   * Another Host of the same node, for a part of its work that can end earlier: as after a crash, it asks for nothing
-   * more, and nothing that it was promised settles.
+   * Returns another Host for the same node, which can be stopped on its own. A stopped Host sends nothing, and its
+   * promises never settle.
    */
   openPart(): HostPart;
   /**
-   * Ends the node as a crash would: the Host becomes inert at once, timers don't run, calls and writes under way never
-   * settle. Resolves when the port and the directory are free again.
+   * Stops the node as a crash would. Timers stop at once, and pending calls and writes never settle. Resolves when
+   * the port and the directory are free.
    */
   close(): Promise<void>;
-  /**
-   * Cuts the connections to these peers, and to no others, as if a cable had been cut: messages are lost, both ways,
-   * until it is called again. With no peers it ends the fault.
-   */
+  /** Drops all messages to and from exactly these peers, until the next call. An empty set heals the partition. */
   cutOff(peers: ReadonlySet<NodeId>): void;
 }
 
 const MAX_PORT = 65_535;
 const MAX_ID_CHARACTERS = 100;
 
-/** Refuses options that make no sense, before anything has been done. */
+/** Rejects invalid options before anything is started. */
 export function checkOptions(options: HostOptions): void {
   checkId('id', options.id);
   checkAddress('address', options.address, 0);

@@ -7,7 +7,7 @@ const TWO_53 = 0x20_0000_0000_0000;
 /** Uniform 32-bit words. */
 type Words = () => number;
 
-/** Randomness of the operating system; or, with a seed, the same sequence each time. */
+/** Returns the system's randomness, or a repeatable sequence if there is a seed. */
 export function makeRandom(seed?: string): Random {
   const words = seed === undefined ? systemWords() : seededWords(seed);
   /** A uniform integer of 53 bits. */
@@ -22,7 +22,7 @@ export function makeRandom(seed?: string): Random {
             `${String(hi)}`,
         );
       }
-      // Draws beyond the last whole multiple of `count` would make small results likelier.
+      // Reject draws beyond the last multiple of `count`, which would favor small results.
       const limit = TWO_53 - (TWO_53 % count);
       for (;;) {
         const n = draw();
@@ -46,7 +46,7 @@ function systemWords(): Words {
   };
 }
 
-/** Hashes of the seed and a counter, eight words at a time: not fast, but plain. */
+/** Hashes the seed with a counter, eight words at a time. This is slow but simple. */
 function seededWords(seed: string): Words {
   let block = Buffer.alloc(0);
   let position = 0;

@@ -6,7 +6,7 @@ import type { LogLines } from './log-lines.ts';
 import { makeClient, type CallParts } from './rpc/calls.ts';
 import type { Services } from './rpc/services.ts';
 
-/** The parts that the Hosts of all scopes of a node share. */
+/** The parts that all scopes of a node share. */
 export interface NodeParts extends CallParts {
   readonly id: NodeId;
   readonly random: Random;
@@ -17,7 +17,7 @@ export interface NodeParts extends CallParts {
 
 const SCOPE_NAME = /^[A-Za-z0-9_-]{1,64}$/;
 
-/** The Host of one scope of a node. It is frozen: layers that share a node can't change it for each other. */
+/** Creates the Host for one scope. It is frozen, so that layers on the same node can't modify it. */
 export function makeScope(node: NodeParts, scope: string): Host {
   const { life, services } = node;
   const clients = new Map<NodeId, object>();
@@ -50,7 +50,7 @@ export function makeScope(node: NodeParts, scope: string): Host {
   return Object.freeze(host);
 }
 
-/** The clock's documented face. */
+/** Exposes only the clock's public methods. */
 function makeClock(clock: Clock, life: Life): Clock {
   const after: Clock['after'] = (ms, run) => {
     if (typeof run !== 'function') return clock.after(ms, run);

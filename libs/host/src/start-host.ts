@@ -16,14 +16,13 @@ import { Services } from './rpc/services.ts';
 import { makeScope } from './scope.ts';
 
 /**
- * Starts a node in this process: locks its directory, reads its disk, listens, and hands out its Host. The peers need
- * not be up.
+ * Starts a node in this process: locks its directory, recovers its disk, starts listening, and returns its Host. The
+ * peers don't have to be up.
  *
- * A process that runs one node should end when the node fails: an uncaught exception ends it anyway, as a crash of the
- * node.
+ * A process with a single node should exit when the node fails. An uncaught exception does that, and counts as a crash.
  *
- * @throws `TypeError` for options that make no sense; `DiskError` when the directory is in use by another process,
- *   belongs to another node, or is corrupt; `Error` when the address can't be listened at.
+ * @throws `TypeError` for invalid options; `DiskError` if the directory is in use, belongs to another node, or is
+ *   corrupt; `Error` if it can't listen on the address.
  *
  * @example
  * const { host, close } = await startHost({

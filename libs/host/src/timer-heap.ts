@@ -3,11 +3,11 @@ export interface HeapEntry {
   readonly dueMs: number;
   /** Entries with equal `dueMs` come out in this order. */
   readonly sequence: number;
-  /** Entries that were cancelled stay in the heap until they come to the top, or until it is swept. */
+  /** Cancelled entries stay in the heap until they reach the top or are swept. */
   readonly isCancelled: boolean;
 }
 
-/** A binary heap of timers, the next one due on top. */
+/** A binary min-heap of timers. */
 export class TimerHeap<T extends HeapEntry> {
   #entries: T[] = [];
   #cancelled = 0;
@@ -17,7 +17,7 @@ export class TimerHeap<T extends HeapEntry> {
     this.#rise(this.#entries.length - 1);
   }
 
-  /** The next entry that is not cancelled, left in its place. */
+  /** Returns the next entry that isn't cancelled, without removing it. */
   peek(): T | undefined {
     for (;;) {
       const top = this.#entries[0];
@@ -27,16 +27,14 @@ export class TimerHeap<T extends HeapEntry> {
     }
   }
 
-  /** Takes out what {@link peek} shows. */
+  /** Removes and returns the entry that {@link peek} would return. */
   pop(): T | undefined {
     const top = this.peek();
     if (top !== undefined) this.#removeTop();
     return top;
   }
 
-  /**
-   * To be told of each entry that is cancelled while in the heap: when they are the greater part, they are swept out.
-   */
+  /** Call this for each cancelled entry. They are swept once they make up half of the heap. */
   noteCancelled(): void {
     this.#cancelled++;
     if (this.#cancelled < 64 || this.#cancelled * 2 < this.#entries.length) return;
@@ -51,7 +49,7 @@ export class TimerHeap<T extends HeapEntry> {
     this.#cancelled = 0;
   }
 
-  /** Entries held, cancelled ones included. */
+  /** The number of entries, including cancelled ones. */
   get size(): number {
     return this.#entries.length;
   }

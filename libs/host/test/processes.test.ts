@@ -65,7 +65,7 @@ describe('a child process', () => {
 
   // oxlint-disable-next-line no-restricted-properties -- it looks a process up in /proc, which is Linux's alone
   it.skipIf(!existsSync('/proc/self'))('ends when its parent is killed', async () => {
-    // The parent of the child is a process of its own here: it starts the child, says its pid, and is killed.
+    // The parent is a separate process here. It starts the child, prints its pid, and is killed.
     const source = `
       const { fork } = require('node:child_process');
       const child = fork(${JSON.stringify(program.path)}, [], { detached: true, serialization: 'advanced' });

@@ -2,16 +2,16 @@ import { encode } from '@lockstep/api';
 import { isPlace, placeBytes } from './place.ts';
 import type { Place } from './place.ts';
 
-/** The most that a log adds to a name and a value. */
+/** An upper bound on the bytes that the log adds to each entry. */
 const ENTRY_OVERHEAD_BYTES = 8;
 
-/** A value in the canonical encoding, which is never modified; or where it is kept, when it is a large one. */
+/** An encoded value, which is never modified, or the location of a large value. */
 export type Stored = Uint8Array | Place;
 
-/** One name of a batch with its value; `undefined` deletes the name. */
+/** One name and value in a batch. An `undefined` value deletes the name. */
 export type Change<V extends Stored = Uint8Array> = readonly [name: string, value: V | undefined];
 
-/** All changes of one `write`, which take effect together or not at all. */
+/** The changes of one `write`. They take effect atomically. */
 export interface Batch<V extends Stored = Uint8Array> {
   readonly scope: string;
   readonly changes: readonly Change<V>[];
@@ -19,9 +19,9 @@ export interface Batch<V extends Stored = Uint8Array> {
 
 interface Entry {
   readonly value: Stored;
-  /** The size of an entry: its name and its value in the canonical encoding, wherever it is kept. */
+  /** The encoded size of the name and the value, wherever the value is stored. */
   readonly bytes: number;
-  /** Its size in a log. */
+  /** The size of the entry in the log. */
   readonly logBytes: number;
 }
 
@@ -30,17 +30,15 @@ interface ScopeContents {
   bytes: number;
 }
 
-/** A stored value with the name of its scope and its own. */
+/** The location of a large value, with its scope and name. */
 export type NamedPlace = readonly [scope: string, name: string, place: Place];
 
-/**
- * The entries of a node's disk, all scopes of it, in memory; of the large values that are on the device, their places.
- */
+/** The in-memory entries of a node's disk, for all scopes. For large values, it holds only their locations. */
 export class Contents {
   readonly #scopes = new Map<string, ScopeContents>();
   #rewrittenBytes = 0;
 
-  /** About what a log takes that holds these contents and nothing else; rather too much than too little. */
+  /** An upper estimate of the log's size after a rewrite. */
   get rewrittenBytes(): number {
     return this.#rewrittenBytes;
   }
@@ -58,7 +56,7 @@ export class Contents {
     }
   }
 
-  /** A large value has got its place on the device, and need not be in memory any more. */
+  /** Drops a large value from memory once it has been written to a file. */
   settle(scope: string, name: string, value: Uint8Array, place: Place): void {
     const contents = this.#scopes.get(scope);
     // It may have been overwritten since.
@@ -71,7 +69,7 @@ export class Contents {
     return this.#scopes.get(scope)?.entries.get(name)?.value;
   }
 
-  /** Entries whose names begin with `prefix`, sorted by name in UTF-16 code unit order. */
+  /** Returns the entries whose names start with `prefix`, sorted by UTF-16 code units. */
   entries(scope: string, prefix: string): [name: string, value: Stored][] {
     const found: [string, Stored][] = [];
     for (const [name, { value }] of this.#scopes.get(scope)?.entries ?? []) {
@@ -80,7 +78,7 @@ export class Contents {
     return found.sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
   }
 
-  /** Every value that is kept elsewhere. */
+  /** Yields the location of every large value. */
   *places(): Generator<NamedPlace> {
     for (const [scope, { entries }] of this.#scopes) {
       for (const [name, { value }] of entries) if (isPlace(value)) yield [scope, name, value];
@@ -104,7 +102,7 @@ export class Contents {
     this.#rewrittenBytes -= entry.logBytes;
   }
 
-  /** Batches that make these contents out of nothing, none of them much larger than `batchBytes` or its only value. */
+  /** Yields batches that rebuild these contents. Each ends as soon as it reaches `batchBytes`. */
   *toBatches(batchBytes: number): Generator<Batch<Stored>> {
     for (const [scope, { entries }] of this.#scopes) {
       let changes: Change<Stored>[] = [];

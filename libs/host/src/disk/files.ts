@@ -3,26 +3,23 @@ import type { FileHandle } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { makeDurableFolder, syncFolder } from '../files/folders.ts';
 
-/**
- * The few operations on one directory that the disk is made of; what they promise about crashes is what a file system
- * does.
- */
+/** The directory operations that the disk needs. Their crash guarantees are those of a file system. */
 export interface Files {
   /** The path of a file, for messages. */
   path(name: string): string;
-  /** The whole content, or undefined when there is no such file. */
+  /** Returns the whole file, or undefined if it doesn't exist. */
   read(name: string): Promise<Uint8Array | undefined>;
-  /** `length` bytes from `position` on; fewer when the file ends before. Throws when there is no such file. */
+  /** Reads `length` bytes at `position`, or fewer at the end of the file. Throws if the file doesn't exist. */
   readPart(name: string, position: number, length: number): Promise<Uint8Array>;
   /** The names of all files. */
   list(): Promise<string[]>;
-  /** The length of a file, or undefined when there is no such file. */
+  /** Returns the size of a file, or undefined if it doesn't exist. */
   size(name: string): Promise<number | undefined>;
-  /** Opens a file for writing: an empty one, or (with `keep`) the one that is there. */
+  /** Opens a file for writing. It starts empty unless you pass `keep`. */
   open(name: string, keep?: 'keep'): Promise<OpenFile>;
-  /** Replaces what `to` was, in one step. Durable after {@link syncDirectory}. */
+  /** Atomically replaces `to`. The rename is durable after {@link syncDirectory}. */
   rename(from: string, to: string): Promise<void>;
-  /** Harmless when there is no such file. */
+  /** Does nothing if the file doesn't exist. */
   remove(name: string): Promise<void>;
   /** Makes renames and removals durable. */
   syncDirectory(): Promise<void>;
@@ -30,7 +27,7 @@ export interface Files {
 
 /** A file opened for writing. */
 export interface OpenFile {
-  /** Writes all of `bytes` at `position`. After a crash any part of it may be there. */
+  /** Writes all of `bytes` at `position`. Any part of the write may survive a crash. */
   write(bytes: Uint8Array, position: number): Promise<void>;
   truncate(length: number): Promise<void>;
   /** Makes everything written so far durable. */
@@ -38,7 +35,7 @@ export interface OpenFile {
   close(): Promise<void>;
 }
 
-/** Files of a directory of this machine, which is made if need be. */
+/** Opens a local directory, creating it if necessary. */
 export async function openDirectory(directory: string): Promise<Files> {
   const path = resolve(directory);
   await makeDurableFolder(path);
@@ -55,7 +52,7 @@ export async function openDirectory(directory: string): Promise<Files> {
   };
 }
 
-/** Does something with an open file, or log, which is closed if that fails. */
+/** Runs `work`, and closes the file if it fails. */
 export async function closedOnFailure<T>(
   file: { readonly close: () => Promise<void> },
   work: () => Promise<T>,
@@ -112,7 +109,7 @@ class RealFile implements OpenFile {
     return this.#handle.truncate(length);
   }
 
-  /** The data and the file's length; not the times of access, which are not needed. */
+  /** Syncs the data and the file's length, but not its timestamps. */
   sync(): Promise<void> {
     return this.#handle.datasync();
   }

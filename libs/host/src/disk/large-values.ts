@@ -10,22 +10,22 @@ const FILE_NAME = /^values-(\d+)$/;
 interface ValuesFile {
   /** Names whose durable values are in this file. */
   names: number;
-  /** Reads under way, and the write that has made it, until the log refers to it. */
+  /** The number of reads in progress, plus the write that created the file until the log refers to it. */
   users: number;
 }
 
 /**
- * The large values of a node, each a part of a file `values-N` beside the log: neither a start nor a rewritten log has
- * to carry them, and memory does not hold them. The large values of batches that become durable together share a file.
+ * Stores large values in `values-N` files next to the log. This keeps them out of memory, startup and log rewrites.
+ * Values that become durable together share a file.
  *
- * A file is durable before a record of the log refers to it, and goes when no durable record does any more. What a
- * crash left without a reference goes at the next start.
+ * A file is synced before the log refers to it, and deleted when no durable record refers to it. Files orphaned by a
+ * crash are deleted at the next start.
  */
 export class LargeValues {
   readonly #files: Files;
   readonly #minBytes: number;
   readonly #known = new Map<number, ValuesFile>();
-  /** By scope and name: the value that the durable log refers to. */
+  /** The location that the durable log has for each scope and name. */
   readonly #durable = new Map<string, Place>();
   #nextFile = 0;
 
@@ -35,10 +35,10 @@ export class LargeValues {
   }
 
   /**
-   * Takes stock of the files beside a log, whose contents were read.
+   * Checks the value files against the contents of the log, and deletes orphans.
    *
-   * @param minBytes what a value must take to be a large one.
-   * @throws {@link DiskError} when a value that the log refers to is not there.
+   * @param minBytes the size from which a value counts as large.
+   * @throws {@link DiskError} if a value that the log refers to is missing.
    */
   static async open(files: Files, contents: Contents, minBytes: number): Promise<LargeValues> {
     const values = new LargeValues(files, minBytes);
@@ -55,7 +55,7 @@ export class LargeValues {
     return values;
   }
 
-  /** Makes the large values of the batches durable. The result refers to them, for the log to keep. */
+  /** Writes and syncs the large values. Returns the batches with locations in place of those values. */
   async place(batches: readonly Batch[]): Promise<Batch<Stored>[]> {
     const large = batches.flatMap(({ changes }) => changes.filter((change) => this.#isLarge(change)));
     if (large.length === 0) return [...batches];
@@ -68,7 +68,7 @@ export class LargeValues {
     }));
   }
 
-  /** The batches, which {@link place} gave, are durable in the log; so what they replace is needed no more. */
+  /** Releases the replaced values once the batches from {@link place} are durable in the log. */
   noteDurable(batches: readonly Batch<Stored>[]): void {
     const replaced: Place[] = [];
     const written = new Set<number>();
@@ -82,12 +82,12 @@ export class LargeValues {
         written.add(value.file);
       }
     }
-    // Last: a file must not go while a later batch still has a value in it.
+    // Release last, because a later batch may still have a value in the same file.
     for (const { file } of replaced) this.#release(file, 'names');
     for (const file of written) this.#release(file, 'users');
   }
 
-  /** The value at a place that is in the contents at the time of the call. */
+  /** Reads a value. Its location must still be in the contents when this is called. */
   async read(place: Place): Promise<Uint8Array> {
     const file = this.#file(place.file);
     file.users++;
@@ -139,7 +139,7 @@ export class LargeValues {
     file[what]--;
     if (file.names > 0 || file.users > 0) return;
     this.#known.delete(number);
-    // If it can't be removed now, the next start does it.
+    // If this fails, the next start removes the file.
     this.#files.remove(nameOf(number)).catch(() => undefined);
   }
 }
@@ -148,7 +148,7 @@ function nameOf(file: number): string {
   return `values-${file}`;
 }
 
-/** No scope's name has a line break. */
+/** Scope names can't contain line breaks. */
 function keyOf(scope: string, name: string): string {
   return `${scope}\n${name}`;
 }

@@ -6,36 +6,37 @@ import { spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 
 /*
- * Locks are files `lock-1`, `lock-2`, …, each naming the process that made it. The directory belongs to the maker of
- * the highest one, as long as that process runs and has not released it. A process that finds it free makes the next
- * higher one, complete, in one step that fails if another process was faster; then looks again whether there is a still
- * higher one; and only then removes the lower ones. The highest lock is never removed, so numbers never come back, and
- * two who find the same lock abandoned can't both be its heirs.
+ * Locks are files named `lock-1`, `lock-2` and so on. Each names the process that created it. The creator of the
+ * highest lock owns the directory until it exits or releases the lock.
  *
- * Process ids mean nothing in another container, where a lock would be taken for abandoned. So the winner also has to
- * get the lock that the kernel keeps, where there is one.
+ * To take a free directory, a process atomically creates the next lock, which fails if another process was faster. It
+ * then checks that there is no higher lock, and removes the lower ones. The highest lock is never removed, so numbers
+ * are never reused and two processes can't both take over an abandoned lock.
+ *
+ * Process ids mean nothing in another container, where a lock would look abandoned. So the winner must also get a
+ * kernel lock, if the system has one.
  */
 
 const LOCK = /^lock-(\d{1,15})$/;
 const CLAIM = 'claim-';
 
 interface Owner extends ProcessIdentity {
-  /** Tells the locks of one process apart. */
+  /** Distinguishes the locks of one process. */
   readonly token: string;
 }
 
-/** Locks that this process holds: it runs, but may have released a lock that names it. */
+/** The locks that this process holds. A lock file may still name it after a release. */
 const held = new Set<string>();
 
-/** Says that a directory is in use; `release` makes it free again. A killed process need not. */
+/** A lock on a directory. If the process is killed, the lock is freed without `release`. */
 export interface DirectoryLock {
   release(): Promise<void>;
 }
 
 /**
- * Takes a directory for this process, and makes it if need be.
+ * Locks a directory for this process, creating it if necessary.
  *
- * @throws {@link DiskError} when another process, or another Host of this one, has it.
+ * @throws {@link DiskError} if another process, or another Host in this one, holds the lock.
  */
 export async function lockDirectory(directory: string): Promise<DirectoryLock> {
   const path = resolve(directory);
@@ -73,7 +74,7 @@ export async function lockDirectory(directory: string): Promise<DirectoryLock> {
   }
 }
 
-/** The lock stays, for its number, but names no process. */
+/** Empties the lock file, but keeps it so that its number isn't reused. */
 async function release(lock: string, owner: Owner): Promise<void> {
   try {
     await writeFile(lock, '{}', { flag: 'r+' });
@@ -86,7 +87,7 @@ async function release(lock: string, owner: Owner): Promise<void> {
   }
 }
 
-/** The number of the highest lock, if it is free; 0 when there is none. */
+/** Returns the number of the highest lock, or 0 if there is none. Throws if that lock is held. */
 async function findFree(path: string): Promise<number> {
   const highest = Math.max(0, ...(await listLocks(path)));
   if (highest === 0) return 0;
@@ -104,7 +105,7 @@ async function isHeld(owner: Owner): Promise<boolean> {
   return !isOwn && (await isRunning(owner));
 }
 
-/** False when another process has made this lock already, or has removed the claim as abandoned. */
+/** Returns false if another process created this lock first, or removed the claim. */
 async function makeLock(path: string, claim: string, number: number): Promise<boolean> {
   try {
     await link(claim, join(path, `lock-${number}`));
@@ -123,7 +124,7 @@ async function listLocks(path: string): Promise<number[]> {
   });
 }
 
-/** Undefined for a lock that is gone, or that a crash of the machine has left incomplete. */
+/** Returns undefined if the lock is gone, or a machine crash left it incomplete. */
 async function readOwner(lock: string): Promise<Owner | undefined> {
   try {
     const owner = JSON.parse(await readFile(lock, 'utf8')) as Partial<Owner> | null;
@@ -137,7 +138,7 @@ async function readOwner(lock: string): Promise<Owner | undefined> {
   }
 }
 
-/** Lower locks, and claims: of those who were killed while they made them, or who will find that they were too late. */
+/** Removes lower locks, and the claims of processes that were killed or lost the race. */
 async function removeOthers(path: string, mine: number): Promise<void> {
   for (const name of await readdir(path)) {
     const number = LOCK.exec(name)?.[1];
@@ -149,19 +150,19 @@ async function removeOthers(path: string, mine: number): Promise<void> {
 /** The exit status of flock(1) when another process has the lock. */
 const TAKEN = 1;
 
-/** A lock that the kernel drops at the latest when this process ends. */
+/** A lock that the kernel releases when this process exits, if not before. */
 interface KernelLock {
   release(): void;
 }
 
 /**
- * Locks a folder by flock(2). Its locks are the kernel's: they end with their process, whatever end that is, and do not
- * go by process ids, so they also hold between containers.
+ * Locks a folder with flock(2). The kernel releases the lock however the process exits. It doesn't depend on process
+ * ids, so it also works between containers.
  *
- * Node has no call for it. The program flock(1) locks an open file that it is handed, and the lock stays with the file
- * when the program has ended.
+ * Node has no flock call. The flock(1) program locks a descriptor that we pass to it, and the lock outlives that
+ * program.
  *
- * @returns undefined where there is no such program, or the file system knows no such locks.
+ * @returns undefined if the program is missing, or the file system doesn't support these locks.
  */
 async function lockByKernel(folder: string): Promise<KernelLock | 'taken' | undefined> {
   const descriptor = openFolder(folder);
@@ -176,50 +177,54 @@ async function lockByKernel(folder: string): Promise<KernelLock | 'taken' | unde
   return status === TAKEN ? 'taken' : undefined;
 }
 
-/** A bare descriptor: a `FileHandle` would be closed, and the lock lost, once no variable leads to it. */
+/**
+ * Returns a raw descriptor. A `FileHandle` would be closed by the garbage collector, which would release the lock.
+ */
 function openFolder(folder: string): number | undefined {
   try {
     return openSync(folder, 'r');
   } catch {
-    // Windows opens no folders.
+    // Windows can't open folders.
     return undefined;
   }
 }
 
-/** A process, told apart from a later one that the system gave the same number. */
+/** Identifies a process even if the system reuses its pid. */
 interface ProcessIdentity {
   readonly pid: number;
-  /** When it started, in the words of the system; empty where the system does not say. */
+  /** The start time as the system reports it, or empty if it doesn't. */
   readonly startedAt: string;
 }
 
-/** This process. */
+/** Returns the identity of this process. */
 export async function describeOwnProcess(): Promise<ProcessIdentity> {
   return { pid: process.pid, startedAt: (await startOf(process.pid)) ?? '' };
 }
 
-/** True if this very process still runs. */
+/** True if this same process is still running. */
 export async function isRunning({ pid, startedAt }: ProcessIdentity): Promise<boolean> {
   try {
     process.kill(pid, 0);
   } catch (error) {
-    // A process of another user may not be signalled, but is there.
+    // We can't signal another user's process, but it exists.
     if ((error as NodeJS.ErrnoException).code !== 'EPERM') return false;
   }
   return startedAt === '' || (await startOf(pid)) === startedAt;
 }
 
-/** On Linux the boot's id and the process's start in ticks since then; undefined elsewhere, or when it is gone. */
+/**
+ * On Linux, returns the boot id and the start time in ticks. Undefined on other systems, or if the process is gone.
+ */
 async function startOf(pid: number): Promise<string | undefined> {
   try {
     const [boot, stat] = await Promise.all([
       readFile('/proc/sys/kernel/random/boot_id', 'utf8'),
       readFile(`/proc/${pid}/stat`, 'utf8'),
     ]);
-    // The second field is the program's name in brackets, which may hold anything; the start is the 22nd field.
+    // The second field is the program's name in parentheses, and may contain anything. The start time is field 22.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     const [state, start] = [fields[0], fields[19]];
-    // A zombie has ended, and waits only for its parent to take notice.
+    // A zombie has exited and is only waiting to be reaped.
     if (state === 'Z' || state === 'X') return `${boot.trim()} ended`;
     return start === undefined ? undefined : `${boot.trim()} ${start}`;
   } catch {

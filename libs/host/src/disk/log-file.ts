@@ -9,21 +9,23 @@ import type { Files, OpenFile } from './files.ts';
 import { encodeBatch, MAX_BATCH_BYTES, nextMark, readRecord, recordBytes, toRecord } from './record.ts';
 
 /*
- * The log of a node: a header, then records.
+ * A node's log is a header followed by records.
  *
- * Its first records, as many bytes as the header says, are all that was stored when the file was made; they were
- * durable before the file got its name. Further records are appended in groups, each group made durable before the next
- * one is begun. Each record says how much of the file was durable before its group. So a record that is broken or
- * missing is the torn tail of a crash, unless the header or a sound record behind it proves that it was complete: then
- * a caller was told that it was durable, and the file is corrupt. Only for the very last group there is no such proof.
+ * The initial records hold everything that was stored when the file was created. The header gives their size, and
+ * they are synced before the file gets its name. Later records are appended in groups, and each group is synced
+ * before the next one starts. Each record notes how much of the file was durable before its group.
+ *
+ * A damaged or missing record counts as the torn tail of a crash, unless the header or a later valid record proves
+ * that it was complete. In that case the write was acknowledged, and the file is corrupt. Only the very last group
+ * has no such proof.
  */
 
 const LOG = 'disk.log';
-/** A log in the making. It means nothing until it is renamed. */
+/** A log that is being written. It is ignored until it is renamed. */
 const NEW_LOG = 'disk.log.new';
 
 const FORMAT = Buffer.from('lockstep disk 1\n');
-/** The format's name, the length of the rest, and its checksum. */
+/** The prefix holds the format's name, the length of the header, and its checksum. */
 const PREFIX_BYTES = FORMAT.length + 8;
 const MAX_HEADER_BYTES = 4_096;
 
@@ -33,13 +35,13 @@ const BATCH_BYTES = 1_048_576;
 interface Header {
   readonly node: NodeId;
   readonly salt: number;
-  /** Bytes of the records that the file was made with. */
+  /** The size of the initial records. */
   readonly initialBytes: number;
   /** The position of the first record. */
   readonly end: number;
 }
 
-/** A log with all that it holds. */
+/** An open log and its contents. */
 export interface OpenedLog {
   readonly log: LogFile;
   readonly contents: Contents;
@@ -47,7 +49,7 @@ export interface OpenedLog {
   readonly droppedBytes: number;
 }
 
-/** The file that a node's disk is. */
+/** The log file behind a node's disk. */
 export class LogFile {
   readonly #files: Files;
   readonly #node: NodeId;
@@ -63,7 +65,7 @@ export class LogFile {
     this.#bytes = made.bytes;
   }
 
-  /** Opens the log of a directory, or begins one. All that is read from it is durable. */
+  /** Opens or creates the log in a directory. Everything that it returns is durable. */
   static async open(files: Files, node: NodeId): Promise<OpenedLog> {
     await files.remove(NEW_LOG);
     const read = await files.read(LOG);
@@ -79,10 +81,10 @@ export class LogFile {
     const file = await files.open(LOG, 'keep');
     await closedOnFailure(file, async () => {
       if (end < bytes.length) await file.truncate(end);
-      // Bytes that an earlier process left behind the part that is known to be durable may be in the system's memory
-      // alone: it was killed, or its fsync failed. After a failure the system takes those pages for clean, so that
-      // another fsync would succeed and write nothing (Rebello et al., "Can Applications Recover from fsync Failures?",
-      // 2020). Written once more they are not; and a crash finds the same bytes there, old or new.
+      // Bytes after the known durable part may exist only in the page cache, because the last process was killed or
+      // its fsync failed. After a failed fsync the pages count as clean, so another fsync would succeed without
+      // writing them (Rebello et al., "Can Applications Recover from fsync Failures?", 2020). Rewriting makes them
+      // dirty again. It is safe in a crash, since the bytes are the same.
       if (durableUpTo < end) await file.write(bytes.subarray(durableUpTo, end), durableUpTo);
       await file.sync();
       await files.syncDirectory();
@@ -96,7 +98,7 @@ export class LogFile {
     return this.#bytes;
   }
 
-  /** Appends one group of records, given their contents. They are durable, each of them, once it resolves. */
+  /** Appends one group of records. They are all durable when the promise resolves. */
   async append(contents: readonly Uint8Array[]): Promise<void> {
     const start = this.#bytes;
     const group = Buffer.concat(contents.map((content) => toRecord(content, start, this.#salt)));
@@ -105,7 +107,7 @@ export class LogFile {
     this.#bytes = start + group.length;
   }
 
-  /** Puts a fresh file in this one's place, which holds exactly `contents`. Durable once it resolves. */
+  /** Replaces the log with a new file that holds exactly `contents`. It is durable when the promise resolves. */
   async rewrite(contents: Contents): Promise<void> {
     const { file, salt, bytes } = await makeFile(this.#files, this.#node, contents);
     const old = this.#file;
@@ -120,14 +122,14 @@ export class LogFile {
   }
 }
 
-/** Makes a durable log under its final name, replacing an earlier one: after a crash there is one of them, whole. */
+/** Atomically replaces the log. After a crash, either the old or the new file is there in full. */
 async function makeFile(
   files: Files,
   node: NodeId,
   contents: Contents,
 ): Promise<{ file: OpenFile; salt: number; bytes: number }> {
   const salt = randomBytes(4).readUInt32LE();
-  // Taken now: the contents may change while the file is being written.
+  // Encode now, because the contents may change during the write.
   const initial = [...contents.toBatches(BATCH_BYTES)].map(encodeBatch);
   const initialBytes = initial.reduce((sum, content) => sum + recordBytes(content.length), 0);
   const header = toHeader({ node, salt, initialBytes });
@@ -142,7 +144,7 @@ async function makeFile(
     }
     await file.sync();
     await files.rename(NEW_LOG, LOG);
-    // Before this, a crash may bring back the old file: nothing may be appended to the new one and called durable.
+    // Until this sync, a crash can bring back the old file, so appends to the new one wouldn't be durable.
     await files.syncDirectory();
     return { file, salt, bytes };
   });
@@ -189,7 +191,7 @@ function readRecords(
     durableUpTo = Math.max(durableUpTo, record.durableUpTo);
     position = record.end;
   }
-  durableUpTo = Math.max(durableUpTo, vouchedBehind(file, position, header.salt));
+  durableUpTo = Math.max(durableUpTo, durableAccordingToRest(file, position, header.salt));
   if (position < durableUpTo) {
     const what = position >= file.length ? 'it ends too early' : 'a record does not match its checksum';
     throw corrupt(
@@ -201,8 +203,8 @@ function readRecords(
   return { contents, end: position, durableUpTo };
 }
 
-/** How far sound records behind a broken one say that the file was durable. */
-function vouchedBehind(file: Buffer, broken: number, salt: number): number {
+/** Returns how much of the file was durable according to the valid records after a damaged one. */
+function durableAccordingToRest(file: Buffer, broken: number, salt: number): number {
   let durableUpTo = 0;
   let position = nextMark(file, broken + 1);
   while (position < file.length) {
@@ -220,7 +222,7 @@ function corrupt(path: string, position: number, why: string): DiskError {
   );
 }
 
-/** Refuses a batch that no record can hold. */
+/** Rejects a batch that is too large for a record. */
 export function checkBatchBytes({ changes }: Batch): void {
   const bytes = changes.reduce((sum, [name, value]) => sum + encode(name).length + (value?.length ?? 0), 0);
   if (bytes > MAX_BATCH_BYTES)

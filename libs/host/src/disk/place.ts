@@ -1,6 +1,6 @@
 import { encode } from '@lockstep/api';
 
-/** The place of a large value: a part of a file beside the log. */
+/** The location of a large value in a file next to the log. */
 export interface Place {
   /** The number of the file. */
   readonly file: number;
@@ -11,12 +11,12 @@ export interface Place {
   readonly checksum: number;
 }
 
-/** A place as it stands in a log: an array, which no encoded value is. */
+/** Encodes a location for the log. It is an array, so it can't be mistaken for an encoded value. */
 export function toFields({ file, position, length, checksum }: Place): readonly number[] {
   return [file, position, length, checksum];
 }
 
-/** The place that {@link toFields} made; undefined for anything else. */
+/** Reverses {@link toFields}. Returns undefined for anything else. */
 export function fromFields(value: unknown): Place | undefined {
   if (!Array.isArray(value) || value.length !== 4) return undefined;
   const [file, position, length, checksum] = value as readonly unknown[];
@@ -24,12 +24,12 @@ export function fromFields(value: unknown): Place | undefined {
   return { file, position, length, checksum };
 }
 
-/** Tells a place from the value itself. */
+/** True for a location, false for the value itself. */
 export function isPlace(value: object): value is Place {
   return !(value instanceof Uint8Array);
 }
 
-/** Bytes that a place takes in a log. */
+/** The size of a location in the log. */
 export function placeBytes(place: Place): number {
   return encode(toFields(place)).length;
 }

@@ -7,23 +7,23 @@ import { fromFields, isPlace, toFields } from './place.ts';
 /*
  * A record of the log, little endian:
  *
- *   4 bytes  mark, by which records are found again behind broken ones
+ *   4 bytes  marker, used to find records after a damaged one
  *   4 bytes  length of the content
  *   6 bytes  position in the file up to which everything was durable before this record was written
- *   4 bytes  CRC-32 of all the rest, begun with the file's own salt
+ *   4 bytes  CRC-32 of all the rest, seeded with the file's salt
  *   …        the content: one batch in the canonical encoding
  *
- * The salt keeps bytes that merely look like a record from being taken for one: what a node stores may itself be a
- * piece of such a file, and blocks of a deleted file may come up again in a torn tail.
+ * The salt stops other bytes from passing as a record. A stored value may itself contain part of a log, and blocks of a
+ * deleted file can reappear in a torn tail.
  */
 
 const MARK = Buffer.from('LSr1');
 const HEADER_BYTES = 18;
 
-/** The largest batch: what its names and values take. */
+/** The maximum total size of a batch's names and values. */
 export const MAX_BATCH_BYTES = 256 * 1_048_576;
 
-/** One record as it was read. */
+/** A record that was read from the log. */
 export interface StoredRecord {
   readonly batch: Batch<Stored>;
   readonly durableUpTo: number;
@@ -31,7 +31,7 @@ export interface StoredRecord {
   readonly end: number;
 }
 
-/** The content of a batch's record. */
+/** Encodes a batch as the content of a record. */
 export function encodeBatch({ scope, changes }: Batch<Stored>): Uint8Array {
   return encode([
     scope,
@@ -39,7 +39,7 @@ export function encodeBatch({ scope, changes }: Batch<Stored>): Uint8Array {
   ]);
 }
 
-/** A record's bytes around its content. */
+/** Adds the record header to the content. */
 export function toRecord(content: Uint8Array, durableUpTo: number, salt: number): Uint8Array {
   const record = Buffer.alloc(HEADER_BYTES + content.length);
   MARK.copy(record, 0);
@@ -50,12 +50,12 @@ export function toRecord(content: Uint8Array, durableUpTo: number, salt: number)
   return record;
 }
 
-/** Bytes that a content of this length takes in the log. */
+/** The size of a record with content of this length. */
 export function recordBytes(contentBytes: number): number {
   return HEADER_BYTES + contentBytes;
 }
 
-/** The record at `position`, or undefined when there is no whole and sound one. */
+/** Reads the record at `position`. Returns undefined if it is incomplete or damaged. */
 export function readRecord(file: Buffer, position: number, salt: number): StoredRecord | undefined {
   if (position + HEADER_BYTES > file.length || !hasMark(file, position)) return undefined;
   const end = position + HEADER_BYTES + file.readUInt32LE(position + 4);
@@ -67,7 +67,7 @@ export function readRecord(file: Buffer, position: number, salt: number): Stored
   return batch === undefined ? undefined : { batch, durableUpTo, end };
 }
 
-/** The position of the next thing that looks like a record, from `position` on; the file's end when there is none. */
+/** Finds the next record marker from `position` on. Returns the file's length if there is none. */
 export function nextMark(file: Buffer, position: number): number {
   const found = file.indexOf(MARK, position);
   return found < 0 ? file.length : found;
@@ -82,7 +82,7 @@ function checksum(record: Uint8Array, salt: number): number {
 }
 
 function toBatch(content: Uint8Array): Batch<Stored> | undefined {
-  // A Buffer's `slice` shares memory; that of a plain Uint8Array copies, and decoded bytes are kept.
+  // Decoded bytes are kept, so they must be copies. `slice` copies on a plain Uint8Array, but not on a Buffer.
   const bytes = new Uint8Array(content.buffer, content.byteOffset, content.byteLength);
   const value = decodeOrUndefined(bytes);
   if (!Array.isArray(value)) return undefined;

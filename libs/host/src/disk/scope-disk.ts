@@ -23,7 +23,7 @@ export function makeDisk(storage: Storage, scope: string, life: Life): Disk {
   };
 }
 
-/** A batch with its values encoded, which copies and checks them. */
+/** Encodes the values of a batch, which also copies and validates them. */
 function toChanges(batch: Readonly<Record<string, unknown>>): Change[] {
   const isObject = typeof batch === 'object' && batch !== null && !Array.isArray(batch);
   const prototype: unknown = isObject ? Object.getPrototypeOf(batch) : undefined;
@@ -45,7 +45,7 @@ function readAll(storage: Storage, scope: string, prefix: string): Promise<[stri
   return Promise.all(found.map(async ([name, stored]) => [name, decode(await storage.load(stored))]));
 }
 
-/** Settles as an event of its own: memory answers at once, but a node must not be able to rely on that. */
+/** Settles in a separate event, so that a node can't depend on reads from memory being instant. */
 function respond(life: Life, answer: Promise<unknown>): Promise<unknown> {
   return new Promise((resolve, reject) => {
     if (!life.isAlive) return;

@@ -15,7 +15,7 @@ export interface StorageOptions {
   readonly minGarbageBytes: number;
   /** See `HostLimits.largeValueBytes`. */
   readonly largeValueBytes: number;
-  /** Is told once, when an operation of the file system failed; nothing is written after that. */
+  /** Called once, when a file system operation fails. Nothing is written after that. */
   readonly failed?: (error: DiskError) => void;
 }
 
@@ -26,8 +26,8 @@ interface PendingWrite {
 }
 
 /**
- * The disk of a node, all scopes of it: contents in memory, the log that brings them back, and files for large values.
- * Writes that are submitted while others are being made durable wait, and then share one step to the device.
+ * A node's disk for all scopes: the contents in memory, the log that recovers them, and files for large values.
+ * Writes that arrive during a sync wait and share the next one.
  */
 export class Storage {
   readonly #log: LogFile;
@@ -53,9 +53,9 @@ export class Storage {
   }
 
   /**
-   * Reads what is stored.
+   * Recovers the stored data.
    *
-   * @throws {@link DiskError} when the log is corrupt, or belongs to another node, or the file system fails.
+   * @throws {@link DiskError} if the log is corrupt or belongs to another node, or if the file system fails.
    */
   static async open(files: Files, node: NodeId, options: StorageOptions): Promise<Storage> {
     try {
@@ -69,12 +69,12 @@ export class Storage {
     }
   }
 
-  /** The entries stored, pending writes included. */
+  /** The stored entries, including pending writes. */
   get contents(): Pick<Contents, 'bytesOf' | 'read' | 'entries'> {
     return this.#contents;
   }
 
-  /** The bytes of something that is in the contents at the time of the call; rejects with a {@link DiskError}. */
+  /** Loads a value, which must still be in the contents when this is called. Rejects with a {@link DiskError}. */
   async load(stored: Stored): Promise<Uint8Array> {
     if (!isPlace(stored)) return stored;
     try {
@@ -95,7 +95,7 @@ export class Storage {
     });
   }
 
-  /** Takes no more writes, waits for the one under way, and closes the file. Other writes stay unsettled. */
+  /** Finishes the write in progress and closes the file. Queued writes never settle. */
   async close(): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosed = true;
@@ -104,7 +104,7 @@ export class Storage {
   }
 
   async #flush(): Promise<void> {
-    // Writes of the same turn go together.
+    // Batch the writes of the same tick.
     await Promise.resolve();
     while (this.#pending.length > 0 && !this.#isClosed && this.#failure === undefined) {
       const group = this.#pending;
@@ -119,7 +119,7 @@ export class Storage {
       const submitted = group.map(({ batch }) => batch);
       const placed = await this.#large.place(submitted);
       submitted.forEach((batch, index) => this.#settle(batch, placed[index]));
-      // A rewritten log holds all that is visible, so the group is in it.
+      // A rewritten log holds everything that is visible, which includes this group.
       if (this.#hasMuchGarbage()) await this.#log.rewrite(this.#contents);
       else await this.#log.append(placed.map(encodeBatch));
       this.#large.noteDurable(placed);
@@ -129,7 +129,7 @@ export class Storage {
     for (const { resolve } of group) resolve();
   }
 
-  /** Values that have got a place on the device leave the memory. */
+  /** Drops values from memory once they are in a file. */
   #settle({ scope, changes }: Batch, placed: Batch<Stored> | undefined): void {
     changes.forEach(([name, value], index) => {
       const place = placed?.changes[index]?.[1];
@@ -143,7 +143,7 @@ export class Storage {
     return this.#log.bytes - live > Math.max(live, this.#options.minGarbageBytes);
   }
 
-  /** The contents of the device are unknown now, and to try again may hide that: the node has to be started anew. */
+  /** The device's contents are now unknown, and a retry could hide that. The node must restart. */
   #fail(group: readonly PendingWrite[], error: unknown): void {
     this.#failure = new DiskError(
       `the disk failed and rejects writes until the node restarts: ${describeThrown(error)}`,

@@ -2,20 +2,20 @@ import { readdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { FileError } from '@lockstep/api';
 
-/** Which files of this machine a store shows, and under which names. */
+/** The local files that a store exposes, and their names. */
 export interface FileTree {
   /**
-   * Folders, by the first part of the names that lie in them: `output/part-1` is the file `part-1` in `output`'s. The
-   * folder of the empty name has all other names.
+   * Folders, keyed by the first part of a name: `output/part-1` is the file `part-1` in the folder for `output`. All
+   * other names go to the folder for the empty key.
    */
   readonly folders: Readonly<Record<string, string>>;
-  /** Single files by name, to be read only. They come before what a folder has under that name. */
+  /** Read-only files by name. They take precedence over folders. */
   readonly files?: Readonly<Record<string, string>>;
 }
 
 const MAX_NAME_CHARACTERS = 1_000;
 
-/** Maps names of a store to paths of this machine, and never to a path outside of its folders. */
+/** Maps a store's names to local paths. A name can never escape its folder. */
 export class FileNames {
   readonly #folders: ReadonlyMap<string, string>;
   readonly #files: ReadonlyMap<string, string>;
@@ -25,18 +25,18 @@ export class FileNames {
     this.#files = absolute(files);
   }
 
-  /** The path at which a file is read. */
+  /** Returns the path for reading a file. */
   toRead(name: string): string {
     return this.#files.get(name) ?? this.#inFolder(name);
   }
 
-  /** The path at which a file is written, renamed or removed. */
+  /** Returns the path for writing, renaming or removing a file. */
   toChange(name: string): string {
     if (this.#files.has(name)) throw new FileError('failed', `${show(name)} is read-only`);
     return this.#inFolder(name);
   }
 
-  /** The names that begin with `prefix`, in the order of UTF-16 code units. */
+  /** Returns the names that start with `prefix`, sorted by UTF-16 code units. */
   async list(prefix: string): Promise<string[]> {
     const found = new Set([...this.#files.keys()].filter((name) => name.startsWith(prefix)));
     for (const [name, path] of this.#folders) {
@@ -62,7 +62,7 @@ function absolute(paths: Readonly<Record<string, string>>): ReadonlyMap<string, 
   return new Map(Object.entries(paths).map(([name, path]) => [name, resolve(path)]));
 }
 
-/** Hidden files are not shown: neither `.` and `..`, nor what other programs keep in the folder. */
+/** Excludes hidden names: `.`, `..`, and other programs' dotfiles. */
 function isPart(part: string): boolean {
   return part !== '' && !part.startsWith('.') && !part.includes('\0') && !part.includes('\\');
 }

@@ -12,11 +12,11 @@ import { OpenHandles } from './open-handles.ts';
 
 /** The options of `openFileStore`. */
 export interface FileStoreOptions extends FileTree {
-  /** See `FileStore.blockBytes`; 1 MiB unless given. */
+  /** See `FileStore.blockBytes`. Default: 1 MiB. */
   readonly blockBytes?: number;
   /**
-   * True unless given: a renamed file is on the device before `rename` resolves. Without it a file survives the death
-   * of every process, but not a power cut: enough for what is made anew after one.
+   * Sync a file before `rename` resolves (default: true). Without this, a file survives a process crash but not a
+   * power cut, which is enough for data that can be recomputed.
    */
   readonly isDurable?: boolean;
 }
@@ -24,11 +24,11 @@ export interface FileStoreOptions extends FileTree {
 const DEFAULT_BLOCK_BYTES = 1_048_576;
 
 /**
- * Files of this machine as a file store, which any number of processes may have open at the same time. Names have the
- * parts that paths have; parts that begin with a dot are not to be had.
+ * Opens local files as a file store. Any number of processes can use it at the same time. Names are split at slashes
+ * like paths, and no part may start with a dot.
  *
- * A rename makes a second name of the file and then removes the first one, so it needs a file system with hard links;
- * a crash between the two leaves both.
+ * A rename links the new name and then removes the old one, so the file system must support hard links. A crash
+ * between the two steps leaves both names.
  */
 export function openFileStore(options: FileStoreOptions): FileStore & { close(): void } {
   const store = new DirectoryStore(options);
@@ -50,9 +50,9 @@ class DirectoryStore {
   readonly #names: FileNames;
   readonly #reading = new OpenHandles('r');
   readonly #appending = new OpenHandles('a');
-  /** Folders whose place is known to be durable. */
+  /** Folders whose directory entries are known to be durable. */
   readonly #durable = new Set<string>();
-  /** By path: what changes of the file have been asked for, to be done one after the other. */
+  /** The last queued change for each path. */
   readonly #changes = new Map<string, Promise<unknown>>();
 
   constructor(options: FileStoreOptions) {
@@ -131,7 +131,7 @@ class DirectoryStore {
     await rm(path, { force: true });
   }
 
-  /** Changes of one file take effect in the order in which they were asked for. */
+  /** Applies the changes to each file in the order of the requests. */
   #change<T>(path: string, change: () => Promise<T>): Promise<T> {
     const before = this.#changes.get(path) ?? Promise.resolve();
     const result = before.then(change);
@@ -169,7 +169,7 @@ async function writeAll(handle: FileHandle, bytes: Uint8Array): Promise<void> {
   while (done < bytes.length) done += (await handle.write(bytes, done)).bytesWritten;
 }
 
-/** Unlike a rename of the system's, a link does not replace what is there. */
+/** Unlike rename(2), a link never replaces an existing file. */
 async function linkNew(source: string, target: string, name: string): Promise<void> {
   try {
     await link(source, target);
@@ -180,7 +180,7 @@ async function linkNew(source: string, target: string, name: string): Promise<vo
   }
 }
 
-/** Whatever the system says, as an error of the store. */
+/** Converts system errors to `FileError`s. */
 async function explained<T>(name: string, operation: () => Promise<T>): Promise<T> {
   try {
     return await operation();

@@ -2,9 +2,8 @@ import { mkdir, open } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 
 /**
- * Makes a folder if need be, and its place durable: it survives a power cut once the folder that holds it was synced,
- * and that one's place is durable (fsync(2)). The program that made them may not have seen to it, so all of them are
- * synced.
+ * Creates a folder if necessary, and makes it survive a power cut. That requires syncing its parent, and so on up to
+ * the root (fsync(2)). Whoever created those folders may not have synced them, so this syncs them all.
  */
 export async function makeDurableFolder(folder: string): Promise<void> {
   const path = resolve(folder);
@@ -24,14 +23,14 @@ export async function syncFolder(path: string): Promise<void> {
   }
 }
 
-/** False for a folder that this user may not read: what lies above was there before, and is not this user's affair. */
+/** Returns false if this user can't read the folder. The folders above it already existed, so we can stop there. */
 async function isSynced(path: string): Promise<boolean> {
   try {
     await syncFolder(path);
     return true;
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    // Some file systems that can't be written, and devices such as /proc, have no sync for folders.
+    // Some read-only file systems, and special ones like /proc, can't sync folders.
     if (code === 'EACCES' || code === 'EPERM') return false;
     if (code === 'EINVAL' || code === 'EROFS' || code === 'ENOTSUP') return true;
     throw error;

@@ -2,52 +2,52 @@ import { mkdir, open } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
-/** Files that stay open after they were used; a merge of more files opens some of them again and again. */
+/** How many idle files stay open. A merge of more files has to reopen some of them. */
 const MAX_IDLE = 128;
 
 interface OpenFile {
   readonly handle: Promise<FileHandle>;
   users: number;
-  /** Closes as soon as it is not in use. */
-  isDoomed: boolean;
+  /** Close the file as soon as it is idle. */
+  isEvicted: boolean;
 }
 
-/** Keeps files open between uses, the latest used ones. */
+/** Keeps the most recently used files open. */
 export class OpenHandles {
   readonly #flags: 'r' | 'a';
   readonly #open = new Map<string, OpenFile>();
 
-  /** @param flags `a` makes files that are not there, and their folders. */
+  /** @param flags `a` creates missing files and their folders. */
   constructor(flags: 'r' | 'a') {
     this.#flags = flags;
   }
 
-  /** Lets `use` have the open file. */
+  /** Calls `use` with the open file. */
   async with<T>(path: string, use: (handle: FileHandle) => Promise<T>): Promise<T> {
-    const file = this.#open.get(path) ?? { handle: this.#openFile(path), users: 0, isDoomed: false };
-    // The file that was used last is the last in the map.
+    const file = this.#open.get(path) ?? { handle: this.#openFile(path), users: 0, isEvicted: false };
+    // Move the file to the end of the map, which is in order of use.
     this.#open.delete(path);
     this.#open.set(path, file);
     file.users++;
     try {
       return await use(await file.handle);
     } catch (error) {
-      if (this.#open.get(path) === file) this.#doom(path, file);
+      if (this.#open.get(path) === file) this.#evict(path, file);
       throw error;
     } finally {
       file.users--;
-      if (file.isDoomed) this.#closeIfUnused(file);
+      if (file.isEvicted) this.#closeIfUnused(file);
       else this.#closeOldest();
     }
   }
 
-  /** The path will mean another file, or none. */
+  /** Drops the handle, because the path is about to be replaced or removed. */
   forget(path: string): void {
     const file = this.#open.get(path);
-    if (file !== undefined) this.#doom(path, file);
+    if (file !== undefined) this.#evict(path, file);
   }
 
-  /** Closes all files, each as soon as it is not in use. */
+  /** Closes each file as soon as it is idle. */
   close(): void {
     for (const path of this.#open.keys()) this.forget(path);
   }
@@ -65,19 +65,19 @@ export class OpenHandles {
   #closeOldest(): void {
     if (this.#open.size <= MAX_IDLE) return;
     for (const [path, file] of this.#open) {
-      if (file.users === 0) return this.#doom(path, file);
+      if (file.users === 0) return this.#evict(path, file);
     }
   }
 
-  #doom(path: string, file: OpenFile): void {
+  #evict(path: string, file: OpenFile): void {
     this.#open.delete(path);
-    file.isDoomed = true;
+    file.isEvicted = true;
     this.#closeIfUnused(file);
   }
 
   #closeIfUnused(file: OpenFile): void {
     if (file.users > 0) return;
-    // One that could not be opened, or closed, is closed.
+    // If opening or closing fails, there is nothing left to close.
     file.handle.then((handle) => handle.close()).catch(() => undefined);
   }
 }

@@ -1,16 +1,16 @@
-/** The process that has started this one, as {@link runAsChild} gives it. */
+/** The parent process, as {@link runAsChild} passes it to `main`. */
 export interface ParentProcess<Message> {
-  /** Tells the parent something: plain data, or anything else that `structuredClone` takes. */
+  /** Sends the parent any value that `structuredClone` accepts. */
   send(message: Message): void;
-  /** Hears what the parent says after the settings, from the beginning on. To be called once, before `main` waits. */
+  /** Receives the parent's messages after the settings. Call it once, before `main` first awaits. */
   listen(listener: (message: unknown) => void): void;
 }
 
 /**
- * The beginning of a child process's program: takes the settings that its parent gave, and runs `main` on them.
+ * The entry point of a child process. It receives the settings from the parent and passes them to `main`.
  *
- * The process ends with its parent, however that came to its end, and when `main` fails. It goes on after `main` has
- * resolved. Ctrl-C is the parent's affair: the terminal sends it to both.
+ * The process exits when its parent does, or when `main` fails. It keeps running after `main` resolves. It ignores
+ * Ctrl-C, which the parent handles.
  */
 export function runAsChild<Settings, Message>(
   main: (settings: Settings, parent: ParentProcess<Message>) => Promise<void>,
@@ -21,7 +21,7 @@ export function runAsChild<Settings, Message>(
   process.on('disconnect', () => process.exit(0));
   process.once('message', (settings) => {
     const parent: ParentProcess<Message> = {
-      // The parent may be gone already; then this process ends as well.
+      // If the parent is already gone, this process is about to exit too.
       send: (message) => {
         if (process.connected) process.send?.(message, undefined, {}, () => undefined);
       },

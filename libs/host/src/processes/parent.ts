@@ -1,44 +1,44 @@
 import { fork } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 
-/** A process to be started; its program begins with `runAsChild`. */
+/** The options of `startChild`. The program must call `runAsChild`. */
 export interface ChildOptions<Settings, Message> {
-  /** The program: a file that bare `node` runs. */
+  /** A file that plain `node` can run. */
   readonly program: string;
   /** Options of `node` itself. */
   readonly nodeOptions?: readonly string[];
-  /** The settings of the program: anything that `structuredClone` takes. */
+  /** The program's settings: any value that `structuredClone` accepts. */
   readonly settings: Settings;
-  /** Takes the messages of the program. */
+  /** Called with each message from the program. */
   readonly received?: (message: Message) => void;
 }
 
-/** How a process has ended. */
+/** How a process exited. */
 export interface Ending {
-  /** Its exit status; null when a signal has ended it. */
+  /** The exit status, or null if a signal killed the process. */
   readonly status: number | null;
   readonly signal: NodeJS.Signals | null;
   /** The end of its standard output and standard error. */
   readonly output: string;
 }
 
-/** A process that this one has started. */
+/** A running child process. */
 export interface RunningChild {
   readonly pid: number;
   readonly ended: Promise<Ending>;
-  /** Tells the program something, after its settings: anything that `structuredClone` takes. */
+  /** Sends the program any value that `structuredClone` accepts. */
   send(message: object): void;
-  /** Ends it at once, as `kill -9` does. */
+  /** Kills the process with SIGKILL. */
   kill(): void;
 }
 
 const KEPT_CHARACTERS = 10_000;
 
 /**
- * Starts a process. It is in a process group of its own, so that Ctrl-C on a terminal reaches this process alone, and
- * ends when this one does.
+ * Starts a child process, which exits when this process does. It gets its own process group, so Ctrl-C in a terminal
+ * doesn't reach it.
  *
- * @throws `Error` when the system can't start a process.
+ * @throws `Error` if the process can't be started.
  */
 export function startChild<Settings, Message>(options: ChildOptions<Settings, Message>): RunningChild {
   const child = fork(options.program, [], {
@@ -54,10 +54,9 @@ export function startChild<Settings, Message>(options: ChildOptions<Settings, Me
     const { received } = options;
     child.on('message', (message) => received(message as Message));
   }
-  // One that has ended before it took its settings is seen by its end.
+  // Ignore send errors: if the child has exited, `ended` reports that.
   child.send(options.settings as object, () => undefined);
   const send = (message: object): void => {
-    // One that has ended is seen by its end.
     if (child.connected) child.send(message, () => undefined);
   };
   return { pid, ended, send, kill: () => void child.kill('SIGKILL') };
@@ -69,14 +68,14 @@ function endingOf(child: ChildProcess): Promise<Ending> {
     stream?.on('data', (chunk) => (output = (output + String(chunk)).slice(-KEPT_CHARACTERS)));
   return new Promise((resolve) => {
     child.on('error', (error) => resolve({ status: null, signal: null, output: error.message }));
-    // Not `exit`: what was written last may still be on its way then.
+    // Wait for `close`, because output may still be in flight at `exit`.
     child.on('close', (status, signal) => resolve({ status, signal, output }));
   });
 }
 
-/** The end of a process in a phrase: `it was killed by SIGKILL`. */
+/** Describes how a process exited, as in `it was killed by SIGKILL`. */
 export function describeEnding({ status, signal, output }: Ending): string {
-  // After an error that was not caught, Node says last which version it is.
+  // After an uncaught error, Node prints its version last.
   const lines = output
     .trimEnd()
     .replace(/\n+Node\.js v[\d.]+$/, '')

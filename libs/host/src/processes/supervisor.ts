@@ -1,19 +1,19 @@
 import { startChild } from './parent.ts';
 import type { Ending, RunningChild } from './parent.ts';
 
-/** The program of a {@link Supervisor}'s processes, and what it does when they speak or end. */
+/** The program that a {@link Supervisor} runs, and its callbacks. */
 export interface SupervisorOptions<Message> {
-  /** A file that bare `node` runs, and that begins with `runAsChild`. */
+  /** A file that plain `node` can run. It must call `runAsChild`. */
   readonly program: string;
-  /** The time between the end of a process and its next start. */
+  /** The delay before a process is restarted. */
   readonly restartAfterMs: number;
   received(id: string, message: Message): void;
   started?(id: string, pid: number): void;
-  /** Called when a process has ended by itself. @returns true for it to be started again. */
+  /** Called when a process exits on its own. Return true to restart it. */
   ended(id: string, ending: Ending): boolean;
 }
 
-/** Keeps processes running: starts them, and starts them again when they end. */
+/** Starts processes, and restarts them when they exit. */
 export class Supervisor<Settings extends object, Message> {
   readonly #options: SupervisorOptions<Message>;
   readonly #running = new Map<string, RunningChild>();
@@ -23,12 +23,12 @@ export class Supervisor<Settings extends object, Message> {
     this.#options = options;
   }
 
-  /** The processes that run now, by their ids. */
+  /** The pids of the running processes, by id. */
   get pids(): ReadonlyMap<string, number> {
     return new Map([...this.#running].map(([id, { pid }]) => [id, pid]));
   }
 
-  /** @param settings makes the settings of each start; `undefined` when there is to be none now. */
+  /** @param settings called before each start; returning `undefined` cancels that start. */
   start(id: string, settings: () => Settings | undefined): void {
     const given = this.#isOver ? undefined : settings();
     if (given === undefined) return;
@@ -58,7 +58,7 @@ export class Supervisor<Settings extends object, Message> {
     this.#running.get(id)?.send(message);
   }
 
-  /** Ends all processes, as a crash would: what they have synced is on their disks. Resolves when they are gone. */
+  /** Kills all processes, and resolves when they have exited. Synced data stays on their disks. */
   async end(): Promise<void> {
     this.#isOver = true;
     const children = [...this.#running.values()];

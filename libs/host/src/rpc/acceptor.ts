@@ -12,35 +12,32 @@ import type { LinkParts } from './peer-link.ts';
 import { drawChallenge, SharedSecret } from './secret.ts';
 import { Wire } from './wire.ts';
 
-/** The parts that an acceptor needs besides those of a link. */
+/** What an acceptor needs in addition to the parts of a link. */
 export interface AcceptorOptions {
-  /** All who may call: the peers, and this node itself. */
+  /** The nodes that may call: the peers and this node itself. */
   readonly callers: ReadonlySet<NodeId>;
   readonly handle: Handle;
-  /** A caller has introduced itself. */
+  /** Called when a caller completes the handshake. */
   readonly greeted: (id: NodeId) => void;
 }
 
-/**
- * Connections beyond one for each caller: to introduce themselves, or to replace one that is dead but not known to be.
- */
+/** Extra connections, for handshakes and for replacing dead connections that haven't been detected yet. */
 const SPARE_CONNECTIONS = 64;
 
-/** The most that a caller may send at once before it is known. */
+/** The frame size limit before the handshake is complete. */
 const GREETING_BYTES = 4_096;
 
-/** How far a caller has come with its greeting. */
+/** The state of a caller's handshake. */
 interface Greeting {
-  /** The node that it says it is. */
+  /** The id that the caller claims. */
   caller?: NodeId;
   /** The challenge that its proof has to answer. */
   challenge?: Uint8Array;
 }
 
 /**
- * The listening side: takes connections, lets callers introduce themselves, refuses strangers, and hands each request
- * on with the id that its connection was introduced with. The id is what the other side claims. A caller that knows the
- * secret is believed; where there is none, every caller is, and the machines of the network have to trust each other.
+ * Accepts connections, runs the handshake, rejects unknown callers, and passes on each request with its caller's id.
+ * The caller chooses that id. It is trusted if the caller knows the secret, or if there is no secret.
  */
 export class Acceptor {
   readonly #parts: LinkParts;
@@ -57,10 +54,10 @@ export class Acceptor {
     for (const id of options.callers) this.#inbound.set(id, new InboundPeer(id, parts, options.handle));
   }
 
-  /** Resolves with the address that is listened at, once it is. */
+  /** Starts listening, and resolves with the actual address. */
   async listen(address: PeerAddress): Promise<PeerAddress> {
     const server = this.#server;
-    // A socket of an earlier boot: its node is no more, for this one has the node's directory now.
+    // Any existing socket is from an earlier boot, since this node holds the directory lock.
     if ('path' in address) await rm(address.path, { force: true });
     return new Promise((resolve, reject) => {
       const failed = (error: NodeJS.ErrnoException): void => reject(explain(address, error));
@@ -75,7 +72,7 @@ export class Acceptor {
     });
   }
 
-  /** Nothing is heard of these callers until it is called again. */
+  /** Drops messages from these callers until the next call. */
   cutOff(callers: ReadonlySet<NodeId>): void {
     for (const [id, peer] of this.#inbound) peer.setCutOff(callers.has(id));
   }
@@ -100,7 +97,7 @@ export class Acceptor {
         deadline.cancel();
         wire.allow(limits.maxFrameBytes);
       },
-      // The caller's question whether this side is there stands behind its message, which may take long.
+      // The caller's ping is queued behind its large message, so reply before it arrives.
       underWay: () => {
         if (peer !== undefined) wire.send({ kind: 'pong' });
       },
@@ -115,7 +112,7 @@ export class Acceptor {
     this.#wires.add(wire);
   }
 
-  /** The caller, once nothing is missing any more from its greeting. */
+  /** Handles a handshake message. Returns the caller once the handshake is complete. */
   #greet(wire: Wire, message: Message, greeting: Greeting): InboundPeer | undefined {
     const { secret, self } = this.#parts;
     const refusal =
@@ -139,16 +136,16 @@ export class Acceptor {
     return peer;
   }
 
-  /** Lets the caller prove that it knows the secret, and does the same. The result is why it is refused. */
+  /** Checks the caller's proof and sends our own. Returns the reason if the caller is rejected. */
   #answerProof(wire: Wire, message: Message, { caller = '', challenge }: Greeting): string | undefined {
     const { secret, self } = this.#parts;
     if (message.kind !== 'proof' || challenge === undefined || secret === undefined)
       return `${self} expects a proof first`;
     const { challenge: callerChallenge, proof } = message;
-    const encounter = { caller, called: self, calledChallenge: challenge, callerChallenge };
-    if (!SharedSecret.isChallenge(callerChallenge) || !secret.isProof(proof, 'caller', encounter))
+    const handshake = { caller, called: self, calledChallenge: challenge, callerChallenge };
+    if (!SharedSecret.isChallenge(callerChallenge) || !secret.isProof(proof, 'caller', handshake))
       return `${self} has a different secret, or belongs to another cluster`;
-    wire.send({ kind: 'proof', proof: secret.prove('called', encounter), challenge: callerChallenge });
+    wire.send({ kind: 'proof', proof: secret.prove('called', handshake), challenge: callerChallenge });
     return undefined;
   }
 

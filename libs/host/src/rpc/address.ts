@@ -1,6 +1,6 @@
 /**
- * The address of a node: a TCP port; or, for nodes of one machine, a socket in the file system, which is known before
- * the node is up, and open only to users who may use its folder.
+ * The address of a node: a TCP port, or a Unix socket for nodes on one machine. A socket's address is known before
+ * the node is up, and its folder's permissions control access.
  */
 export type PeerAddress = PortAddress | SocketAddress;
 
@@ -10,16 +10,16 @@ export interface PortAddress {
   readonly port: number;
 }
 
-/** A socket in the file system. */
+/** A Unix socket. */
 export interface SocketAddress {
-  /** At most {@link MAX_SOCKET_PATH_BYTES} bytes: systems have no room for more. */
+  /** At most {@link MAX_SOCKET_PATH_BYTES} bytes. */
   readonly path: string;
 }
 
-/** The bound of the most frugal system, without the zero at the end. */
+/** The lowest limit among operating systems, without the terminating zero. */
 export const MAX_SOCKET_PATH_BYTES = 103;
 
-/** The address as people write it. */
+/** Formats an address for messages. */
 export function showAddress(address: PeerAddress): string {
   return 'path' in address ? address.path : `${address.host}:${address.port}`;
 }

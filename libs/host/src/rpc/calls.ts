@@ -32,12 +32,12 @@ export interface CallTarget {
   readonly method: string;
 }
 
-/** Bytes that a request's envelope takes at most, its names apart. */
+/** The maximum size of a request's envelope, without the scope and method names. */
 const ENVELOPE_BYTES = 64;
-/** A UTF-16 code unit takes at most so many bytes of UTF-8. */
+/** The maximum number of UTF-8 bytes per UTF-16 code unit. */
 const BYTES_PER_UNIT = 3;
 
-/** Makes one call. The promise counts as handled, and stays as it is when the node ends. */
+/** Starts a call. The promise counts as handled, and never settles if the node stops. */
 export function startCall(
   parts: CallParts,
   target: CallTarget,
@@ -97,7 +97,7 @@ class Call {
     this.#target = target;
   }
 
-  /** Reply, deadline and signal: the first of them ends the call, and puts away the others. */
+  /** The reply, the deadline or the signal ends the call, whichever comes first. */
   run(
     link: PeerLink,
     args: Uint8Array,
@@ -106,13 +106,13 @@ class Call {
   ): Promise<unknown> {
     const { peer, scope, method } = this.#target;
     return new Promise((resolve, reject) => {
-      const putAway = (): void => {
+      const cleanUp = (): void => {
         withdraw();
         deadline.cancel();
         signal?.removeEventListener('abort', cancel);
       };
       const fail = (error: RpcError): void => {
-        putAway();
+        cleanUp();
         if (this.#parts.life.isAlive) reject(error);
       };
       const cancel = (): void =>
@@ -122,7 +122,7 @@ class Call {
         settle: (outcome) => {
           const end = this.#read(outcome);
           if (end.error !== undefined) return fail(end.error);
-          putAway();
+          cleanUp();
           if (this.#parts.life.isAlive) resolve(end.value);
         },
       });
@@ -147,7 +147,7 @@ class Call {
   }
 }
 
-/** A typed client: whatever method is asked of it calls that method of the scope on the peer. */
+/** Creates a typed client. Each of its methods calls the same method in the peer's scope. */
 export function makeClient(parts: CallParts, peer: NodeId, scope: string): object {
   const methods = new Map<string, object>();
   return new Proxy(Object.freeze({}), {

@@ -1,12 +1,12 @@
-/** Bytes of a frame before its content: the content's length, big endian. */
+/** The header holds the content's length, big endian. */
 const HEADER_BYTES = 4;
 
-/** A stream of bytes that is no stream of frames. */
+/** The byte stream doesn't consist of valid frames. */
 export class FrameError extends Error {
   override readonly name = 'FrameError';
 }
 
-/** The content with its length before it, as it goes over the wire. */
+/** Prefixes the content with its length. */
 export function toFrame(content: Uint8Array): Uint8Array {
   const frame = new Uint8Array(HEADER_BYTES + content.length);
   new DataView(frame.buffer).setUint32(0, content.length);
@@ -14,24 +14,24 @@ export function toFrame(content: Uint8Array): Uint8Array {
   return frame;
 }
 
-/** Bytes that a content of this length takes on the wire. */
+/** The size of a frame with content of this length. */
 export function frameBytes(contentBytes: number): number {
   return HEADER_BYTES + contentBytes;
 }
 
-/** Puts the chunks of a stream together again. Memory grows with what has arrived, not with what was announced. */
+/** Reassembles frames from chunks. Memory use depends on the bytes received, not on the announced length. */
 export class FrameReader {
   #maxBytes: number;
   #chunks: Uint8Array[] = [];
   #available = 0;
-  /** The length of the content that is awaited; undefined while its header is. */
+  /** The length of the next content, or undefined until its header has arrived. */
   #awaited: number | undefined;
 
   constructor(maxBytes: number) {
     this.#maxBytes = maxBytes;
   }
 
-  /** From the next frame on, contents may have so many bytes. */
+  /** Sets the size limit, starting with the next frame. */
   allow(maxBytes: number): void {
     this.#maxBytes = maxBytes;
   }
@@ -42,9 +42,9 @@ export class FrameReader {
   }
 
   /**
-   * The next complete content, in memory of its own; undefined until more has arrived.
+   * Returns a copy of the next complete content, or undefined if more data is needed.
    *
-   * @throws {@link FrameError} when a frame is announced that is empty or larger than allowed.
+   * @throws {@link FrameError} if a frame is empty or too large.
    */
   next(): Uint8Array | undefined {
     if (this.#awaited === undefined) {

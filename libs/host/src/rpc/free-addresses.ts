@@ -4,9 +4,8 @@ import type { AddressInfo } from 'node:net';
 import type { PortAddress } from './address.ts';
 
 /**
- * Addresses that the system has just found free, for nodes of a test. They are on a loopback address of their own where
- * the system has more than one, so that no other process is given their ports before they are used, or while their node
- * is down.
+ * Finds free addresses for the nodes of a test. If possible, they use a separate loopback address, so no other
+ * process can take a port before its node starts or while it is down.
  */
 export async function findFreeAddresses(count: number): Promise<PortAddress[]> {
   const own = `127.${randomInt(1, 255)}.${randomInt(0, 255)}.${randomInt(1, 255)}`;
@@ -18,7 +17,7 @@ export async function findFreeAddresses(count: number): Promise<PortAddress[]> {
   }
 }
 
-/** All ports are held until the last one is found, so that they differ. */
+/** Holds all ports until the last one is found, so that they are distinct. */
 async function findPorts(host: string, count: number): Promise<PortAddress[]> {
   const servers = Array.from({ length: count }, () => createServer());
   const addresses = await Promise.all(

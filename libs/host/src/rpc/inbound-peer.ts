@@ -5,14 +5,14 @@ import type { Message } from './messages.ts';
 import type { LinkParts } from './peer-link.ts';
 import type { Wire } from './wire.ts';
 
-/** Runs the handler that a request asks for, and answers at most once. */
+/** Runs the handler for a request, and answers at most once. */
 export type Handle = (from: NodeId, request: Request, answer: (outcome: Outcome) => void) => void;
 
-/** Bytes that a reply's envelope takes at most. */
+/** The maximum size of a reply's envelope. */
 const ENVELOPE_BYTES = 64;
 const MAX_REASON_CHARACTERS = 2_000;
 
-/** One caller as the called side sees it: at most one connection, and the requests of it that are being handled. */
+/** The callee's view of one caller: its connection, if any, and its unanswered requests. */
 export class InboundPeer {
   readonly id: NodeId;
   readonly #parts: LinkParts;
@@ -28,7 +28,7 @@ export class InboundPeer {
     this.#handle = handle;
   }
 
-  /** The caller has made a connection. An earlier one is dead, though this side may not have been told. */
+  /** Switches to a new connection. Any earlier one is dead, even if this side hasn't noticed. */
   enter(wire: Wire): void {
     const earlier = this.#wire;
     this.#wire = wire;
@@ -41,7 +41,7 @@ export class InboundPeer {
     return this.#isCutOff;
   }
 
-  /** While the caller is cut off, nothing is heard of it; afterwards it has to make a new connection. */
+  /** Messages are dropped while the caller is cut off. Afterwards, it has to reconnect. */
   setCutOff(isCutOff: boolean): void {
     if (isCutOff === this.#isCutOff) return;
     this.#isCutOff = isCutOff;
@@ -67,7 +67,7 @@ export class InboundPeer {
   #begin(wire: Wire, id: number, request: Request): void {
     const { clock, limits, self } = this.#parts;
     const call = { startedAtMs: clock.now() };
-    // A handler may never answer. If it counted forever, the peer would be locked out in the end.
+    // A handler may never answer. If it counted forever, the peer would eventually be locked out.
     for (const old of this.#running) {
       if (call.startedAtMs - old.startedAtMs < limits.handlerCountsForMs) break;
       this.#running.delete(old);
@@ -77,7 +77,7 @@ export class InboundPeer {
       return this.#answer(wire, id, unavailable(reason));
     }
     this.#running.add(call);
-    // An event of its own: what one handler has left to microtasks is done before the next one begins.
+    // Use a separate event, so that one handler's microtasks finish before the next handler starts.
     setImmediate(() =>
       this.#handle(this.id, request, (outcome) => {
         this.#running.delete(call);
@@ -88,7 +88,7 @@ export class InboundPeer {
 
   #answer(wire: Wire, id: number, outcome: Outcome): void {
     const { limits, log } = this.#parts;
-    // The connection has ended, and with it the caller's hope.
+    // The call failed when its connection closed.
     if (this.#wire !== wire) return;
     if (wire.backlogBytes > limits.maxQueuedBytes)
       return log.warn(`${this.id} is not reading its replies: dropped one`);

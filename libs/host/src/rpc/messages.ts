@@ -2,25 +2,23 @@ import { decode, encode } from '@lockstep/api';
 import type { NodeId, RpcErrorCode, Value } from '@lockstep/api';
 import { FrameError } from './frames.ts';
 
-/** Named in each greeting, so that another version of the protocol is refused rather than misread. */
+/** Sent in each greeting, so that another protocol version is rejected instead of misread. */
 export const PROTOCOL = 'lockstep-rpc/1';
 
 /** Why the other side did not reply with a value. */
 export type FailureCode = Extract<RpcErrorCode, 'unavailable' | 'handler-failed' | 'unknown-method'>;
 
 /**
- * The messages between two nodes. The caller makes the connection: it says `hello` and gets `welcome` or `refused`;
- * where nodes share a secret, `challenge` and the `proof` of both sides come between. Then each `request` gets one
- * `reply` or `failure` with its id, in any order. A connection carries the calls of one side only, so that a pair that
- * calls both ways has two.
+ * The messages between two nodes. The caller connects, sends `hello`, and gets `welcome` or `refused`. With a shared
+ * secret, a `challenge` and a `proof` from each side come in between. After that, each `request` gets one `reply` or
+ * `failure` with its id, in any order. A connection carries only one side's calls.
  *
- * Arguments and results travel as bytes that are encoded in themselves: they are refused, or found to be broken,
- * apart from their envelope.
+ * Arguments and results are encoded separately, so they can be rejected without affecting their envelope.
  */
 export type Message =
   | { readonly kind: 'hello'; readonly protocol: string; readonly from: NodeId; readonly to: NodeId }
   | { readonly kind: 'challenge'; readonly challenge: Uint8Array }
-  /** The caller's comes with a challenge of its own. */
+  /** The caller's proof includes its own challenge. */
   | { readonly kind: 'proof'; readonly proof: Uint8Array; readonly challenge: Uint8Array }
   | { readonly kind: 'welcome'; readonly id: NodeId }
   | { readonly kind: 'refused'; readonly reason: string }
@@ -50,16 +48,16 @@ const FIELDS: Readonly<Record<Message['kind'], readonly string[]>> = {
   pong: [],
 };
 
-/** A message as the content of a frame: an array of its kind and its fields. */
+/** Encodes a message as an array of its kind and its fields. */
 export function encodeMessage(message: Message): Uint8Array {
   const fields: Readonly<Record<string, unknown>> = message;
   return encode([message.kind, ...FIELDS[message.kind].map((name) => fields[name])], 'message');
 }
 
 /**
- * The message in a frame's content.
+ * Decodes the content of a frame.
  *
- * @throws {@link FrameError} when it is none.
+ * @throws {@link FrameError} if it isn't a valid message.
  */
 export function decodeMessage(content: Uint8Array): Message {
   const message = parse(decodeValue(content));
@@ -67,7 +65,7 @@ export function decodeMessage(content: Uint8Array): Message {
   return message;
 }
 
-/** Plain data from its encoding; its bytes are in memory of their own. */
+/** Decodes plain data. Byte arrays in the result are copies. */
 export function decodeValue(bytes: Uint8Array): Value {
   try {
     return decode(bytes);

@@ -7,7 +7,7 @@ import { PeerLink } from './peer-link.ts';
 import type { LinkParts } from './peer-link.ts';
 import type { Services } from './services.ts';
 
-/** The network of a node: one link to each peer and to itself, and the side that listens. */
+/** A node's network: the acceptor, and one link to each peer and to itself. */
 export class Network {
   readonly #parts: LinkParts;
   readonly #acceptor: Acceptor;
@@ -46,7 +46,7 @@ export class Network {
     return this.#links.get(id);
   }
 
-  /** Cuts the connections to these nodes, and to no others: messages are lost, both ways, until it is called again. */
+  /** Drops all messages to and from exactly these nodes, until the next call. */
   cutOff(ids: ReadonlySet<NodeId>): void {
     for (const [id, link] of this.#links) link.setCutOff(ids.has(id));
     this.#acceptor.cutOff(ids);
@@ -58,7 +58,7 @@ export class Network {
   }
 }
 
-/** "All addresses of this machine" is where one listens, not where one calls. */
+/** A wildcard address works for listening, but not for connecting. */
 function reachable(address: PeerAddress): PeerAddress {
   if ('path' in address) return address;
   const { host, port } = address;

@@ -4,7 +4,7 @@ import type { HostLimits } from '../limits.ts';
 import { showAddress, type PeerAddress } from './address.ts';
 import { unavailable, type Exchange, type Outcome } from './exchange.ts';
 import { PROTOCOL, type Message } from './messages.ts';
-import { drawChallenge, SharedSecret, type Encounter } from './secret.ts';
+import { drawChallenge, SharedSecret, type Handshake } from './secret.ts';
 import { Wire } from './wire.ts';
 
 /** The parts of a node that its links need. */
@@ -13,16 +13,16 @@ export interface LinkParts {
   readonly clock: Clock;
   readonly limits: HostLimits;
   readonly log: Logger;
-  /** The secret that both sides of a connection have to know; absent when the machines trust each other. */
+  /** The secret that both sides must know. Absent on a trusted network. */
   readonly secret?: SharedSecret;
-  /** A number in [0, 1), so that peers which failed together don't come back together. */
+  /** Returns a number in [0, 1), so that peers don't all reconnect at the same time. */
   readonly jitter: () => number;
 }
 
 /**
- * The connection by which this node calls one peer. It is made when there is something to send, and made again, with
- * growing pauses, after it was lost. What waits for a connection that can't be made fails with it; what was sent over
- * a connection that is lost fails at once, for its reply can't come any more.
+ * This node's outgoing connection to one peer. It connects when there is something to send, and reconnects with
+ * backoff. If connecting fails, the queued requests fail. If the connection is lost, the requests in flight fail at
+ * once.
  */
 export class PeerLink {
   readonly #peer: NodeId;
@@ -34,24 +34,21 @@ export class PeerLink {
   #nextId = 0;
   #wire: Wire | undefined;
   #isWelcome = false;
-  /** The encounter in which this side has shown the peer that it knows the secret; the peer has yet to do the same. */
-  #encounter: Encounter | undefined;
-  /** True once the peer may welcome this side: at once where there is no secret. */
+  /** The handshake in which this side has sent its proof and is waiting for the peer's. */
+  #handshake: Handshake | undefined;
+  /** True once the peer has proved that it knows the secret, or if there is no secret. */
   #isTrusted = false;
   #isClosed = false;
   #isCutOff = false;
-  /** Connections lost or not made since the peer last replied. */
+  /** The number of failed or lost connections since the peer last replied. */
   #failures = 0;
   #notBeforeMs = 0;
   #dialing: Timer | undefined;
   #deadline: Timer | undefined;
   #probe: Timer | undefined;
-  /**
-   * Since when the peer owes a sign of life; undefined when it owes nothing. A request that was withdrawn is still
-   * owed.
-   */
+  /** When the peer fell silent while owing a reply, or undefined if it owes none. Withdrawn requests still count. */
   #silentSinceMs: number | undefined;
-  /** When it was asked for one, in vain so far. */
+  /** When the unanswered ping was sent. */
   #askedAtMs: number | undefined;
   #lastComplaint = '';
 
@@ -61,7 +58,7 @@ export class PeerLink {
     this.#parts = parts;
   }
 
-  /** Sends a request as soon as there is a connection. The result withdraws it: it is no longer sent, nor settled. */
+  /** Sends a request as soon as there is a connection. Returns a function that withdraws it. */
   submit(exchange: Exchange): () => void {
     const id = this.#nextId++;
     const refusal = this.#refusal(exchange);
@@ -78,7 +75,7 @@ export class PeerLink {
     };
   }
 
-  /** The peer has just shown that it is up, so there is no reason to pause. */
+  /** Cancels the backoff, because the peer is known to be up. */
   noteAlive(): void {
     this.#failures = 0;
     this.#notBeforeMs = 0;
@@ -88,7 +85,7 @@ export class PeerLink {
     this.#dialWhenAllowed();
   }
 
-  /** While the peer is cut off, what is sent is lost; afterwards there is a new connection. */
+  /** Messages are dropped while the peer is cut off. Afterwards, the link reconnects. */
   setCutOff(isCutOff: boolean): void {
     if (isCutOff === this.#isCutOff) return;
     this.#isCutOff = isCutOff;
@@ -98,7 +95,7 @@ export class PeerLink {
     if (this.#waiting.size > 0) this.#dialWhenAllowed();
   }
 
-  /** For good. Requests under way are dropped, not settled. */
+  /** Closes the link permanently. Requests in flight never settle. */
   close(): void {
     this.#isClosed = true;
     for (const timer of [this.#dialing, this.#deadline, this.#probe]) timer?.cancel();
@@ -117,7 +114,7 @@ export class PeerLink {
     return undefined;
   }
 
-  /** As an event of its own: a caller that tries again at once must not keep the node from everything else. */
+  /** Fails in a separate event, so that a caller that retries at once can't starve the node. */
   #failSoon(exchange: Exchange, outcome: Outcome): () => void {
     const timer = this.#parts.clock.after(0, () => exchange.settle(outcome));
     return () => timer.cancel();
@@ -135,7 +132,7 @@ export class PeerLink {
     const { clock } = this.#parts;
     this.#dialing = clock.after(Math.max(0, this.#notBeforeMs - clock.now()), () => {
       this.#dialing = undefined;
-      // Everything that waited may have been withdrawn since.
+      // All queued requests may have been withdrawn by now.
       if (this.#waiting.size > 0 && !this.#isCutOff) this.#dial();
     });
   }
@@ -149,7 +146,7 @@ export class PeerLink {
       closed: (reason) => this.#lose(wire, reason),
     });
     this.#wire = wire;
-    this.#encounter = undefined;
+    this.#handshake = undefined;
     this.#isTrusted = this.#parts.secret === undefined;
     socket.on('connect', () => {
       if (isConnectedToItself(socket)) return wire.destroy('connection refused');
@@ -202,24 +199,24 @@ export class PeerLink {
   #answerChallenge(wire: Wire, calledChallenge: Uint8Array): void {
     const { secret, self } = this.#parts;
     if (secret === undefined) return wire.destroy(`${this.#peer} requires a secret, but this node has none`);
-    if (!SharedSecret.isChallenge(calledChallenge) || this.#encounter !== undefined)
+    if (!SharedSecret.isChallenge(calledChallenge) || this.#handshake !== undefined)
       return wire.destroy('got an invalid challenge');
     const callerChallenge = drawChallenge();
-    this.#encounter = { caller: self, called: this.#peer, calledChallenge, callerChallenge };
-    wire.send({ kind: 'proof', proof: secret.prove('caller', this.#encounter), challenge: callerChallenge });
+    this.#handshake = { caller: self, called: this.#peer, calledChallenge, callerChallenge };
+    wire.send({ kind: 'proof', proof: secret.prove('caller', this.#handshake), challenge: callerChallenge });
   }
 
   #checkProof(wire: Wire, proof: Uint8Array): void {
     const { secret } = this.#parts;
-    const encounter = this.#encounter;
-    if (encounter === undefined || secret?.isProof(proof, 'called', encounter) !== true)
+    const handshake = this.#handshake;
+    if (handshake === undefined || secret?.isProof(proof, 'called', handshake) !== true)
       return wire.destroy(`${this.#peer} has a different secret, or belongs to another cluster`);
     this.#isTrusted = true;
   }
 
   #settle(id: number, outcome: Outcome): void {
     this.#failures = 0;
-    // Withdrawn requests are answered all the same.
+    // The peer replies to withdrawn requests too.
     const exchange = this.#sent.get(id);
     this.#sent.delete(id);
     exchange?.settle(outcome);
@@ -247,14 +244,14 @@ export class PeerLink {
     for (const exchange of failed) exchange.settle(unavailable(`no connection to ${this.#peer}: ${reason}`));
   }
 
-  /** A peer that stays away is worth one line, not one for each attempt. */
+  /** Logs each reason once, not once per attempt. */
   #complain(reason: string): void {
     if (reason === this.#lastComplaint) return;
     this.#lastComplaint = reason;
     this.#parts.log.warn(`no connection to ${this.#peer} at ${showAddress(this.#address)}: ${reason}`);
   }
 
-  /** While replies are owed, looks now and then whether the peer is still there: a cut cable says nothing by itself. */
+  /** Pings a silent peer that owes replies, because a broken link doesn't report itself. */
   #watch(): void {
     if (this.#probe !== undefined) return;
     const { clock, limits } = this.#parts;
@@ -273,7 +270,7 @@ export class PeerLink {
     });
   }
 
-  /** Unless the answer is here already: when this process has just stood still, its timers come before its news. */
+  /** Reads pending input first: after a pause of this process, timers fire before messages are handled. */
   #cutOff(askedAtMs: number): void {
     setImmediate(() => {
       if (this.#askedAtMs !== askedAtMs || this.#silentSinceMs === undefined) return;
@@ -282,7 +279,7 @@ export class PeerLink {
   }
 }
 
-/** A dialler of a free port may be given that very port as its own, and then meets itself. */
+/** When dialing a free port, the system may pick that same port as the source, and the socket connects to itself. */
 function isConnectedToItself(socket: Socket): boolean {
   return (
     socket.localPort !== undefined &&

@@ -1,27 +1,26 @@
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { NodeId } from '@lockstep/api';
 
-/** Bytes of a challenge: it never comes twice, so that no proof is good for a second connection. */
+/** Challenges are long enough never to repeat, so a proof can't be replayed on another connection. */
 const CHALLENGE_BYTES = 32;
 
-/** The facts that the proofs of one connection are made for. */
-export interface Encounter {
+/** The inputs to the proofs for one connection. */
+export interface Handshake {
   readonly caller: NodeId;
   readonly called: NodeId;
-  /** Drawn by the called side, and by the caller. */
+  /** Each side draws its own challenge. */
   readonly calledChallenge: Uint8Array;
   readonly callerChallenge: Uint8Array;
 }
 
-/** Draws what the other side has to make its proof with. */
+/** Returns a random challenge for the other side. */
 export function drawChallenge(): Uint8Array {
   return new Uint8Array(randomBytes(CHALLENGE_BYTES));
 }
 
 /**
- * A secret that all nodes share. Each side of a connection shows the other that it knows it, by an HMAC over both
- * sides' challenges. It covers the caller and the called, and which side has made it, so that no side can send back
- * what it got.
+ * A secret that all nodes share. Each side of a connection proves that it knows the secret with an HMAC of both
+ * challenges. The HMAC also covers both ids and the prover's role, so a proof can't be reflected back.
  */
 export class SharedSecret {
   readonly #secret: string;
@@ -30,24 +29,24 @@ export class SharedSecret {
     this.#secret = secret;
   }
 
-  /** The proof that the caller, or the called side, has to send in this encounter. */
-  prove(side: 'caller' | 'called', encounter: Encounter): Uint8Array {
-    const { caller, called, calledChallenge, callerChallenge } = encounter;
+  /** Computes the proof that `side` must send in this handshake. */
+  prove(side: 'caller' | 'called', handshake: Handshake): Uint8Array {
+    const { caller, called, calledChallenge, callerChallenge } = handshake;
     const hmac = createHmac('sha256', this.#secret);
-    // As JSON, in which no two lists of texts are the same.
+    // JSON encodes the list unambiguously.
     hmac.update(JSON.stringify(['lockstep-rpc', side, caller, called]));
     hmac.update(calledChallenge);
     hmac.update(callerChallenge);
     return new Uint8Array(hmac.digest());
   }
 
-  /** Takes the same time wherever a wrong proof differs from the right one. */
-  isProof(proof: Uint8Array, side: 'caller' | 'called', encounter: Encounter): boolean {
-    const expected = this.prove(side, encounter);
+  /** Compares in constant time. */
+  isProof(proof: Uint8Array, side: 'caller' | 'called', handshake: Handshake): boolean {
+    const expected = this.prove(side, handshake);
     return proof.length === expected.length && timingSafeEqual(proof, expected);
   }
 
-  /** Challenges have one length; otherwise bytes could be moved from one to the other. */
+  /** Challenges must have a fixed length, or bytes could be shifted from one to the other. */
   static isChallenge(challenge: Uint8Array): boolean {
     return challenge.length === CHALLENGE_BYTES;
   }

@@ -3,7 +3,7 @@ import { describeThrown } from '../describe-thrown.ts';
 import { unavailable, type Outcome, type Request } from './exchange.ts';
 import { decodeValue } from './messages.ts';
 
-/** Names that every object has; they are no handlers. */
+/** The properties of `Object.prototype` are not handlers. */
 const COMMON = new Set(Object.getOwnPropertyNames(Object.prototype));
 
 /** The handlers of all scopes of a node. */
@@ -24,9 +24,9 @@ export class Services {
   }
 
   /**
-   * Runs the handler that a request asks for. Never throws.
+   * Runs the handler for a request. Never throws.
    *
-   * @param answer is called once, or never if the handler's promise never settles.
+   * @param answer called once, or never if the handler's promise never settles.
    */
   handle(from: NodeId, request: Request, answer: (outcome: Outcome) => void): void {
     const { scope, method } = request;
@@ -48,7 +48,7 @@ export class Services {
     } catch (error) {
       return failed(error);
     }
-    // A promise of another realm, or anything else that can be awaited, counts as one.
+    // This also accepts thenables and promises from other realms.
     Promise.resolve(result).then((value) => answer(encodeResult(value, name)), failed);
   }
 }

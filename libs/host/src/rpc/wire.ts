@@ -3,21 +3,21 @@ import { FrameError, FrameReader, toFrame } from './frames.ts';
 import { decodeMessage, encodeMessage } from './messages.ts';
 import type { Message } from './messages.ts';
 
-/** The events of a {@link Wire}, for its owner. */
+/** The callbacks of a {@link Wire}. */
 export interface WireEvents {
   message(message: Message): void;
-  /** Another part of a large message has come. */
+  /** Another part of a large message has arrived. */
   underWay?(): void;
-  /** Comes once, and nothing after it. */
+  /** Called once, as the last event. */
   closed(reason: string): void;
 }
 
 const KEEP_ALIVE_MS = 30_000;
 
-/** So much of a large message is worth a sign of life. */
+/** Each time this much of a large message arrives, it counts as a sign of life. */
 const PART_BYTES = 256 * 1024;
 
-/** A TCP connection as a stream of messages. Broken input closes it: what follows could not be trusted either. */
+/** A TCP connection as a stream of messages. Malformed input closes it, because the rest can't be trusted. */
 export class Wire {
   readonly #socket: Socket;
   readonly #frames: FrameReader;
@@ -25,9 +25,9 @@ export class Wire {
   #closing: string | undefined;
   #isClosed = false;
   #isMute = false;
-  /** True while messages are gathered, to go out together. */
+  /** True while messages are being batched. */
   #isGathering = false;
-  /** Bytes that have come since the last message, or the last part of one. */
+  /** Bytes received since the last message or reported part. */
   #partBytes = 0;
 
   constructor(socket: Socket, maxFrameBytes: number, events: WireEvents) {
@@ -35,7 +35,7 @@ export class Wire {
     this.#frames = new FrameReader(maxFrameBytes);
     this.#events = events;
     socket.setNoDelay(true);
-    // An idle connection whose other side has vanished is noticed by the system, in its own time.
+    // TCP keepalive eventually detects an idle connection whose peer has vanished.
     socket.setKeepAlive(true, KEEP_ALIVE_MS);
     socket.on('data', (chunk: Uint8Array) => this.#receive(chunk));
     socket.on('error', (error) => (this.#closing ??= error.message));
@@ -43,12 +43,12 @@ export class Wire {
     socket.on('close', () => this.#end());
   }
 
-  /** Bytes that have been sent but that the network has not taken yet. */
+  /** Bytes that are queued for sending. */
   get backlogBytes(): number {
     return this.#socket.writableLength;
   }
 
-  /** From the next message on, so many bytes may come at once. */
+  /** Sets the size limit, starting with the next message. */
   allow(maxFrameBytes: number): void {
     this.#frames.allow(maxFrameBytes);
   }
@@ -59,10 +59,7 @@ export class Wire {
     this.#socket.write(toFrame(encodeMessage(message)));
   }
 
-  /**
-   * Messages that are sent while the process handles the events that are there go out together: each packet has its
-   * price.
-   */
+  /** Batches the messages of one event loop turn, to save packets. */
   #gather(): void {
     if (this.#isGathering) return;
     this.#isGathering = true;
@@ -73,12 +70,12 @@ export class Wire {
     });
   }
 
-  /** From now on all messages are lost, both ways, as if a cable had been cut: neither side is told. */
+  /** Silently drops all messages in both directions from now on. */
   mute(): void {
     this.#isMute = true;
   }
 
-  /** Lets what was sent go out, and closes. */
+  /** Flushes the queued messages and closes. */
   finish(reason: string): void {
     this.#closing ??= reason;
     this.#socket.end(() => this.#socket.destroy());

@@ -7,7 +7,7 @@ import { makeDraw } from '../support/draw.ts';
 import { MemoryFiles } from '../support/memory-files.ts';
 
 const SCOPES = ['', 'raft', 'raft/log'];
-/** Small enough for the log to be rewritten every few writes, and for some of the values to count as large. */
+/** These limits cause a log rewrite every few writes, and make some values count as large. */
 const OPTIONS = { minGarbageBytes: 200, largeValueBytes: 40 };
 
 /** A batch, and whether its writer waits for it before the next one. */
@@ -60,7 +60,7 @@ function history(start: string, batches: readonly Batch[]): string[] {
   return states;
 }
 
-/** Writes until the crash; the number of batches that were submitted, and of those that were confirmed. */
+/** Writes until the crash. Returns how many batches were submitted and how many were acknowledged. */
 async function writeUntil(
   crashed: Promise<void>,
   storage: Storage,
@@ -123,7 +123,7 @@ describe('a disk whose machine loses power', () => {
     const crashed = files.crashAt(8);
     const storage = await Storage.open(files, 'n1', OPTIONS);
     const write = { scope: '', changes: [['vote', encode('n2')]] } as const;
-    // The process is killed between writing and syncing; the system still knows the bytes.
+    // The process is killed between the write and the sync, so the bytes are still in the page cache.
     await Promise.race([storage.write(write), crashed]);
     const survivors = new MemoryFiles();
     survivors.setContent('disk.log', files.content('disk.log'));

@@ -14,7 +14,7 @@ describe('the lock of a directory', () => {
   const leaveLock = (number: number, owner: unknown): void =>
     writeFileSync(join(directory, `lock-${number}`), JSON.stringify(owner));
 
-  /** Takes the lock, which then has this number, and lets go of it. */
+  /** Takes the lock, checks its number, and releases it. */
   const lockAndRelease = async (number: number): Promise<void> => {
     const lock = await lockDirectory(directory);
     expect(readdirSync(directory)).toEqual([`lock-${number}`]);
@@ -88,7 +88,7 @@ describe('the lock of a directory', () => {
   it.runIf(process.platform === 'linux')(
     'of a process of another container holds, and ends with it',
     async () => {
-      // A lock that such a process leaves says nothing here: its number is another process's, or none's.
+      // The pid in such a lock file is meaningless here: it belongs to another process, or to none.
       leaveLock(7, { pid: 2 ** 30, startedAt: '', token: 't' });
       const other = spawn('flock', [directory, 'cat'], { stdio: ['pipe', 'pipe', 'inherit'] });
       other.stdin.write('locked');

@@ -24,14 +24,14 @@ async function grow(groups: readonly (readonly string[])[]): Promise<Grown> {
   return { log: files.content('disk.log'), lengths };
 }
 
-/** The names that are found in a log, in order; or the word `corrupt`. */
+/** Returns the names in a log, in order, or `corrupt`. */
 async function recover(log: Uint8Array): Promise<string> {
   const files = new MemoryFiles();
   files.setContent('disk.log', log);
   try {
     const storage = await Storage.open(files, 'n1', OPTIONS);
     const found = storage.contents.entries('s', '').map(([name]) => name);
-    // As long as what was dropped: were that still there, it would come back behind this.
+    // This write is as long as the dropped one. If the tail hadn't been truncated, it would reappear after it.
     await storage.write({ scope: 's', changes: [['z', encode('value of z')]] });
     const again = await Storage.open(files, 'n1', OPTIONS);
     expect(again.contents.entries('s', '').map(([name]) => name)).toEqual([...found, 'z']);

@@ -23,7 +23,7 @@ vi.mock('node:fs/promises', async (importOriginal) => {
   return { ...real, open };
 });
 
-// Files share a process: this one imports everything anew, and so does the next.
+// Test files share a process, so reset the modules before and after this one.
 vi.hoisted(() => vi.resetModules());
 afterAll(() => {
   vi.doUnmock('node:fs/promises');

@@ -3,7 +3,7 @@ import type { HostOptions, RunningHost } from '@lockstep/host';
 import { ActionRunner, CONFORMANCE_CHECKS } from '@lockstep/test-harness/conformance';
 import { answerQuestions, readSettings } from '../support/questions.ts';
 
-/** Which check's node this process is, and how it is started. */
+/** The check and the node that this process runs. */
 export interface ConformanceNodeSettings {
   readonly check: string;
   readonly options: Omit<HostOptions, 'log'>;

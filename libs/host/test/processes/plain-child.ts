@@ -1,14 +1,14 @@
 import { runAsChild } from '@lockstep/host';
 
-/** The orders for the child. */
+/** The child's settings. */
 export interface PlainSettings {
   readonly words: readonly Uint8Array[];
   readonly fails?: boolean;
-  /** Tells the time again and again, by the clock that all processes of the machine share. */
+  /** Keep sending the time from the clock that all processes share. */
   readonly tellsTime?: boolean;
 }
 
-/** The messages of the child: its words, or the time. */
+/** The child sends bytes or the time. */
 export type PlainNews = Uint8Array | { readonly now: bigint };
 
 runAsChild<PlainSettings, PlainNews>(async (settings, parent) => {

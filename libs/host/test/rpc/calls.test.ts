@@ -159,7 +159,7 @@ describe('calls between two nodes', () => {
   });
 });
 
-/** Calls until there is an answer: a peer that was just away may still be in its pause. */
+/** Retries until the call succeeds, because the link may still be backing off. */
 async function succeed<T>(call: () => Promise<T>, expected: T): Promise<void> {
   for (;;) {
     const result = await call().catch(() => undefined);

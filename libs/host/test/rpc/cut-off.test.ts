@@ -31,7 +31,7 @@ it('loses all messages between nodes that are cut off from each other, until the
     from.host.peer<Service>(to).echo(text, options);
   await Promise.all([call(n1, 'n2', 'before'), call(n2, 'n1', 'before')]);
 
-  // One side of the cut is enough; calls that had no connection yet are lost like the others.
+  // Cutting one side is enough. Calls without a connection are lost too.
   n1.cutOff(new Set(['n2']));
   expect(await codeOf(call(n1, 'n2', 'lost', SHORT))).toBe('unavailable');
   expect(await codeOf(call(n2, 'n1', 'lost', SHORT))).toBe('unavailable');

@@ -11,11 +11,11 @@ interface Service {
 }
 
 const LIMITS = { handshakeTimeoutMs: 30, probeAfterMs: 10, cutOffAfterMs: 40, backOffMs: 2, maxBackOffMs: 5 };
-/** For a peer that answers, though this machine may be busy. */
+/** Limits for a peer that responds, even on a busy machine. */
 const SLOW_TO_JUDGE = { ...LIMITS, handshakeTimeoutMs: 60_000, cutOffAfterMs: 60_000 };
-/** For one that answers at first. */
+/** Limits for a peer that responds only at first. */
 const SLOW_TO_GREET = { ...LIMITS, handshakeTimeoutMs: 60_000 };
-/** So long that no call of these tests ends by it. */
+/** No call in these tests reaches this timeout. */
 const LONG = { timeoutMs: 60_000 };
 
 describe('a node whose peer is not what it should be', () => {
@@ -123,7 +123,7 @@ describe('a node whose peer is not what it should be', () => {
     const host = await begin((peer) => peer.say({ kind: 'welcome', id: 'n2' }), SLOW_TO_GREET);
     await expect(ask(host)).rejects.toThrow(/ask to n2: no connection to n2: silent for \d+ ms/);
     expect(server?.peers[0]?.kinds()).toContain('ping');
-    // Also when callers lose patience before the network does, time and again.
+    // This also holds when callers keep timing out before the link does.
     const impatient = async (): Promise<void> => {
       while ((server?.peers.length ?? 0) < 3) await codeOf(host.peer<Service>('n2').ask(1, { timeoutMs: 3 }));
     };
@@ -155,7 +155,7 @@ describe('a node whose peer is not what it should be', () => {
     const start = host.clock.now();
     for (let n = 0; n < 8; n++) expect(await codeOf(ask(host))).toBe('unavailable');
     expect(server?.peers.length).toBeLessThanOrEqual(8);
-    // Pauses of at least half of 2, 4, 8, 16, 32, 64 and 64 ms lie between eight attempts.
+    // The seven delays between eight attempts are at least half of 2, 4, 8, 16, 32, 64 and 64 ms.
     expect(host.clock.now() - start).toBeGreaterThanOrEqual(1 + 2 + 4 + 8 + 16 + 32 + 32);
   });
 });

@@ -80,7 +80,7 @@ describe('a node that anybody can connect to', () => {
     const slow = call();
     slow.sayBytes(Buffer.from([0, 0, 0, 9, 1]));
     await until(() => silent.isClosed && slow.isClosed);
-    // On a busy machine its own greeting may come too late as well, now and then.
+    // On a busy machine, the node's own greeting can time out too.
     const answer = async (): Promise<unknown> => ask().catch(answer);
     expect(await answer()).toEqual(STILL_HERE);
   });

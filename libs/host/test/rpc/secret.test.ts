@@ -72,11 +72,11 @@ it('a caller that sends back a proof, or no proof, is refused', async () => {
 it('a proof is good for one connection', async () => {
   const secret = 'one';
   await startFirst({ secret });
-  // The answer of n2 to a challenge of n1's, as it would be seen on the way.
+  // Compute n2's response to a challenge from n1, as an eavesdropper would see it.
   const { SharedSecret, drawChallenge } = await import('../../src/rpc/secret.ts');
   const [calledChallenge, callerChallenge] = [drawChallenge(), drawChallenge()];
-  const encounter = { caller: 'n2', called: 'n1', calledChallenge, callerChallenge };
-  const proof = new SharedSecret(secret).prove('caller', encounter);
+  const handshake = { caller: 'n2', called: 'n1', calledChallenge, callerChallenge };
+  const proof = new SharedSecret(secret).prove('caller', handshake);
   const thief = callRaw(nodes.address('n1'));
   thief.hello('n2', 'n1');
   thief.say({ kind: 'proof', proof, challenge: callerChallenge });

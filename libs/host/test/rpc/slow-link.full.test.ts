@@ -6,7 +6,7 @@ import { startHost } from '../../src/index.ts';
 import type { RunningHost } from '../../src/index.ts';
 import { Nodes } from '../support/nodes.ts';
 
-/** The patience before a silent peer is given up, and the time that a message takes here. */
+/** The timeout for a silent peer, and the time that a message takes here. */
 const LIMITS = {
   probeAfterMs: 50,
   cutOffAfterMs: 200,

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 
-/** A program that bare `node` runs: much faster to start than one that is translated when it is loaded. */
+/** A bundle for plain `node`, which starts much faster than TypeScript that is compiled on load. */
 export interface Bundle {
   readonly path: string;
   remove(): void;

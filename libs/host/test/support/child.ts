@@ -2,7 +2,7 @@ import { fork } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import type { Answer, Question } from './questions.ts';
 
-/** How a process of a test may be asked to do things; it answers each question, in any order. */
+/** A test's child process. It answers requests in any order. */
 export class Child {
   readonly #process: ChildProcess;
   readonly #waiting = new Map<
@@ -15,7 +15,7 @@ export class Child {
   readonly ended: Promise<void>;
   #isEnded = false;
 
-  /** Starts a program with bare `node`. Its first argument is `settings`, as JSON. */
+  /** Starts a program with plain `node`. Its first argument is `settings`, as JSON. */
   constructor(program: string, settings: unknown) {
     this.#process = fork(program, [JSON.stringify(settings)], {
       execArgv: ['--enable-source-maps'],
@@ -47,7 +47,7 @@ export class Child {
     return this.#output;
   }
 
-  /** Rejects when the question can't be answered, or the process ends first. */
+  /** Rejects if the request fails or the process exits first. */
   ask<T>(name: string, argument?: unknown): Promise<T> {
     if (this.#isEnded) return Promise.reject(new Error(`the process has ended\n${this.#output}`));
     const question: Question = { id: this.#ids++, name, argument };
@@ -59,7 +59,7 @@ export class Child {
     });
   }
 
-  /** Ends it as a power cut would. */
+  /** Kills the process with SIGKILL. */
   async kill(): Promise<void> {
     this.#process.kill('SIGKILL');
     await this.ended;

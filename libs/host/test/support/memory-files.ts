@@ -1,19 +1,16 @@
 import type { Files, OpenFile } from '../../src/disk/files.ts';
 import type { Draw } from './draw.ts';
 
-/** The size that a device writes whole: of a write that was not made durable, each sector survives a crash or not. */
+/** The unit of atomic writes. Each sector of an unsynced write either survives a crash or doesn't. */
 const SECTOR_BYTES = 16;
 
 type Edit = { readonly position: number; readonly bytes: Uint8Array } | { readonly length: number };
 
-/** A file's content: what is durable, and what has been done to it since. */
+/** A file's durable content and its unsynced edits. */
 class Inode {
   durable: Uint8Array = new Uint8Array();
   edits: Edit[] = [];
-  /**
-   * The contents that the system shows: they differ from the device's by the edits, and by what a failed sync has given
-   * up.
-   */
+  /** What a read returns: the device's content, plus unsynced edits and pages dropped by a failed sync. */
   content: Uint8Array = new Uint8Array();
 
   change(made: Edit): void {
@@ -26,12 +23,12 @@ class Inode {
     this.edits = [];
   }
 
-  /** As on Linux: the pages count as clean from now on, and stay in memory, but have not been written. */
+  /** As on Linux, the pages stay in memory and count as clean, but were never written. */
   failToSync(): void {
     this.edits = [];
   }
 
-  /** Leaves what survives a crash. */
+  /** Discards whatever the crash destroys. */
   crash(draw: Draw): void {
     const survivors = this.edits.flatMap((change) => {
       if (!('bytes' in change)) return draw(2) === 0 ? [change] : [];
@@ -66,10 +63,7 @@ function sectors({ position, bytes }: { position: number; bytes: Uint8Array }): 
 
 type Names = Map<string, Inode>;
 
-/**
- * A directory in memory that loses in a crash what a device may lose: any sectors that were not made durable, and the
- * latest changes of names.
- */
+/** An in-memory directory. A crash can lose any unsynced sectors and the latest renames, as on a real device. */
 export class MemoryFiles implements Files {
   #names: Names = new Map();
   #durableNames: Names = new Map();
@@ -78,9 +72,9 @@ export class MemoryFiles implements Files {
   #crashAt = Infinity;
   #failAt = Infinity;
   #crashed: () => void = () => undefined;
-  /** Steps that made file contents durable. */
+  /** The number of file syncs so far. */
   syncs = 0;
-  /** The one of them that fails. */
+  /** The number of the sync that fails. */
   failingSync = 0;
 
   /** Operations done so far, of every kind. */
@@ -88,13 +82,13 @@ export class MemoryFiles implements Files {
     return this.#operations;
   }
 
-  /** Lets everything stop short right after operation number `operation` from now has begun; resolves when it has. */
+  /** Crashes right after the start of the given operation, counted from now. Resolves at that point. */
   crashAt(operation: number): Promise<void> {
     this.#crashAt = this.#operations + operation;
     return new Promise((resolve) => (this.#crashed = resolve));
   }
 
-  /** Lets operation number `operation` from now fail. */
+  /** Makes the given operation fail, counted from now. */
   failAt(operation: number): void {
     this.#failAt = this.#operations + operation;
   }
@@ -114,7 +108,7 @@ export class MemoryFiles implements Files {
     return [...this.#names.keys()].sort();
   }
 
-  /** A file's content as the next reader would find it, to be damaged at will. */
+  /** Returns a file's content, which tests can modify to corrupt it. */
   content(name: string): Uint8Array {
     return this.#inode(name).content;
   }
@@ -135,7 +129,7 @@ export class MemoryFiles implements Files {
     return this.#names.get(name)?.content;
   }
 
-  /** Like the two below, it changes nothing, so that there is no step of it for a crash. */
+  /** This and the next two methods only read, so they aren't crash points. */
   async readPart(name: string, position: number, length: number): Promise<Uint8Array> {
     const part = this.#inode(name).content.slice(position, position + length);
     return new Promise((resolve) => setImmediate(() => resolve(part)));
@@ -180,7 +174,7 @@ export class MemoryFiles implements Files {
     });
   }
 
-  /** One operation: it takes a while, and may be the last one. */
+  /** Runs one operation asynchronously. It may trigger the crash. */
   async step(run: () => void): Promise<void> {
     const operation = ++this.#operations;
     if (operation > this.#crashAt) return new Promise(() => undefined);

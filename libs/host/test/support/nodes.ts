@@ -22,7 +22,7 @@ export class LogSink extends Writable {
   }
 }
 
-/** Nodes n1, n2, … in this process, on ports and in directories of their own. */
+/** Runs the nodes n1, n2, … in this process, each with its own port and directory. */
 export class Nodes {
   readonly addresses: Readonly<Record<string, PortAddress>>;
   readonly directory = mkdtempSync(join(tmpdir(), 'lockstep-host-'));
@@ -68,12 +68,12 @@ export class Nodes {
   }
 }
 
-/** Waits until something holds, for as long as the test may take. */
+/** Waits until the condition holds or the test times out. */
 export async function until(condition: () => boolean): Promise<void> {
   while (!condition()) await new Promise((resolve) => setTimeout(resolve, 2));
 }
 
-/** The code that a call fails with; `none` when it does not. */
+/** Returns the error code of a call, or `none` if it succeeds. */
 export async function codeOf(call: Promise<unknown>): Promise<string> {
   try {
     await call;

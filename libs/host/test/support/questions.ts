@@ -1,4 +1,4 @@
-/** A question of a test to one of its processes. */
+/** A request from a test to one of its processes. */
 export interface Question {
   readonly id: number;
   readonly name: string;
@@ -15,7 +15,7 @@ export function readSettings<T>(): T {
   return JSON.parse(process.argv[2] ?? 'null') as T;
 }
 
-/** Answers the questions of the process that started this one, and ends with it. */
+/** Answers the parent's requests, and exits when the parent does. */
 export function answerQuestions(answer: (name: string, argument: unknown) => Promise<unknown>): void {
   process.on('disconnect', () => process.exit());
   process.on('message', (message) => {

@@ -5,7 +5,7 @@ import { FrameReader, toFrame } from '../../src/rpc/frames.ts';
 import { decodeMessage, encodeMessage, PROTOCOL } from '../../src/rpc/messages.ts';
 import type { Message } from '../../src/rpc/messages.ts';
 
-/** One end of a connection that may say anything. */
+/** One end of a connection that can send arbitrary messages. */
 export class RawPeer {
   readonly socket: Socket;
   readonly heard: Message[] = [];
@@ -44,7 +44,7 @@ export class RawPeer {
   }
 }
 
-/** Calls a node as anybody might. */
+/** Opens a raw connection to a node. */
 export function callRaw({ host, port }: PortAddress): RawPeer {
   return new RawPeer(connect({ host, port }));
 }

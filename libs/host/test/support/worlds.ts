@@ -8,17 +8,17 @@ import { Nodes } from './nodes.ts';
 
 /** A world that can be ended. */
 export interface RealWorld extends ConformanceWorld {
-  /** The last words of nodes that have ended by themselves. */
+  /** The output of nodes that exited on their own. */
   failures(): string[];
   close(): Promise<void>;
 }
 
-/** Checks as `it.each` takes them, each behind its name. */
+/** Pairs each check with its name, for `it.each`. */
 export function named(checks: readonly ConformanceCheck[]): [string, ConformanceCheck][] {
   return checks.map((check) => [check.name, check]);
 }
 
-/** Runs a check, and ends its world, come what may. */
+/** Runs a check, and always closes its world. */
 export async function runIn(making: Promise<RealWorld>, check: ConformanceCheck): Promise<void> {
   const world = await making;
   try {
@@ -36,7 +36,7 @@ function valueOf<T>(outcome: ActionOutcome): T {
   return outcome.value as T;
 }
 
-/** The nodes of a check as Hosts of this process; to close one is its crash. */
+/** Runs the nodes of a check as Hosts in this process. Closing a Host simulates a crash. */
 export async function makeInProcessWorld(check: ConformanceCheck): Promise<RealWorld> {
   const nodes = await Nodes.prepare(Object.keys(check.nodes).length);
   const booted = new Map<string, { readonly runner: ActionRunner; readonly running: RunningHost }>();
@@ -62,13 +62,13 @@ export async function makeInProcessWorld(check: ConformanceCheck): Promise<RealW
     },
     restart: boot,
     sleep,
-    // An exception that nobody handles in this process is vitest's business.
+    // Vitest reports unhandled exceptions in this process.
     failures: () => [],
     close: () => nodes.close(),
   };
 }
 
-/** The nodes of a check as processes of the operating system; a crash is SIGKILL. */
+/** Runs the nodes of a check as separate processes. A crash is a SIGKILL. */
 export async function makeProcessWorld(check: ConformanceCheck, program: string): Promise<RealWorld> {
   const nodes = await Nodes.prepare(Object.keys(check.nodes).length);
   const children = new Map<string, Child>();
