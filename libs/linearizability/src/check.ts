@@ -3,44 +3,41 @@ import { Budget, type Limit, type LimitReached } from './limit.ts';
 import type { Model, Operation } from './model.ts';
 import { judgeInTurns } from './turns.ts';
 
-/** How a check is made. */
+/** The options of `check`. */
 export interface CheckOptions {
-  /** When to give up. Without it the check always decides. */
+  /** When to give up. Without a limit, the check always decides. */
   readonly limit?: Limit;
-  /** False to test the general search itself: then the model's decision procedure does not answer. */
+  /** Set this to false to skip the model's decision procedure and test the search. */
   readonly fastPaths?: boolean;
-  /** Which search to use: both in turn, unless one of them is to be tested or measured. */
+  /** Which search to use. The default is both; the other values are for tests and benchmarks. */
   readonly strategy?: 'both' | 'depth first' | 'breadth first';
 }
 
 /** The cost of a check. */
 export interface CheckCost {
   readonly partitions: number;
-  /** Partitions that a decision procedure has answered without search. */
+  /** The number of partitions that were decided without a search. */
   readonly decidedFast: number;
   /** Transitions that the general search has tried. */
   readonly steps: number;
 }
 
-/**
- * The answer. `unknown` is never an acceptance: it says that the caller's own limit ended the check, and for no other
- * reason is it given.
- */
+/** The result of a check. `unknown` is not a pass: it only means that the caller's limit stopped the check. */
 export type Verdict =
   | ({ readonly verdict: 'linearizable' } & CheckCost)
   | ({
       readonly verdict: 'violated';
-      /** The name of a partition that cannot be explained. */
+      /** The name of a partition that isn't linearizable. */
       readonly partition: string;
-      /** Indexes, in the history, of all operations of that partition. */
+      /** The indexes of that partition's operations in the history. */
       readonly indexes: readonly number[];
     } & CheckCost)
   | ({ readonly verdict: 'unknown'; readonly reached: LimitReached } & CheckCost);
 
 /**
- * Decides whether a history is linearizable (Herlihy & Wing 1990): whether each operation can be given a moment
- * between its call and its return, such that, taken at these moments one after another, they are what the model does.
- * Pending operations may take effect at any moment after their call, or never.
+ * Decides whether a history is linearizable (Herlihy & Wing 1990). Each operation must get a moment between its call
+ * and its return, so that the model produces the recorded results in that order. Pending operations may take effect
+ * at any time after their call, or never.
  */
 export function check<State, Input, Output>(
   model: Model<State, Input, Output>,

@@ -1,13 +1,13 @@
-/** Stands before the digits of a number that JavaScript would round. No text has this character. */
+/** Marks the digits of a number that JavaScript would round. This noncharacter doesn't occur in real text. */
 const MARK = '\uFDD0';
-/** As many digits as the first integers have that are rounded. */
+/** The number of digits from which integers can be rounded. */
 const LONG = 16;
 const HAS_LONG_NUMBER = /\d[\d.]{15}/;
 const SECONDS_SINCE_1970 = 10;
 const TEXT_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d+(?:\.\d+)?(?:[eE][-+]?\d+)?/g;
 const DECIMAL = /^(-?)(\d+)(?:\.(\d+))?$/;
 
-/** The value of a JSON text, in which numbers that would be rounded are kept for {@link digitsOf}. */
+/** Parses JSON, but keeps the digits of numbers that would be rounded. See {@link digitsOf}. */
 export function parseExactly(json: string): unknown {
   const isPlain = !HAS_LONG_NUMBER.test(json);
   return JSON.parse(
@@ -15,7 +15,7 @@ export function parseExactly(json: string): unknown {
   );
 }
 
-/** Of fractions, those count as rounded that are moments since 1970 with more than milliseconds. */
+/** A fraction counts as rounded if it looks like a Unix time with more than millisecond precision. */
 function isExact(found: string): boolean {
   const [, , whole = '', fraction] = found.length < LONG ? [] : (DECIMAL.exec(found) ?? []);
   return fraction === undefined
@@ -23,25 +23,25 @@ function isExact(found: string): boolean {
     : whole.length < SECONDS_SINCE_1970;
 }
 
-/** The digits of a number that would have been rounded; `undefined` for all other values. */
+/** Returns the digits of a number that would have been rounded, and `undefined` for any other value. */
 export function digitsOf(value: unknown): string | undefined {
   return typeof value === 'string' && value.startsWith(MARK) ? value.slice(1) : undefined;
 }
 
-/** Nanoseconds since 1970 have so many digits, whatever their unit. */
+/** The number of digits in a Unix time with nanosecond precision, in any unit. */
 const TIME_DIGITS = 19;
 
 /**
- * The times of a file, whose order counts. Where the first one has more digits than a number holds, as nanoseconds
- * since 1970 do, all are counted from there, in a unit so small that nothing is lost.
+ * Converts a file's times to numbers without changing their order. If the first time has too many digits for a
+ * number, all times become offsets from it, in a unit small enough to be exact.
  */
 export class Times {
-  /** Undefined where times are taken as they are. */
+  /** Undefined if times are used unchanged. */
   #first: bigint | undefined;
   #decimals = 0;
   #isBegun = false;
 
-  /** A time of the file as a number. What is none is given back, and so is one that would have to be rounded. */
+  /** Converts a time to a number. The result is not a number if the value isn't one, or would be rounded. */
   read(value: unknown): unknown {
     const digits = digitsOf(value) ?? (typeof value === 'number' ? String(value) : undefined);
     if (digits === undefined) return value;
@@ -51,7 +51,7 @@ export class Times {
     return isExactly ? moment : MARK + digits;
   }
 
-  /** A time as the file has it: as a text where a number would be another one. */
+  /** Converts a time back. Returns a string if a number would lose digits. */
   show(moment: number): number | string {
     if (this.#first === undefined) return moment;
     const units = this.#first + BigInt(moment);

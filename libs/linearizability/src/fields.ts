@@ -1,7 +1,7 @@
 const FIELDS = ['client', 'key', 'op', 'arg', 'out', 'call', 'ret'] as const;
 const KNOWN: ReadonlySet<string> = new Set(FIELDS);
 
-/** A line of a file, as JSON has it. */
+/** A parsed line of a history file. */
 export type Line = Readonly<Record<string, unknown>>;
 
 const TROUBLE = /^(?:err|exception|fail|abort|reject|time.?d?.?out)/i;
@@ -9,20 +9,20 @@ const SUCCESS = /^(?:ok|success|succeeded)$/i;
 const OUTCOME = /^(?:type|status|state|result|outcome)$/i;
 
 /**
- * The fields that a history does not need. A remark is skipped; what may be a misspelt `ret` is not, for an operation
- * would have never returned, and neither is a report of trouble.
+ * Tracks unknown fields. Most are skipped. A misspelled `ret` is rejected, because the operation would count as
+ * pending. So is a field that reports an error.
  */
 export class UnknownFields {
   readonly #skipped = new Set<string>();
   #hasReturned = false;
   #perhapsReturn: { readonly line: number; readonly name: string } | undefined;
 
-  /** The names of what was skipped, each once. */
+  /** The distinct names of the skipped fields. */
   get skipped(): readonly string[] {
     return [...this.#skipped];
   }
 
-  /** Says why a line cannot be used without one of its unknown fields, if that is so. */
+  /** Returns a reason if an unknown field of this line can't be skipped. */
   complaintOf(record: Line, line: number): string | undefined {
     if (record['ret'] !== undefined) this.#hasReturned = true;
     for (const name in record) {
@@ -38,7 +38,7 @@ export class UnknownFields {
     return undefined;
   }
 
-  /** A file in which nothing ever returned may have another name for that. */
+  /** If no operation has a `ret`, the file may use another name for it. */
   complaintAtEnd(): { readonly line: number; readonly reason: string } | undefined {
     if (this.#hasReturned || this.#perhapsReturn === undefined) return undefined;
     const { line, name } = this.#perhapsReturn;
@@ -46,11 +46,11 @@ export class UnknownFields {
   }
 }
 
-/** How a file tells of operations that did not go well. */
+/** How to record an operation that didn't succeed. */
 export const HOW_TO_TELL =
   'mark a failed write with `out: false`, and leave out `ret` if the outcome is unknown';
 
-/** True if the response to a write is a report of trouble. */
+/** True if the result of a write looks like an error. */
 export function isTrouble(out: unknown): boolean {
   return typeof out === 'string' && TROUBLE.test(out);
 }
@@ -59,7 +59,7 @@ function unknown(name: string, meant: string): string {
   return `unknown field ${JSON.stringify(name)}, perhaps a misspelled \`${meant}\``;
 }
 
-/** The one begins with the other, or has its letters in another order. */
+/** True if one name is a prefix or an anagram of the other. */
 function isLike(name: string, field: string): boolean {
   const typed = name.toLowerCase();
   const sorted = (text: string): string => text.split('').sort().join('');

@@ -1,6 +1,6 @@
 import type { Model, Operation } from './model.ts';
 
-/** A history that no model can judge, because its times are not those of operations. */
+/** A history has invalid times. */
 export class InvalidHistory extends Error {
   override readonly name = 'InvalidHistory';
   /** The index of the offending operation. */
@@ -12,7 +12,7 @@ export class InvalidHistory extends Error {
   }
 }
 
-/** The fault in an operation's times, if there is one. */
+/** Returns what is wrong with an operation's times, if anything. */
 export function timeComplaint(call: unknown, ret: unknown): string | undefined {
   if (typeof call !== 'number' || !Number.isFinite(call)) return '`call` must be a finite number';
   if (ret === undefined || ret === null) return undefined;
@@ -28,7 +28,7 @@ export interface Partition<Input, Output> {
   readonly indexes: number[];
 }
 
-/** Divides a history into the parts that its model judges alone, in the order of their first operations. */
+/** Splits a history into independent partitions, ordered by their first operations. */
 export function partitionsOf<Input, Output>(
   model: Pick<Model<never, Input, Output>, 'partition'>,
   history: readonly Operation<Input, Output>[],
@@ -53,12 +53,12 @@ export function partitionsOf<Input, Output>(
   return [...partitions.values()];
 }
 
-/** The name of the part that each name belongs to, when those that stand in one list belong together. */
+/** Maps each name to its partition. Names that appear in the same list share a partition. */
 function joined(lists: readonly (readonly string[])[]): ReadonlyMap<string, string> {
   const groups = new Map<string, string[]>();
   for (const list of lists) {
     const first = groups.get(list[0] ?? '') ?? [];
-    // A list's first name begins its group unless it is in one.
+    // The first name starts a new group unless it already has one.
     for (const name of list) {
       const other = groups.get(name) ?? [name];
       if (other === first) continue;

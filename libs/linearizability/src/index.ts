@@ -1,5 +1,5 @@
 /**
- * From a history of operations to a verdict: is it linearizable?
+ * Checks whether a history of operations is linearizable.
  *
  * @packageDocumentation
  */

@@ -4,7 +4,7 @@ import { timeComplaint } from './history.ts';
 import type { Operation } from './model.ts';
 import type { SomeFormat } from './models/index.ts';
 
-/** A line of a recorded history that cannot be used. The message is one sentence and names the line. */
+/** A line of a history file is invalid. The message gives the line and the reason. */
 export class MalformedLine extends Error {
   override readonly name = 'MalformedLine';
   /** Counted from 1. */
@@ -20,7 +20,7 @@ export class MalformedLine extends Error {
 
 const WANTS_LINES = 'a JSON array, not an object: write one operation per line, without brackets around them';
 
-/** Texts that are no JSON, but often stand where some should, by how the line looks without its texts. */
+/** Common mistakes in JSON. The patterns match the line without its strings. */
 const OFTEN: readonly (readonly [RegExp, string])[] = [
   [/^\s*(?:#|\/\/|```)/, 'it looks like a comment or a marker, but a history may contain only operations'],
   [/^\x1f\x8b/, 'the file is compressed; unpack it first'],
@@ -34,18 +34,18 @@ const OFTEN: readonly (readonly [RegExp, string])[] = [
   [/\}\s*[,;]\s*$/, 'nothing may follow the last brace, not even a comma'],
 ];
 
-/** As much of a line as is looked at for its fault. */
+/** How much of a line is examined for the mistake. */
 const LOOKED_AT = 4000;
 
 function notJson(line: string): string {
-  // A list that begins here has its operations on the lines below.
+  // The start of a multi-line array.
   if (line.trimStart().startsWith('[')) return WANTS_LINES;
   const plain = line.slice(0, LOOKED_AT).replace(/"(?:[^"\\]|\\.)*"/g, '""');
   const why = OFTEN.find(([look]) => look.test(plain))?.[1];
   return why === undefined ? 'not a JSON object' : `not a JSON object: ${why}`;
 }
 
-/** A value with all its numbers; one that would be rounded might be equal to another one, and is complained about. */
+/** Returns the value, but rejects numbers that would be rounded, since they might then compare equal. */
 function plainValue(value: unknown, complain: (digits: string) => Error): unknown {
   const digits = digitsOf(value);
   if (digits?.includes('.') === true) return Number(digits);
@@ -59,17 +59,17 @@ function plainValue(value: unknown, complain: (digits: string) => Error): unknow
 }
 
 /**
- * Reads a history as it comes in: one JSON object a line, in pieces of text that may end anywhere. The caller pushes
- * the pieces; nothing but the operations is kept.
+ * Reads a history incrementally, with one JSON object per line. Push text in pieces that may end anywhere. Only the
+ * operations are kept.
  */
 export class HistoryReader {
   readonly #format: SomeFormat;
   readonly #operations: Operation<unknown, unknown>[] = [];
-  /** One copy of each key and each operation's name, in place of one a line. */
+  /** Interns keys and operation names to save memory. */
   readonly #shared = new Map<string, string>();
   readonly #unknown = new UnknownFields();
   readonly #times = new Times();
-  /** Places of the operations that have failed, among all. */
+  /** The positions of the failed operations in the file. */
   readonly #failed: number[] = [];
   #rest = '';
   #line = 0;
@@ -78,7 +78,7 @@ export class HistoryReader {
     this.#format = format;
   }
 
-  /** Takes in the next piece. Throws {@link MalformedLine}. */
+  /** Reads the next piece. Throws {@link MalformedLine}. */
   push(text: string): void {
     let start = 0;
     let end = text.indexOf('\n');
@@ -93,8 +93,8 @@ export class HistoryReader {
   }
 
   /**
-   * The operations read, in the order of their lines, once all pieces are in. Those that have failed are left out, for
-   * they had no effect. Throws {@link MalformedLine}.
+   * Finishes reading, and returns the operations in file order. Failed operations had no effect, so they are left
+   * out. Throws {@link MalformedLine}.
    */
   end(): readonly Operation<unknown, unknown>[] {
     if (this.#rest !== '') this.#take(this.#rest);
@@ -104,7 +104,7 @@ export class HistoryReader {
     return this.#operations;
   }
 
-  /** Fields that were skipped, for no history needs them. */
+  /** The unknown fields that were skipped. */
   get skippedFields(): readonly string[] {
     return this.#unknown.skipped;
   }
@@ -114,7 +114,7 @@ export class HistoryReader {
     return this.#failed.length;
   }
 
-  /** The place, counted from 0, that an operation has in the file, where failed ones count. */
+  /** Returns an operation's position in the file, from 0, counting failed operations too. */
   placeOf(index: number): number {
     let place = index;
     for (const failed of this.#failed) {
@@ -124,7 +124,7 @@ export class HistoryReader {
     return place;
   }
 
-  /** A time of an operation as the file has it: a text where it has more digits than a number holds. */
+  /** Returns a time as the file had it. It is a string if it has too many digits for a number. */
   timeOf(moment: number): number | string {
     return this.#times.show(moment);
   }
@@ -146,7 +146,7 @@ export class HistoryReader {
     else this.#operations.push(operation);
   }
 
-  /** Nothing for an operation that has failed. */
+  /** Returns undefined for a failed operation. */
   #operationOf(record: Line): Operation<unknown, unknown> | undefined {
     const { client, key = '', op } = record;
     const unusable = this.#unknown.complaintOf(record, this.#line);
@@ -168,7 +168,7 @@ export class HistoryReader {
       returned,
     });
     if (typeof decoded === 'string') throw this.#complaint(decoded);
-    // If there is nothing to tell, false tells of a failure.
+    // For an operation without a result, false means that it failed.
     if (returned && decoded.output === undefined) {
       if (out === false) return undefined;
       if (isTrouble(out)) throw this.#complaint(`\`out\` indicates a failure: ${HOW_TO_TELL}`);

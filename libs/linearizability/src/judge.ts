@@ -2,20 +2,20 @@ import { Budget, type LimitReached } from './limit.ts';
 import type { Decision, Model, Operation } from './model.ts';
 import { search, type SearchOptions } from './search/search.ts';
 
-/** The verdict on one partition, or on a part or variant of it. */
+/** The verdict on one partition, or on a prefix or variant of it. */
 export type Judgement =
   | { readonly verdict: 'linearizable'; readonly order: () => readonly number[] | undefined }
   | {
       readonly verdict: 'violated';
-      /** From the search: the operation whose response cannot be explained. */
+      /** The operation at which the search got stuck, if there was a search. */
       readonly failing?: number;
       readonly suspects: readonly number[];
-      /** The steps of the search; 0 without one. */
+      /** The number of search steps, or 0 without a search. */
       readonly steps: number;
     }
   | { readonly verdict: 'unknown'; readonly reached: LimitReached };
 
-/** Judges one partition by its model's decision procedure, or else by search within a number of steps. */
+/** Judges one partition with the model's decision procedure, or else with a search of at most `steps` steps. */
 export function judge<State, Input, Output>(
   model: Model<State, Input, Output>,
   operations: readonly Operation<Input, Output>[],
@@ -24,7 +24,7 @@ export function judge<State, Input, Output>(
   return judgeByDecision(model, operations, steps) ?? judgeBySearch(model, operations, new Budget({ steps }));
 }
 
-/** Judges by the model's decision procedure; `undefined` if that cannot tell, or not in so many steps. */
+/** Runs the model's decision procedure. Returns `undefined` if it doesn't apply or runs out of steps. */
 export function judgeByDecision<State, Input, Output>(
   model: Model<State, Input, Output>,
   operations: readonly Operation<Input, Output>[],
@@ -64,7 +64,7 @@ function fromDecision(decision: Decision): Judgement {
     : { verdict: 'violated', suspects: decision.suspects, steps: 0 };
 }
 
-/** Operations that contradict each other, where a decision procedure could name them. */
+/** The contradicting operations, if a decision procedure identified them. */
 export function suspectsOf(judgement: Judgement): readonly number[] {
   return judgement.verdict === 'violated' ? judgement.suspects : [];
 }

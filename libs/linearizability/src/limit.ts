@@ -1,16 +1,12 @@
 /**
- * How long a caller is willing to wait. A check without a limit always decides. The library reads no clock: a limit in
- * time comes with the caller's own.
+ * Limits for a check. Without any, the check always decides. The library has no clock, so a time limit needs `now`.
  */
 export interface Limit {
   /** How many transitions the general search may try, over all partitions. */
   readonly steps?: number;
-  /**
-   * How many configurations, and how many states, the search of one partition may hold: the bound on its memory, some
-   * 100 bytes each.
-   */
+  /** How many configurations or states the search of one partition may hold. Each takes about 100 bytes. */
   readonly configurations?: number;
-  /** The caller's clock, and its reading at which to give up. */
+  /** The caller's clock, and the time at which to give up. */
   readonly now?: () => number;
   readonly deadline?: number;
 }
@@ -18,10 +14,10 @@ export interface Limit {
 /** The limit that was reached. */
 export type LimitReached = 'steps' | 'configurations' | 'time';
 
-/** How many steps pass between two looks at the clock. */
+/** The number of steps between clock checks. */
 const STEPS_PER_LOOK = 1024;
 
-/** Counts what a check has spent of its limit. */
+/** Tracks how much of its limits a check has used. */
 export class Budget {
   readonly #limit: Limit;
   readonly #most: number;
@@ -36,17 +32,17 @@ export class Budget {
     this.#turnEnd = this.#most;
   }
 
-  /** True once the limit of steps is used up, and not just a turn. */
+  /** True once the overall step limit is exceeded, as opposed to the current turn's. */
   get isUsedUp(): boolean {
     return this.steps > this.#most;
   }
 
-  /** Begins a turn: whatever is searched now is given up after so many steps, for others wait. */
+  /** Starts a turn, which ends after this many steps. */
   beginTurn(steps: number): void {
     this.#turnEnd = Math.min(this.#most, this.steps + steps);
   }
 
-  /** Counts one transition, while `configurations` are held; says which limit, or turn, this goes beyond, if any. */
+  /** Counts one transition, with `configurations` in memory. Returns the limit that was exceeded, if any. */
   spend(configurations: number): LimitReached | undefined {
     this.steps += 1;
     if (this.steps > this.#turnEnd) return 'steps';
@@ -56,7 +52,7 @@ export class Budget {
     return this.#untilLook > 0 ? undefined : this.look();
   }
 
-  /** Looks at the caller's clock. */
+  /** Checks the deadline. */
   look(): LimitReached | undefined {
     this.#untilLook = STEPS_PER_LOOK;
     const { now, deadline } = this.#limit;

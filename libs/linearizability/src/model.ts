@@ -1,71 +1,69 @@
 import type { Sentence } from './sentences.ts';
 
 /**
- * One operation of a history: what a client asked, what it was told, and when. The interval from `call` to `ret` is
- * closed: of two operations, one that returns at the very moment at which the other is called may still take effect
- * after it. Both are numbers in any unit with any origin; only their order matters.
+ * One operation of a history: a client's request, the response, and their times. The interval from `call` to `ret` is
+ * closed, so operations that touch are concurrent. Times can have any unit and origin; only their order matters.
  */
 export interface Operation<Input, Output> {
-  /** The client that asked. Only people read it: the order in time alone says what may come before what. */
+  /** The client. It is used only in explanations, and doesn't affect the verdict. */
   readonly client: number | string;
-  /** The moment of the invocation. */
+  /** The time of the invocation. */
   readonly call: number;
-  /** The moment of the response. Absent for a pending operation, which may take effect at any later time, or never. */
+  /** The time of the response. Absent for a pending operation, which may take effect at any later time, or never. */
   readonly ret?: number | undefined;
   readonly input: Input;
-  /** The response; `undefined` when it is not known, and then the model accepts whatever it would have been. */
+  /** The response. If it is `undefined`, the model accepts any response. */
   readonly output?: Output | undefined;
 }
 
 /**
- * The answer of a decision procedure. `order` lists the indexes of the operations in an order that explains the
- * history; pending operations that never took effect are left out, and a procedure may not know it. `suspects` are the
- * operations that contradict each other, an empty list when the procedure cannot say.
+ * The result of a decision procedure. The optional `order` is a linearization, without the pending operations that
+ * never took effect. `suspects` lists the contradicting operations, or is empty if they are unknown.
  */
 export type Decision =
   | { readonly linearizable: true; readonly order?: () => number[] }
   | { readonly linearizable: false; readonly suspects: readonly number[] };
 
 /**
- * A sequential object, as a plain record: its initial state, and which responses an operation may give in a state.
- * States are values: `step` returns a new one and leaves the old one alone.
+ * A sequential specification: an initial state, and the responses that each state allows. States are immutable, so
+ * `step` returns a new one.
  */
 export interface Model<State, Input, Output> {
   readonly name: string;
   readonly initial: State;
   /**
-   * The state after the operation, or `undefined` if the object could not have given this output in this state. An
-   * output of `undefined` is an unknown outcome and is never refused for what the output would be.
+   * Returns the state after the operation, or `undefined` if this output is impossible in this state. An `undefined`
+   * output is unknown and matches any result.
    */
   readonly step: (state: State, input: Input, output: Output | undefined) => State | undefined;
   /**
-   * Operations of different partitions never influence each other, so each partition is judged alone (Horn & Kroening
-   * 2015, "Faster linearizability checking via P-compositionality"). An operation may touch several: those are then
-   * one. Without it, all share one object.
+   * Names the independent object that an operation belongs to. Each partition is checked separately (Horn & Kroening
+   * 2015, "Faster linearizability checking via P-compositionality"). If an operation names several partitions, they
+   * are merged. By default there is only one.
    */
   readonly partition?: (input: Input) => string | readonly string[];
   /**
-   * The identity of a state: equal keys, equal states. Without it, states are compared as plain data, and a state that
-   * is not plain data, such as a Map, is refused.
+   * Identifies a state: equal keys mean equal states. By default, states are compared as plain data, and anything
+   * else, such as a Map, is rejected.
    */
   readonly key?: (state: State) => string | number;
   /**
-   * Of the states that these operations can't tell apart, neither now nor after any further operations, one for all:
-   * the search then follows one in place of many. Leaving the method out costs time, never a verdict.
+   * Maps all states that these operations can never distinguish to one state, so the search follows only that one.
+   * This affects speed, not the verdict.
    */
   readonly representative?: (operations: readonly Operation<Input, Output>[]) => (state: State) => State;
   /**
-   * True if the operation, with this response, leaves every state that accepts it as it was: a read, a failed
-   * compare-and-set. The search linearizes such an operation at the first state that accepts it and never has to
-   * reconsider. Leaving the method out costs time, never a verdict.
+   * True if the operation with this response never changes the state, like a read or a failed compare-and-set. The
+   * search linearizes such an operation as early as possible and never backtracks over it. This affects speed, not
+   * the verdict.
    */
   readonly observes?: (input: Input, output: Output | undefined) => boolean;
   /**
-   * Decides one partition without search, or returns `undefined` when its precondition does not hold and the general
-   * search has to decide. With `steps`, a procedure that is a search itself gives up after so many.
+   * Decides one partition without the general search, or returns `undefined` if it can't. A procedure that searches
+   * internally gives up after `steps` steps.
    */
   readonly decide?: (operations: readonly Operation<Input, Output>[], steps?: number) => Decision | undefined;
-  /** For an object that counts the writes of each of its keys. Only an explanation asks. */
+  /** For stores that count the writes to each key. Only explanations use this. */
   readonly versions?: (input: Input, output: Output | undefined) => Versions;
   /**
    * Finds the operation that `failing` conflicts with, where `failing` is the first one whose return breaks the
@@ -76,7 +74,7 @@ export interface Model<State, Input, Output> {
     operations: readonly Operation<Input, Output>[],
     failing: Operation<Input, Output>,
   ) => Conflict<Input, Output> | undefined;
-  /** The operation for a reader, as in `get(x) = "a"`. Without it, input and output are shown as JSON. */
+  /** Formats an operation, as in `get(x) = "a"`. By default, input and output are shown as JSON. */
   readonly describe?: (input: Input, output: Output | undefined) => string | Sentence;
 }
 
@@ -99,23 +97,23 @@ export interface Conflict<Input, Output> {
   readonly other: Operation<Input, Output>;
 }
 
-/** The versions of keys that an operation tells of, where each write makes the next one. */
+/** The versions that an operation touches, in a store where each write creates the next version. */
 export interface Versions {
-  /** The keys that it writes, each once; none if it was refused, because its conditions did not hold. */
+  /** The distinct keys that it writes. Empty if a failed condition rejected it. */
   readonly writes: readonly string[];
-  /** The versions that its response names: read, or made. */
+  /** The versions in its response, whether it read or created them. */
   readonly seen: readonly (readonly [key: string, version: number])[];
 }
 
-/** A model whose types do not matter to the code at hand, as in a table of all models. */
+/** A model with unknown types, for example in a table of all models. */
 export type SomeModel = Model<unknown, unknown, unknown>;
 
-/** When a pending operation is taken to return. */
+/** Returns the time of the response, or infinity for a pending operation. */
 export function returnOf(operation: Operation<unknown, unknown>): number {
   return operation.ret ?? Number.POSITIVE_INFINITY;
 }
 
-/** The operation as a model describes it, or its input and output as JSON. */
+/** Formats an operation with the model's `describe`, or as JSON. */
 export function describeOperation<Input, Output>(
   model: Pick<Model<never, Input, Output>, 'describe'>,
   operation: Operation<Input, Output>,
@@ -123,7 +121,7 @@ export function describeOperation<Input, Output>(
   return String(nameOperation(model, operation));
 }
 
-/** The same, for a sentence about it. */
+/** Like {@link describeOperation}, but keeps a `Sentence` translatable. */
 export function nameOperation<Input, Output>(
   model: Pick<Model<never, Input, Output>, 'describe'>,
   operation: Operation<Input, Output>,
@@ -134,7 +132,7 @@ export function nameOperation<Input, Output>(
   return `${JSON.stringify(operation.input)}${result}`;
 }
 
-/** True if an operation, with what is known of its response, leaves the state as it was. */
+/** True if the operation doesn't change the state, given what is known of its response. */
 export function isObserver<Input, Output>(
   model: Pick<Model<never, Input, Output>, 'observes'>,
   { input, ret, output }: Operation<Input, Output>,

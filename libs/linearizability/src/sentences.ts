@@ -1,14 +1,14 @@
 /*
- * The sentences of a program about a run are data: an id, and the values in its places. A table for each language has
- * the words, so no code has to read a sentence to know what it says.
+ * Messages about a run are data: an id and the values for its placeholders. Each language has a table of texts, so no
+ * code has to parse a message.
  */
 
-/** A value in a place of a sentence; of several, the sentence says what is between them: `{nodes, }`. */
+/** A placeholder's value. For a list, the placeholder includes the separator: `{nodes, }`. */
 export type Value = string | number | Phrase | readonly Value[];
 
 /** A sentence, or a part of one, as data. */
 export interface Phrase {
-  /** The table's name and the sentence's: `raft/apply order/twice`. */
+  /** The table's name followed by the sentence's, as in `raft/apply order/twice`. */
   readonly id: string;
   readonly values: Readonly<Record<string, Value>>;
 }
@@ -21,10 +21,10 @@ type PlacesOf<Text> = Text extends `${string}{${infer Place}}${infer Rest}`
   ? NameOf<Place> | PlacesOf<Rest>
   : never;
 
-/** The words of a sentence, in several pieces where they take more than a line. */
+/** A sentence's text. Long texts are split into several strings. */
 export type Words = string | readonly string[];
 
-/** The values of a sentence: one for each of its places. */
+/** The values for a sentence's placeholders. */
 export type ValuesFor<Text extends Words> = Readonly<
   Record<PlacesOf<Text extends readonly string[] ? Text[number] : Text>, Value>
 >;
@@ -34,7 +34,7 @@ export type Translation<Table extends { readonly english: object }> = Readonly<
   Partial<Record<keyof Table['english'], Words>> & Record<string, Words>
 >;
 
-/** A phrase that knows its English words; as JSON, it is the phrase alone. */
+/** A phrase with its English text. Only the phrase is serialized to JSON. */
 export class Sentence implements Phrase {
   readonly id: string;
   readonly values: Phrase['values'];
@@ -49,7 +49,7 @@ export class Sentence implements Phrase {
     Object.freeze(this);
   }
 
-  /** True if it is one of ours: code under test can make nothing that is. */
+  /** True for a real `Sentence`. Code under test can't forge one. */
   static isOne(value: object): value is Sentence {
     return #english in value;
   }
@@ -66,12 +66,12 @@ export class Sentence implements Phrase {
 Object.freeze(Sentence.prototype);
 Object.freeze(Sentence);
 
-/** The English text of a file or a row, with the phrase that it has beside that, if it has one. */
+/** Pairs stored English text with its phrase, if there is one. */
 export function worded(english: string, phrase: Phrase | undefined): string | Sentence {
   return phrase === undefined ? english : new Sentence(phrase, english);
 }
 
-/** Puts values into the places of a sentence; `say` has the words for each. */
+/** Fills in a sentence's placeholders, using `say` to format each value. */
 export function fill(
   words: Words,
   values: Phrase['values'],
@@ -88,7 +88,7 @@ export function fill(
 
 const known = new Map<Words, readonly string[]>();
 
-/** The text up to the first place, the name of the place, what stands between several values, the next text, … */
+/** Splits a template into text, placeholder name, separator, text, and so on. */
 function partsOf(words: Words): readonly string[] {
   let parts = known.get(words);
   if (parts === undefined) {
@@ -105,13 +105,13 @@ function isSeveral(value: Value): value is readonly Value[] {
 /** The frozen wording of some of a table's sentences, for trace hashes. */
 export type HashedWords<English> = { readonly [Id in keyof English]?: Words };
 
-/** Says a sentence of a table, with a value in each of its places. */
+/** Creates a sentence from its id and the values for its placeholders. */
 export type Say<English extends Readonly<Record<string, Words>>> = <Id extends keyof English & string>(
   id: Id,
   values: ValuesFor<English[Id]>,
 ) => Sentence;
 
-/** A table of English sentences, and the way to say them. */
+/** A table of English sentences and its `say` function. */
 export interface Sentences<English extends Readonly<Record<string, Words>>> {
   readonly english: English;
   readonly say: Say<English>;

@@ -4,31 +4,31 @@ import type { Budget } from './limit.ts';
 import type { Model } from './model.ts';
 import type { SearchOptions } from './search/search.ts';
 
-/** The steps of a partition's first turn: these, and so many for each of its operations. */
+/** A partition's first turn has this many steps, plus `PER_OPERATION` for each operation. */
 const FIRST_TURN = 20_000;
 const PER_OPERATION = 16;
-/** How many times longer each turn is than the one before. What is searched again is a small part of the whole. */
+/** Each turn is this many times longer than the last, so repeated work is a small share of the total. */
 const GROWTH = 8;
 
-/** A partition about which there is nothing more to find out. */
+/** A partition with its final verdict. */
 export interface Judged<Input, Output> {
   readonly partition: Partition<Input, Output>;
   readonly judgement: Judgement;
-  /** True if a decision procedure has answered. */
+  /** True if a decision procedure gave the verdict. */
   readonly isFast: boolean;
 }
 
 /** How partitions are judged. */
 export interface TurnOptions extends Pick<SearchOptions, 'strategy'> {
-  /** False if the model's decision procedure may not answer. */
+  /** False to skip the model's decision procedure. */
   readonly fastPaths?: boolean | undefined;
 }
 
 /**
- * Judges partitions by turns, so that one that is hard to decide keeps none waiting that is easy: in each round every
- * undecided one is searched for a bounded number of steps, and in the next round for several times as many. Gives each
- * as soon as it is decided. A partition too large for the limit of memory is given as unknown, and the others go on;
- * with any other limit all ends.
+ * Judges partitions in turns, so that a hard one can't block an easy one. Each round searches every undecided
+ * partition for a bounded number of steps, and the bound grows each round. Yields each partition as soon as it is
+ * decided. A partition that exceeds the memory limit is yielded as unknown, and the others continue. Any other limit
+ * ends the whole check.
  */
 export function* judgeInTurns<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -52,7 +52,7 @@ export function* judgeInTurns<State, Input, Output>(
       yield { partition, judgement: { verdict: 'unknown', reached }, isFast: false };
       return;
     }
-    // Only now the general search: a violation that is cheap to find has been found.
+    // Search only after all decision procedures have run, since they find violations cheaply.
     const next: Partition<Input, Output>[] = [];
     for (const partition of undecided) {
       const options = { strategy, turn: turnOf(partition) };

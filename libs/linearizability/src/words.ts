@@ -45,7 +45,7 @@ const ENGLISH = {
     '{witness} shows {key} at version {version}, but {writes} had returned before it started. The last one was ',
     '{last}.',
   ],
-  // Versions of two keys that there never were at once.
+  // Versions of two keys that never existed together.
   skew: [
     '{witness} shows {one} and {other} in a state that never existed: {next} had returned before {write} started, but ',
     'only the later write is visible.',
@@ -68,8 +68,8 @@ const ENGLISH = {
   'the last writes': 'The last {count} writes are {writes}',
 } as const;
 
-/** All that is said of operations and their order. */
+/** The sentences about operations and their order. */
 export const HISTORY = sentences('history', ENGLISH, HASHED_WORDS);
 
-/** Says something of operations. */
+/** Creates one of these sentences. */
 export const { say } = HISTORY;

@@ -56,12 +56,12 @@ const WAYS: readonly (readonly [string, CheckOptions])[] = [
 interface Tally {
   legal: number;
   illegal: number;
-  /** Answers of a decision procedure, and how many of them came with an order. */
+  /** How many verdicts came from a decision procedure, and how many of those included an order. */
   fast: number;
   orders: number;
 }
 
-/** Compares all ways of checking with brute force, and any order that is offered with the model. */
+/** Compares every strategy with brute force, and checks each returned order against the model. */
 function compare<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: fc.Arbitrary<Operation<Input, Output>[]>,
@@ -85,7 +85,7 @@ function compare<State, Input, Output>(
   return tally;
 }
 
-/** A generator that draws one sort only would prove little: each must be at least this share of the histories. */
+/** Both verdicts must make up at least this share of the histories, or the test proves little. */
 function both(share: number): object {
   const least = expect.toSatisfy((count: number) => count >= RUNS * share) as unknown;
   return { legal: least, illegal: least };
@@ -96,7 +96,7 @@ function atLeast(share: number): unknown {
 }
 
 const UNIQUE = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i', 'j', 'k', 'l', 'm', 'n'];
-/** Some begin others, some end others, and some can be read in two ways. */
+/** These values share prefixes and suffixes, so some strings can be split in two ways. */
 const OVERLAPPING = ['a', 'ab', 'abc', 'b', 'bc', 'c', 'cd', 'd', 'xa', 'xab', 'xy', 'z'];
 
 describe('the verdict is that of brute force', () => {

@@ -1,8 +1,8 @@
 import type { Model, Operation } from '../src/index.ts';
 
 /**
- * The definition of linearizability, tried out: every order of the completed operations and of every subset of the
- * pending ones that respects the order in time, run through the model. No partitions, no memory, no shortcuts.
+ * Checks linearizability by its definition. It tries every real-time order of the completed operations with every
+ * subset of the pending ones, without any optimization.
  */
 export function isLinearizable<State, Input, Output>(
   model: Model<State, Input, Output>,

@@ -50,7 +50,7 @@ const cas = (
   output,
 });
 
-/** The verdict, after seeing that every way of checking gives the same one. */
+/** Returns the verdict, after checking that all strategies agree. */
 function verdict<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: readonly Operation<Input, Output>[],

@@ -1,13 +1,13 @@
-/** Additions that are all different, all at the same time: no choice among them explains the read {@link odd}. */
+/** Concurrent additions of different amounts. No subset of them explains the read {@link odd}. */
 export const endless = Array.from({ length: 40 }, (_, n) => ({
   client: n,
   call: 0,
   ret: 9,
   input: { op: 'add' as const, key: 'endless', by: 2 + 2 * n ** 3 },
 }));
-/** The read. */
+/** A read that the additions can't explain. */
 export const odd = { client: 99, call: 0, ret: 9, input: { op: 'read' as const, key: 'endless' }, output: 1 };
-/** A violation of another counter that is soon found, from that time on. */
+/** An easy violation on another counter, starting at `call`. */
 export const easyAt = (call: number) =>
   [
     { client: 1, call, ret: call + 1, input: { op: 'add', key: 'easy', by: 1 } },

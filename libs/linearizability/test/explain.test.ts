@@ -29,7 +29,7 @@ import {
 
 const RUNS = process.env['LOCKSTEP_FULL'] === '1' ? 5000 : 50;
 
-/** How often an explanation of a violated history was found to be true. */
+/** Verifies the explanations of random histories, and returns how many there were. */
 function explainAll<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: fc.Arbitrary<Operation<Input, Output>[]>,

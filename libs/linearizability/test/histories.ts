@@ -35,7 +35,7 @@ interface Timing {
   readonly isPending: boolean;
 }
 
-/** Small numbers, so that many moments coincide. */
+/** Uses small numbers, so that many times coincide. */
 function timing(size: number): fc.Arbitrary<Timing> {
   return fc.record({
     call: fc.integer({ min: 0, max: size * 2 }),
@@ -45,8 +45,8 @@ function timing(size: number): fc.Arbitrary<Timing> {
 }
 
 /**
- * Histories of both sorts: outputs as drawn, mostly illegal, or outputs that the model gave when the operations took
- * effect in some order within their intervals, with at most one of them replaced by a drawn one.
+ * Generates two kinds of histories. Some have random outputs, which are mostly illegal. The others have the model's
+ * outputs for a valid order, with at most one replaced by a random output.
  */
 export function histories<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -69,7 +69,7 @@ export function histories<State, Input, Output>(
     });
 }
 
-/** Runs the operations in the order of the middles of their intervals and writes down what they give. */
+/** Runs the operations in the order of their midpoints, and records the outputs. */
 function tellTruth<State, Input, Output>(
   model: Model<State, Input, Output>,
   operations: Operation<Input, Output>[],
@@ -96,7 +96,7 @@ function tellTruth<State, Input, Output>(
 
 const key = 'x';
 
-/** `tokens`: what may be written; few for values that repeat, many for values that are mostly unique. */
+/** `tokens` are the values to write. Pass few for repeated values, or many for mostly unique ones. */
 export function kvActions(
   tokens: readonly string[],
   withCas: boolean,
@@ -179,7 +179,7 @@ export function storeOutputs(state: Versioned, input: StoreInput): StoreOutput {
   return (input.op !== 'put-if' || input.version === state.version) && state.version + 1;
 }
 
-/** Operations on one key or two of three: some histories fall into parts, others do not. */
+/** Operations on one or two of three keys, so that only some histories split into partitions. */
 export function transactionsActions(): fc.Arbitrary<Action<TransactionsInput, TransactionsOutput>> {
   const keys = fc.shuffledSubarray(['x', 'y', 'z'], { maxLength: 2 });
   const value = fc.constantFrom('a', 'b');

@@ -7,7 +7,7 @@ function formatOf(name: string): SomeFormat {
   return format;
 }
 
-/** The verdict on a text, pushed in pieces of a few characters. */
+/** Pushes a text in small pieces, and returns the verdict. */
 function verdictOf(model: string, text: string, piece = 7): string {
   const reader = new HistoryReader(formatOf(model));
   for (let place = 0; place < text.length; place += piece) reader.push(text.slice(place, place + piece));
@@ -66,7 +66,7 @@ describe('what a history does not need', () => {
   });
 });
 
-/** Each model with a history of all its operations, and one change that makes it wrong. */
+/** For each model, a history with all its operations, and one change that breaks it. */
 const EXAMPLES: Record<
   string,
   { readonly lines: readonly string[]; readonly wrong: readonly [string, string] }

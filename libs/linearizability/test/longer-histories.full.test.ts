@@ -27,13 +27,13 @@ import {
   versionedOutputs,
 } from './histories.ts';
 
-/** Too long for brute force: here the decision procedures and the two searches check each other. */
+/** This is too long for brute force, so the decision procedures and the two searches check each other. */
 const LENGTH = 24;
 const RUNS = 5000;
-/** An open-ended search of a history that is hard on purpose would be no test but a wait. */
+/** Without a limit, a hard history could take practically forever. */
 const STEPS = 200_000;
 
-/** How many histories were compared; those that a search could not decide in its steps do not count. */
+/** Returns how many histories were compared. Those that hit the step limit don't count. */
 function compare<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: fc.Arbitrary<Operation<Input, Output>[]>,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { check, counter, explain, kv, type KvInput, type KvOutput, type Operation } from '../src/index.ts';
 import { easyAt, endless, odd } from './endless.ts';
 
-/** Numbers from 0 up to 1 that a seed determines (the generator known as mulberry32). */
+/** A seeded generator (mulberry32) for numbers in [0, 1). */
 function numbersFrom(seed: number): () => number {
   let state = seed;
   return () => {
@@ -14,8 +14,8 @@ function numbersFrom(seed: number): () => number {
 }
 
 /**
- * The record of clients of a key/value server that append and read in turn. Each numbers its values from 0 again after
- * a restart, so some are written twice and no decision procedure applies. Late reads miss an append that had returned.
+ * A history of clients that alternate appends and reads. Each restarts its numbering after a crash, so values repeat
+ * and no decision procedure applies. Late reads miss a completed append.
  */
 function manyClients(keys: number, clients: number, length: number): Operation<KvInput, KvOutput>[] {
   const draw = numbersFrom(2);
@@ -25,7 +25,7 @@ function manyClients(keys: number, clients: number, length: number): Operation<K
   while (history.length < length) {
     const next = open.reduce((first, other) => (other.call < first.call ? other : first));
     const key = `${Math.floor(draw() * keys)}`;
-    // Answers mostly come soon; some clients wait long, and overlap with many others.
+    // Most replies are fast, but some clients wait long and overlap with many others.
     const ret = next.call + 1 + draw() * (draw() < 0.2 ? 90 : 4);
     const { client, call } = next;
     const value = values.get(key) ?? '';

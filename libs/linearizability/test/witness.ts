@@ -1,6 +1,6 @@
 import type { Model, Operation } from '../src/index.ts';
 
-/** Why an order does not explain a history, or `undefined` if it does. */
+/** Returns why an order isn't a valid linearization, or `undefined` if it is. */
 export function flawOf<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: readonly Operation<Input, Output>[],

@@ -7,33 +7,32 @@ import { judgeInTurns } from '../turns.ts';
 import type { Clock } from './names.ts';
 import { breakingPoint, prefixOf, returnsOf, type BreakingPoint } from './prefix.ts';
 
-/** How much an explanation may cost, and what time its sentence goes by. */
+/** The options of `explain`. */
 export interface ExplainOptions {
-  /** Steps of the general search for each of the questions that an explanation asks. */
+  /** The step limit for each check that an explanation runs. */
   readonly stepsPerQuestion?: number;
-  /** Tells the time of the history's moments; then the sentence says when the operations ran that it names. */
+  /** Converts the history's times to milliseconds. If given, the sentence includes each operation's time. */
   readonly msAt?: Clock;
-  /** The verdict of `check` on this history, if it was asked already: it need not be found out again. */
+  /** The result of `check` for this history, to avoid computing it again. */
   readonly verdict?: Verdict;
 }
 
-/** The steps for a question unless told otherwise. */
+/** The default for `stepsPerQuestion`. */
 export const STEPS_PER_QUESTION = 20_000;
 const STEPS_FOR_VERDICT = 50_000_000;
-/** The steps to find out which partition breaks first, divided among them. */
+/** The steps for finding the first partition that breaks. All partitions share them. */
 const STEPS_FOR_OTHERS = 2_000_000;
 
-/** A partition that cannot be explained, and the return with which it became so. */
+/** A non-linearizable partition, and the return that broke it. */
 export interface Broken<Input, Output> extends BreakingPoint {
   readonly partition: Partition<Input, Output>;
-  /** The operations that contradict each other by a decision procedure, as indexes in the partition. */
+  /** The contradicting operations that a decision procedure found, as indexes in the partition. */
   readonly suspects: readonly number[];
 }
 
 /**
- * Of the partitions that cannot be explained, the one that breaks first. Only one has to be judged as a whole, the one
- * that is decided soonest; of the others it is asked whether they were broken by then. Where that takes too long to
- * tell, the answer is no, and what is given is not known to be the earliest.
+ * Finds the partition that breaks first. Only the one that is decided soonest is checked in full. The others are
+ * checked up to the moment when it breaks. If such a check runs out of steps, `isEarliest` is false.
  */
 export function firstBroken<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -83,13 +82,13 @@ function brokenAs<State, Input, Output>(
   judgement: Judgement & { readonly verdict: 'violated' },
   steps: number,
 ): Broken<Input, Output> {
-  // A prefix seldom costs more than the whole.
+  // A prefix rarely costs more than the whole history.
   const most = Math.max(steps, judgement.steps * 2);
   const point = breakingPoint(model, partition.operations, most, judgement.failing);
   return { partition, suspects: suspectsOf(judgement), ...point };
 }
 
-/** How a partition breaks before a moment, if it does. */
+/** Checks whether a partition breaks before `moment`, and where. */
 function brokenBefore<State, Input, Output>(
   model: Model<State, Input, Output>,
   partition: Partition<Input, Output>,

@@ -4,28 +4,29 @@ import { plainText } from '../search/states.ts';
 import { isContradiction } from '../search/search.ts';
 import { judge } from '../judge.ts';
 
-/** The first question is answered more often than the second, and is worth more steps. */
+/** The relaxed check succeeds more often than the exact one, so it gets more steps. */
 const STEPS_FOR_FREE = 10;
-/** The steps for all questions together. */
+/** The total budget, as a multiple of the steps per check. */
 const STEPS_IN_ALL = 200;
 const MAX_CONFIGURATIONS = 30_000;
 
-/** A smallest contradiction. */
+/** A minimal contradiction. */
 export interface Core {
   /** Indexes in the partition. */
   readonly indexes: readonly number[];
-  /** False if a limit kept some operation in that may not be needed. */
+  /** False if a limit was hit, so some operations may be unnecessary. */
   readonly isMinimal: boolean;
 }
 
 /**
- * Finds operations that contradict each other, each of which is needed for that.
+ * Finds a minimal set of operations that contradict each other.
  *
- * To leave an operation out means to forget what is known about it: when it happened, whether it did, and what it
- * returned. An observer then says nothing, and a write may take effect at any moment or never. (To strike writes out
- * altogether would make every read a contradiction by itself, for want of the write that it saw.) Forgetting can only
- * make more orders possible, so a set of which no operation can be left out is found by leaving out one after another,
- * from the first of the candidates that is a contradiction, or else from all operations.
+ * Leaving an operation out means forgetting when it ran, whether it took effect, and what it returned. A forgotten
+ * observer constrains nothing, and a forgotten write may take effect at any time or never. (If writes were simply
+ * removed, every read would be a contradiction by itself.)
+ *
+ * Forgetting only allows more orders, so leaving out one operation after another yields a minimal set. The search
+ * starts from the first candidate that is a contradiction, or else from all operations.
  */
 export function findCore<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -59,9 +60,9 @@ class Minimizer<State, Input, Output> {
   }
 
   /**
-   * True if these operations are a contradiction, whatever the others did. Where a search has to tell, it is first
-   * asked whether they are one even if the others may take effect as often as one likes: that needs no memory of which
-   * of them have. `isThorough`: whether to go on and ask the question itself.
+   * True if these operations are a contradiction, whatever the others did. It first tries a relaxed check, in which
+   * the others may take effect any number of times and needn't be tracked. With `isThorough`, the exact check
+   * follows.
    */
   contradicts(indexes: readonly number[], isThorough: boolean): boolean {
     const kept = new Set(indexes);
@@ -85,7 +86,7 @@ class Minimizer<State, Input, Output> {
     return verdict === 'violated';
   }
 
-  /** The inputs of all other operations, each once. */
+  /** The distinct inputs of all other operations. */
   #freeInputs(kept: ReadonlySet<number>): Input[] {
     const inputs = new Map<unknown, Input>();
     for (const [index, operation] of this.#operations.entries()) {
@@ -97,8 +98,8 @@ class Minimizer<State, Input, Output> {
   }
 
   /**
-   * Leaves out halves, then quarters, and in the end single operations: observers first, for a write says more about
-   * what happened, and of each kind the oldest.
+   * Leaves out halves, then quarters, and finally single operations. Observers go first, because writes are more
+   * informative. Within each kind, older operations go first.
    */
   run(start: readonly number[]): Core {
     const order = start.toSorted((a, b) => this.#callOf(a) - this.#callOf(b));
@@ -127,7 +128,7 @@ class Minimizer<State, Input, Output> {
   }
 }
 
-/** The history in which nothing is known of operations but of these. */
+/** Returns the history with every operation forgotten except the kept ones. */
 export function relax<Input, Output>(
   model: Pick<Model<never, Input, Output>, 'observes'>,
   operations: readonly Operation<Input, Output>[],

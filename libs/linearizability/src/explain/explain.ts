@@ -11,30 +11,30 @@ import { Names, type Clock } from './names.ts';
 import { prefixOf, returnsOf } from './prefix.ts';
 import { sentenceFor } from './sentence.ts';
 
-/** Why a history is violated. All indexes are those of the history. */
+/** Why a history isn't linearizable. All indexes refer to the history. */
 export interface Explanation extends LongestPrefix {
   /**
-   * Operations that contradict each other, in the order of their calls. Forget when any one of them happened, whether
-   * it did and what it returned, and the rest can be explained.
+   * A minimal set of contradicting operations, in call order. If the timing and outcome of any one of them were
+   * unknown, the rest would be linearizable.
    */
   readonly core: readonly number[];
-  /** False if a limit left in the core what may not be needed there. */
+  /** False if a limit was hit, so the core may include unnecessary operations. */
   readonly isMinimal: boolean;
   /** True if the model found two operations that conflict, such as two holders of a lock. */
   readonly hasConflict: boolean;
   /** The operations that the sentence is about: the two that conflict, or else the core. */
   readonly culprits: readonly number[];
-  /** The contradiction in words. */
+  /** The explanation in English. */
   readonly sentence: string;
-  /** The same as data. */
+  /** The explanation as data, for translation. */
   readonly phrase: Sentence;
 }
 
 const STEPS_TO_GROW = 5;
 
 /**
- * Explains a violation: the longest prefix that is linearizable, and a minimal set of operations that contradict each
- * other. `undefined` if no violation is found.
+ * Explains a violation with the longest linearizable prefix and the operations that contradict each other. Returns
+ * `undefined` if no violation is found.
  */
 export function explain<State, Input, Output>(
   model: Model<State, Input, Output>,

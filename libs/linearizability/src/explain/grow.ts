@@ -4,20 +4,20 @@ import { plainText } from '../search/states.ts';
 import { isContradiction } from '../search/search.ts';
 import { returnOrder } from './prefix.ts';
 
-/** How often a set may grow before it is given up, and how large it may get. */
+/** Give up after this many rounds, or at this many operations. */
 const MAX_ROUNDS = 40;
 const MAX_OPERATIONS = 300;
 const MAX_CONFIGURATIONS = 30_000;
-/** How many questions may cost as much as one may. */
-const DEAR_QUESTIONS = 40;
+/** The total budget, as a multiple of the steps per check. */
+const TOTAL_STEPS_FACTOR = 40;
 
 /**
- * Grows a contradiction around one operation, for histories too large to be reduced from all of it.
+ * Grows a contradiction around one operation. This is for histories that are too large to minimize.
  *
- * Of all other operations only the inputs are known: they may take effect at any time. If the operation is explained by
- * some of these inputs, all operations with that input are taken in, so that they may take effect only when they did.
- * If it can be explained without any, the latest write that had returned before it is taken in. And so on, until there
- * is no explanation left. `undefined` if that does not happen soon.
+ * At first, all other operations are free: only their inputs are known, and they may take effect at any time. If the
+ * set can be explained with some free inputs, all operations with those inputs join it, which pins down their timing.
+ * If it can be explained without any, the latest earlier write joins it. This repeats until the set is a
+ * contradiction. Returns `undefined` if that takes too long.
  */
 export function growContradiction<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -33,9 +33,9 @@ class Growth<State, Input, Output> {
   readonly #operations: readonly Operation<Input, Output>[];
   readonly #steps: number;
   readonly #kept: Set<number>;
-  /** Operations by what they ask, the observers apart. */
+  /** Operations grouped by input, without observers. */
   readonly #kinds = new Map<unknown, number[]>();
-  /** Writes that had returned when the seed was called, the latest last. */
+  /** Writes that returned before the seed was called, in return order. */
   readonly #before: number[];
   #spent = 0;
 
@@ -78,7 +78,7 @@ class Growth<State, Input, Output> {
     return undefined;
   }
 
-  /** Kinds without which there would be no explanation: a minimal set of them. */
+  /** Finds a minimal set of free inputs without which the kept operations can't be explained. */
   #needed(free: readonly unknown[]): unknown[] {
     let needed = [...free];
     for (let size = Math.ceil(needed.length / 2); ; size = Math.ceil(size / 2)) {
@@ -94,7 +94,7 @@ class Growth<State, Input, Output> {
   }
 
   get #isSpent(): boolean {
-    return this.#spent > this.#steps * DEAR_QUESTIONS;
+    return this.#spent > this.#steps * TOTAL_STEPS_FACTOR;
   }
 
   #isWhole(kind: unknown): boolean {

@@ -3,21 +3,21 @@ import type { Sentence } from '../sentences.ts';
 import { firstBroken, type Broken, type ExplainOptions } from './broken.ts';
 import { prefixSentence } from './sentence.ts';
 
-/** How far a violated history can be explained. Indexes are those of the history. */
+/** The longest linearizable prefix of a violated history. Indexes refer to the history. */
 export interface LongestPrefix {
-  /** The partition that cannot be explained, of several the one that breaks first. */
+  /** The first partition that breaks. */
   readonly partition: string;
-  /** The operation with whose return the history becomes unexplainable. */
+  /** The operation whose return makes the history non-linearizable. */
   readonly failing: number;
-  /** False if a limit ended the search for that return: the longest explainable prefix may be shorter. */
+  /** False if a limit stopped the search for that return, so the prefix may really be shorter. */
   readonly isEarliest: boolean;
-  /** How many operations had returned before `failing` did: the longest linearizable prefix. */
+  /** The number of operations that returned before `failing`. */
   readonly prefixLength: number;
 }
 
 /**
- * The longest prefix of a violated history that is linearizable, and in words the operation that ends it: what can be
- * said of a history too large for a minimal contradiction. `undefined` if no violation is found.
+ * Finds the longest linearizable prefix, and describes the operation that ends it. Use this if a history is too large
+ * for a minimal contradiction. Returns `undefined` if no violation is found.
  */
 export function findLongestPrefix<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -31,7 +31,7 @@ export function findLongestPrefix<State, Input, Output>(
   return { ...longestPrefix(broken, history), sentence: String(phrase), phrase };
 }
 
-/** The longest prefix, by the partition that breaks. */
+/** Computes the longest prefix from the partition that breaks. */
 export function longestPrefix(
   { partition, failing, isEarliest }: Broken<unknown, unknown>,
   history: readonly Operation<unknown, unknown>[],

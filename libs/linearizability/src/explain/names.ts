@@ -2,18 +2,18 @@ import { nameOperation, type Model, type Operation } from '../model.ts';
 import type { Sentence, Value } from '../sentences.ts';
 import { say } from '../words.ts';
 
-/** Of so many operations a reader sees at once what time they lie in; of more, the sentence says so. */
+/** A sentence that names more operations than this also gives their overall time range. */
 const MAX_SEEN_AT_ONCE = 2;
 
-/** The time, in ms, of a moment of the history. */
+/** Converts a time in the history to milliseconds. */
 export type Clock = (moment: number) => number;
 
-/** When an operation ran, for a message: `(549.1 to 558.4 ms)`; without an end, it never returned. */
+/** Formats an operation's time span, as in `(549.1 to 558.4 ms)`. Omit the end if it never returned. */
 export function showSpan(fromMs: number, toMs: number | undefined): string {
   return String(spanOf(fromMs, toMs));
 }
 
-/** The same, for a sentence. */
+/** Like {@link showSpan}, but returns a `Sentence`. */
 export function spanOf(fromMs: number, toMs: number | undefined): Sentence {
   const from = fromMs.toFixed(1);
   if (toMs === undefined) return say('unanswered', { from });
@@ -22,8 +22,8 @@ export function spanOf(fromMs: number, toMs: number | undefined): Sentence {
 }
 
 /**
- * Names the operations of one sentence: what was asked and answered, by which client, and, where a clock tells, when.
- * That is said of each once, where it is first named.
+ * Formats the operations of one sentence with their clients. If there is a clock, the first mention of each operation
+ * includes its time.
  */
 export class Names<Input, Output> {
   readonly #model: Pick<Model<never, Input, Output>, 'describe'>;
@@ -35,7 +35,6 @@ export class Names<Input, Output> {
     this.#msAt = msAt;
   }
 
-  /** The operation for a reader. */
   of(operation: Operation<Input, Output>): Sentence {
     const { client, call, ret } = operation;
     const name = { operation: nameOperation(this.#model, operation), client };
@@ -45,7 +44,7 @@ export class Names<Input, Output> {
     return say('by a client, in time', { ...name, span });
   }
 
-  /** The sentence, and the time that all operations named so far lie in, where that says something new. */
+  /** Appends the overall time range if the sentence names many operations. */
   withPlace(sentence: Sentence): Sentence {
     const msAt = this.#msAt;
     if (msAt === undefined || this.#named.size <= MAX_SEEN_AT_ONCE) return sentence;
@@ -58,7 +57,7 @@ export class Names<Input, Output> {
   }
 }
 
-/** Several things as the end of a sentence: `a, b, and c`. */
+/** Joins sentences into a list: `a, b, and c`. */
 export function listed(all: readonly Sentence[]): Value {
   const last = all.at(-1) ?? '';
   return all.length < 2 ? last : say('list', { first: all.slice(0, -1), last });

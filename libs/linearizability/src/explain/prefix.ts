@@ -1,22 +1,22 @@
 import { returnOf, type Model, type Operation } from '../model.ts';
 import { judge } from '../judge.ts';
 
-/** The end of what can be explained of a partition. */
+/** The point at which a partition stops being linearizable. */
 export interface BreakingPoint {
-  /** The index, in the partition, of the operation with whose return the history becomes unexplainable. */
+  /** The operation whose return breaks the partition, as an index in it. */
   readonly failing: number;
-  /** False if a limit ended the search for the first such return, so that an earlier one may be to blame. */
+  /** False if a limit stopped the search, so an earlier return may already break it. */
   readonly isEarliest: boolean;
 }
 
-/** Completed operations in the order of their returns, and the place of each in it. */
+/** The completed operations in return order, and each one's position in that order. */
 export interface Returns {
   readonly order: readonly number[];
-  /** Beyond all places for those that never returned. */
+  /** Pending operations come after all others. */
   readonly places: Int32Array;
 }
 
-/** Puts the returns of a partition in order. */
+/** Sorts the returns of a partition. */
 export function returnsOf(operations: readonly Operation<unknown, unknown>[]): Returns {
   const order = returnOrder(operations);
   const places = new Int32Array(operations.length).fill(order.length);
@@ -33,15 +33,15 @@ export function returnOrder(operations: readonly Operation<unknown, unknown>[]):
 }
 
 /**
- * The history as it was just after the first `count` returns: an operation that has not returned by then is pending,
- * and one that was called later is not there. `indexes` leads back to the operations.
+ * Returns the history just after the first `count` returns. Open operations become pending, and later ones are left
+ * out. `indexes` maps back to the original operations.
  */
 export function prefixOf<Input, Output>(
   operations: readonly Operation<Input, Output>[],
   { order, places }: Returns,
   count: number,
 ): { readonly operations: Operation<Input, Output>[]; readonly indexes: number[] } {
-  // With equal times calls come first: closed intervals that touch are concurrent.
+  // On a tie, calls come first, because intervals that touch are concurrent.
   const until = endOf(operations, order[count - 1]);
   const prefix: Operation<Input, Output>[] = [];
   const indexes: number[] = [];
@@ -62,9 +62,9 @@ function endOf(operations: readonly Operation<unknown, unknown>[], index: number
 }
 
 /**
- * Finds the return with which a violated partition became so. Whatever explains a history explains each of its
- * prefixes, so the return is found by bisection. `stuck` is where a search of the whole could not go on: it knew what
- * the operations then open would return later, so the prefix may break later than that, but not before.
+ * Finds the return that breaks a partition. Every prefix of a linearizable history is linearizable, so bisection
+ * works. `stuck` is where the search of the whole partition failed. That search knew the results of open operations,
+ * so the prefix may break later, but not earlier.
  */
 export function breakingPoint<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -76,13 +76,13 @@ export function breakingPoint<State, Input, Output>(
   let isEarliest = true;
   const breaks = (count: number): boolean => {
     const { verdict } = judge(model, prefixOf(operations, returns, count).operations, steps);
-    // If nothing is known, the later return is the safe one to name.
+    // If the check is inconclusive, it is safe to report the later return.
     if (verdict === 'unknown') isEarliest = false;
     return verdict === 'violated';
   };
   let legal = stuck === undefined ? 0 : (returns.places[stuck] ?? 0);
   let illegal = returns.order.length;
-  // From where the search was stuck it is seldom far.
+  // The breaking point is usually close to where the search got stuck.
   for (let reach = 1; stuck !== undefined && legal + reach < illegal; reach *= 2) {
     if (breaks(legal + reach)) illegal = legal + reach;
     else legal += reach;

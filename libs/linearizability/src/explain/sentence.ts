@@ -4,14 +4,14 @@ import { say } from '../words.ts';
 import { listed, Names, type Clock } from './names.ts';
 import type { BreakingPoint } from './prefix.ts';
 
-/** How many operations a sentence can name and still be read. */
+/** A sentence with more operations than this is unreadable. */
 const MAX_NAMED = 8;
-/** And how many, of those that ran at the same time, one that names them only as what is around. */
+/** The maximum number of concurrent writes that a sentence lists as context. */
 const MAX_AROUND = 3;
 
 type Describing<Input, Output> = Pick<Model<never, Input, Output>, 'describe' | 'observes' | 'partition'>;
 
-/** Says in words why a minimal contradiction is one. */
+/** Explains a minimal contradiction in one sentence. */
 export function sentenceFor<Input, Output>(
   model: Describing<Input, Output>,
   core: readonly Operation<Input, Output>[],
@@ -29,8 +29,8 @@ export function sentenceFor<Input, Output>(
 }
 
 /**
- * Says how far a partition can be explained, which operation ends it, and what was going on around it: where there is
- * no minimal contradiction, what a reader would look at first.
+ * Describes the operation that ends the linearizable prefix, and the writes around it. This is the fallback when
+ * there is no minimal contradiction.
  */
 export function prefixSentence<Input, Output>(
   model: Describing<Input, Output>,
@@ -51,7 +51,7 @@ export function prefixSentence<Input, Output>(
   );
 }
 
-/** The latest change that had returned before the operation began, and those that ran at the same time. */
+/** Lists the last write that returned before the operation started, and the concurrent writes. */
 function changesAround<Input, Output>(
   model: Describing<Input, Output>,
   operations: readonly Operation<Input, Output>[],
@@ -75,7 +75,7 @@ function changesAround<Input, Output>(
   return [...before, say('changes under way', { operations: shown })];
 }
 
-/** The operation that a reader would call wrong: the last to return among those that tell what they saw. */
+/** Picks the operation to blame: the last one to return, preferring observers. */
 function culpritOf<Input, Output>(
   model: Describing<Input, Output>,
   core: readonly Operation<Input, Output>[],
@@ -86,7 +86,7 @@ function culpritOf<Input, Output>(
   return candidates.toSorted((a, b) => returnOf(a) - returnOf(b)).at(-1);
 }
 
-/** How the others of the contradiction lie in time, nearest to the culprit first, as many as one can read. */
+/** Describes how the other operations relate to the culprit in time, latest first. */
 function factsOf<Input, Output>(
   core: readonly Operation<Input, Output>[],
   culprit: Operation<Input, Output>,

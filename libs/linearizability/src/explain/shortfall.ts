@@ -5,19 +5,19 @@ import { say } from '../words.ts';
 import { Names } from './names.ts';
 import { returnOrder } from './prefix.ts';
 
-/** An operation that saw fewer versions of a key than there were before it began. */
+/** An operation that saw an older version of a key than had already been written when it started. */
 interface Shortfall<Input, Output> {
   readonly key: string;
   readonly version: number;
   readonly witness: Operation<Input, Output>;
   readonly count: number;
-  /** The latest write of the key that had returned by then. */
+  /** The last write to the key that had returned by then. */
   readonly last: Operation<Input, Output>;
 }
 
 /**
- * An operation that is out of date, or a write that was lost: each write makes one version, and a key was seen at a
- * version after more writes of it had returned. Says so in words, or `undefined` if the violation is another.
+ * Explains a stale read or a lost write. Each write creates one version, so a read can't see a version below the
+ * number of completed writes. Returns `undefined` for other violations.
  */
 export function explainShortfall<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -33,7 +33,7 @@ export function explainShortfall<State, Input, Output>(
   return say('shortfall', { key, version, witness, writes, last: names.of(shortfall.last) });
 }
 
-/** The shortfall that an operation saw first. */
+/** Finds the shortfall whose witness returned first. */
 function firstShortfall<State, Input, Output>(
   { versions }: Model<State, Input, Output>,
   operations: readonly Operation<Input, Output>[],
@@ -41,7 +41,7 @@ function firstShortfall<State, Input, Output>(
   if (versions === undefined) return undefined;
   const order = returnOrder(operations).flatMap((index) => operations[index] ?? []);
   const returned = order.filter(({ ret }) => ret !== undefined);
-  // By the order of calls, since it is those before a call that count; of all that fall short, the first to return.
+  // Go through the witnesses in call order, since only writes that returned before the call count.
   const writes = new Map<string, { count: number; last: Operation<Input, Output> }>();
   const found = new Map<Operation<Input, Output>, Shortfall<Input, Output>>();
   let next = 0;

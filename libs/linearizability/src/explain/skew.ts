@@ -9,9 +9,8 @@ import { returnOrder } from './prefix.ts';
 type Seen = readonly [key: string, version: number];
 
 /**
- * An operation that saw two keys as they never were together: one had been written again before the version of the
- * other was. Says so in words, or `undefined` if the violation is another. Only writes count whose answers say which
- * version they have made.
+ * Explains a read of two keys whose versions never existed together: one key was overwritten before the other's
+ * version was written. Only writes that returned their version count. Returns `undefined` for other violations.
  */
 export function explainSkew<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -24,7 +23,7 @@ export function explainSkew<State, Input, Output>(
     for (const [key, version] of model.versions?.(write.input, write.output).seen ?? [])
       made.set(key, [...(made.get(key) ?? []), { version, write }]);
   }
-  /** The write that made a later version of this key, and was the first to return. */
+  /** Finds the first write to return that created a later version of this key. */
   const successor = ([key, version]: Seen): Operation<Input, Output> | undefined =>
     (made.get(key) ?? [])
       .filter((one) => one.version > version && one.write.ret !== undefined)

@@ -5,23 +5,22 @@ import { say } from '../words.ts';
 import { listed, Names } from './names.ts';
 import { returnOrder } from './prefix.ts';
 
-/** How many of the writes a sentence names. */
+/** The maximum number of writes that a sentence lists. */
 const MAX_NAMED = 3;
 
-/** An operation that came upon more versions of a key than there can have been. */
+/** An operation that saw a higher version of a key than the writes can explain. */
 interface Surplus<Input, Output> {
   readonly key: string;
   readonly version: number;
   readonly witness: Operation<Input, Output>;
-  /** The writes of the key that had been called before the witness returned, in this order; none that was refused. */
+  /** The writes to the key that started before the witness returned, in call order, without rejected ones. */
   readonly writes: readonly Operation<Input, Output>[];
   readonly hasRefused: boolean;
 }
 
 /**
- * A write that took effect twice: each write makes one version, and a key came to a version before so many writes of it
- * had been called. That is a violation, and easier to understand than operations that contradict each other. Says so in
- * words; `undefined` if the violation, if there is one, is another.
+ * Explains a write that took effect twice. Each write creates one version, so a key's version can't exceed the number
+ * of writes started. This is easier to read than a contradiction. Returns `undefined` if there is no such violation.
  */
 export function findSurplus<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -31,7 +30,7 @@ export function findSurplus<State, Input, Output>(
   return explainSurplus(model, operations, options)?.toString();
 }
 
-/** The same, for a sentence about it. */
+/** Like {@link findSurplus}, but returns a `Sentence`. */
 export function explainSurplus<State, Input, Output>(
   model: Model<State, Input, Output>,
   operations: readonly Operation<Input, Output>[],
@@ -59,7 +58,7 @@ export function explainSurplus<State, Input, Output>(
   return names.withPlace(say(id, { key, version, witness, writes, excess }));
 }
 
-/** The surplus that an operation saw first. */
+/** Finds the surplus whose witness returned first. */
 function firstSurplus<State, Input, Output>(
   { versions }: Model<State, Input, Output>,
   operations: readonly Operation<Input, Output>[],
@@ -80,7 +79,7 @@ function firstSurplus<State, Input, Output>(
     }
     for (const [key, version] of versions(witness.input, witness.output).seen) {
       const writes = writesOf.get(key) ?? [];
-      // Without any write nothing took effect twice: the version is from nowhere.
+      // Without any writes, the version came from nowhere, which is a different violation.
       if (writes.length > 0 && version > writes.length) {
         return { key, version, witness, writes, hasRefused: refused.has(key) };
       }

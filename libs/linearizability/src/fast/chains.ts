@@ -1,37 +1,37 @@
 import { returnOf, type Operation } from '../model.ts';
 
-/** In place of an operation: there is none. */
+/** Stands for no operation. */
 export const NONE = -1;
-/** In place of an operation: it could be one of several. */
+/** Stands for one of several possible operations. */
 export const AMBIGUOUS = -2;
 
 /**
- * The order of a history's writes, as far as it is known when each value tells which write made it.
+ * The known order of a history's writes, when each value identifies its writer.
  *
- * A state is named by the write that made it; the initial one by an additional write, `initial`, from before all time.
- * An append, or a compare-and-set, follows directly on the write whose state it changed: so writes form chains, each of
- * which begins with a write that does not depend on the state. A write that was never observed is a chain of its own,
- * for whatever follows it must be another write that hides it.
+ * A state is named after the write that created it. The initial state gets an extra write, `initial`, that precedes
+ * everything. An append or compare-and-set directly follows the write whose state it changed. So writes form chains,
+ * each starting with a write that ignores the state. A write that nobody observed is a chain of its own, because the
+ * next write must overwrite it.
  */
 export class Chains {
   readonly size: number;
   readonly initial: number;
   readonly call: number[];
   readonly ret: number[];
-  /** The write that follows directly on each, and the one before it. */
+  /** The direct successor and predecessor of each write. */
   readonly next: number[];
   readonly previous: number[];
-  /** An operation that shows that a write follows on its predecessor. */
+  /** For each write, an operation that proves which write came before it. */
   readonly shownBy: number[];
   /** The write whose state each reader saw. */
   readonly seen: number[];
   readonly isWrite: number[];
-  /** Of the readers of each state: the earliest return and the latest call, and whose they are. */
+  /** For each state, the earliest return and the latest call among its readers, and those readers. */
   readonly firstReturn: number[];
   readonly firstReturnOf: number[];
   readonly lastCall: number[];
   readonly lastCallOf: number[];
-  /** Operations that fit everywhere but into one state, or everywhere; the value is that state or NONE. */
+  /** Operations that fit every state, or all but one. The value is the excluded state, or NONE. */
   readonly floating = new Map<number, number>();
 
   constructor(operations: readonly Operation<unknown, unknown>[]) {
@@ -60,7 +60,7 @@ export class Chains {
     this.lastCallOf = filled(size + 1, NONE);
   }
 
-  /** Notes that a completed operation saw the state that a write had made. */
+  /** Records that a completed operation saw the state that `write` created. */
   see(reader: number, write: number): void {
     this.seen[reader] = write;
     const ret = this.ret[reader] ?? 0;
@@ -75,7 +75,7 @@ export class Chains {
     }
   }
 
-  /** Notes that `write` follows directly on `previous`. On a contradiction returns the operations that show it. */
+  /** Records that `write` directly follows `previous`. On a contradiction, returns the operations involved. */
   link(previous: number, write: number, shownBy: number): readonly number[] | undefined {
     const known = this.next[previous] ?? NONE;
     if (known === write) return undefined;
@@ -88,15 +88,13 @@ export class Chains {
     return undefined;
   }
 
-  /**
-   * True if an operation has shown that the write took effect. A pending write that was never observed may be absent.
-   */
+  /** True if some operation proves that the write took effect. An unobserved pending write may not have. */
   isObserved(write: number): boolean {
     return this.firstReturnOf[write] !== NONE || this.next[write] !== NONE || this.previous[write] !== NONE;
   }
 }
 
-/** Plain arrays: a store of many small keys makes many of them, and typed ones are dear to make. */
+/** Uses plain arrays, because typed ones are slow to allocate and a store with many keys needs many of them. */
 function filled(length: number, value: number): number[] {
   return new Array<number>(length).fill(value);
 }

@@ -5,10 +5,10 @@ import type { CounterInput } from '../models/operations.ts';
 type CounterOperation = Operation<CounterInput, number>;
 
 /**
- * Decides a counter to which all additions add the same amount, so that one addition is as good as another. Going
- * through the calls and returns in order, additions take effect as late as they can: at their own return, or when a
- * read that is about to return needs a higher count; and then the one whose return is due first. Whatever another
- * choice of additions could do later, this one can do too.
+ * Decides a counter whose additions all have the same amount, which makes them interchangeable. It walks through the
+ * calls and returns, and applies each addition as late as possible: at its own return, or when a returning read needs
+ * a higher count. In the second case it picks the addition that returns first, which is never worse than another
+ * choice.
  */
 export function decideCounter(operations: readonly CounterOperation[]): Decision | undefined {
   const amount = amountOf(operations);
@@ -20,7 +20,7 @@ export function decideCounter(operations: readonly CounterOperation[]): Decision
     : { linearizable: false, suspects };
 }
 
-/** The amount of every addition, or `undefined` if they differ or the outcome of a read is not known. */
+/** Returns the common amount, or `undefined` if the amounts differ or a read's result is unknown. */
 function amountOf(operations: readonly CounterOperation[]): number | undefined {
   let amount: number | undefined;
   for (const { input, ret, output } of operations) {
@@ -37,10 +37,10 @@ function amountOf(operations: readonly CounterOperation[]): number | undefined {
 class CounterRun {
   readonly #operations: readonly CounterOperation[];
   readonly #amount: number;
-  /** Additions that may take effect, the one that is due first on top. */
+  /** The additions that may take effect, earliest return first. */
   readonly #ready: Heap<number>;
   readonly #isDone: Uint8Array;
-  /** Reads that wait for a count. */
+  /** The reads that are waiting for each count. */
   readonly #waiting = new Map<number, number[]>();
   #count = 0;
   readonly order: number[] = [];
@@ -52,7 +52,7 @@ class CounterRun {
     this.#isDone = new Uint8Array(operations.length);
   }
 
-  /** The operations that contradict each other, as far as known, or `undefined` when everything fits. */
+  /** Returns the known contradicting operations, or `undefined` if the history is linearizable. */
   run(): number[] | undefined {
     const indexes = [...this.#operations.keys()];
     const byCall = indexes.toSorted((a, b) => this.#callOf(a) - this.#callOf(b));
@@ -86,7 +86,7 @@ class CounterRun {
     this.#waiting.set(count, waiting);
   }
 
-  /** Sees to it that an operation has taken effect by its return; whether that is possible. */
+  /** Makes an operation take effect by its return. Returns false if that is impossible. */
   #finish(index: number): boolean {
     const isRead = this.#operations[index]?.input.op === 'read';
     while (this.#isDone[index] === 0) {
@@ -110,7 +110,7 @@ class CounterRun {
     return true;
   }
 
-  /** How many additions make what a read saw; not a whole number if none do. */
+  /** The number of additions that a read saw. It is fractional if no number fits. */
   #countOf(index: number): number {
     const count = (this.#operations[index]?.output ?? 0) / this.#amount;
     return count === 0 ? 0 : count;

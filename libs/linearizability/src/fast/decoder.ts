@@ -1,21 +1,20 @@
 import { AMBIGUOUS, NONE, type Chains } from './chains.ts';
 
-/** The meaning of one value: the write that made it, or the operations that contradict it. */
+/** The write that produced a value, or the operations that contradict it. */
 export type Decoded = { readonly write: number } | { readonly contradiction: readonly number[] };
 
-/** The longest value seen of those that begin with the same write, and all its writes. */
-interface Reign {
+/** The longest value seen that starts with a given put, and its writes. */
+interface KnownChain {
   text: string;
   readonly writes: number[];
 }
 
 /**
- * Reads strings as sequences of written values: one that was put, or nothing, and then values that were appended.
- * It answers only when there is exactly one way to read a string; otherwise the answer is AMBIGUOUS.
+ * Splits a string into the writes that produced it: a put, or nothing, followed by appends. The result is AMBIGUOUS
+ * if there is more than one way to split it.
  *
- * The values need not be of the same length, nor end in a mark. Where the values of the history are such that at each
- * place only one of them fits, a string is read from left to right without a second thought; only where several fit
- * are all ways counted.
+ * Values can have any length, and need no terminator. As long as only one value fits at each position, the string is
+ * read from left to right. If several fit, the decoder counts all possible splits.
  */
 export class Decoder {
   readonly #chains: Chains;
@@ -23,11 +22,11 @@ export class Decoder {
   readonly #appends = new Map<string, number>();
   #putLengths: number[] = [];
   #appendLengths: number[] = [];
-  /** True if no appended value begins another: then how a string is read does not depend on what follows. */
+  /** True if no appended value is a prefix of another, so a split doesn't depend on what follows. */
   #isPrefixFree = false;
   readonly #known = new Map<string, number>();
-  readonly #reigns = new Map<number, Reign>();
-  /** The writes of the value that is being read. */
+  readonly #longest = new Map<number, KnownChain>();
+  /** The writes of the value that is being parsed. */
   #writes: number[] = [];
 
   constructor(chains: Chains) {
@@ -43,7 +42,7 @@ export class Decoder {
     this.#appends.set(value, this.#appends.has(value) ? AMBIGUOUS : write);
   }
 
-  /** Ends the adding of writes. */
+  /** Call this after the last write has been added. */
   seal(): void {
     this.#putLengths = lengthsOf(this.#puts);
     this.#appendLengths = lengthsOf(this.#appends);
@@ -54,7 +53,7 @@ export class Decoder {
     );
   }
 
-  /** Reads a value and links the chain of writes that it shows. `reader` stands as the witness. */
+  /** Parses a value and links its writes into a chain, with `reader` as the witness. */
   decode(value: string, reader: number): Decoded {
     const known = this.#known.get(value);
     if (known !== undefined) return { write: known };
@@ -63,20 +62,20 @@ export class Decoder {
     const contradiction = this.#link(reader);
     if (contradiction !== undefined) return { contradiction };
     this.#known.set(value, write);
-    this.#extendReign(value);
+    this.#rememberLongest(value);
     return { write };
   }
 
-  /** Reads a value without taking it as something that has been seen. */
+  /** Parses a value without recording it as observed. */
   peek(value: string): number {
     return this.#known.get(value) ?? this.#parse(value);
   }
 
-  /** The last write of the value; `#writes` holds all of them. */
+  /** Returns the value's last write, and leaves all its writes in `#writes`. */
   #parse(value: string): number {
     const root = this.#match(value, 0, this.#puts, this.#putLengths);
     this.#writes = [];
-    // The empty string begins every value, so the initial state is considered only where no put fits.
+    // The empty string is a prefix of every value, so use the initial state only if no put fits.
     const first = this.#firstOf(value, root);
     if (first === AMBIGUOUS) return this.#parseAllWays(value);
     this.#writes.push(first.write);
@@ -105,15 +104,15 @@ export class Decoder {
     return couldAppend || write === AMBIGUOUS ? AMBIGUOUS : { write, length: putLength };
   }
 
-  /** Continues behind the longest value that is known to begin with the same write, if this one extends it. */
+  /** Skips the longest known value with the same first write, if this value extends it. */
   #skipKnown(value: string, root: number, place: number): number {
-    const reign = this.#isPrefixFree ? this.#reigns.get(root) : undefined;
-    if (reign === undefined || reign.text.length <= place || !value.startsWith(reign.text)) return place;
-    this.#writes = [...reign.writes];
-    return reign.text.length;
+    const chain = this.#isPrefixFree ? this.#longest.get(root) : undefined;
+    if (chain === undefined || chain.text.length <= place || !value.startsWith(chain.text)) return place;
+    this.#writes = [...chain.writes];
+    return chain.text.length;
   }
 
-  /** The length of the only written value, longer than nothing, that fits at a place; NONE or AMBIGUOUS. */
+  /** Returns the length of the only non-empty written value that fits at `place`, or NONE or AMBIGUOUS. */
   #match(value: string, place: number, written: Map<string, number>, lengths: readonly number[]): number {
     let found = NONE;
     for (const length of lengths) {
@@ -125,7 +124,7 @@ export class Decoder {
     return found;
   }
 
-  /** Counts the ways to read a value, from its end: there may be none, one, or more, which is all that is asked. */
+  /** Counts the splits of a value, working backward. It only matters whether there are none, one, or more. */
   #parseAllWays(value: string): number {
     const ways = new Array<number>(value.length + 1).fill(0);
     const step = new Array<number>(value.length + 1).fill(0);
@@ -157,10 +156,10 @@ export class Decoder {
   }
 
   #link(reader: number): readonly number[] | undefined {
-    const reign = this.#reigns.get(this.#writes[0] ?? NONE);
-    // Parts that a longer value has shown before need not be shown again.
+    const chain = this.#longest.get(this.#writes[0] ?? NONE);
+    // Skip the links that an earlier value has already established.
     let from = 1;
-    while (reign !== undefined && from < this.#writes.length && reign.writes[from] === this.#writes[from])
+    while (chain !== undefined && from < this.#writes.length && chain.writes[from] === this.#writes[from])
       from += 1;
     for (let place = from; place < this.#writes.length; place += 1) {
       const contradiction = this.#chains.link(
@@ -173,11 +172,11 @@ export class Decoder {
     return undefined;
   }
 
-  #extendReign(text: string): void {
+  #rememberLongest(text: string): void {
     const root = this.#writes[0] ?? NONE;
-    const reign = this.#reigns.get(root);
-    if (reign === undefined || reign.text.length < text.length)
-      this.#reigns.set(root, { text, writes: this.#writes });
+    const chain = this.#longest.get(root);
+    if (chain === undefined || chain.text.length < text.length)
+      this.#longest.set(root, { text, writes: this.#writes });
   }
 }
 

@@ -2,11 +2,11 @@ import type { Decision } from '../model.ts';
 import { NONE, type Chains } from './chains.ts';
 
 /**
- * Finds a moment for each operation that fits everywhere but into one state, such as a compare-and-set that failed.
+ * Finds a moment for each operation that fits every state but one, such as a failed compare-and-set.
  *
- * A violation without these operations is one with them. Given an explanation without them, all its operations take
- * effect as early as they can, or else as late; a floating operation is then placed before its forbidden state begins
- * or after it has ended. If that fails, another explanation might still do, and the question goes to the search.
+ * If the history is violated without these operations, it is violated with them. Otherwise, schedule the other
+ * operations as early as possible, or else as late as possible. Then place each floating operation before or after
+ * its forbidden state. If that fails, another order might still work, so the search has to decide.
  */
 export function placeFloating(chains: Chains, decision: Decision): Decision | undefined {
   if (!decision.linearizable || decision.order === undefined || chains.floating.size === 0) return decision;
@@ -47,17 +47,17 @@ function placeAt(chains: Chains, order: readonly number[], moments: readonly num
 interface Placed {
   readonly index: number;
   readonly moment: number;
-  /** True if it comes before the operations of the same moment, and not after them. */
+  /** True if it goes before the other operations at the same moment. */
   readonly isBefore: boolean;
 }
 
-/** The earliest moments at which operations can take effect in a given order. */
+/** The earliest moments at which the operations can take effect in this order. */
 function earliestMoments(chains: Chains, order: readonly number[]): number[] {
   let latest = Number.NEGATIVE_INFINITY;
   return order.map((index) => (latest = Math.max(latest, chains.call[index] ?? 0)));
 }
 
-/** The latest moments. */
+/** The latest moments at which they can take effect. */
 function latestMoments(chains: Chains, order: readonly number[]): number[] {
   let earliest = Number.POSITIVE_INFINITY;
   return order

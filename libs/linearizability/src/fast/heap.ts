@@ -1,4 +1,4 @@
-/** A binary heap: takes values in any order and gives them back smallest first. */
+/** A binary min-heap. */
 export class Heap<Value> {
   readonly #values: Value[] = [];
   readonly #isBefore: (a: Value, b: Value) => boolean;

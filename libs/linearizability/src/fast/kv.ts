@@ -9,9 +9,9 @@ import type { KvInput, KvOutput } from '../models/operations.ts';
 type KvOperation = Operation<KvInput, KvOutput>;
 
 /**
- * Decides one key of a store with put, append and compare-and-set, if every value that was read can be composed in
- * one way only of values that were written. Then each read names the write that began the reign it falls into, and
- * the appends since, in their order; and only whole reigns are left to be ordered.
+ * Decides one key of a store with put, append and compare-and-set. Every value read must be composable from the
+ * written values in only one way. Then each read identifies the last put and the appends since, and only whole chains
+ * remain to be ordered.
  */
 export function decideKv(operations: readonly KvOperation[]): Decision | undefined {
   const chains = new Chains(operations);
@@ -49,7 +49,7 @@ function addWrite(
       decoder.addPut(input.value, index);
       return;
     case 'append':
-      // Appending nothing changes nothing, whenever it happens.
+      // An empty append has no effect, so it fits anywhere.
       if (input.value === '') {
         if (ret !== undefined) chains.floating.set(index, NONE);
         return;
@@ -64,7 +64,7 @@ function addWrite(
   }
 }
 
-/** Takes in what a completed operation saw. */
+/** Records what a completed operation saw. */
 function addObservation(
   chains: Chains,
   decoder: Decoder,

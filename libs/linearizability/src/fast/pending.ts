@@ -3,9 +3,9 @@ import { AMBIGUOUS, NONE, type Chains } from './chains.ts';
 import type { Decoded } from './decoder.ts';
 
 /**
- * A pending compare-and-set that was observed has found its value, so it follows on the write of that value; which may
- * make that write, pending too, an observed one. `replaced` names the write that an operation follows on, and is
- * undefined for operations that follow on any.
+ * Links each observed pending compare-and-set to the write of the value that it replaced. If that write is pending
+ * too, it now counts as observed. `replaced` returns the write that an operation must follow, or undefined if any
+ * will do.
  */
 export function linkPending<Input>(
   chains: Chains,

@@ -5,7 +5,7 @@ import type { QueueInput, QueueOutput } from '../models/operations.ts';
 
 type QueueOperation = Operation<QueueInput, QueueOutput>;
 
-/** The two operations of one value. */
+/** The enqueue and the dequeue of one value. */
 interface Passage {
   readonly enqueue: number;
   readonly enqueueCall: number;
@@ -16,11 +16,14 @@ interface Passage {
 }
 
 /**
- * Decides a queue into which each value goes at most once, by the violations that alone can occur (Henzinger, Sezgin &
- * Vafeiadis 2013, "Aspect-oriented linearizability proofs", theorem 1): a value that comes out without going in, or
- * twice, or before it went in; two values that come out in the opposite order; an answer "empty" all through which
- * some value must have been in the queue. A pending dequeue might have taken any value, so it is taken as absent, and
- * a violation then found is left to the search.
+ * Decides a queue in which each value is enqueued at most once. Only these violations are possible (Henzinger, Sezgin
+ * & Vafeiadis 2013, "Aspect-oriented linearizability proofs", theorem 1):
+ *
+ * - A value is dequeued twice, before its enqueue, or without one.
+ * - Two values are dequeued in the wrong order.
+ * - A dequeue returns "empty" although the queue was never empty during it.
+ *
+ * A pending dequeue could have taken any value. It is ignored, and the search must then confirm any violation.
  */
 export function decideQueue(operations: readonly QueueOperation[]): Decision | undefined {
   const passages = new Map<Scalar, Passage>();
@@ -78,14 +81,14 @@ function violation(
     passage.dequeueCall = operation.call;
     passage.dequeueReturn = returnOf(operation);
   }
-  // A pending enqueue of a value that was never taken need not have happened.
+  // A pending enqueue may not have happened if its value was never dequeued.
   const present = [...passages.values()].filter(
     ({ dequeue, enqueueReturn }) => dequeue !== NONE || enqueueReturn < Number.POSITIVE_INFINITY,
   );
   return overtaking(present) ?? falseEmpty(present, empty, operations);
 }
 
-/** Two values of which the second went in after the first and came out before it. */
+/** Finds a value that was enqueued after another but dequeued before it. */
 function overtaking(present: readonly Passage[]): number[] | undefined {
   const byReturn = present.toSorted((a, b) => compare(a.enqueueReturn, b.enqueueReturn));
   let slowest: Passage | undefined;
@@ -104,7 +107,7 @@ function overtaking(present: readonly Passage[]): number[] | undefined {
   return undefined;
 }
 
-/** An answer "empty" given while, at each moment, some value was in the queue for certain. */
+/** Finds a dequeue that returned "empty" although some value was in the queue at every moment. */
 function falseEmpty(
   present: readonly Passage[],
   empty: readonly number[],

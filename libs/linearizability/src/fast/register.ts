@@ -6,7 +6,7 @@ import { linkPending } from './pending.ts';
 import { decideByZones } from './zones.ts';
 import type { RegisterInput, RegisterOutput } from '../models/operations.ts';
 
-/** Decides a register of which every value that was read, or replaced by cas, was written at most once. */
+/** Decides a register if every value that was read or replaced was written at most once. */
 export function decideRegister(
   operations: readonly Operation<RegisterInput, RegisterOutput>[],
 ): Decision | undefined {
@@ -40,7 +40,7 @@ export function decideRegister(
   return pending === 'ambiguous' ? undefined : (pending ?? placeFloating(chains, decideByZones(chains)));
 }
 
-/** The value that an operation may have written; a box, for null is a value too. */
+/** The value that an operation may have written. It is boxed because null is a valid value. */
 function writtenBy(
   input: RegisterInput,
   output: RegisterOutput | undefined,

@@ -2,16 +2,16 @@ import { returnOf, type Decision, type Operation } from '../model.ts';
 import { NONE } from './chains.ts';
 import type { SetInput } from '../models/operations.ts';
 
-/** A bound in time and the operation that sets it. */
+/** A time bound and the operation that sets it. */
 interface Bound {
   readonly moment: number;
   readonly of: number;
 }
 
 /**
- * Decides an element that is never removed. It comes in at one moment, by whichever addition is first: not before an
- * addition was called, nor after one has returned; not before a `contains` that missed it was called, nor after one
- * that found it has returned.
+ * Decides an element that is never removed. The first addition inserts it at a single moment. That moment must come
+ * after some addition's call and after the call of every `contains` that missed it. It must come before the return of
+ * every addition and of every `contains` that found it.
  */
 export function decideSet(operations: readonly Operation<SetInput, boolean>[]): Decision | undefined {
   let firstAdd: Bound = { moment: Number.POSITIVE_INFINITY, of: NONE };

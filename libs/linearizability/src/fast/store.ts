@@ -7,11 +7,11 @@ type StoreOperation = Operation<StoreInput, StoreOutput>;
 type StoreModel = Model<Versioned, StoreInput, StoreOutput>;
 
 /**
- * Decides a store's history by the general search, which it spares nearly all of its choices: responses name versions,
- * so it is known beforehand which operation made a version, or what was read at it. An operation of unknown outcome
- * cannot have made a version that another one says that it made, or that held something else.
+ * Decides a store's history with a heavily pruned search. Responses include versions, so we know in advance which
+ * operation created a version and what its value was. An operation with an unknown outcome can't have created a
+ * version that another operation claims, or that had a different value.
  *
- * Nothing is lost by that: a history in which such an operation came there would contradict the response that is known.
+ * The pruning is safe, because any such order would contradict a known response.
  */
 export function decideStore(
   store: StoreModel,
@@ -19,7 +19,7 @@ export function decideStore(
   steps = Infinity,
 ): Decision | undefined {
   const { made, held } = versionsOf(operations);
-  // Two writes made the same version: no order has both.
+  // Two writes claim the same version, which no order allows.
   if (made === undefined) return { linearizable: false, suspects: [] };
   const refined: StoreModel = {
     ...store,
@@ -30,7 +30,7 @@ export function decideStore(
       const value = held.get(next.version);
       return value === undefined || value === next.value ? next : undefined;
     },
-    // If the value of a version is known, the version alone is the state.
+    // If a version's value is known, the version alone identifies the state.
     key: ({ value, version }) => (held.has(version) ? `${version}` : `${version}:${value}`),
   };
   const result = search(refined, operations, new Budget({ steps }));
@@ -38,7 +38,9 @@ export function decideStore(
   return result.kind === 'violated' ? { linearizable: false, suspects: [] } : { linearizable: true };
 }
 
-/** Versions that an operation says that it made (none if two say so of one), and what others say that versions held. */
+/**
+ * Collects the versions that writes claim, and the values that reads saw. `made` is undefined if two claims collide.
+ */
 function versionsOf(operations: readonly StoreOperation[]): {
   made: ReadonlySet<number> | undefined;
   held: ReadonlyMap<number, string>;

@@ -16,16 +16,16 @@ import { decideStore } from './store.ts';
 
 type TransactionsOperation = Operation<TransactionsInput, TransactionsOutput>;
 /**
- * With more pending operations than that, what is known of versions is of little help to a search that tries all of
- * them everywhere; the general one forgets what is behind it, and can be given a limit.
+ * With more pending operations than this, known versions hardly prune the search. The general search is better then,
+ * since it discards old configurations and accepts a limit.
  */
 const MAX_PENDING = 12;
 
 type TransactionsModel = Model<Entries, TransactionsInput, TransactionsOutput>;
 
 /**
- * Decides a history of transactions by the general search, with what responses say of versions: as for a store of
- * single keys, see {@link decideStore}, and for the same reasons without any loss.
+ * Decides a history of transactions with a search that is pruned by known versions. See {@link decideStore} for why
+ * that is safe.
  */
 export function decideTransactions(
   model: TransactionsModel,
@@ -44,7 +44,7 @@ export function decideTransactions(
       if (next === undefined || next === state) return next;
       return known.admits(next, input, output) ? next : undefined;
     },
-    // If the value of a version is known, the version alone tells states apart.
+    // If a version's value is known, the version alone identifies the state.
     key: (state) => JSON.stringify(keys.map((key) => known.shorten(key, state))),
   };
   const result = search(refined, operations, new Budget({ steps }));
@@ -56,12 +56,12 @@ function isSingle(operation: TransactionsOperation): operation is Operation<Stor
   return operation.input.op !== 'transact';
 }
 
-/** The versions that completed operations tell of: who made them, and what was in them. */
+/** What completed operations reveal about each version: its writer and its value. */
 class KnownVersions {
-  /** Which operation says that it made a version. */
+  /** The operation that claims each version. */
   readonly #made = new Map<string, number>();
   readonly #held = new Map<string, string>();
-  /** Two operations that say that they made the same version, if there are such: no order has both. */
+  /** Two operations that claim the same version, if any. No order allows that. */
   rivals: readonly number[] = [];
 
   constructor(operations: readonly TransactionsOperation[]) {
@@ -72,7 +72,7 @@ class KnownVersions {
     }
   }
 
-  /** True if an operation may have led to a state. */
+  /** True if the operation can have produced this state. */
   admits(next: Entries, input: TransactionsInput, output: TransactionsOutput | undefined): boolean {
     const written = input.op === 'transact' ? input.writes.map(({ key }) => key) : [input.key];
     return written.every((key) => {
@@ -84,7 +84,7 @@ class KnownVersions {
     });
   }
 
-  /** The part of a key's entry that tells it from others of the same key. */
+  /** Returns just enough of a key's entry to identify it. */
   shorten(key: string, state: Entries): unknown {
     const entry = state.get(key);
     if (entry === undefined) return 0;
@@ -121,7 +121,7 @@ class KnownVersions {
   }
 }
 
-/** True if the response of a write says, directly or by what it read, which version of the key it made. */
+/** True if a write's response reveals which version of the key it created, directly or through a read. */
 function saysVersion(input: TransactionsInput, output: TransactionsOutput | undefined, key: string): boolean {
   if (output === undefined) return false;
   if (input.op !== 'transact') return true;

@@ -4,26 +4,26 @@ import type { VersionedInput, VersionedOutput } from '../models/operations.ts';
 
 type VersionedOperation = Operation<VersionedInput, VersionedOutput>;
 
-/** All that a history says about one version. */
+/** Everything that a history reveals about one version. */
 interface Level {
-  /** The put that made the version; NONE for version 0, or while it is not known. */
+  /** The put that created the version. NONE for version 0, or while it is unknown. */
   writer: number;
   /** The value that was read at this version. */
   value: string | undefined;
   readonly readers: number[];
-  /** Puts that were refused, though they named this version. */
+  /** Puts that expected this version but were rejected. */
   readonly refused: number[];
-  /** Pending puts that name this version. */
+  /** Pending puts that expect this version. */
   readonly pending: number[];
-  /** The earliest moment at which the version can be there, and the operation that keeps it from being earlier. */
+  /** The earliest moment at which the version can exist, and the operation that sets this bound. */
   begin: number;
   beginOf: number;
 }
 
 /**
- * Decides versioned puts and gets. Each response names the version that it saw, so the order is known: the put that
- * made version 1, its readers, the put that made version 2, and so on; it remains to compare it with time. Puts that
- * were refused saw *another* version than the one they named, so each comes before that version or after it.
+ * Decides versioned puts and gets. Each response includes a version, so the order is known: the put of version 1, its
+ * readers, the put of version 2, and so on. It only has to be checked against real time. A rejected put saw a
+ * *different* version than it expected, so it goes before or after that version.
  */
 export function decideVersioned(operations: readonly VersionedOperation[]): Decision | undefined {
   const levels = new Map<number, Level>([[0, { ...emptyLevel(), value: '' }]]);
@@ -33,13 +33,13 @@ export function decideVersioned(operations: readonly VersionedOperation[]): Deci
     if (found !== undefined) return found === 'ambiguous' ? undefined : found;
   }
   const highest = highestOf(levels);
-  // Without a writer for each version there is no explanation, and no need to look at each number.
+  // Each version needs a writer, so there can't be more versions than operations.
   if (highest > operations.length) return { linearizable: false, suspects: [] };
   const chain = chainOf(levels, highest, operations);
   if (chain === undefined) return { linearizable: false, suspects: [] };
   const suspects = timeForward(chain, operations) ?? placeRefused(chain, operations);
   if (suspects === undefined) return { linearizable: true, order: () => orderOf(chain, levels, operations) };
-  // A pending put may have made one more version, unseen, on account of which others were refused.
+  // A pending put may have created one more version that nobody read, which would explain the rejections.
   const top = chain[highest];
   const couldGrow = top !== undefined && top.pending.length > 0 && top.refused.length > 0;
   return couldGrow ? undefined : { linearizable: false, suspects };
@@ -63,7 +63,7 @@ function levelOf(levels: Map<number, Level>, version: number): Level {
   return level;
 }
 
-/** Takes in one operation. */
+/** Adds one operation to the levels. */
 function collect(
   levels: Map<number, Level>,
   index: number,
@@ -95,7 +95,7 @@ function collect(
   return undefined;
 }
 
-/** The highest version that is known to have been there. */
+/** The highest version that is known to have existed. */
 function highestOf(levels: ReadonlyMap<number, Level>): number {
   let highest = 0;
   for (const [version, level] of levels) {
@@ -104,7 +104,7 @@ function highestOf(levels: ReadonlyMap<number, Level>): number {
   return highest;
 }
 
-/** The levels from 0 to the highest, each with its writer, which may have to be a pending put. */
+/** Returns the levels from 0 to the highest, each with its writer. A pending put fills in for a missing writer. */
 function chainOf(
   levels: ReadonlyMap<number, Level>,
   highest: number,
@@ -129,7 +129,7 @@ function valueOf(operation: VersionedOperation | undefined): string | undefined 
   return operation?.input.op === 'put' ? operation.input.value : undefined;
 }
 
-/** A pending operation is bound by its call alone, so the one called first serves best. */
+/** Only its call constrains a pending operation, so the earliest one is the best choice. */
 function earliestOf(pending: readonly number[] = [], operations: readonly VersionedOperation[]): number {
   let earliest = NONE;
   for (const index of pending) {
@@ -147,7 +147,7 @@ function retOf(operations: readonly VersionedOperation[], index: number): number
   return operation === undefined ? Number.POSITIVE_INFINITY : returnOf(operation);
 }
 
-/** Finds how early each version can be there; operations that return before that contradict. */
+/** Computes how early each version can exist. An operation that returned before that is a contradiction. */
 function timeForward(
   chain: readonly Level[],
   operations: readonly VersionedOperation[],
@@ -169,16 +169,16 @@ function timeForward(
   return undefined;
 }
 
-/** An operation of a level that returned before the version can have been there. */
+/** Finds an operation of this level that returned before the version could exist. */
 function tooEarly(level: Level, operations: readonly VersionedOperation[]): number {
   if (level.writer !== NONE && retOf(operations, level.writer) < level.begin) return level.writer;
   return level.readers.find((reader) => retOf(operations, reader) < level.begin) ?? NONE;
 }
 
 /**
- * Finds a place for every refused put, from the last version down. After the version that it named, if the next one
- * can be there before the put returns. Otherwise before it, which delays the version until the put is called: and
- * that delays no later version, for the next one only comes after the put has returned.
+ * Places every rejected put, from the last version down. A put goes after the version that it expected, if the next
+ * version can exist before the put returns. Otherwise it goes before, which delays that version until the put's call.
+ * Later versions aren't delayed, because the next one starts only after the put has returned.
  */
 function placeRefused(
   chain: readonly Level[],
@@ -198,7 +198,7 @@ function placeRefused(
   return undefined;
 }
 
-/** All operations by the moments found; those of one moment in the order of their versions. */
+/** Sorts all operations by the moments found, and then by version. */
 function orderOf(
   chain: readonly Level[],
   levels: ReadonlyMap<number, Level>,

@@ -2,10 +2,10 @@ import type { Decision } from '../model.ts';
 import { NONE, type Chains } from './chains.ts';
 
 /**
- * The stretch of time that a chain occupies (Gibbons & Korach 1997, "Testing shared memories", §4.1, there for single
- * writes with their readers): from the earliest return to the latest call of its operations. If the return comes
- * first, the chain is in force from the one to the other: a forward zone. Otherwise it takes effect at one moment, or
- * longer, somewhere between the two: a backward zone.
+ * The time span of a chain, between the earliest return and the latest call of its operations (Gibbons & Korach 1997,
+ * "Testing shared memories", §4.1, for single writes and their readers). If the return comes first, it is a forward
+ * zone, and the chain is current throughout. Otherwise it is a backward zone, and the chain is current for at least
+ * one moment within it.
  */
 interface Zone {
   readonly root: number;
@@ -18,12 +18,12 @@ interface Zone {
 /**
  * Decides a history whose chains are known.
  *
- * The operations of a chain follow on each other with nothing of another chain between them, so an explanation is an
- * order of whole chains, each with its operations in the order of their states. Inside a chain that order must agree
- * with time. Between chains, C must come before D if some operation of C returns before one of D is called, that is,
- * if C's first return precedes D's last call. In a shortest cycle of such demands take the chain with the earliest
- * first return: it must precede each of the others, the one that precedes it included, so the cycle has length two.
- * There is an explanation, then, if no two chains must precede each other: if no two forward zones overlap and no
+ * Chains can't interleave, so a linearization is an order of whole chains. Within a chain, the order of the states
+ * must agree with real time. Between chains, C must precede D if C's first return comes before D's last call.
+ *
+ * Take a shortest cycle of these constraints, and the chain in it with the earliest first return. That chain must
+ * precede all the others, including its own predecessor, so the cycle has length two. The history is therefore
+ * linearizable unless two chains must precede each other. That happens only if two forward zones overlap, or a
  * backward zone lies inside a forward one.
  */
 export function decideByZones(chains: Chains): Decision {
@@ -39,7 +39,7 @@ export function decideByZones(chains: Chains): Decision {
       zones.push(walked.zone);
     }
   }
-  // Writes with a predecessor that no chain leads to follow on each other in a ring.
+  // Writes that have a predecessor but are in no chain form a cycle.
   if (linked !== 0) return { linearizable: false, suspects: [] };
   const conflict = findConflict(zones);
   if (conflict === undefined) return { linearizable: true, order: () => orderOf(chains, zones) };
@@ -60,7 +60,7 @@ type Walked =
   | { readonly zone: Zone; readonly length: number }
   | { readonly contradiction: readonly number[] };
 
-/** Follows a chain, checks that its order agrees with time, and measures its zone. */
+/** Walks a chain, checks its order against real time, and measures its zone. */
 function walk(chains: Chains, root: number): Walked {
   const { next, call, ret } = chains;
   let firstReturn = Number.POSITIVE_INFINITY;
@@ -86,12 +86,12 @@ function walk(chains: Chains, root: number): Walked {
   return { zone: { root, firstReturn, firstReturnOf, lastCall, lastCallOf }, length };
 }
 
-/** Two operations whose order in time is not that of their states, and what shows the latter. */
+/** Returns two operations whose real-time order contradicts their chain, plus the witnesses for the chain's order. */
 function clash(chains: Chains, earlier: number, later: number): number[] {
   return distinct(chains, [earlier, later, ...witnesses(chains, earlier), ...witnesses(chains, later)]);
 }
 
-/** The operations that show where in its chain an operation belongs. */
+/** The operations that prove an operation's position in its chain. */
 function witnesses(chains: Chains, index: number): number[] {
   const write = chains.isWrite[index] === 1 ? index : (chains.seen[index] ?? NONE);
   return [chains.shownBy[write] ?? NONE];
@@ -105,7 +105,7 @@ function isForward(zone: Zone): boolean {
   return zone.firstReturn < zone.lastCall;
 }
 
-/** Two chains each of which would have to precede the other. */
+/** Finds two chains that must each precede the other. */
 function findConflict(zones: readonly Zone[]): readonly [Zone, Zone] | undefined {
   const forward = zones.filter(isForward).toSorted((a, b) => a.firstReturn - b.firstReturn);
   let previous: Zone | undefined;
@@ -121,7 +121,7 @@ function findConflict(zones: readonly Zone[]): readonly [Zone, Zone] | undefined
   return undefined;
 }
 
-/** Of forward zones, which do not overlap and are sorted, the last that begins before a moment. */
+/** Finds the last zone that starts before `moment`. The zones must be sorted and disjoint. */
 function lastBefore(forward: readonly Zone[], moment: number): Zone | undefined {
   let low = 0;
   let high = forward.length;
@@ -133,7 +133,7 @@ function lastBefore(forward: readonly Zone[], moment: number): Zone | undefined 
   return forward[low - 1];
 }
 
-/** The operations of all chains, in an order that explains the history. */
+/** Returns the operations of all chains in linearization order. */
 function orderOf(chains: Chains, zones: readonly Zone[]): number[] {
   const readers = Array.from({ length: chains.size + 1 }, (): number[] => []);
   for (let index = 0; index < chains.size; index += 1) {
@@ -154,7 +154,7 @@ function orderOf(chains: Chains, zones: readonly Zone[]): number[] {
   return order;
 }
 
-/** A comparison that infinities of the same sign pass as equal. */
+/** Subtracts, but treats equal infinities as equal. */
 function difference(a: number, b: number): number {
   return a === b ? 0 : a - b;
 }

@@ -34,5 +34,5 @@ function decode({ key, op, arg, out, returned }: RecordedOperation): Decoded<Cou
   }
 }
 
-/** {@link counter} in files. */
+/** The file format for {@link counter}. */
 export const counterFormat: Format<number, CounterInput, number> = { model: counter, decode };

@@ -1,6 +1,6 @@
 import type { Model } from '../model.ts';
 
-/** An operation as a line of a recorded history has it, apart from its client and its times. */
+/** An operation from a history file, without its client and times. */
 export interface RecordedOperation {
   readonly key: string;
   readonly op: string;
@@ -11,24 +11,24 @@ export interface RecordedOperation {
   readonly returned: boolean;
 }
 
-/** An operation as a model takes it, or a sentence that says why the model cannot. */
+/** An operation in the model's terms, or the reason why it is invalid. */
 export type Decoded<Input, Output> = { readonly input: Input; readonly output: Output | undefined } | string;
 
-/** A model together with the way in which its operations are written in a file. */
+/** A model and the file format of its operations. */
 export interface Format<State, Input, Output> {
   readonly model: Model<State, Input, Output>;
   readonly decode: (record: RecordedOperation) => Decoded<Input, Output>;
 }
 
-/** A value that JSON has and that is neither an object nor an array. */
+/** A JSON value other than an object or array. */
 export type Scalar = string | number | boolean | null;
 
-/** True if a value of a file is a scalar. */
+/** True if a parsed value is a scalar. */
 export function isScalar(value: unknown): value is Scalar {
   return value === null || ['string', 'number', 'boolean'].includes(typeof value);
 }
 
-/** The complaint about an operation that the model does not have. */
+/** The error message for an operation that the model doesn't have. */
 export function unknownOperation(op: string, known: readonly string[]): string {
   return `unknown operation ${JSON.stringify(op)}: expected ${known.join(', ')}`;
 }
@@ -43,7 +43,7 @@ export function hasShape<Name extends string>(
   return own.length === names.length && names.every((name) => own.includes(name));
 }
 
-/** A value as messages show it: JSON, cut when it is long. */
+/** Formats a value as JSON for messages, truncating long ones. */
 export function show(value: unknown): string {
   const text = JSON.stringify(value) ?? 'nothing';
   return text.length <= 60 ? text : `${text.slice(0, 40)}…${text.slice(-16)}`;

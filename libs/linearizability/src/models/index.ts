@@ -7,7 +7,7 @@ import { casRegisterFormat, registerFormat } from './register.ts';
 import { setFormat } from './set.ts';
 import { versionedKvFormat } from './versioned.ts';
 
-/** Every model that comes with the library, under the name that the command line knows it by. */
+/** The built-in models, by their command-line names. */
 export const formats = {
   kv: kvFormat,
   'versioned-kv': versionedKvFormat,
@@ -20,15 +20,15 @@ export const formats = {
   set: setFormat,
 } as const;
 
-/** A format whose types do not matter to the code at hand. Its model takes what its `decode` has returned. */
+/** A format with unknown types. Its model accepts whatever its `decode` returns. */
 export type SomeFormat = Format<unknown, unknown, unknown>;
 
 /** The names of all models. */
 export const modelNames: readonly string[] = Object.keys(formats);
 
-/** The format of that name, if there is one. */
+/** Looks up a format by name. */
 export function formatNamed(name: string): SomeFormat | undefined {
-  // Sound because values only ever go from a format's own `decode` to its own model.
+  // This is safe because values only pass from a format's `decode` to its own model.
   return Object.hasOwn(formats, name)
     ? (formats[name as keyof typeof formats] as unknown as SomeFormat)
     : undefined;

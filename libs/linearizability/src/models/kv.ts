@@ -25,9 +25,8 @@ function step(state: string, input: KvInput, output: KvOutput | undefined): stri
 }
 
 /**
- * No operation can tell values apart of which none is the beginning of a value that one of them has read or compared:
- * whatever is appended to them, they remain unread until a put replaces them. So the orders of appends that led there
- * are all the same, where each would else be a state of its own.
+ * Merges all values that aren't a prefix of any value that was read or compared. Such a value stays unobserved until
+ * a put replaces it, whatever is appended. Without this, each order of appends would be a separate state.
  */
 function representative(operations: readonly Operation<KvInput, KvOutput>[]): (value: string) => string {
   const read = new Set<string>();
@@ -40,7 +39,9 @@ function representative(operations: readonly Operation<KvInput, KvOutput>[]): (v
   return (value) => (isBeginningOfOne(sorted, value) ? value : (unread ??= value));
 }
 
-/** True if one of the texts, which are in order, begins with this one: then so does the first that is not before it. */
+/**
+ * True if one of the sorted texts starts with `text`. It is enough to check the first one that isn't less than it.
+ */
 function isBeginningOfOne(sorted: readonly string[], text: string): boolean {
   let [from, to] = [0, sorted.length];
   while (from < to) {
@@ -100,5 +101,5 @@ function decode({ key, op, arg, out, returned }: RecordedOperation): Decoded<KvI
   }
 }
 
-/** {@link kv} in files. */
+/** The file format for {@link kv}. */
 export const kvFormat: Format<string, KvInput, KvOutput> = { model: kv, decode };

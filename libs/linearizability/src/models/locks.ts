@@ -14,7 +14,7 @@ function stepMutex(isHeld: boolean, { op }: MutexInput, output: boolean | undefi
   }
 }
 
-/** Mutexes: `lock` waits, `trylock` says whether it got the lock, `unlock` of a free mutex is a violation. */
+/** Mutexes. `lock` waits, `trylock` returns whether it got the lock, and unlocking a free mutex is a violation. */
 export const mutex: TextModel<boolean, MutexInput, boolean> = {
   name: 'mutex',
   initial: false,
@@ -26,7 +26,7 @@ export const mutex: TextModel<boolean, MutexInput, boolean> = {
     `${op}(${key})${op === 'trylock' && output !== undefined ? ` = ${output}` : ''}`,
 };
 
-/** {@link mutex} in files. */
+/** The file format for {@link mutex}. */
 export const mutexFormat: Format<boolean, MutexInput, boolean> = {
   model: mutex,
   decode({ key, op, out, returned }): Decoded<MutexInput, boolean> {
@@ -53,15 +53,15 @@ function stepLease(state: Lease, input: LeaseInput, output: LeaseOutput | undefi
   const isHolder = isHeld && input.token === token;
   if (output === true && !isHolder) return undefined;
   if (!isHolder) return state;
-  // The holder is refused only when its lease has run out; of an unknown outcome, the better one is assumed.
+  // The holder is rejected only if its lease has expired. An unknown outcome counts as a success.
   const isLost = output === false || input.op === 'release';
   return isLost ? { token, isHeld: false } : state;
 }
 
 /**
- * Lease locks with fencing tokens. A lease may run out at any moment, for the model knows no clock, so an `acquire`
- * may succeed while another client believes that it holds the lease; but it gets the next token, the client that lost
- * the lease can't renew or release it from then on, and an `acquire` is refused only while there is a holder.
+ * Leases with fencing tokens. The model has no clock, so a lease may expire at any time. An `acquire` may therefore
+ * succeed while another client thinks that it holds the lease, but it must get the next token. The old holder can
+ * then no longer renew or release. An `acquire` may be refused only while there is a holder.
  */
 export const lease: TextModel<Lease, LeaseInput, LeaseOutput> = {
   name: 'lease',
@@ -98,5 +98,5 @@ function decodeLease({ key, op, arg, out, returned }: RecordedOperation): Decode
   }
 }
 
-/** {@link lease} in files. */
+/** The file format for {@link lease}. */
 export const leaseFormat: Format<Lease, LeaseInput, LeaseOutput> = { model: lease, decode: decodeLease };

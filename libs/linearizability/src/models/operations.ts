@@ -5,13 +5,13 @@ export type CounterInput =
   | { readonly op: 'add'; readonly key: string; readonly by: number }
   | { readonly op: 'read'; readonly key: string };
 
-/** An operation on one of several registers, told apart by their keys. A register holds null at first. */
+/** An operation on the register with the given key. A register starts as null. */
 export type RegisterInput =
   | { readonly op: 'read'; readonly key: string }
   | { readonly op: 'write'; readonly key: string; readonly value: Scalar }
   | { readonly op: 'cas'; readonly key: string; readonly from: Scalar; readonly to: Scalar };
 
-/** The value that a read saw, in a box, for null is a value too; or true if a cas has replaced the value. */
+/** The value that a read returned, boxed because null is a valid value; or whether a cas succeeded. */
 export type RegisterOutput = { readonly value: Scalar } | boolean;
 
 /** An operation on one element of a set. */
@@ -26,7 +26,7 @@ export type QueueInput =
   | { readonly op: 'enqueue'; readonly key: string; readonly value: Scalar }
   | { readonly op: 'dequeue'; readonly key: string };
 
-/** The value that a dequeue took; `empty` when there was nothing to take. */
+/** The value that a dequeue returned, or `empty`. */
 export type QueueOutput = { readonly value: Scalar } | 'empty';
 
 /** An operation on one key of a store of strings; a key that was never written holds "". */
@@ -35,7 +35,7 @@ export type KvInput =
   | { readonly op: 'put' | 'append'; readonly key: string; readonly value: string }
   | { readonly op: 'cas'; readonly key: string; readonly from: string; readonly to: string };
 
-/** The value that a get read; true if a cas has replaced the value; nothing for the others. */
+/** The value that a get returned, or whether a cas succeeded. Other operations have no output. */
 export type KvOutput = string | boolean;
 
 /** A value and how many times it has been written. */
@@ -45,39 +45,34 @@ export interface Versioned {
 }
 
 /**
- * An operation on one key of a store in which each write names the version that it replaces. A key that was never
- * written holds "" at version 0.
+ * An operation on a store in which each write names the version that it replaces. A new key holds "" at version 0.
  */
 export type VersionedInput =
   | { readonly op: 'get'; readonly key: string }
   | { readonly op: 'put'; readonly key: string; readonly value: string; readonly version: number };
 
-/** The value that a get read; true if a put found its version and replaced the value. */
+/** The entry that a get returned, or whether a put succeeded. */
 export type VersionedOutput = Versioned | boolean;
 
 /**
- * An operation on one key of a store that counts the writes of each key, whether they have a condition or not. A key
- * that was never written holds "" at version 0.
+ * An operation on a store that counts all writes to each key, conditional or not. A new key holds "" at version 0.
  */
 export type StoreInput =
   | { readonly op: 'get'; readonly key: string }
   | { readonly op: 'put' | 'append'; readonly key: string; readonly value: string }
   | { readonly op: 'put-if'; readonly key: string; readonly value: string; readonly version: number };
 
-/**
- * The value that a get read; the version that a write made; false for a put-if that found another version than it
- * named.
- */
+/** The entry that a get returned, the version that a write created, or false if a put-if found another version. */
 export type StoreOutput = Versioned | number | false;
 
-/** A write of a transaction; with a `version` the transaction has the condition that its key is at that version. */
+/** A write in a transaction. With `version`, the transaction commits only if the key has that version. */
 export interface ConditionalWrite {
   readonly key: string;
   readonly value: string;
   readonly version?: number;
 }
 
-/** Reads and writes of several keys that happen as one operation. */
+/** Reads and writes of several keys that take effect atomically. */
 export interface Transact {
   readonly op: 'transact';
   readonly reads: readonly string[];
@@ -87,10 +82,7 @@ export interface Transact {
 /** An operation on a store of versioned values: on one key, as in {@link store}, or on several at once. */
 export type TransactionsInput = StoreInput | Transact;
 
-/**
- * The values that a transaction read, in the order of its `reads`, and whether all its conditions held, so that it
- * wrote.
- */
+/** The entries that a transaction read, in the order of its `reads`, and whether it committed. */
 export interface Transacted {
   readonly hasCommitted: boolean;
   readonly entries: readonly Versioned[];
@@ -102,22 +94,22 @@ export type TransactionsOutput = StoreOutput | Transacted;
 /** The entries of all keys that were ever written. */
 export type Entries = ReadonlyMap<string, Versioned>;
 
-/** The keys that an operation reads or writes, each once. */
+/** The distinct keys that an operation reads or writes. */
 export function keysOf(input: TransactionsInput): readonly string[] {
   if (input.op !== 'transact') return [input.key];
   return [...new Set([...input.reads, ...input.writes.map(({ key }) => key)])];
 }
 
-/** An operation on a mutex. It has no owner: what it promises is that between two locks lies an unlock. */
+/** An operation on a mutex. The mutex has no owner; it only requires an unlock between any two locks. */
 export interface MutexInput {
   readonly op: 'lock' | 'trylock' | 'unlock';
   readonly key: string;
 }
 
-/** An operation on a lease: a lock that may be lost without notice, and numbers its holders with growing tokens. */
+/** An operation on a lease: a lock that can expire without notice, and gives each holder a higher token. */
 export type LeaseInput =
   | { readonly op: 'acquire'; readonly key: string }
   | { readonly op: 'renew' | 'release'; readonly key: string; readonly token: number };
 
-/** The token that an acquire was given, null if it was refused; whether a renew or release was accepted. */
+/** The token that an acquire returned (null if refused), or whether a renew or release succeeded. */
 export type LeaseOutput = { readonly token: number | null } | boolean;

@@ -23,7 +23,7 @@ function step(
   return state.length > 0 && state[0] === output.value ? state.slice(1) : undefined;
 }
 
-/** First-in-first-out queues. `dequeue` never waits: an empty queue is an answer. */
+/** FIFO queues. `dequeue` never waits; it reports an empty queue instead. */
 export const queue: TextModel<readonly Scalar[], QueueInput, QueueOutput> = {
   name: 'queue',
   initial: [],
@@ -56,5 +56,5 @@ function decode({ key, op, arg, out, returned }: RecordedOperation): Decoded<Que
   }
 }
 
-/** {@link queue} in files. */
+/** The file format for {@link queue}. */
 export const queueFormat: Format<readonly Scalar[], QueueInput, QueueOutput> = { model: queue, decode };

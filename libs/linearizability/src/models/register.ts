@@ -84,10 +84,10 @@ function decodeWithCas(record: RecordedOperation): Decoded<RegisterInput, Regist
   return { input: { op, key, from: arg.from, to: arg.to }, output: returned ? out === true : undefined };
 }
 
-/** {@link register} in files. */
+/** The file format for {@link register}. */
 export const registerFormat: Format<Scalar, RegisterInput, RegisterOutput> = { model: register, decode };
 
-/** {@link casRegister} in files. */
+/** The file format for {@link casRegister}. */
 export const casRegisterFormat: Format<Scalar, RegisterInput, RegisterOutput> = {
   model: casRegister,
   decode: decodeWithCas,

@@ -15,7 +15,7 @@ function step(isIn: boolean, { op }: SetInput, output: boolean | undefined): boo
   return output === undefined || output === isIn ? isIn : undefined;
 }
 
-/** Sets, judged element by element: elements come and go independently of each other. */
+/** Sets. Elements are independent, so each is checked separately. */
 export const set: TextModel<boolean, SetInput, boolean> = {
   name: 'set',
   initial: false,
@@ -41,5 +41,5 @@ function decode({ key, op, arg, out, returned }: RecordedOperation): Decoded<Set
   };
 }
 
-/** {@link set} in files. */
+/** The file format for {@link set}. */
 export const setFormat: Format<boolean, SetInput, boolean> = { model: set, decode };

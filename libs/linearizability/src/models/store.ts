@@ -36,7 +36,7 @@ function describe(input: StoreInput, output: StoreOutput | undefined): string | 
     : say('made a version', { operation, version: JSON.stringify(output) });
 }
 
-/** A read of a key and its version. */
+/** Formats a get with its value and version. */
 export function describeGet(key: string, output: StoreOutput | undefined): string | Sentence {
   const operation = `get(${key})`;
   if (typeof output !== 'object') return operation;

@@ -88,9 +88,9 @@ function describe(input: TransactionsInput, output: TransactionsOutput | undefin
 }
 
 /**
- * A store of versioned values with operations on one key and transactions on several. That a history is linearizable
- * with respect to this one object is what strict serializability means (Herlihy & Wing 1990, §3.3). Keys that no chain
- * of transactions connects are judged apart.
+ * A versioned store with single-key operations and multi-key transactions. Linearizability for this one object is
+ * strict serializability (Herlihy & Wing 1990, §3.3). Keys that no chain of transactions connects are checked
+ * separately.
  */
 export const transactions: Model<Entries, TransactionsInput, TransactionsOutput> = {
   name: 'transactions',

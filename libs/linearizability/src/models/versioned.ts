@@ -78,7 +78,7 @@ function isVersioned(value: unknown): value is Versioned {
   );
 }
 
-/** {@link versionedKv} in files. */
+/** The file format for {@link versionedKv}. */
 export const versionedKvFormat: Format<Versioned, VersionedInput, VersionedOutput> = {
   model: versionedKv,
   decode,

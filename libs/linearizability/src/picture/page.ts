@@ -1,19 +1,19 @@
 import type { Verdict } from '../check.ts';
 import type { Operation } from '../model.ts';
 
-/** An operation as it is drawn. */
+/** One operation in the picture. */
 export interface Bar {
   readonly operation: Operation<unknown, unknown>;
   readonly text: string;
-  /** The place of its key among all keys. */
+  /** The index of its key. */
   readonly key: number;
-  /** It is part of the contradiction. */
+  /** True if it is part of the contradiction. */
   readonly isCore: boolean;
-  /** When it may have taken effect, and its place in the order of its key. */
+  /** A possible linearization point, and its position in the key's order. */
   readonly effect: { readonly at: number; readonly place: number } | undefined;
 }
 
-/** All that the page shows. */
+/** The data for the page. */
 export interface Picture {
   readonly title: string;
   readonly model: string;
@@ -23,13 +23,13 @@ export interface Picture {
   readonly keys: readonly string[];
   /** In the order of their calls. */
   readonly bars: readonly Bar[];
-  /** The time of the return that cannot be explained. */
+  /** The time of the return that breaks the history. */
   readonly brokenAt: number | undefined;
 }
 
 /**
- * The whole page. The browser lays it out and scrolls it: zooming changes the width of the plot, whose bars are placed
- * in percent. The script puts those bars there that are in view.
+ * Renders the page. Bars are positioned in percent, so zooming only changes the plot's width. The script draws only
+ * the bars that are in view.
  */
 export function pageFor(picture: Picture): string {
   const { title, model, verdict, sentence, note, keys, bars } = picture;
@@ -72,7 +72,7 @@ ${lanes.map(({ name }) => `<div class="lane"><b>${escape(name)}</b><span></span>
 `;
 }
 
-/** The times of all bars as places on the plot, in percent. */
+/** Maps times to positions on the plot, in percent. */
 class Axis {
   readonly first: number;
   readonly span: number;
@@ -81,7 +81,7 @@ class Axis {
     const times = bars.flatMap(({ operation: { call, ret } }) => [call, ret ?? call]);
     this.first = times.reduce((least, time) => Math.min(least, time), times[0] ?? 0);
     const last = times.reduce((most, time) => Math.max(most, time), this.first);
-    // Operations that have never returned are open at the end, and have to be seen there.
+    // Leave room at the end to show operations that never returned.
     this.span = (last - this.first || 1) * 1.02;
   }
 
@@ -90,7 +90,7 @@ class Axis {
   }
 }
 
-/** A lane for each client, and more for one whose operations overlap. */
+/** Gives each client a lane, plus extra lanes if its operations overlap. */
 function lanesOf(bars: readonly Bar[]): { readonly name: string; readonly bars: readonly Bar[] }[] {
   const clients = new Map<string, { until: number; readonly bars: Bar[] }[]>();
   for (const bar of bars) {
@@ -99,7 +99,7 @@ function lanesOf(bars: readonly Bar[]): { readonly name: string; readonly bars: 
     clients.set(String(client), lanes);
     let lane = lanes.find(({ until }) => until <= call);
     if (lane === undefined) lanes.push((lane = { until: call, bars: [] }));
-    // A client goes on after an operation whose outcome it never learnt, and so does its lane.
+    // A client continues after an operation that never returned, so its lane does too.
     lane.until = ret ?? call;
     lane.bars.push(bar);
   }
@@ -110,7 +110,7 @@ function lanesOf(bars: readonly Bar[]): { readonly name: string; readonly bars: 
     );
 }
 
-/** A bar for the script: its ends and its linearization point in percent, and what is said of it, as HTML. */
+/** A bar's data for the script: its ends and linearization point in percent, and its labels as HTML. */
 type DrawnBar = readonly [
   left: number,
   right: number,
@@ -135,7 +135,7 @@ function drawBar({ operation: { client, call, ret }, text, key, isCore, effect }
   return [axis.place(call), right, key, kind, at, escape(about.join('\n'))];
 }
 
-/** The time from the first call of the contradiction to the return that cannot be explained. */
+/** Highlights the time from the contradiction's first call to the return that breaks the history. */
 function drawWindow({ bars, brokenAt }: Picture, axis: Axis): string {
   const core = bars.filter(({ isCore }) => isCore);
   const [first] = core;
@@ -149,7 +149,7 @@ function escape(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');
 }
 
-/** Colours are light or dark as the reader's system has it, or as the reader chose. */
+/** Colors follow the system's light or dark mode, unless the reader picks one. */
 const STYLE = `
 :root { color-scheme: light dark; --bg: light-dark(#fff, #14171d); --fg: light-dark(#1c2330, #e6e9ef);
   --dim: light-dark(#667085, #98a2b3); --line: light-dark(#e4e7ec, #2b313b); --band: light-dark(#1c23300a, #e6e9ef0a);
@@ -201,7 +201,7 @@ const [view, plot, key] = ['view', 'plot', 'key'].map(id => document.getElementB
 const lanes = JSON.parse(document.getElementById('bars').textContent);
 const [times, ...rows] = plot.querySelectorAll('span');
 const first = Number(plot.dataset.first), span = Number(plot.dataset.span);
-// No browser lays out anything wider.
+// Browsers limit the width of an element.
 const WIDEST = 3e7;
 const room = () => view.clientWidth - 64;
 
@@ -215,7 +215,7 @@ function draw() {
     for (const [left, right, own, kind, at, title] of lanes[n]) {
       if (right < from || left > to) continue;
       const isOther = key.value !== '' && key.value !== String(own), width = (right - left) * percent;
-      // Bars that are too narrow to be told apart are drawn as one.
+      // Merge bars that are too narrow to distinguish.
       if (width < 3 && kind === '' && (isOther || key.value === '')) {
         if (merged && (left - merged[1]) * percent < 2) { merged[1] = right; continue; }
         endMerged();
@@ -239,7 +239,7 @@ function draw() {
     times.innerHTML += '<u style="left:' + (t - first) / span * 100 + '%">' + t.toFixed(digits) + '</u>';
 }
 
-// The place of the plot, a part of its width, comes so many pixels from the left.
+// Scrolls so that place, a fraction of the width, ends up this many pixels from the left.
 function zoom(width, place, pixels) {
   plot.style.width = Math.min(WIDEST, Math.max(room(), width)) + 'px';
   view.scrollLeft = place * plot.clientWidth - pixels;

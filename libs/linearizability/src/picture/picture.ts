@@ -10,10 +10,10 @@ import { pageFor, type Bar } from './page.ts';
 export interface PictureOptions {
   /** The heading, such as the name of the file. */
   readonly title?: string;
-  /** The results of {@link check} and {@link explain}, if there are any: they are not computed again. */
+  /** The results of {@link check} and {@link explain}, to avoid computing them again. */
   readonly verdict?: Verdict;
   readonly explanation?: Explanation | undefined;
-  /** The most operations that are drawn; of a longer history those nearest to the violation, or the first ones. */
+  /** The maximum number of operations to draw. Those near the violation are preferred, or else the first ones. */
   readonly maxOperations?: number;
 }
 
@@ -21,8 +21,8 @@ const MAX_OPERATIONS = 20_000;
 const STEPS_FOR_ORDER = 500_000;
 
 /**
- * Draws a history as one HTML file without dependencies: clients as lanes, operations as intervals on a time axis, a
- * possible linearization point for each, and, if there is a violation, the operations that contradict each other.
+ * Draws a history as a self-contained HTML file. Clients are lanes, and operations are intervals with a possible
+ * linearization point. The operations in a violation are highlighted.
  */
 export function renderPicture<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -88,7 +88,7 @@ function noteFor(total: number, drawn: number, explanation: Explanation | undefi
   return parts.join(' ');
 }
 
-/** A possible linearization point for each operation of one key, up to where the history is no longer linearizable. */
+/** Finds a linearization point for each operation of one key, up to where the history breaks. */
 function effectsOf<State, Input, Output>(
   model: Model<State, Input, Output>,
   { operations }: Partition<Input, Output>,

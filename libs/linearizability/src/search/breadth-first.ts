@@ -4,16 +4,16 @@ import type { Problem, SearchResult } from './problem.ts';
 import { States } from './states.ts';
 
 /**
- * Follows all explanations at once, from return to return: Lowe's just-in-time linearization (2017, §5). Before each
- * return it extends every configuration by the open operations until the returning one is linearized, and then
- * forgets everything from before. Where nothing is open, a cut, all that is left is the set of possible states. Its
- * memory is the widest such frontier, however long the history; what it does not keep is the order.
+ * Follows all linearizations at once, from one return to the next: Lowe's just-in-time linearization (2017, §5). At
+ * each return, it extends every configuration with open operations until the returning one is linearized. Then it
+ * discards the older configurations. Memory depends on the widest frontier, not on the length of the history. It
+ * doesn't record the order.
  */
 export function searchBreadthFirst(problem: Problem, budget: Budget): SearchResult {
   return new BreadthFirst(problem, budget).run();
 }
 
-/** Free appends make a value longer without end: beyond so many states the question is given up. */
+/** Free appends can grow a value forever, so give up after this many states. */
 const MAX_STATES_WITH_FREE = 1000;
 
 class BreadthFirst {
@@ -23,7 +23,7 @@ class BreadthFirst {
   readonly #changed: Int32Array;
   #current: Frontier;
   #next: Frontier;
-  /** Operations called by now: completed ones that have not returned, and pending ones. */
+  /** The completed operations that are open now, and the number of pending ones that have been called. */
   #open: number[] = [];
   #pendingOpen = 0;
   #nextCall = 0;
@@ -65,7 +65,7 @@ class BreadthFirst {
       this.#pendingOpen += 1;
   }
 
-  /** From the configurations before a return to those after it. The current frontier grows while it is walked. */
+  /** Computes the configurations after a return. The current frontier grows during the loop. */
   #pass(returning: number): LimitReached | undefined {
     for (let entry = 0; entry < this.#current.count; entry += 1) {
       if (this.#current.isCovered(entry)) continue;
@@ -83,7 +83,7 @@ class BreadthFirst {
     return undefined;
   }
 
-  /** Linearizes at once every open observer that the state allows; whether there was any. */
+  /** Linearizes every open observer that the state allows. Returns true if there was one. */
   #observe(returning: number): boolean {
     const { observes, step } = this.#problem;
     const state = this.#record[0] ?? 0;
@@ -103,7 +103,7 @@ class BreadthFirst {
     return true;
   }
 
-  /** Every configuration that is one more operation away. */
+  /** Adds every configuration that is one operation away. */
   #extend(returning: number): LimitReached | undefined {
     const { pending, observes, rank, ret } = this.#problem;
     const place = rank[returning] ?? 0;
@@ -137,7 +137,7 @@ class BreadthFirst {
     return undefined;
   }
 
-  /** True if another operation would do in this one's place, and is better used first. */
+  /** True if an equivalent operation should be used before this one. */
   #hasTwin(index: number, place: number, until: number): boolean {
     const { twin, rank, call } = this.#problem;
     let other = twin[index] ?? -1;

@@ -1,13 +1,13 @@
 const INITIAL_CAPACITY = 1024;
 
 /**
- * A set of small records of integers, all of the same width, in one typed array with an open-addressing index. It
- * compares whole records, so no collision of hashes can change a verdict.
+ * A hash set of fixed-width integer records, stored in one typed array with open addressing. It compares whole
+ * records, so a hash collision can't change a verdict.
  */
 export class Configurations {
   readonly #width: number;
   #records: Int32Array;
-  /** Record numbers plus one; 0 is an empty place. */
+  /** Record numbers plus one. 0 marks an empty slot. */
   #index: Int32Array;
   #count = 0;
 
@@ -26,14 +26,14 @@ export class Configurations {
     return this.#records[record * this.#width + column] ?? 0;
   }
 
-  /** Copies a record into the beginning of `target`. */
+  /** Copies a record to the start of `target`. */
   read(record: number, target: Int32Array): void {
     const start = record * this.#width;
     for (let column = 0; column < this.#width; column += 1)
       target[column] = this.#records[start + column] ?? 0;
   }
 
-  /** Adds a record; returns its number, or the bitwise complement of the number of the same record from before. */
+  /** Adds a record and returns its number. For a duplicate, returns the bitwise complement of the existing number. */
   add(record: Int32Array): number {
     if (this.#count * 2 >= this.#index.length) this.#grow();
     const place = this.#find(record, 0);
@@ -47,14 +47,14 @@ export class Configurations {
 
   clear(): void {
     this.#count = 0;
-    // One wide set in the middle of a history must not make each later, small one expensive to empty.
+    // Shrink again, so that one wide frontier doesn't make every later `clear` slow.
     if (this.#index.length > INITIAL_CAPACITY * 16) this.#index = new Int32Array(INITIAL_CAPACITY * 2);
     else this.#index.fill(0);
     if (this.#records.length > INITIAL_CAPACITY * 16 * this.#width)
       this.#records = new Int32Array(INITIAL_CAPACITY * this.#width);
   }
 
-  /** The place of an equal record in the index, or the empty place where it belongs. */
+  /** Returns the index slot of an equal record, or the empty slot where it belongs. */
   #find(records: Int32Array, start: number): number {
     const mask = this.#index.length - 1;
     let hash = 0x811c9dc5;

@@ -4,20 +4,20 @@ import { OpenList } from './open-list.ts';
 import type { Problem, SearchResult } from './problem.ts';
 import { States } from './states.ts';
 
-/** The search gave up because it would have to remember too much; another one should be tried. */
+/** The search needed too much memory. Try the breadth-first search instead. */
 export interface TooWide {
   readonly kind: 'too wide';
 }
 
-/** The next thing that a frame of the stack tries. */
+/** Special cursor values for a stack frame. */
 const FIRST = -1;
 const FORCED = -2;
 const DONE = -3;
 
 /**
- * Wing & Gong's search (1993, "Testing and verifying concurrent objects") with Lowe's memory of configurations
- * (2017, §4), as a loop over an explicit stack, with undo in place of copies. Answers quickly when there is an
- * explanation near at hand. Gives up as "too wide" beyond `capacity` configurations, for it can forget none.
+ * Wing & Gong's search (1993, "Testing and verifying concurrent objects") with Lowe's cache of configurations (2017,
+ * §4). It uses an explicit stack, and undoes steps instead of copying. It is fast if a linearization is easy to find.
+ * It never evicts from its cache, so it returns "too wide" after `capacity` configurations.
  */
 export function searchDepthFirst(problem: Problem, budget: Budget, capacity: number): SearchResult | TooWide {
   return new DepthFirst(problem, budget, capacity).run();
@@ -30,12 +30,12 @@ class DepthFirst {
   readonly #memory: Configurations;
   readonly #open: OpenList;
   readonly #isLinearized: Uint8Array;
-  /** The configuration: place in `byReturn` of the first unlinearized operation, state, bits of open operations. */
+  /** The configuration: the first unlinearized position in `byReturn`, the state, and the bits of open operations. */
   readonly #record: Int32Array;
   #first = 0;
   #state = States.INITIAL;
   #deepest = 0;
-  /** The stack: the operation that led here, what it replaced, and what the frame tries next. */
+  /** The stack. Each frame has its operation, the values that it replaced, and the next candidate to try. */
   readonly #operations: number[] = [];
   readonly #states: number[] = [];
   readonly #firsts: number[] = [];
@@ -84,7 +84,7 @@ class DepthFirst {
     return candidate;
   }
 
-  /** Completed operations in the order of their calls, and then pending ones. */
+  /** Tries completed operations in call order, then pending ones. */
   #candidateAfter(cursor: number): number {
     const { byReturn, ret, call, rank, pending, slot, completedWords, observes } = this.#problem;
     const earliest = byReturn[this.#first] ?? 0;
@@ -107,7 +107,7 @@ class DepthFirst {
     return -1;
   }
 
-  /** True if another operation would do in this one's place, and is better used first. */
+  /** True if an equivalent operation should be used before this one. */
   #hasTwin(index: number, until: number): boolean {
     const { twin, rank, call } = this.#problem;
     let other = twin[index] ?? -1;
@@ -131,7 +131,7 @@ class DepthFirst {
     const { byReturn, rank, step } = this.#problem;
     const next = step(this.#state, index);
     const isPending = (rank[index] ?? 0) >= byReturn.length;
-    // A pending operation that changes nothing is better kept for when it is needed.
+    // If a pending operation would change nothing, save it for later.
     if (next < 0 || (isPending && next === this.#state)) return;
     this.#operations.push(index);
     this.#states.push(this.#state);
@@ -166,7 +166,7 @@ class DepthFirst {
     this.#isLinearized[index] = 0;
   }
 
-  /** Changes an operation's bit: 1 while it is linearized and open. */
+  /** Flips an operation's bit, which is 1 while it is linearized and open. */
   #flip(index: number): void {
     const slot = this.#problem.slot[index] ?? 0;
     const word = 2 + (slot >>> 5);

@@ -4,10 +4,11 @@ import { Configurations } from './configurations.ts';
 const NONE = -1;
 
 /**
- * A set of configurations, each a record of a state, the bits of completed operations and the bits of pending ones. Of
- * two that differ in nothing but their pending operations, one that has used a subset of the other's can do all that
- * the other can, so only minimal ones are kept. That is what keeps operations of unknown outcome from multiplying: most
- * of them help no other operation, and the configuration without them covers all that used them in vain.
+ * A set of configurations. Each has a state, bits for completed operations, and bits for pending ones.
+ *
+ * If two configurations differ only in pending operations, and one has used a subset of the other's, it can do
+ * everything that the other can. So only minimal ones are kept. This stops operations with unknown outcomes from
+ * multiplying the configurations, since most of them explain nothing.
  */
 export class Frontier {
   readonly #groups: Configurations;
@@ -20,7 +21,7 @@ export class Frontier {
   #newest: number[] = [];
   #isCovered: boolean[] = [];
 
-  /** `completedWords` and `pendingWords`: how many integers hold the bits of either kind. */
+  /** The parameters give the number of integers for each kind of bits. */
   constructor(completedWords: number, pendingWords: number) {
     this.#groupWidth = 1 + completedWords;
     this.#pendingWords = pendingWords;
@@ -28,12 +29,12 @@ export class Frontier {
     this.#key = new Int32Array(this.#groupWidth);
   }
 
-  /** How many entries there are, the covered ones included. */
+  /** The number of entries, including covered ones. */
   get count(): number {
     return this.#groupOf.length;
   }
 
-  /** True if a later entry has made this one superfluous. */
+  /** True if a later entry has made this one redundant. */
   isCovered(entry: number): boolean {
     return this.#isCovered[entry] ?? false;
   }
@@ -69,7 +70,7 @@ export class Frontier {
     this.#isCovered = [];
   }
 
-  /** True if an entry of the group covers the record; entries that the record covers are taken out on the way. */
+  /** True if an entry in the group covers the record. Also removes entries that the record covers. */
   #covers(group: number, record: Int32Array): boolean {
     let previous = NONE;
     for (let entry = this.#newest[group] ?? NONE; entry !== NONE; entry = this.#next[entry] ?? NONE) {

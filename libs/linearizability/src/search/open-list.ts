@@ -1,7 +1,6 @@
 /**
- * Operations in the order of their calls, from which any can be taken out and put back at the same place, in constant
- * time each, if they are put back in the opposite order (Lowe 2017, "Testing for linearizability", §4: the list that
- * Wing & Gong's search walks instead of copying histories).
+ * A linked list of operations in call order. Removing and restoring take constant time, if operations are restored in
+ * reverse order (Lowe 2017, "Testing for linearizability", §4).
  */
 export class OpenList {
   readonly #next: Int32Array;

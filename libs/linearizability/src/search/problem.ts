@@ -1,60 +1,60 @@
 import { returnOf, type Model, type Operation } from '../model.ts';
 import { plainText, States } from './states.ts';
 
-/** The outcome of searching one partition; indexes are those of the partition's operations. */
+/** The result of searching one partition. Indexes refer to the partition. */
 export type SearchResult =
   /** `order`: the operations in the order of their linearization points. */
   | { readonly kind: 'linearizable'; readonly order?: readonly number[] }
-  /** `failing`: the operation whose response no configuration survives. Everything before it can be explained. */
+  /** `failing`: the operation whose return no configuration survives. The history before it is linearizable. */
   | { readonly kind: 'violated'; readonly failing: number }
   | { readonly kind: 'unknown'; readonly reached: 'steps' | 'configurations' | 'time' };
 
 /**
- * One partition, laid out for the search in numbers alone.
+ * One partition, converted to numbers for the search.
  *
- * A configuration of Wing & Gong's search is the set of linearized operations and a state. Let `first` be the
- * unlinearized operation that returns earliest. Everything that returned before it is linearized, and whatever else
- * is linearized was called before it returns and returns later, so it is open at that moment. A configuration is
- * therefore `first`, a set of *open* operations, and a state: its size depends on how many operations overlap and not
- * on how many there are. Each operation has a slot, one bit, that no other operation open at the same time has.
+ * In Wing & Gong's search, a configuration is a state and the set of linearized operations. Let `first` be the
+ * unlinearized operation that returns earliest. Everything that returned before it is linearized, and every other
+ * linearized operation is open when `first` returns. So a configuration only needs `first`, a set of *open*
+ * operations, and a state. Its size depends on how many operations overlap, not on how many there are. Each operation
+ * gets a bit that no other operation uses while it is open.
  */
 export interface Problem {
-  /** How many operations there are; pending observers, which explain nothing, are not among them. */
+  /** The number of operations, without pending observers, which constrain nothing. */
   readonly size: number;
-  /** The index of each in the partition. */
+  /** Each operation's index in the partition. */
   readonly original: Int32Array;
   readonly call: Float64Array;
   readonly ret: Float64Array;
   /** Completed operations in the order of their returns. */
   readonly byReturn: Int32Array;
-  /** The place of each completed operation in `byReturn`; beyond all places for pending ones. */
+  /** Each operation's position in `byReturn`. Pending operations rank after all others. */
   readonly rank: Int32Array;
   /** All completed operations in the order of their calls. */
   readonly byCall: Int32Array;
   /** Pending operations in the order of their calls. */
   readonly pending: Int32Array;
   /**
-   * Of the operations with the same input and output, the one that returns last before this one, or -1. Of two such
-   * that are open, whatever the later one is used for, the earlier one would do: exchanged, both still fit.
+   * For each operation, the previous one to return with the same input and output, or -1. If both are open, they are
+   * interchangeable, so the search only has to try the earlier one.
    */
   readonly twin: Int32Array;
-  /** The bit of each operation: first those of completed operations, in words of their own, then pending ones. */
+  /** Each operation's bit. Completed operations come first, and pending ones start in a new word. */
   readonly slot: Int32Array;
   readonly completedWords: number;
   readonly words: number;
   readonly observes: Uint8Array;
   /**
-   * How many further operations may take effect at any time, as often as one likes. `step` knows them by the numbers
-   * from `size` on. Only the breadth-first search heeds them.
+   * The number of free operations, which may take effect at any time, any number of times. `step` numbers them from
+   * `size` on. Only the breadth-first search uses them.
    */
   readonly free: number;
-  /** The state after an operation, or -1 where it is refused. */
+  /** Returns the state after an operation, or -1 if the model rejects it. */
   readonly step: (state: number, operation: number) => number;
-  /** The states that steps have led to so far. */
+  /** The states reached so far. */
   readonly states: { readonly count: number; readonly weight: number };
 }
 
-/** Lays a partition out for the search, with the inputs of operations that may take effect as often as one likes. */
+/** Prepares a partition for the search. The `free` inputs may take effect any number of times. */
 export function layOut<State, Input, Output>(
   model: Model<State, Input, Output>,
   operations: readonly Operation<Input, Output>[],
@@ -151,8 +151,8 @@ function twinsOf<Input, Output>(
 }
 
 /**
- * Gives each operation a bit of its own among those that are open together: like registers to live ranges. At the
- * return of an operation all that were called by then hold their slots, and then its own becomes free.
+ * Assigns bits like registers to live ranges: operations that are open together get different bits, and a bit is
+ * freed when its operation returns.
  */
 function assignSlots(
   byCall: readonly number[],

@@ -4,22 +4,22 @@ import { searchBreadthFirst } from './breadth-first.ts';
 import { searchDepthFirst } from './depth-first.ts';
 import { layOut, type SearchResult } from './problem.ts';
 
-/** How many configurations the depth-first search may remember before the other one takes over. */
+/** How many configurations the depth-first search may cache before the breadth-first search takes over. */
 const NARROW_CAPACITY = 200_000;
-/** And how many more for each operation: a long history with an explanation near at hand is no reason to give up. */
+/** Extra capacity per operation, so that a long but easy history doesn't exhaust the cache. */
 const CAPACITY_PER_OPERATION = 8;
 
 /** How a partition is searched. */
 export interface SearchOptions {
   readonly strategy?: 'both' | 'depth first' | 'breadth first' | undefined;
-  /** Steps that each of the two searches may take before it is another partition's turn. */
+  /** How many steps each search may take before the next partition's turn. */
   readonly turn?: number;
 }
 
 /**
- * Decides one partition by search. Depth first finds an explanation soon when one lies close to the order of the
- * returns; when it has to remember too much, or its turn ends, breadth first starts over, which forgets all that is
- * behind it and keeps only minimal sets of pending operations. Breadth first alone takes 13 to 58 times the steps.
+ * Decides one partition by search. Depth-first search is fast when a linearization is close to the order of the
+ * returns. If it runs out of memory or steps, breadth-first search starts over with much less memory. On its own,
+ * breadth-first search takes 13 to 58 times as many steps.
  */
 export function search<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -42,14 +42,14 @@ export function search<State, Input, Output>(
   return searchBreadthFirst(layOut(model, operations), budget);
 }
 
-/** True if the search has given up for a reason that need not stop the other one. */
+/** True if the search gave up for a reason that doesn't apply to the other search. */
 function isWorthAnother(result: SearchResult, budget: Budget): boolean {
   return result.kind === 'unknown' && result.reached !== 'time' && !budget.isUsedUp;
 }
 
 /**
- * True if operations contradict each other even if others, of which only the inputs are given, may take effect at any
- * time and as often as one likes. False if they do not, or if the budget does not suffice to tell.
+ * True if the operations contradict each other even when the `free` inputs may take effect at any time, any number of
+ * times. False if they don't, or if the budget runs out.
  */
 export function isContradiction<State, Input, Output>(
   model: Model<State, Input, Output>,

@@ -1,12 +1,9 @@
 import type { Model } from '../model.ts';
 
-/** A state is held twice: as it is, and as a text. */
+/** Each state is stored twice: as a value and as text. */
 const CHARACTERS_OF_A_CONFIGURATION = 20;
 
-/**
- * Numbers the states that a search meets, so that a configuration holds a number in a state's place and equal states
- * have equal numbers.
- */
+/** Interns states, so that a configuration can hold a number instead. Equal states get the same number. */
 export class States<State> {
   readonly #keyOf: ((state: State) => string | number) | undefined;
   readonly #representative: ((state: State) => State) | undefined;
@@ -27,12 +24,15 @@ export class States<State> {
   /** The initial state's number. */
   static readonly INITIAL = 0;
 
-  /** How many different states there are so far. */
+  /** The number of distinct states so far. */
   get count(): number {
     return this.#values.length;
   }
 
-  /** The memory that the states take, in configurations: a long queue is as many as a thousand registers. */
+  /**
+   * The memory that the states use, measured in configurations. A long queue can weigh as much as a thousand
+   * registers.
+   */
   get weight(): number {
     return this.#values.length + this.#textLength / CHARACTERS_OF_A_CONFIGURATION;
   }
@@ -63,9 +63,8 @@ export class States<State> {
 }
 
 /**
- * A text that is the same for equal plain data and different for different plain data: properties in the order of
- * their names, and each kind of value written its own way. `undefined` for anything else, such as a Map or an instance
- * of a class, about whose equality nothing can be said from outside.
+ * Returns a canonical text for plain data, so that only equal values get equal texts. Returns `undefined` for
+ * anything else, such as a Map or a class instance.
  */
 export function plainText(value: unknown): string | undefined {
   switch (typeof value) {
