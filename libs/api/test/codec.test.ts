@@ -7,7 +7,7 @@ import { integerSize, utf8Size, varintSize } from '../src/codec.ts';
 import { plain } from './plain.ts';
 
 describe('the canonical encoding', () => {
-  it('gives back the value that it was made from', () => {
+  it('decodes to the original value', () => {
     fc.assert(
       fc.property(plain, (value) => {
         expect(decode(encode(value))).toEqual(normalised(value));
@@ -15,7 +15,7 @@ describe('the canonical encoding', () => {
     );
   });
 
-  it('has the same bytes for every NaN', () => {
+  it('encodes every NaN as the same bytes', () => {
     const view = new DataView(new ArrayBuffer(8));
     const nans = [0x7ff8_0000_0000_0000n, 0xfff8_0000_0000_0000n, 0x7ff8_0000_0000_0001n].map((bits) => {
       view.setBigUint64(0, bits);
@@ -30,7 +30,7 @@ describe('the canonical encoding', () => {
     expect(Object.getPrototypeOf(decode(encode(value)))).toBe(Object.prototype);
   });
 
-  it('takes as many bytes for an integer as integerSize says', () => {
+  it('uses as many bytes for an integer as integerSize predicts', () => {
     fc.assert(
       fc.property(fc.maxSafeInteger(), (n) => {
         expect(encode(n).length).toBe(Object.is(n, -0) ? 9 : 1 + integerSize(n));
@@ -38,7 +38,7 @@ describe('the canonical encoding', () => {
     );
   });
 
-  it('measures strings as UTF-8 does', () => {
+  it('measures strings in UTF-8 bytes', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), (text) => {
         expect(utf8Size(text)).toBe(new TextEncoder().encode(text).length);
@@ -46,7 +46,7 @@ describe('the canonical encoding', () => {
     );
   });
 
-  it('writes a long text, which the platform may do, as the short ones that it consists of', () => {
+  it('encodes a long string the same way as its short pieces', () => {
     const content = (text: string): string => String(encode(text).slice(1 + varintSize(utf8Size(text))));
     const pieces = fc.array(
       fc.oneof(fc.string({ maxLength: 20 }), fc.constantFrom('\ufeff', 'é', '\u0000', '😀')),
@@ -66,7 +66,7 @@ describe('the canonical encoding', () => {
     );
   });
 
-  it('gives back a text of any characters in about as much memory as they take', () => {
+  it('decodes any string without using much more memory than its characters need', () => {
     setFlagsFromString('--expose-gc');
     const collectGarbage = runInNewContext('gc') as () => void;
     const bytes = encode('\u00ff\u0001'.repeat(2 ** 20));
@@ -78,7 +78,7 @@ describe('the canonical encoding', () => {
     expect(text).toHaveLength(2 ** 21);
   });
 
-  it('refuses what is not plain data, and names the path', () => {
+  it('rejects anything that is not plain data, and reports the path', () => {
     expect(() => encode({ entries: [{ command: () => 1 }] }, 'args')).toThrow(
       new NotPlainData('args.entries[0].command is a function; only plain data can be sent or stored'),
     );
@@ -88,7 +88,7 @@ describe('the canonical encoding', () => {
     expect(() => encode(cyclic)).toThrow('or cyclic');
   });
 
-  it('refuses bytes that no value was encoded to, instead of guessing', () => {
+  it('rejects invalid bytes instead of guessing', () => {
     fc.assert(
       fc.property(plain, fc.nat(), (value, cut) => {
         const bytes = encode(value);
@@ -100,7 +100,7 @@ describe('the canonical encoding', () => {
   });
 });
 
-/** Objects come back with Object.prototype, whatever they went in with. */
+/** Decoded objects always have Object.prototype, even if the original had no prototype. */
 function normalised(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(normalised);
   if (value instanceof Uint8Array || typeof value !== 'object' || value === null) return value;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { copyOf, decode, encode, MAX_VALUE_DEPTH, sizeOf } from '../src/index.ts';
 import { plain } from './plain.ts';
 
-/** The words of the encoder, a copy and a measure on a value. */
+/** Returns the error messages from encoding, copying and measuring a value. */
 const outcomes = (value: unknown): unknown[] =>
   [() => encode(value, 'it').length, () => sizeOf(value, 'it'), () => encode(copyOf(value, 'it')).length].map(
     (ask) => {
@@ -22,7 +22,7 @@ const nested = (levels: number, core: unknown): unknown => {
 };
 
 describe('a copy of plain data', () => {
-  it('is what the encoding gives back', () => {
+  it('equals the result of encoding and decoding', () => {
     fc.assert(
       fc.property(plain, (value) => {
         expect(copyOf(value)).toEqual(decode(encode(value)));
@@ -41,7 +41,7 @@ describe('a copy of plain data', () => {
 });
 
 describe('the size of plain data', () => {
-  it('is that of its encoding', () => {
+  it('equals the length of its encoding', () => {
     fc.assert(
       fc.property(plain, (value) => {
         expect(sizeOf(value)).toBe(encode(value).length);
@@ -50,7 +50,7 @@ describe('the size of plain data', () => {
   });
 });
 
-describe('what is not plain data', () => {
+describe('a value that is not plain data', () => {
   it.each([
     ['a function', { command: [() => 1] }],
     ['a symbol', [Symbol('s')]],
@@ -64,13 +64,13 @@ describe('what is not plain data', () => {
       })(),
     ],
     ['a value that is too deep', nested(MAX_VALUE_DEPTH + 1, 1)],
-  ])('is refused in the same words by copy, measure and encoding: %s', (_, value) => {
+  ])('gets the same error from copyOf, sizeOf and encode: %s', (_, value) => {
     const [first, ...others] = outcomes(value);
     expect(first).toContain('NotPlainData: it');
     expect(others).toEqual([first, first]);
   });
 
-  it.each([1, [], {}, 'text'])('is not what lies as deep as is allowed: %j', (core) => {
+  it.each([1, [], {}, 'text'])('does not include one nested to exactly the maximum depth: %j', (core) => {
     const [first, ...others] = outcomes(nested(MAX_VALUE_DEPTH, core));
     expect(first).toBeGreaterThan(MAX_VALUE_DEPTH);
     expect(others).toEqual([first, first]);

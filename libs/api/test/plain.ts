@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 
-/** Plain data of every kind, lone surrogates and awkward keys included. */
+/** Generates all kinds of plain data, including lone surrogates and awkward keys. */
 export const plain = fc.letrec((tie) => ({
   value: fc.oneof(
     { maxDepth: 4 },

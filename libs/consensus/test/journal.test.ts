@@ -5,7 +5,7 @@ import type { Snapshot } from '../src/place.ts';
 const empty = (): Journal<string, string> =>
   new Journal<string, string>({ head: undefined, snapshot: undefined, entries: [] }, 'first');
 
-/** A journal that was read back from what these batches have left on a disk. */
+/** Returns the journal that is loaded from a disk after these batches. */
 function readBack(...batches: readonly Record<string, unknown>[]): Journal<string, string> {
   const disk = new Map<string, unknown>();
   for (const batch of batches) {
@@ -20,7 +20,7 @@ function readBack(...batches: readonly Record<string, unknown>[]): Journal<strin
 }
 
 describe('a journal', () => {
-  test('comes back from disk with its gaps', () => {
+  test('keeps its gaps when it is loaded from disk', () => {
     const journal = empty();
     journal.head = 'promised';
     journal.put(1, 'a');
@@ -35,7 +35,7 @@ describe('a journal', () => {
     ]);
   });
 
-  test('vouches for an entry when the batch with it is confirmed, and no later one has changed it', () => {
+  test('counts an entry as durable once its batch is confirmed, unless it has changed since', () => {
     const journal = empty();
     journal.put(1, 'a');
     expect(journal.durable).toBe(0);
@@ -48,7 +48,7 @@ describe('a journal', () => {
     expect(journal.durable).toBe(0);
   });
 
-  test('vouches for nothing before what it has promised is on disk', () => {
+  test('counts nothing as durable until its promises are on disk', () => {
     const journal = empty();
     journal.put(1, 'a');
     journal.takeBatch();
@@ -61,13 +61,13 @@ describe('a journal', () => {
     expect(journal.durable).toBe(1);
   });
 
-  test('may be longer than a call can have arguments', () => {
+  test('can have more entries than a function can take arguments', () => {
     const entries = Array.from({ length: 200_000 }, (_, i) => [`log/${i + 1}`, 'x'] as const);
     const journal = new Journal({ head: undefined, snapshot: undefined, entries }, 'first');
     expect(journal.end).toBe(200_000);
   });
 
-  test('writes a batch again whose fate is unknown', () => {
+  test('rewrites a batch whose outcome is unknown', () => {
     const journal = empty();
     journal.put(1, 'a');
     const lost = journal.takeBatch().names;
@@ -76,7 +76,7 @@ describe('a journal', () => {
     expect(journal.takeBatch().names).toEqual({ ...lost, 'log/2': 'b' });
   });
 
-  test('replaces entries by a snapshot in one batch', () => {
+  test('replaces entries with a snapshot in one batch', () => {
     const journal = empty();
     for (const [i, entry] of ['a', 'b', 'c'].entries()) journal.put(i + 1, entry);
     const before = journal.takeBatch().names;
@@ -87,7 +87,7 @@ describe('a journal', () => {
     expect([again.base, again.at(2), again.at(3), again.end]).toEqual([snapshot, undefined, 'c', 3]);
   });
 
-  test('takes a run of entries up to a gap, and no more than fits', () => {
+  test('returns a run of entries up to a gap or the size limit', () => {
     const journal = empty();
     for (const position of [1, 2, 3, 5]) journal.put(position, 'x'.repeat(10));
     expect(journal.runFrom(1)).toHaveLength(3);

@@ -1,6 +1,6 @@
 #include "guest.h"
 
-/* The compiler calls these by itself; nothing here may be turned back into such a call. */
+/* The compiler generates calls to these, so it must not optimize their bodies back into such calls. */
 #pragma GCC optimize("no-tree-loop-distribute-patterns")
 
 void *memcpy(void *to, const void *from, __SIZE_TYPE__ length) {

@@ -1,4 +1,4 @@
-/* Computes and prints checksums, some millions of instructions a round; for a packet's worth of rounds, then stops. */
+/* Runs a fixed number of rounds of millions of instructions each, prints a checksum after each round, and halts. */
 #include "guest.h"
 
 #define ROUNDS 20

@@ -1,4 +1,4 @@
-/* Executes each instruction on pairs of words that machines get wrong, and prints a checksum of its results. */
+/* Runs each instruction on pairs of edge-case values, and prints a checksum of the results. */
 #include "guest.h"
 
 #define COUNT 18
@@ -34,7 +34,7 @@ static void report(const char *name) {
   PAIRS(__asm__ volatile(#name " %0, %1, %2" : "=r"(d) : "r"(a), "r"(b)))     \
   report(#name);
 
-/* The destination is a source, too. */
+/* The destination is also a source. */
 #define SAME_FORM(name)                                                       \
   PAIRS(d = a; __asm__ volatile(#name " %0, %0, %1" : "+r"(d) : "r"(b)))      \
   report(#name);
@@ -49,7 +49,7 @@ static void report(const char *name) {
   PAIRS(__asm__ volatile("li %0, 1\n " #name " %1, %2, 1f\n li %0, 2\n1:" : "=&r"(d) : "r"(a), "r"(b))) \
   report(#name);
 
-/* Loads of every alignment, of bytes with and without the upper bit. */
+/* Loads at every alignment, of bytes with and without the top bit set. */
 #define LOAD_FORM(name)                                                                     \
   for (u32 i = 0; i < 60; i++) {                                                            \
     u32 d;                                                                                  \

@@ -1,4 +1,4 @@
-/* Answers each packet, of which the first eight bytes say from whom it is, with these and with how many there were. */
+/* Replies to each packet with its first eight bytes, which identify the sender, and the packet count so far. */
 #include "guest.h"
 
 static struct event event;

@@ -1,6 +1,6 @@
 /*
- * For each packet (client:4 number:4): writes random patterns to the disk in requests that overlap in time, reads them
- * again, and answers (client:4 number:4 wrong:4 checksum:4). A request that fails is issued again.
+ * For each packet (client:4 number:4), writes random patterns to the disk with overlapping requests, reads them back,
+ * and replies (client:4 number:4 wrong:4 checksum:4). Failed requests are retried.
  */
 #include "guest.h"
 
@@ -11,7 +11,7 @@
 static struct event event;
 static u32 buffers[REQUESTS][WORDS_EACH];
 static u32 requests[REQUESTS];
-/* Packets that arrived while the disk was busy; the oldest are kept. */
+/* Packets that arrived while the disk was busy. If there are too many, the oldest are kept. */
 static struct { u32 client; u32 number; } queue[16];
 static u32 queue_in, queue_out;
 

@@ -1,7 +1,7 @@
 /*
- * Answers each packet of at least eight bytes, after some work, with the first eight and with how many packets have
- * arrived by then, those that still wait among them: what it says depends on the instruction at which it is
- * interrupted. Four further bytes say how much work: loops of about four instructions.
+ * For each packet of at least eight bytes, does some work and replies with those eight bytes and the number of
+ * packets that have arrived, including waiting ones. So the reply depends on exactly when the guest is interrupted.
+ * Four more bytes give the amount of work, in loops of about four instructions.
  */
 #include "guest.h"
 

@@ -1,6 +1,6 @@
 /*
- * What a guest sees of its platform. machine/ implements it on the device registers, linux/ on system calls, so that
- * the same programs can be compared with another emulator.
+ * The platform interface for guests. machine/ implements it with the device registers and linux/ with system calls,
+ * so the same programs can also run in another emulator for comparison.
  */
 #ifndef GUEST_H
 #define GUEST_H
@@ -20,7 +20,7 @@ struct event {
   /* EVENT_PACKET: bytes in `packet`. */
   u32 length;
   u8 packet[MAX_PACKET];
-  /* EVENT_DISK: the request that completed, and whether it went well. */
+  /* EVENT_DISK: the request that completed, and whether it succeeded. */
   u32 request;
   u32 ok;
 };
@@ -30,7 +30,7 @@ void next_event(struct event *event);
 
 void send_packet(const void *packet, u32 length);
 
-/* How many packets have arrived so far, those that no event has told of among them. */
+/* Returns how many packets have arrived, including those not yet delivered as events. */
 u32 packets_arrived(void);
 
 /* Microseconds since 1970. */
@@ -39,17 +39,17 @@ u64 read_clock(void);
 /* 32 random bits. */
 u32 read_entropy(void);
 
-/* Has an EVENT_TIMER come after so many microseconds, in place of any that was armed; 0 disarms. */
+/* Schedules an EVENT_TIMER after this many microseconds, replacing any earlier one. 0 disarms the timer. */
 void arm_timer(u32 microseconds);
 
 enum disk_command { DISK_READ = 1, DISK_WRITE = 2 };
 
-/* Begins a request of up to 8 sectors, and returns its number; 0 if it is refused. At most 8 at the same time. */
+/* Starts a request for up to 8 sectors. Returns its id, or 0 if it's rejected. Up to 8 can be pending. */
 u32 start_disk(enum disk_command command, u32 sector, u32 sectors, void *buffer);
 
 u32 disk_sectors(void);
 
-/* Prints a line, for people. */
+/* Prints a line for debugging. */
 void print(const char *line);
 
 void power_off(u32 code) __attribute__((noreturn));

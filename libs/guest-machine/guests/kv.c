@@ -13,7 +13,7 @@ enum status { OK, NONE, FULL, BAD };
 struct header {
   u32 client;
   u32 number;
-  u8 operation; /* of a request; of a reply the status */
+  u8 operation; /* the status in a reply */
   u8 key_length;
   u16 value_length;
   u32 ttl_ms;
@@ -35,9 +35,9 @@ struct reply {
 
 static struct event event;
 static struct entry entries[KEYS];
-/* The last reply to each client: repeated requests are answered with it. */
+/* The last reply to each client, which is resent for duplicate requests. */
 static struct reply replies[CLIENTS];
-/* Keys are looked for from a place that nobody can predict. */
+/* Key lookups start at an unpredictable position. */
 static u32 hash_seed;
 
 static u32 hash(const u8 *key, u32 length) {
@@ -70,7 +70,7 @@ static struct entry *make(const u8 *key, u32 length) {
   return 0;
 }
 
-/* Has the timer fire when the next key expires. */
+/* Sets the timer for the next key to expire. */
 static void plan_expiry(u64 now) {
   u64 first = 0;
   for (u32 i = 0; i < KEYS; i++) {
@@ -146,7 +146,7 @@ static void serve(void) {
   if (event.length != HEADER + (u32)request.key_length + request.value_length) return;
   if (request.client == 0 || request.client > CLIENTS) return;
   struct reply *reply = &replies[request.client - 1];
-  /* Older than the last one: its answer has been received, and this is a packet that was late. */
+  /* This is a late duplicate of an older request, whose reply the client already has. */
   if (request.number < reply->header.number) return;
   if (request.number != reply->header.number || reply->header.client == 0) {
     reply->header = (struct header){.client = request.client, .number = request.number};

@@ -1,6 +1,6 @@
-# Ends as the official instruction tests do: it leaves for the mode in which programs run, makes an environment call with
-# the number of the failed test in gp, or 1 if all went well, and its trap handler stores that to the word `tohost`.
-# Built twice: with FAIL it reports that test 5 failed.
+# Exits the way the official instruction tests do. It switches to the mode in which programs run, and makes an
+# environment call with the failed test's number in gp, or 1 for success. The trap handler stores that in `tohost`.
+# It is built twice. With FAIL, it reports that test 5 failed.
   .section .text.start
   .globl _start
 _start:

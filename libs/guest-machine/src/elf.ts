@@ -40,7 +40,7 @@ export function readElf(image: Uint8Array): Executable {
   try {
     return { entry: view.getUint32(24, true), segments: readSegments(view), tohost: findTohost(view) };
   } catch (error) {
-    if (error instanceof RangeError) throw refuse('it is cut off');
+    if (error instanceof RangeError) throw refuse('it is truncated');
     throw error;
   }
 }
@@ -59,7 +59,7 @@ function readSegments(view: DataView): Segment[] {
     const fileBytes = view.getUint32(at + 16, true);
     const memoryBytes = view.getUint32(at + 20, true);
     if (memoryBytes === 0) continue;
-    if (fileBytes > memoryBytes) throw refuse('a segment has more bytes than it takes');
+    if (fileBytes > memoryBytes) throw refuse('a segment is larger in the file than in memory');
     segments.push({
       address: view.getUint32(at + 12, true),
       bytes: slice(view, view.getUint32(at + 4, true), fileBytes),

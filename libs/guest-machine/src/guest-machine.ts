@@ -149,7 +149,7 @@ export class GuestMachine implements Machine {
       if (!this.#memory.holds(offset, memoryBytes))
         throw new MachineError(
           'image',
-          `This program can't be loaded: 0x${address.toString(16)} and on is not in memory.`,
+          `This program can't be loaded: the segment at 0x${address.toString(16)} does not fit in memory.`,
         );
       this.#memory.write(offset, bytes);
     }

@@ -1,4 +1,4 @@
-/** A minimal RISC-V assembler for tests: encodes instructions, and makes executables of them. */
+/** A minimal RISC-V assembler for tests. It encodes instructions and builds executables. */
 
 export const BASE = 0x8000_0000;
 
@@ -11,7 +11,7 @@ const i = (opcode: number, funct3: number, rd: number, rs1: number, immediate: n
 /** An R-type instruction, on two registers; `funct7` is 1 for those of the M extension. */
 export const register = r;
 
-/** An I-type instruction, on a register and an immediate. */
+/** An I-type instruction, which takes a register and an immediate. */
 export const immediate = (funct3: number, rd: number, rs1: number, value: number): number =>
   i(0x13, funct3, rd, rs1, value);
 
@@ -56,7 +56,7 @@ export function li(rd: number, value: number): number[] {
   return [lui(rd, ((value - low) >>> 12) & 0xfffff), addi(rd, rd, low)];
 }
 
-/** A minimal ELF file, which loads these words at {@link BASE} and starts there. */
+/** Builds a minimal ELF file that loads these words at {@link BASE} and starts there. */
 export function executable(words: readonly number[]): Uint8Array {
   const image = new Uint8Array(84 + words.length * 4);
   const view = new DataView(image.buffer);

@@ -1,18 +1,18 @@
 import type { Exit, Input, Machine } from '../src/index.ts';
 
-/** An input and the count at which the machine was given it. */
+/** An input and the count at which it was injected. */
 export interface Recorded {
   readonly at: number;
   readonly input: Input;
 }
 
-/** A packet that came out, and the count after the instruction that sent it. */
+/** An output packet and the count just after the instruction that sent it. */
 export interface Output {
   readonly at: number;
   readonly packet: string;
 }
 
-/** A hypervisor for tests: answers reads, keeps a disk, and records what went in and what came out. */
+/** A hypervisor for tests. It supplies clock and entropy values, simulates a disk, and records inputs and outputs. */
 export class Driver {
   readonly machine: Machine;
   readonly log: Recorded[] = [];
@@ -31,13 +31,13 @@ export class Driver {
     this.machine.inject(input);
   }
 
-  /** Runs to the next exit that is not answered here: the count, `wfi`, `disk`, or an end. */
+  /** Runs until the next exit that the driver doesn't handle itself: `count`, `wfi`, `disk`, `halt` or `fault`. */
   run(until = Number.MAX_SAFE_INTEGER): Exit {
     for (;;) {
       const exit = this.machine.run(until);
       switch (exit.kind) {
         case 'clock':
-          // Clock and entropy are those of guests/linux/platform.c.
+          // The clock and entropy values match those in guests/linux/platform.c.
           this.inject({ kind: 'clock', microseconds: (this.now += 1000) });
           break;
         case 'entropy':
@@ -65,7 +65,7 @@ export class Driver {
     }
   }
 
-  /** Carries out the disk request that is pending, the oldest or a later one. */
+  /** Executes a pending disk request, which need not be the oldest. */
   completeDisk(index = 0, ok = true): void {
     const request = this.machine.pendingDisk[index];
     if (request === undefined) throw new Error('No disk request is pending.');
@@ -77,7 +77,7 @@ export class Driver {
   }
 }
 
-/** Gives a machine the same inputs at the same counts. What it puts out, and its hash before each input. */
+/** Replays inputs at their recorded counts. Returns the outputs and the state hash before each input. */
 export function replay(
   machine: Machine,
   log: readonly Recorded[],

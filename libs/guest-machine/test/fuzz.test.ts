@@ -10,14 +10,14 @@ const SECTORS = 16;
 const PROGRAMS = process.env['LOCKSTEP_FULL'] === '1' ? 20_000 : 120;
 const FIRST_SEED = Number(process.env['LOCKSTEP_SEED'] ?? 1);
 
-/** How often each situation was met, for a fuzzer that never gets anywhere agrees with everything. */
+/** Counts how often each situation occurred. A fuzzer that never reaches them would pass trivially. */
 const met = new Map<string, number>();
 
 function meet(what: string): void {
   met.set(what, (met.get(what) ?? 0) + 1);
 }
 
-/** Something that may come from outside now; code among it, so that it changes what runs. */
+/** Generates an input that is valid right now. Its data may contain code, so it can change what runs. */
 function drawInput(draw: Draw, machine: Machine, exit: string): Input | undefined {
   if (exit === 'clock') return { kind: 'clock', microseconds: draw(0x1_0000_0000) * (1 + draw(1000)) };
   if (exit === 'entropy') return { kind: 'entropy', word: draw(0x1_0000_0000) };
@@ -76,7 +76,7 @@ function compare(seed: number): void {
       expectSame(machine, naive);
     }
     if (round % 10 !== 0) continue;
-    // A hash that was kept up to date is the hash of somebody who has just been told the state.
+    // The incrementally updated hash must equal that of a machine freshly restored from this state.
     hashes.restore(machine.snapshot());
     expect(machine.stateHash()).toBe(hashes.stateHash());
   }

@@ -18,7 +18,7 @@ const start = (name: GuestName): Driver => {
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 
-/** Sends a request and has the reply. */
+/** Sends a request and returns the reply. */
 function ask(driver: Driver, request: KvRequest): string {
   driver.inject({ kind: 'packet', packet: encodeKvRequest(request) });
   driver.run();
@@ -27,8 +27,8 @@ function ask(driver: Driver, request: KvRequest): string {
   return [reply?.status, reply?.key, reply?.value].filter((part) => part !== '').join(' ');
 }
 
-describe('the guests that come with the machine', () => {
-  it('are those that the build script wrote as files', () => {
+describe('the built-in guests', () => {
+  it('match the files that the build script wrote', () => {
     for (const name of ['echo', 'counter', 'gauge', 'kv', 'disk', 'compute', 'corners'] as const) {
       const file = readFileSync(new URL(`../guests/build/${name}.machine.elf`, import.meta.url));
       expect(Buffer.compare(file, guestImage(name))).toBe(0);
@@ -43,7 +43,7 @@ describe('the guests that come with the machine', () => {
     },
   );
 
-  it('echo sends back packets of every size, in their order', () => {
+  it('echo sends back packets of every size, in order', () => {
     const driver = start('echo');
     const packets = [1, 2, 3, 4, 5, 63, 64, 1499, 1500].map((length) =>
       Uint8Array.from({ length }, (_, i) => (i * 7 + length) % 256),
@@ -53,17 +53,17 @@ describe('the guests that come with the machine', () => {
     expect(driver.outputs.map(({ packet }) => packet)).toEqual(packets.map(hex));
   });
 
-  it('echo gets more packets at once than it has buffers for, and loses what the card has no room for', () => {
+  it('echo handles more packets than it has buffers for, and loses those that overflow the card', () => {
     const driver = start('echo');
     const packets = Array.from({ length: 64 }, (_, i) => Uint8Array.of(i, 1));
     for (const packet of packets) driver.inject({ kind: 'packet', packet });
-    // The card's own queue is full now, as nothing has run.
+    // The card's queue is full now, because the guest hasn't run.
     expect(driver.machine.inject({ kind: 'packet', packet: Uint8Array.of(1) })).toBe(false);
     driver.run();
     expect(driver.outputs.map(({ packet }) => packet)).toEqual(packets.map(hex));
   });
 
-  it('echo answers all of a burst, at whichever instruction of its way to sleep that comes', () => {
+  it('echo replies to a whole burst, even if it arrives while the guest is going to sleep', () => {
     const driver = start('echo');
     const awake = driver.machine.snapshot();
     const packets = Array.from({ length: 40 }, (_, i) => Uint8Array.of(i, 1));
@@ -106,7 +106,7 @@ describe('the guests that come with the machine', () => {
     ]);
   });
 
-  it('disk reads what it wrote, whatever the order of completions and however often the disk fails', () => {
+  it('disk reads back what it wrote, despite reordered completions and failures', () => {
     const driver = start('disk');
     for (let pass = 0; pass < 12; pass++) {
       driver.inject({ kind: 'packet', packet: Uint8Array.of(1, 0, 0, 0, pass, 0, 0, 0) });
@@ -123,7 +123,7 @@ describe('the guests that come with the machine', () => {
     expect(new Set(driver.outputs.map(({ packet }) => packet.slice(24))).size).toBe(12);
   });
 
-  it('disk reports words that the disk has changed', () => {
+  it('disk reports words that the disk has corrupted', () => {
     const driver = start('disk');
     driver.inject({ kind: 'packet', packet: Uint8Array.of(1, 0, 0, 0, 0, 0, 0, 0) });
     for (;;) {
@@ -153,7 +153,7 @@ describe('the key/value guest', () => {
     expect(say('put', 'k'.repeat(33), '')).toBe('bad');
   });
 
-  it('makes keys that are random', () => {
+  it('creates random keys', () => {
     const driver = start('kv');
     const [, key = ''] = ask(driver, {
       client: 1,
@@ -167,7 +167,7 @@ describe('the key/value guest', () => {
     expect(driver.log.filter(({ input }) => input.kind === 'entropy').length).toBe(2);
   });
 
-  it('executes a repeated request once, and forgets late ones', () => {
+  it('executes a duplicate request once, and ignores late ones', () => {
     const driver = start('kv');
     const append: KvRequest = { client: 1, number: 1, operation: 'append', key: 'a', value: 'x' };
     for (let i = 0; i < 3; i++) expect(ask(driver, append)).toBe('ok');
@@ -177,7 +177,7 @@ describe('the key/value guest', () => {
     expect(driver.outputs.length).toBe(4);
   });
 
-  it('holds as many keys as it says', () => {
+  it('holds the documented number of keys', () => {
     const driver = start('kv');
     for (let i = 0; i < 129; i++) {
       const answer = ask(driver, { client: 1, number: i + 1, operation: 'put', key: `k${i}`, value: `${i}` });
@@ -189,7 +189,7 @@ describe('the key/value guest', () => {
       );
   });
 
-  it('lets keys expire when its timer fires and its clock agrees', () => {
+  it('expires keys when its timer fires and its clock agrees', () => {
     const driver = start('kv');
     ask(driver, { client: 1, number: 1, operation: 'put', key: 'short', value: 's', ttlMs: 10 });
     expect(driver.machine.timer?.delayUs).toBe(10_000);
@@ -200,7 +200,7 @@ describe('the key/value guest', () => {
     driver.run();
     expect(ask(driver, { client: 1, number: 3, operation: 'get', key: 'short', value: '' })).toBe('none');
     expect(ask(driver, { client: 1, number: 4, operation: 'get', key: 'long', value: '' })).toBe('ok l');
-    // More than 2^32 µs are left: it sleeps for that long and then looks again.
+    // More than 2^32 µs remain, so the guest sleeps for that long and then checks again.
     expect(driver.machine.timer?.delayUs).toBe(0xffff_ffff);
   });
 });

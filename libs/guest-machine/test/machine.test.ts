@@ -10,7 +10,7 @@ const CLOCK = 0x1000_1000;
 const boot = (...words: number[]): Machine =>
   createMachine({ image: asm.executable(words), memoryBytes: 0x4000 });
 
-/** Enables one interrupt, with a handler that is the last instruction and returns at once. */
+/** Enables one interrupt. Its handler is the last instruction and returns immediately. */
 const enable = (bit: number, handler: number): number[] => [
   ...asm.li(1, handler),
   asm.csr(1, 0, 1, 0x305),
@@ -30,7 +30,7 @@ const refused = (call: () => unknown): string => {
 };
 
 describe('a run', () => {
-  it('executes exactly as many instructions as it is told, decoded before or not', () => {
+  it('executes exactly the requested number of instructions, whether or not they are already decoded', () => {
     const machine = boot(asm.addi(1, 1, 1), asm.jal(0, -4));
     for (const count of [1, 2, 3, 3, 50, 51, 1_000_000]) {
       expect(machine.run(count)).toEqual({ kind: 'count' });
@@ -45,7 +45,7 @@ describe('a run', () => {
     const machine = boot(asm.csr(2, 3, 0, 0xb80), asm.csr(2, 2, 0, 0xb00), asm.jal(0, -8));
     machine.run(9);
     const snapshot = machine.snapshot();
-    // The count is the first thing in the state: this makes it 2^32 more.
+    // The count is the first field in the state. This adds 2^32 to it.
     new DataView(snapshot.buffer).setUint32(20, 1, true);
     machine.restore(snapshot);
     expect(machine.instructionCount).toBe(0x1_0000_0009);
@@ -53,7 +53,7 @@ describe('a run', () => {
     expect(stateOf(machine.snapshot()).registers.slice(2, 4)).toEqual([10, 1]);
   });
 
-  it('stops before a read of the clock and goes on behind it, with the time that it was told', () => {
+  it('stops before a clock read, and continues with the injected time', () => {
     const machine = boot(...asm.li(1, CLOCK), asm.lw(2, 1, 0), asm.lw(3, 1, 4), asm.jal(0, 0));
     expect(machine.run(2)).toEqual({ kind: 'count' });
     const before = machine.stateHash();
@@ -66,7 +66,7 @@ describe('a run', () => {
     expect(stateOf(machine.snapshot()).registers.slice(2, 4)).toEqual([0x8000_0001 | 0, 5]);
   });
 
-  it('ends for good when the guest faults or switches it off', () => {
+  it('ends permanently when the guest faults or powers off', () => {
     const off = boot(asm.lui(1, 0x10000), asm.addi(2, 0, 7), asm.sw(2, 1, 0));
     for (let i = 0; i < 2; i++) expect(off.run(100)).toEqual({ kind: 'halt', code: 7 });
     expect(off.instructionCount).toBe(3);
@@ -80,7 +80,7 @@ describe('a run', () => {
 });
 
 describe('an interrupt', () => {
-  it('is taken at the count at which it is raised, for each count', () => {
+  it('is taken at exactly the count at which it is raised', () => {
     for (let count = 10; count < 30; count++) {
       const handler = asm.BASE + 13 * 4;
       const loop = [asm.addi(2, 2, 1), asm.jal(0, -4)];
@@ -92,13 +92,13 @@ describe('an interrupt', () => {
       const { pc } = stateOf(machine.snapshot());
       machine.inject({ kind: 'timer' });
       const state = stateOf(machine.snapshot());
-      // Instructions so far, the handler, and where it returns to.
+      // Check the instruction count, the handler and the return address.
       expect([state.count, state.pc, (state.control[5] ?? 0) >>> 0]).toEqual([count, handler, pc]);
       expect(state.control[6]).toBe(0x8000_0007 | 0);
     }
   });
 
-  it('ends waiting even where it is not taken', () => {
+  it('wakes a waiting machine even if it is not taken', () => {
     const machine = boot(
       ...asm.li(1, 0x800),
       asm.csr(1, 0, 1, 0x304),
@@ -113,7 +113,7 @@ describe('an interrupt', () => {
     expect(stateOf(machine.snapshot()).registers[2]).toBe(1);
   });
 
-  it('does not wait while a device has something and its interrupt is masked', () => {
+  it('does not wait while a device with a masked interrupt has work', () => {
     const machine = boot(asm.WFI, asm.addi(2, 0, 1), asm.jal(0, 0));
     machine.inject({ kind: 'packet', packet: Uint8Array.of(1) });
     expect(machine.run(2)).toEqual({ kind: 'count' });
@@ -121,8 +121,8 @@ describe('an interrupt', () => {
   });
 });
 
-describe('a machine refuses', () => {
-  it('inputs that nobody asked for, and stays as it is', () => {
+describe('a machine rejects', () => {
+  it('unexpected inputs, and stays unchanged', () => {
     const machine = boot(...asm.li(1, CLOCK), asm.lw(2, 1, 0));
     const hash = machine.stateHash();
     expect(refused(() => machine.inject({ kind: 'clock', microseconds: 1 }))).toMatch(
@@ -143,7 +143,7 @@ describe('a machine refuses', () => {
     expect(refused(() => machine.inject({ kind: 'entropy', word: 1 }))).toMatch(/not reading its entropy/);
   });
 
-  it('programs that are none, or that do not fit', () => {
+  it('programs that are invalid or too large', () => {
     const image = guestImage('echo');
     const changed = (at: number, byte: number): Uint8Array => image.map((old, i) => (i === at ? byte : old));
     const tries: [Uint8Array, string][] = [
@@ -151,15 +151,15 @@ describe('a machine refuses', () => {
       [changed(4, 2), 'not 32-bit'],
       [changed(18, 3), 'another processor'],
       [changed(16, 3), 'fixed address'],
-      [image.slice(0, 400), 'cut off'],
-      [readFileSync(new URL('../guests/build/echo.linux.elf', import.meta.url)), 'is not in memory'],
+      [image.slice(0, 400), 'truncated'],
+      [readFileSync(new URL('../guests/build/echo.linux.elf', import.meta.url)), 'does not fit in memory'],
     ];
     for (const [bytes, why] of tries)
       expect(refused(() => createMachine({ image: bytes }))).toMatch(new RegExp(`^image: .*${why}`));
     expect(refused(() => createMachine({ image, memoryBytes: 5000 }))).toMatch(/multiple of 4096/);
   });
 
-  it('snapshots of other machines, and what is no snapshot', () => {
+  it('invalid snapshots and those of other machines', () => {
     const machine = createMachine({ image: guestImage('echo') });
     const other = createMachine({ image: guestImage('echo'), memoryBytes: 512 * 1024 });
     expect(refused(() => machine.restore(other.snapshot()))).toMatch(/other sizes/);

@@ -11,8 +11,8 @@ interface Request {
 }
 
 /**
- * The devices once more, for comparison: written from the README's table, sharing nothing with the real ones. Output
- * and console are only noted as exits.
+ * A second implementation of the devices, for comparison. It follows the README's table and shares no code with the
+ * real one. It records packets and console lines only as exits.
  */
 export class NaiveDevices {
   readonly memory: Uint8Array;
@@ -64,7 +64,7 @@ export class NaiveDevices {
     return table[address] ?? 'fault';
   }
 
-  /** False: refused. */
+  /** Returns false if the store is rejected. */
   store(address: number, word: number): boolean {
     const first = this.packets[0];
     switch (address) {

@@ -3,7 +3,7 @@ import { NaiveDevices } from './naive-devices.ts';
 
 const WORD = 1n << 32n;
 
-/** An exception on its way. */
+/** An exception that is being raised. */
 class Exception extends Error {
   override readonly cause: number;
   readonly value: number;
@@ -20,8 +20,8 @@ const unsigned = (word: number): bigint => BigInt(word >>> 0);
 const toWord = (value: bigint): number => Number(BigInt.asIntN(32, value));
 
 /**
- * A second machine for comparison: it fetches, decodes and executes each instruction from its bytes, computes in big
- * integers where the real one is clever, and caches nothing.
+ * A second machine, for comparison. It fetches, decodes and executes each instruction from scratch, uses big integers
+ * instead of bit tricks, and caches nothing.
  */
 export class NaiveMachine {
   count = 0;
@@ -125,7 +125,7 @@ export class NaiveMachine {
     if (rd !== 0) this.x[rd] = value | 0;
   }
 
-  /** False if the instruction has to wait for an answer. */
+  /** Returns false if the instruction has to wait for an input. */
   #execute(): boolean {
     const w = this.#fetch();
     const rd = (w >>> 7) & 31;

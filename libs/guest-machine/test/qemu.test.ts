@@ -9,7 +9,7 @@ const EMULATOR = 'qemu-riscv32';
 const hasEmulator = spawnSync(EMULATOR, ['--version']).status === 0;
 const why = hasEmulator ? '' : ` (skipped: there is no ${EMULATOR} here; Debian has it in qemu-user)`;
 
-/** Runs the guest's Linux build; what it printed, and its packets. */
+/** Runs the guest's Linux build, and returns its console output and packets. */
 function runEmulated(name: GuestName, inputs: readonly Input[]): { packets: string[]; lines: string[] } {
   const frames = inputs.map((input) => {
     const bytes = input.kind === 'packet' ? input.packet : new Uint8Array(0);
@@ -30,7 +30,7 @@ function runEmulated(name: GuestName, inputs: readonly Input[]): { packets: stri
   return { packets, lines: stderr.toString().split('\n').slice(0, -1) };
 }
 
-/** Runs the guest on the machine, with each input when the one before has been dealt with. */
+/** Runs the guest on the machine, injecting each input after the previous one has been handled. */
 function runHere(name: GuestName, inputs: readonly Input[]): { packets: string[]; lines: string[] } {
   const driver = new Driver(createMachine({ image: guestImage(name) }));
   const settle = (): void => {
@@ -50,7 +50,7 @@ function runHere(name: GuestName, inputs: readonly Input[]): { packets: string[]
   return { packets: driver.outputs.map(({ packet }) => packet), lines: driver.lines };
 }
 
-/** Requests of all kinds, keys that expire, and timers while one is armed. */
+/** Requests of every kind, including keys that expire and timer events while a timer is armed. */
 function kvInputs(): Input[] {
   const draw = makeDraw(11);
   const inputs: Input[] = [];
@@ -58,7 +58,7 @@ function kvInputs(): Input[] {
     const operation = (['get', 'put', 'append', 'create'] as const)[draw(4)] ?? 'get';
     const key = operation === 'create' ? '' : `key ${draw(12)}`;
     const value = operation === 'get' ? '' : 'abc'.repeat(draw(40));
-    // A timer that is never disarmed: the first request has a key that outlives them all.
+    // The timer is never disarmed, because the first request's key outlives all the others.
     const ttlMs = number === 1 ? 1_000_000 : draw(2) * (1 + draw(20));
     const first = number === 1 ? { operation: 'put' as const, key: 'forever', value: 'x' } : {};
     const request = { client: 1 + draw(16), number, operation, key, value, ttlMs, ...first };
@@ -85,7 +85,7 @@ describe(`compiled C, next to what ${EMULATOR} makes of it${why}`, () => {
     ['corners', []],
   ];
   // oxlint-disable-next-line no-restricted-properties -- the emulator is optional; the title says when it is missing
-  it.skipIf(!hasEmulator).each(cases)('%s says the same', (name, inputs) => {
+  it.skipIf(!hasEmulator).each(cases)('%s produces the same output', (name, inputs) => {
     const here = runHere(name, inputs);
     expect(here.packets.length + here.lines.length).toBeGreaterThan(8);
     expect(here).toEqual(runEmulated(name, inputs));

@@ -1,9 +1,9 @@
 import * as asm from './assembler.ts';
 
-/** Whole numbers from 0 to below a bound, from a seed. */
+/** A seeded source of integers from 0 up to, but excluding, a bound. */
 export type Draw = (below: number) => number;
 
-/** A generator of numbers (mulberry32). */
+/** Creates a random number generator (mulberry32). */
 export function makeDraw(seed: number): Draw {
   let state = seed | 0;
   return (below) => {
@@ -14,10 +14,10 @@ export function makeDraw(seed: number): Draw {
   };
 }
 
-/** Words of the random part of a program: a page. */
+/** The number of random instructions in a program, which is one page. */
 export const CODE_WORDS = 1024;
 
-/** Registers that the handler of traps sets again: they point to code, to data, and to the devices' registers. */
+/** Registers that the trap handler resets. They point to the code, the data and the device registers. */
 const CODE = 28;
 const DATA = 27;
 const NETWORK = 26;
@@ -25,8 +25,8 @@ const DISK = 25;
 const SYSTEM = 24;
 
 /**
- * A page of random instructions, and a handler of traps behind it which serves the devices and goes on behind the
- * instruction that trapped. The instructions store into their own page, and let packets and sectors be written there.
+ * Generates a page of random instructions, followed by a trap handler that services the devices and resumes after the
+ * trapping instruction. The instructions write to their own page, and direct packets and sectors there too.
  */
 export function randomProgram(draw: Draw): number[] {
   const handler = asm.BASE + CODE_WORDS * 4;
@@ -60,7 +60,7 @@ function handlerCode(draw: Draw): number[] {
   const take = asm.BASE + 4 * draw(CODE_WORDS);
   return [
     ...pointers(),
-    // A packet, if there is one, goes into the code.
+    // Any waiting packet is written over the code.
     asm.lw(31, NETWORK, 0),
     asm.branch(0, 31, 0, 16),
     ...asm.li(31, take),
@@ -68,7 +68,7 @@ function handlerCode(draw: Draw): number[] {
     asm.lw(31, DISK, 0x18),
     asm.branch(0, 31, 0, 8),
     asm.sw(31, DISK, 0x20),
-    // The timer, if it is what interrupted.
+    // Handle the timer if it caused the interrupt.
     asm.csr(2, 31, 0, 0x344),
     asm.immediate(7, 31, 31, 0x80),
     asm.branch(0, 31, 0, 12),
@@ -85,7 +85,7 @@ function handlerCode(draw: Draw): number[] {
   ];
 }
 
-/** One instruction: mostly legal, with the parts that machines get wrong drawn more often than by chance. */
+/** Generates one instruction. Most are legal, and error-prone cases are deliberately frequent. */
 export function randomInstruction(draw: Draw): number {
   const rd = draw(24);
   const rs1 = draw(32);
@@ -142,7 +142,7 @@ function randomDevice(draw: Draw, rd: number): number {
     case 3:
       return asm.sw([CODE, DATA][draw(2)] ?? 0, draw(2) === 0 ? NETWORK : DISK, draw(2) === 0 ? 8 : 12);
     case 4:
-      // Small numbers come from comparisons: this makes one that a command, a count or a length can be.
+      // Comparisons produce small numbers, which are plausible commands, counts and lengths.
       return draw(2) === 0
         ? asm.addi(1 + draw(4), 0, draw(9))
         : asm.sw(1 + draw(4), DISK, [4, 8, 16][draw(3)] ?? 0);
@@ -151,7 +151,7 @@ function randomDevice(draw: Draw, rd: number): number {
   }
 }
 
-/** Registers written in the order that makes a device do something, which is no accident that happens. */
+/** Writes device registers in a valid order, which would almost never happen by chance. */
 function deviceRecipe(draw: Draw): number[] {
   const pointer = draw(3) === 0 ? DATA : CODE;
   switch (draw(3)) {

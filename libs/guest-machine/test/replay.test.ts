@@ -13,7 +13,7 @@ function drawRequest(draw: Draw, number: number): Uint8Array {
   return encodeKvRequest({ client: 1 + draw(16), number, operation, key, value, ttlMs });
 }
 
-/** Inputs at counts that fall anywhere: into the handler, into a copy loop, beside an output. */
+/** Injects inputs at arbitrary counts: in the handler, in a copy loop or next to an output. */
 function record(name: GuestName, seed: number): Driver {
   const draw = makeDraw(seed);
   const driver = new Driver(createMachine({ image: guestImage(name) }));
@@ -43,7 +43,7 @@ describe('a recording', () => {
     },
   );
 
-  it('gives the same hashes at each input when it is replayed, and others when one input is a count late', () => {
+  it('replays with the same hashes, and gets different ones if an input is one count late', () => {
     const { machine, log } = record('kv', 7);
     const end = machine.instructionCount;
     const first = replay(createMachine({ image: guestImage('kv') }), log, end);
@@ -58,12 +58,12 @@ describe('a recording', () => {
       const { hashes } = replay(shifted, late, end);
       expect(hashes.slice(index + 1)).not.toEqual(first.hashes.slice(index + 1));
     } catch (error) {
-      // It may also have waited already, or read its clock at another count.
+      // The guest may also have gone to sleep already, or read its clock at a different count.
       expect((error as Error).message).toMatch(/^The replay (asks|is at)/);
     }
   });
 
-  it('goes on from a snapshot taken anywhere', () => {
+  it('can resume from a snapshot taken at any point', () => {
     for (const name of ['kv', 'disk'] as const) {
       const { machine, log, outputs } = record(name, 3);
       for (const cut of [1, 20, Math.floor(log.length / 2), log.length - 1]) {
@@ -79,13 +79,13 @@ describe('a recording', () => {
     }
   });
 
-  it('keeps packets that wait, requests under way and completions that nobody has seen', () => {
+  it('keeps queued packets, pending requests and unseen completions', () => {
     const packet = (number: number): Uint8Array => Uint8Array.of(1, 0, 0, 0, number, 0, 0, 0);
     const driver = new Driver(createMachine({ image: guestImage('disk') }));
     driver.run();
     driver.inject({ kind: 'packet', packet: packet(1) });
     while (driver.machine.pendingDisk.length < 3) driver.run();
-    // No instruction runs any more, so what is queued stays with the devices.
+    // No more instructions run, so the queued items stay in the devices.
     driver.completeDisk(1);
     driver.completeDisk(1, false);
     for (const number of [2, 3]) driver.inject({ kind: 'packet', packet: packet(number) });
@@ -97,7 +97,7 @@ describe('a recording', () => {
       while (each.run().kind !== 'wfi' || each.machine.pendingDisk.length > 0)
         if (each.machine.pendingDisk.length > 0) each.completeDisk();
     }
-    // The answers carry words that the guest drew: only the client, the number and the count of errors are compared.
+    // The replies contain random words, so compare only the client, the number and the error count.
     const told = ({ outputs }: Driver): string[] => outputs.map((output) => output.packet.slice(0, 24));
     expect(told(copy)).toEqual(told(driver));
     expect(told(driver).length).toBe(3);

@@ -1,4 +1,4 @@
-/** A snapshot taken apart: what the machine otherwise shows to nobody. */
+/** A parsed snapshot, which exposes state that the machine otherwise hides. */
 export interface State {
   readonly count: number;
   readonly registers: readonly number[];

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { JobCoordinator } from '../src/coordinator.ts';
 import { MemoryStore } from './memory-store.ts';
 
-/** A machine whose time stands still. */
+/** A host whose clock doesn't advance. */
 const host = {
   id: 'c',
   clock: {
@@ -16,7 +16,7 @@ const host = {
   serve: () => undefined,
 } as unknown as Host;
 
-test('a late message of an earlier boot does not shut the worker out for good', async () => {
+test('a late message from an earlier boot does not lock the worker out permanently', async () => {
   const shared = new MemoryStore(64, { in: 'a line\n' });
   const job = { id: 'job', inputs: ['in'], output: 'out', reduceTasks: 1 };
   const coordinator = new JobCoordinator(host, job, { shared });
@@ -27,7 +27,7 @@ test('a late message of an earlier boot does not shut the worker out for good', 
 
   expect(await ask('second boot', 1)).toBe('map');
   expect(await ask('first boot', 9)).toBe('recall');
-  // It cannot be told from one that is gone, so it takes another name, and has its work again.
+  // The worker looks like a dead boot, so it picks a new name and gets its task again.
   expect(await ask('second boot', 2)).toBe('rename');
   expect(await ask('second boot, renamed', 2)).toBe('recall');
   expect(await ask('second boot, renamed', 3)).toBe('map');

@@ -35,7 +35,7 @@ describe('splits', () => {
     `short\n${'long '.repeat(30)}\nshort\n`,
   ];
 
-  it('give every line once and whole, wherever splits and blocks end', async () => {
+  it('yield every line once and complete, wherever splits and blocks end', async () => {
     for (const text of texts) {
       const expected = text.endsWith('\n') ? text.slice(0, -1).split('\n') : text.split('\n');
       for (let splitBytes = 1; splitBytes <= 24; splitBytes++) {
@@ -51,7 +51,7 @@ describe('splits', () => {
 });
 
 describe('the default partition', () => {
-  it('is FNV-1a over UTF-8 without the sign, for characters of one to four bytes', () => {
+  it('is FNV-1a over UTF-8 without the sign bit, for characters of one to four bytes', () => {
     for (const key of ['', 'a', 'foobar', 'é', 'Ω', '数', '𝄞', 'x𝄞y']) {
       let hash = 0x811c9dc5;
       for (const byte of new TextEncoder().encode(key)) hash = Math.imul(hash ^ byte, 0x01000193);
@@ -62,8 +62,8 @@ describe('the default partition', () => {
   });
 });
 
-describe('the buffer of pairs', () => {
-  it('groups values, combines them before they are many, and knows that it is smaller for it', () => {
+describe('the pair buffer', () => {
+  it('groups values, combines them early, and lowers its size estimate when it does', () => {
     const plain = new PairBuffer(wordCount as Application, 1e6);
     const sum = (_: string, values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
     const combining = new PairBuffer({ ...wordCount, combine: sum } as Application, 1e6);
@@ -82,7 +82,7 @@ describe('the buffer of pairs', () => {
   it.each([
     ['keeps', 1e6],
     ['drops', 1000],
-  ])('%s the keys of the task before, and gives those of the present one', (_, memoryBytes) => {
+  ])('%s the previous task’s keys, and returns only the current task’s', (_, memoryBytes) => {
     const sum = (_key: string, values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
     const buffer = new PairBuffer({ ...wordCount, combine: sum } as Application, memoryBytes);
     for (const key of ['a', 'b', 'c', 'b']) buffer.add(key, 1);
@@ -103,7 +103,7 @@ describe('the buffer of pairs', () => {
     ]);
   });
 
-  it('refuses keys that are no strings', () => {
+  it('rejects keys that are not strings', () => {
     const buffer = new PairBuffer(wordCount as Application, 1e6);
     expect(() => buffer.add(7 as unknown as string, 1)).toThrow('a key must be a string');
   });
@@ -124,7 +124,7 @@ describe('a sequential run', () => {
     return [0, 1, 2].map((task) => shared.text(`out/part-0000${task}`)).join('');
   }
 
-  it('gives the same whether it fits into memory, spills all the time, or combines', async () => {
+  it('produces the same output in memory, with frequent spills, and with a combiner', async () => {
     const expected = new Map<string, number>();
     for (const word of words.split(/\s/)) if (word !== '') expected.set(word, (expected.get(word) ?? 0) + 1);
     const whole = await outputs(wordCount as Application, 1_000_000);
@@ -141,7 +141,7 @@ describe('a sequential run', () => {
     expect(await outputs({ ...wordCount, combine } as Application, 1_000)).toBe(whole);
   });
 
-  it('keeps the user’s order when runs are merged', async () => {
+  it('keeps the user’s sort order when it merges runs', async () => {
     const descending = { ...wordCount, compare: (a: string, b: string) => (a < b ? 1 : a > b ? -1 : 0) };
     const keys = (await outputs(descending as Application, 1_000)).trimEnd().split('\n');
     const first = keys.slice(0, 20).map((line) => line.split(' ')[0] ?? '');

@@ -10,7 +10,7 @@ function ledger(maps: number, reduces: number, committed: readonly number[] = []
   return new Ledger(splits, reduces, new Set(committed), options);
 }
 
-/** Gives the next task to a worker, and says which it is. */
+/** Assigns the next task to a worker and returns it. */
 function assign(book: Ledger, worker: string, id: string, now = 0): string | undefined {
   const choice = book.choose(worker, now);
   if (choice === undefined) return undefined;
@@ -24,13 +24,13 @@ const mapped = (task: number, attempt: string, records = 1): MappedReport => ({
   attempt,
   file: attempt,
   runs: [[0, 5, 9]],
-  // A name that an object has without being told.
+  // A name that every object inherits.
   counters: { constructor: records },
   skipped: 0,
 });
 
 describe('the ledger', () => {
-  it('gives out map tasks, and reduce tasks only when all of them are done', () => {
+  it('hands out reduce tasks only after all map tasks are done', () => {
     const book = ledger(2, 1);
     expect([assign(book, 'n1', 'a'), assign(book, 'n2', 'b'), assign(book, 'n3', 'c')]).toEqual([
       'map 0',
@@ -43,7 +43,7 @@ describe('the ledger', () => {
     expect(assign(book, 'n1', 'e')).toBe('reduce 0');
   });
 
-  it('does again what was on a lost disk, and counts it once', () => {
+  it('reruns tasks whose output was on a lost disk, and counts them once', () => {
     const book = ledger(2, 1);
     assign(book, 'n1', 'a');
     assign(book, 'n1', 'b');
@@ -56,7 +56,7 @@ describe('the ledger', () => {
     expect(book.progress(1)).toMatchObject({ map: { done: 2 }, counters: { constructor: 7 } });
   });
 
-  it('ignores what is reported of a task that is done', () => {
+  it('ignores reports about a finished task', () => {
     const book = ledger(1, 2);
     assign(book, 'n1', 'a');
     book.settle(mapped(0, 'a', 3), 'n1', 5);
@@ -69,7 +69,7 @@ describe('the ledger', () => {
     ]);
   });
 
-  it('begins a backup when a task takes twice as long as others, on another worker, and once', () => {
+  it('starts one backup on another worker when a task takes twice as long as the others', () => {
     const book = ledger(3, 1);
     for (const [i, id] of ['a', 'b', 'c'].entries()) assign(book, `n${i + 1}`, id, 0);
     book.settle(mapped(0, 'a'), 'n1', 2_000);
@@ -81,14 +81,14 @@ describe('the ledger', () => {
     expect(book.progress(3).map).toMatchObject({ attempts: 4, backups: 1 });
   });
 
-  it('knows outputs that are committed already', () => {
+  it('skips outputs that are already committed', () => {
     const book = ledger(0, 3, [0, 2]);
     expect(assign(book, 'n1', 'a')).toBe('reduce 1');
     book.settle({ kind: 'reduced', task: 1, attempt: 'a', counters: {}, skipped: 0 }, 'n1', 1);
     expect(book.progress(1).state).toBe('succeeded');
   });
 
-  it('fails the job when the application has thrown four times on a task', () => {
+  it('fails the job after the application throws four times in one task', () => {
     const book = ledger(1, 1);
     for (const attempt of ['a', 'b', 'c', 'd']) {
       expect(book.isOver).toBe(false);
@@ -103,7 +103,7 @@ describe('the ledger', () => {
 });
 
 describe('suspicion', () => {
-  it('falls on the one that most complaints are about, for a while, and not on the last one there is', () => {
+  it('falls temporarily on the worker with the most complaints, unless it is the only one left', () => {
     const suspicion = new Suspicion();
     suspicion.complain('n2', 'n1', 0);
     expect(suspicion.isShunned('n1', ['n2', 'n3'], 1)).toBe(false);

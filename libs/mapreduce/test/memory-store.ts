@@ -1,7 +1,7 @@
 import { FileError } from '@lockstep/api';
 import type { FileStore } from '@lockstep/api';
 
-/** A file store in memory, with blocks of a size that a test chooses. */
+/** An in-memory file store with a configurable block size. */
 export class MemoryStore implements FileStore {
   readonly blockBytes: number;
   readonly #files = new Map<string, Uint8Array>();

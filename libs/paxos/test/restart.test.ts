@@ -5,7 +5,7 @@ import { createPaxos } from '../src/index.ts';
 beforeAll(() => void vi.useFakeTimers());
 afterAll(() => void vi.useRealTimers());
 
-/** A host with nothing but a clock and this disk. */
+/** A host with only a clock and this disk. */
 function hostOn(stored: Map<string, unknown>): Host {
   const after = (ms: number, run: () => void) => {
     const timer = setTimeout(run, ms);
@@ -33,7 +33,7 @@ function hostOn(stored: Map<string, unknown>): Host {
   } as unknown as Host;
 }
 
-test('a server that was restarted knows what was chosen, and need not ask for it', async () => {
+test('a restarted server remembers what was chosen without asking', async () => {
   const stored = new Map<string, unknown>();
   const first = await createPaxos(hostOn(stored), [], () => undefined, {});
   await vi.advanceTimersByTimeAsync(2_000);
@@ -42,6 +42,6 @@ test('a server that was restarted knows what was chosen, and need not ask for it
     await vi.advanceTimersByTimeAsync(10);
   }
   const again = await createPaxos(hostOn(new Map(stored)), [], () => undefined, {});
-  // The last one was chosen behind the last batch.
+  // The last value was chosen after the last batch was written.
   expect(again.inspect?.().commitIndex).toBe(2);
 });

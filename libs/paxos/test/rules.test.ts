@@ -17,7 +17,7 @@ describe('ballots', () => {
     expect(new Set(all).size).toBe(all.length);
   });
 
-  test('are later than the latest one that is known, and no later than need be', () => {
+  test('are the lowest possible ones after the latest known ballot', () => {
     for (const self of servers) {
       for (let latest = 0; latest < 20; latest++) {
         const next = nextBallot(
@@ -33,14 +33,14 @@ describe('ballots', () => {
 });
 
 describe('the value that a new leader proposes', () => {
-  test('is that of the latest ballot, whoever reports it first', () => {
+  test('is the one with the highest ballot, no matter who reports first', () => {
     const old: Accepted = [3, ['old', 3, 0, 0]];
     const late: Accepted = [7, ['late', 7, 0, 0]];
     expect(valueToPropose([old, late])).toEqual(['late', 7, 0, 0]);
     expect(valueToPropose([late, old])).toEqual(['late', 7, 0, 0]);
   });
 
-  test('fills a gap when nothing was accepted', () => {
+  test('is a no-op if nothing was accepted', () => {
     expect(valueToPropose([])).toBe(NO_OP);
   });
 });
@@ -48,11 +48,11 @@ describe('the value that a new leader proposes', () => {
 describe('a chosen command', () => {
   const last = { position: 9, index: 5, term: 4 };
 
-  test('counts behind the one that its leader had seen before it', () => {
+  test('is delivered if it follows the same command as it did at its leader', () => {
     expect(commandIn(['x', 7, 5, 4], last)).toEqual({ term: 7, command: 'x' });
   });
 
-  test('is dropped where a command is missing, or another one stands before it', () => {
+  test('is dropped if its predecessor is missing or different', () => {
     expect(commandIn(['x', 7, 6, 7], last)).toBeUndefined();
     expect(commandIn(['x', 7, 5, 2], last)).toBeUndefined();
   });

@@ -1,12 +1,12 @@
 import type { Client, Host } from '@lockstep/api';
 import type { AppendArgs, AppendReply, ReplicaRpc } from '../src/messages.ts';
 
-/** Lets everything that is ready to run do so. */
+/** Runs all pending callbacks. */
 export async function settle(): Promise<void> {
   for (let i = 0; i < 20; i++) await Promise.resolve();
 }
 
-/** A clock that a test moves by hand, and timers on it. */
+/** A clock with timers that the test advances by hand. */
 export class ManualClock {
   #nowMs = 0;
   #timers: { readonly atMs: number; readonly act: () => void }[] = [];
@@ -21,7 +21,7 @@ export class ManualClock {
 
   sleep = (ms: number): Promise<void> => new Promise((resolve) => void this.after(ms, resolve));
 
-  /** Lets time pass, timer by timer. */
+  /** Advances time, firing timers in order. */
   async pass(ms: number): Promise<void> {
     const end = this.#nowMs + ms;
     for (;;) {
@@ -36,12 +36,12 @@ export class ManualClock {
   }
 }
 
-/** As much of a host as the parts under test need. */
+/** A minimal host for the parts under test. */
 export function hostWith(clock: ManualClock): Pick<Host, 'clock'> {
   return { clock };
 }
 
-/** The other end of a logging channel: keeps what it gets, and answers when it is told to. */
+/** A fake backup that records incoming messages and replies when the test tells it to. */
 export class OtherEnd {
   readonly messages: AppendArgs[] = [];
   #waiting: { resolve: (reply: AppendReply) => void; reject: (error: Error) => void }[] = [];
@@ -55,13 +55,13 @@ export class OtherEnd {
     copy: () => Promise.resolve(false),
   };
 
-  /** Answers the oldest message that waits. */
+  /** Replies to the oldest pending message. */
   async answer(reply: Partial<AppendReply>): Promise<void> {
     this.#waiting.shift()?.resolve({ follows: true, received: 0, replayed: 0, ...reply });
     await settle();
   }
 
-  /** Loses the oldest message that waits. */
+  /** Drops the oldest pending message. */
   async lose(): Promise<void> {
     this.#waiting.shift()?.reject(new Error('unavailable'));
     await settle();

@@ -22,7 +22,7 @@ function make() {
 }
 
 describe('the primary’s end of the logging channel (§2.1)', () => {
-  it('sends what gathers in one event as one message, and waits for no answer to the one before', async () => {
+  it('sends the entries from one event in one message, without waiting for earlier replies', async () => {
     const { backup, sender } = make();
     sender.open();
     await settle();
@@ -38,7 +38,7 @@ describe('the primary’s end of the logging channel (§2.1)', () => {
     ]);
   });
 
-  it('believes no acknowledgement but those of the backup, and those in any order', async () => {
+  it('trusts only the backup’s acknowledgements, in any order', async () => {
     const { backup, sender, told } = make();
     sender.append({ count: 1 });
     sender.append({ count: 2 });
@@ -51,7 +51,7 @@ describe('the primary’s end of the logging channel (§2.1)', () => {
     expect([sender.acknowledged, sender.replayed, told.progress]).toEqual([3, 2, 2]);
   });
 
-  it('sends again what has gone unacknowledged for a while, beginning with what the backup lacks first', async () => {
+  it('resends overdue entries, starting with the first one that the backup is missing', async () => {
     const { backup, clock, sender } = make();
     sender.open();
     for (let count = 1; count <= 3; count++) {
@@ -67,7 +67,7 @@ describe('the primary’s end of the logging channel (§2.1)', () => {
     expect(again.map(({ entries }) => entries)).toEqual([[{ count: 2 }], [{ count: 2 }, { count: 3 }]]);
   });
 
-  it('has no more entries under way than a backup may have to keep, until some are acknowledged', async () => {
+  it('limits the entries in flight until some are acknowledged', async () => {
     const { backup, sender } = make();
     for (let count = 1; count <= MAX_UNACKNOWLEDGED + 2; count++) sender.append({ count });
     sender.open();
@@ -81,7 +81,7 @@ describe('the primary’s end of the logging channel (§2.1)', () => {
     ]);
   });
 
-  it('says how far the machine is with the message that leaves no entry behind', async () => {
+  it('reports the machine’s count only in a message that includes the last entry', async () => {
     const { backup, position, sender } = make();
     for (let count = 1; count <= MAX_BATCH + 1; count++) sender.append({ count });
     position.reached = 1_000;
@@ -93,7 +93,7 @@ describe('the primary’s end of the logging channel (§2.1)', () => {
     ]);
   });
 
-  it('binds its backup only with what comes after all that was let out without it', async () => {
+  it('promotes its backup only after sending all entries for outputs that did not wait for it', async () => {
     const { backup, clock, sender } = make();
     for (let count = 1; count <= MAX_BATCH + 1; count++) sender.append({ count });
     sender.open();
@@ -108,14 +108,14 @@ describe('the primary’s end of the logging channel (§2.1)', () => {
     expect(ends.length).toBe(3);
   });
 
-  it('is silent before it is open', async () => {
+  it('sends nothing before it is opened', async () => {
     const { backup, clock, sender } = make();
     sender.append({ count: 1 });
     await clock.pass(1_000);
     expect(backup.messages).toEqual([]);
   });
 
-  it('gives its backup up after a silence, and at once when that follows nobody', async () => {
+  it('gives up on a silent backup after a timeout, and immediately on one that stops following', async () => {
     const silent = make();
     silent.sender.open();
     await silent.clock.pass(SUSPECT_MS);
@@ -130,7 +130,7 @@ describe('the primary’s end of the logging channel (§2.1)', () => {
     expect(gone.told).toEqual({ progress: 0, suspect: 1 });
   });
 
-  it('says when it is full', () => {
+  it('reports when it is full', () => {
     const { sender } = make();
     for (let count = 1; count < MAX_UNACKNOWLEDGED; count++) sender.append({ count });
     expect(sender.isFull).toBe(false);

@@ -8,7 +8,7 @@ import { hostWith, ManualClock, settle } from './harness.ts';
 
 const output = (number: number): Output => ({ number, packet: Uint8Array.of(number) });
 
-/** A card on a switch that may be out of reach. */
+/** A network card whose switch can be made unreachable. */
 class Card implements NetworkCard {
   readonly sent: number[] = [];
   isReachable = true;
@@ -34,7 +34,7 @@ class Card implements NetworkCard {
 }
 
 describe('the outbox (§2.2)', () => {
-  it('holds an effect until the log is acknowledged up to its entry', () => {
+  it('holds an output until the log is acknowledged up to its entry', () => {
     const done: number[] = [];
     const outbox = new Outbox(hostWith(new ManualClock()), new Card());
     for (const index of [3, 5]) outbox.hold(index, () => done.push(index));
@@ -46,7 +46,7 @@ describe('the outbox (§2.2)', () => {
     expect(done).toEqual([3, 5]);
   });
 
-  it('calls released only what is out, and all before it', async () => {
+  it('reports a packet as released only when it and all earlier ones have been sent', async () => {
     const clock = new ManualClock();
     const card = new Card();
     const outbox = new Outbox(hostWith(clock), card);
@@ -63,7 +63,7 @@ describe('the outbox (§2.2)', () => {
     expect([card.sent, outbox.released]).toEqual([[2, 1], 2]);
   });
 
-  it('lets nothing out once it is closed', async () => {
+  it('releases nothing after it is closed', async () => {
     const clock = new ManualClock();
     const card = new Card();
     const outbox = new Outbox(hostWith(clock), card);
@@ -81,7 +81,7 @@ describe('the outbox (§2.2)', () => {
 });
 
 describe('the intake', () => {
-  it('takes no more packets than may wait, and goes on when the guest has had one', async () => {
+  it('stops reading at the packet limit, and resumes when the guest takes one', async () => {
     const card = new Card();
     for (let i = 0; i < 10; i++) card.packets.push(Uint8Array.of(i));
     const intake = new Intake(card, 3);
@@ -94,7 +94,7 @@ describe('the intake', () => {
     expect([got.length, card.taken]).toEqual([4, 4]);
   });
 
-  it('hands nothing to one that is live no more, and the next packet to the one after', async () => {
+  it('stops delivering to a replica that is no longer live, and gives the next packet to its successor', async () => {
     const card = new Card();
     const intake = new Intake(card, 1);
     const got: string[] = [];
@@ -109,8 +109,8 @@ describe('the intake', () => {
   });
 });
 
-describe('a copy that arrives (§3.1)', () => {
-  it('is put together in order, whatever comes twice', () => {
+describe('an incoming copy (§3.1)', () => {
+  it('is reassembled in order despite duplicates', () => {
     const copy = new IncomingCopy({ epoch: 2, copy: 0 });
     const piece = (at: number, ...bytes: number[]) => ({
       epoch: 2,

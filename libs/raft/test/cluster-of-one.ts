@@ -3,14 +3,14 @@ import { createRaft } from '../src/index.ts';
 import type { AppendEntriesArgs, RaftRpc } from '../src/messages.ts';
 import { FakeDisk, FakeHost, settle } from './fake-host.ts';
 
-/** One server of a cluster of three, whose other two the test plays. */
+/** One real server in a cluster of three. The test plays the other two. */
 export interface Lone {
   readonly host: FakeHost;
   readonly raft: Raft;
   readonly rpc: RaftRpc;
 }
 
-/** Boots `n1`, on a new disk unless one is given; `n2` and `n3` are its peers. */
+/** Boots `n1` with the peers `n2` and `n3`. It gets an empty disk unless you pass one. */
 export async function boot(disk = new FakeDisk(), options: RaftOptions = {}): Promise<Lone> {
   const host = new FakeHost(disk);
   const raft = await createRaft(host, ['n2', 'n3'], () => undefined, options);
@@ -19,7 +19,7 @@ export async function boot(disk = new FakeDisk(), options: RaftOptions = {}): Pr
   return { host, raft, rpc: host.service };
 }
 
-/** Lets `n1` win the next election, by the vote of `n2`. Its first heartbeats wait for their answers. */
+/** Makes `n1` win the next election with `n2`'s vote. Its first heartbeats are left unanswered. */
 export async function elect({ host, raft }: Lone): Promise<number> {
   await host.advance(600);
   const { term } = raft.status();
@@ -29,7 +29,7 @@ export async function elect({ host, raft }: Lone): Promise<number> {
   return term;
 }
 
-/** Plays one peer that has and takes everything. Returns what it was sent. */
+/** Plays a peer that is up to date and accepts everything. Returns the messages that it received. */
 export async function acknowledge({ host, raft }: Lone, peer: string): Promise<AppendEntriesArgs[]> {
   const taken = host.take('appendEntries');
   for (const call of taken) {
@@ -39,7 +39,7 @@ export async function acknowledge({ host, raft }: Lone, peer: string): Promise<A
   return taken.filter(({ to }) => to === peer).map(({ args }) => args as AppendEntriesArgs);
 }
 
-/** A message of `n2`, leader of `term`, with entries of these terms after prevLogIndex. */
+/** Builds a request from `n2`, the leader of `term`, with entries of these terms after prevLogIndex. */
 export function append(
   term: number,
   [prevLogIndex, prevLogTerm]: readonly [number, number],
@@ -53,12 +53,12 @@ export function append(
   return { term, leaderId: 'n2', prevLogIndex, prevLogTerm, entries, leaderCommit };
 }
 
-/** A request of `n3`, whose log ends with (`lastLogIndex`, `lastLogTerm`). */
+/** Builds a vote request from `n3`, whose log ends with (`lastLogIndex`, `lastLogTerm`). */
 export function voteRequest(term: number, lastLogIndex = 0, lastLogTerm = 0) {
   return { term, candidateId: 'n3', lastLogIndex, lastLogTerm };
 }
 
-/** True if a promise is still pending once everything has run that can. */
+/** Returns true if a promise is still pending after all ready callbacks have run. */
 export async function isPending(promise: Promise<unknown>): Promise<boolean> {
   let isSettled = false;
   promise.then(

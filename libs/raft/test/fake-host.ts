@@ -2,7 +2,7 @@ import { DiskError } from '@lockstep/api';
 import type { CallOptions, Clock, Disk, Host, Logger, NodeId, Random } from '@lockstep/api';
 import type { RaftRpc } from '../src/messages.ts';
 
-/** A call that a node under test has made, and that waits for the test's answer. */
+/** A call from the node under test, waiting for the test to reply. */
 export interface FakeCall {
   readonly to: NodeId;
   readonly method: string;
@@ -22,16 +22,16 @@ interface PendingWrite {
   reject(error: DiskError): void;
 }
 
-/** Lets everything run that waits for nothing but its turn. */
+/** Runs all pending callbacks. */
 export function settle(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }
 
-/** A disk that the test confirms by hand. Like the real one, it shows pending writes at once. */
+/** A disk whose writes the test confirms by hand. As on the real one, reads see pending writes immediately. */
 export class FakeDisk implements Disk {
   readonly contents: Map<string, unknown>;
   readonly pending: PendingWrite[] = [];
-  /** Confirms each write at once. */
+  /** Whether to confirm each write immediately. */
   isPrompt = true;
   writes = 0;
 
@@ -48,7 +48,7 @@ export class FakeDisk implements Disk {
     return new Promise((resolve, reject) => this.pending.push({ batch, resolve, reject }));
   }
 
-  /** Ends the oldest pending write; a failed one may have reached the disk all the same. */
+  /** Finishes the oldest pending write. A failed write may still have reached the disk. */
   async end(outcome: 'confirmed' | 'failed' | 'failed but written' = 'confirmed'): Promise<void> {
     const write = this.pending.shift();
     if (write === undefined) throw new Error('no write is pending');
@@ -79,7 +79,7 @@ export class FakeDisk implements Disk {
   }
 }
 
-/** A world of one node: time passes, calls are answered and writes confirmed when the test says so. */
+/** A host for one node. The test decides when time passes, calls get replies and writes finish. */
 export class FakeHost implements Host {
   readonly id: NodeId = 'n1';
   readonly disk: FakeDisk;
@@ -127,7 +127,7 @@ export class FakeHost implements Host {
     return this;
   }
 
-  /** Lets time pass, timer by timer. */
+  /** Advances time, firing timers in order. */
   async advance(ms: number): Promise<void> {
     const until = this.#now + ms;
     for (;;) {
@@ -142,7 +142,7 @@ export class FakeHost implements Host {
     await settle();
   }
 
-  /** The calls made since the last time, of one method. */
+  /** Returns the calls to one method since the last check. */
   take(method: string): FakeCall[] {
     const taken = this.calls.filter((call) => call.method === method);
     const rest = this.calls.filter((call) => call.method !== method);

@@ -7,7 +7,7 @@ import { FakeDisk, settle } from './fake-host.ts';
 const readIndex = ({ raft }: Lone): Promise<number> =>
   raft.readIndex?.() ?? Promise.reject(new Error('no readIndex'));
 
-/** A leader that has committed one entry of its term with `n2`. */
+/** Returns a leader that has committed one entry in its term, with `n2`'s acknowledgement. */
 async function settled(clockDriftBound?: number): Promise<Lone> {
   const lone = await boot(new FakeDisk(), clockDriftBound === undefined ? {} : { clockDriftBound });
   await elect(lone);
@@ -21,7 +21,7 @@ async function settled(clockDriftBound?: number): Promise<Lone> {
 }
 
 describe('readIndex (Raft dissertation §6.4)', () => {
-  it('is refused by a follower, and before an entry of the leader’s own term is committed', async () => {
+  it('fails on a follower, and on a leader that has not committed an entry in its term', async () => {
     const lone = await boot();
     await expect(readIndex(lone)).rejects.toThrow('not the leader');
     await lone.rpc.appendEntries(append(1, [0, 0], [1], 1));
@@ -30,7 +30,7 @@ describe('readIndex (Raft dissertation §6.4)', () => {
     await expect(readIndex(lone)).rejects.toThrow('not committed an entry of its term');
   });
 
-  it('waits for a majority to answer calls that were sent after it', async () => {
+  it('waits until a majority replies to calls sent after the read started', async () => {
     const lone = await settled();
     lone.host.take('appendEntries');
     await lone.host.advance(80);
@@ -42,7 +42,7 @@ describe('readIndex (Raft dissertation §6.4)', () => {
     expect(await read).toBe(1);
   });
 
-  it('shares a round of calls with the reads that come while the one before is under way', async () => {
+  it('uses one round of calls for all reads that arrive during the previous round', async () => {
     const lone = await settled();
     lone.host.take('appendEntries');
     const reads = [readIndex(lone)];
@@ -57,7 +57,7 @@ describe('readIndex (Raft dissertation §6.4)', () => {
     expect(await Promise.all(reads)).toEqual([1, 1, 1, 1, 1, 1]);
   });
 
-  it('is given up when leadership is lost', async () => {
+  it('fails when leadership is lost', async () => {
     const lone = await settled();
     const read = readIndex(lone);
     const outcome = read.then(
@@ -70,7 +70,7 @@ describe('readIndex (Raft dissertation §6.4)', () => {
 });
 
 describe('reads under a lease (Raft dissertation §6.4.1)', () => {
-  it('need no message as long as a majority has answered lately', async () => {
+  it('need no messages if a majority has replied recently', async () => {
     const lone = await settled(0.01);
     expect(lone.raft.leaseReadIndex?.()).toBe(1);
     await lone.host.advance(250);
@@ -81,14 +81,14 @@ describe('reads under a lease (Raft dissertation §6.4.1)', () => {
     expect(lone.raft.leaseReadIndex?.()).toBe(1);
   });
 
-  it('are refused unless the service has stated a bound for its clocks', async () => {
+  it('fail unless the service has set a clock drift bound', async () => {
     const lone = await settled();
     expect(lone.raft.leaseReadIndex?.()).toBeUndefined();
   });
 });
 
 describe('votes while leases are in use (Raft dissertation §4.2.3, §6.4.1)', () => {
-  it('are refused within the shortest election timeout of a leader’s message, and the term is ignored', async () => {
+  it('are denied within the minimum election timeout of a leader’s message, and the term is ignored', async () => {
     const { host, rpc, raft } = await boot(new FakeDisk(), { clockDriftBound: 0 });
     await host.advance(350);
     await rpc.appendEntries(append(1, [0, 0]));
@@ -99,14 +99,14 @@ describe('votes while leases are in use (Raft dissertation §4.2.3, §6.4.1)', (
     expect(await rpc.requestVote(voteRequest(9))).toEqual({ term: 9, voteGranted: true });
   });
 
-  it('are refused just as long after a boot, for the leader may have been heard just before', async () => {
+  it('are denied for the same time after a boot, because a leader may have been in contact just before', async () => {
     const { host, rpc } = await boot(new FakeDisk(), { clockDriftBound: 0 });
     expect((await rpc.requestVote(voteRequest(1))).voteGranted).toBe(false);
     await host.advance(301);
     expect((await rpc.requestVote(voteRequest(1))).voteGranted).toBe(true);
   });
 
-  it('are given as ever without leases', async () => {
+  it('are granted as usual without leases', async () => {
     const { rpc } = await boot();
     await rpc.appendEntries(append(1, [0, 0]));
     expect(await rpc.requestVote(voteRequest(2))).toEqual({ term: 2, voteGranted: true });
@@ -114,10 +114,10 @@ describe('votes while leases are in use (Raft dissertation §4.2.3, §6.4.1)', (
 });
 
 describe('a lease (Raft dissertation §6.4.1)', () => {
-  it('is shorter than the shortest election timeout by what two clocks may differ', () => {
+  it('is shorter than the minimum election timeout by the possible drift between two clocks', () => {
     expect(leaseMs(0)).toBe(300);
     const lease = leaseMs(0.01);
-    // The leader's clock is slow and measures too little; a follower's is fast and its timeout is over early.
+    // The leader's clock runs slow. A follower's clock runs fast, so its timeout ends early.
     expect(lease / (1 - 0.01)).toBeLessThanOrEqual(300 / (1 + 0.01));
   });
 });

@@ -8,7 +8,7 @@ const fresh = (): PersistentState =>
   new PersistentState({ vote: undefined, snapshot: undefined, entries: [] });
 const entry = (term: number, command: unknown = 'x') => ({ term, command });
 
-/** Everything that a state remembers, for comparison. */
+/** Extracts all persistent state, for comparison. */
 function summary(state: PersistentState) {
   const { currentTerm, votedFor, snapshot, log } = state;
   return { currentTerm, votedFor, snapshot, entries: log.entriesFrom(log.lastIncludedIndex + 1, Infinity) };
@@ -18,7 +18,7 @@ async function reload(disk: FakeDisk): Promise<PersistentState> {
   return new PersistentState(await readStored(disk));
 }
 
-/** One change of a state; the numbers are brought into what Raft would do with it. */
+/** One change to the state. Its numbers are adjusted so that Raft could have made it. */
 type Change = readonly [kind: 'term' | 'vote' | 'append' | 'merge' | 'snapshot' | 'install', n: number];
 
 const changes: fc.Arbitrary<Change[]> = fc.array(
@@ -55,7 +55,7 @@ function change(state: PersistentState, [kind, n]: Change): void {
 }
 
 describe('the persistent state (Raft Figure 2)', () => {
-  it('comes back from the disk as it was when the last batch was taken', async () => {
+  it('is loaded from disk as it was when the last batch was taken', async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(changes, { maxLength: 6 }), async (rounds) => {
         const disk = new FakeDisk();
@@ -72,7 +72,7 @@ describe('the persistent state (Raft Figure 2)', () => {
     );
   });
 
-  it('comes back right although the fate of some batches is unknown', async () => {
+  it('is loaded correctly even if some batches have an unknown outcome', async () => {
     const fates = fc.array(fc.tuple(changes, fc.constantFrom('confirmed', 'failed', 'failed but written')), {
       maxLength: 6,
     });
@@ -94,7 +94,7 @@ describe('the persistent state (Raft Figure 2)', () => {
     );
   });
 
-  it('deletes again what a failed batch was to delete', () => {
+  it('repeats the deletions of a failed batch', () => {
     const state = fresh();
     for (const command of ['a', 'b', 'c']) state.append(entry(1, command));
     state.confirm(state.takeBatch());
@@ -111,7 +111,7 @@ describe('the persistent state (Raft Figure 2)', () => {
     expect(cut.takeBatch().names).toHaveProperty('log/3', undefined);
   });
 
-  it('is changed until a batch is taken', () => {
+  it('counts as changed until a batch is taken', () => {
     const state = fresh();
     expect(state.isChanged).toBe(false);
     state.enterTerm(1);
@@ -120,7 +120,7 @@ describe('the persistent state (Raft Figure 2)', () => {
     expect(state.isChanged).toBe(false);
   });
 
-  it('writes term and vote together, and an entry once', () => {
+  it('writes the term and vote together, and each entry once', () => {
     const state = fresh();
     state.enterTerm(3);
     state.voteFor('n2');
@@ -130,7 +130,7 @@ describe('the persistent state (Raft Figure 2)', () => {
     expect(state.takeBatch().names).toEqual({ 'log/2': [3, 'b'] });
   });
 
-  it('deletes what was cut in the batch that writes what took its place', () => {
+  it('deletes truncated entries in the same batch that writes their replacements', () => {
     const state = fresh();
     for (const command of ['a', 'b', 'c']) state.append(entry(1, command));
     state.confirm(state.takeBatch());
@@ -138,7 +138,7 @@ describe('the persistent state (Raft Figure 2)', () => {
     expect(state.takeBatch().names).toEqual({ 'log/2': [2, 'B'], 'log/3': undefined });
   });
 
-  it('replaces entries by their snapshot in one batch (Raft §7)', () => {
+  it('replaces entries with their snapshot in one batch (Raft §7)', () => {
     const state = fresh();
     for (const command of ['a', 'b', 'c']) state.append(entry(1, command));
     state.confirm(state.takeBatch());
@@ -148,8 +148,8 @@ describe('the persistent state (Raft Figure 2)', () => {
   });
 });
 
-describe('a disk with a hole in the log', () => {
-  it('is refused: no order of writes and crashes leaves one', () => {
+describe('a disk with a gap in the log', () => {
+  it('is rejected, because no sequence of writes and crashes can cause one', () => {
     const entries = [['log/3', [1, 'c']]] as const;
     expect(() => new PersistentState({ vote: undefined, snapshot: undefined, entries })).toThrow(
       'lacks entry 1',
@@ -157,14 +157,14 @@ describe('a disk with a hole in the log', () => {
   });
 });
 
-describe('how far the disk vouches for the log', () => {
+describe('the durable index', () => {
   function written(state: PersistentState): Batch {
     const batch = state.takeBatch();
     state.confirm(batch);
     return batch;
   }
 
-  it('is as far as batches were confirmed', () => {
+  it('advances as batches are confirmed', () => {
     const state = fresh();
     state.append(entry(1));
     const batch = state.takeBatch();
@@ -176,7 +176,7 @@ describe('how far the disk vouches for the log', () => {
     expect(state.durableIndex).toBe(2);
   });
 
-  it('ends where the log was cut while the batch was under way', () => {
+  it('stops where the log was truncated while the batch was in flight', () => {
     const state = fresh();
     for (let i = 0; i < 3; i++) state.append(entry(1));
     const batch = state.takeBatch();
@@ -187,7 +187,7 @@ describe('how far the disk vouches for the log', () => {
     expect(state.durableIndex).toBe(3);
   });
 
-  it('is the whole log after a boot', async () => {
+  it('covers the whole log after a boot', async () => {
     const disk = new FakeDisk();
     const state = fresh();
     for (let i = 0; i < 12; i++) state.append(entry(1, i));

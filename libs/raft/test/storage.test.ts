@@ -18,13 +18,13 @@ async function setUp() {
 }
 
 describe('storage', () => {
-  it('has nothing to wait for when nothing has changed', async () => {
+  it('does not wait if nothing has changed', async () => {
     const { host, storage } = await setUp();
     await storage.persisted();
     expect(host.disk.writes).toBe(0);
   });
 
-  it('writes what changes in one turn as one batch, and waits for it', async () => {
+  it('writes all changes from one turn in one batch, and waits for it', async () => {
     const { host, state, storage, watch, confirmations } = await setUp();
     state.enterTerm(1);
     const first = watch(storage.persisted());
@@ -37,7 +37,7 @@ describe('storage', () => {
     expect([first.isDone, second.isDone, confirmations()]).toEqual([true, true, 1]);
   });
 
-  it('has one batch under way, and puts all that changes meanwhile into the next', async () => {
+  it('keeps one batch in flight, and puts later changes into the next', async () => {
     const { host, state, storage, watch } = await setUp();
     state.enterTerm(1);
     const first = watch(storage.persisted());
@@ -56,7 +56,7 @@ describe('storage', () => {
     expect(last.isDone).toBe(true);
   });
 
-  it('waits for the batch under way even if nothing has changed since it was taken', async () => {
+  it('waits for the batch in flight even if nothing has changed since', async () => {
     const { host, state, storage, watch } = await setUp();
     state.enterTerm(1);
     void storage.persisted();
@@ -69,7 +69,7 @@ describe('storage', () => {
   });
 
   it.each(['failed', 'failed but written'] as const)(
-    'writes everything again after a write that %s',
+    'rewrites everything after a write that %s',
     async (fate) => {
       const { host, state, storage, watch } = await setUp();
       state.enterTerm(1);
@@ -77,7 +77,7 @@ describe('storage', () => {
       const waiting = watch(storage.persisted());
       await settle();
       await host.disk.end(fate);
-      // Meanwhile another leader's entry takes the place of the second.
+      // Meanwhile, another leader's entry replaces the second one.
       state.enterTerm(2);
       state.merge(1, [{ term: 2, command: 'B' }]);
       void storage.persisted();

@@ -1,13 +1,13 @@
 import type { Apply, Clock, Raft, RaftOptions, StartRaft, StartResult, Timer } from '@lockstep/api';
 
-/** A Raft without others, whose log the test moves on by hand. Nothing comes up before {@link commit}. */
+/** A fake Raft with no peers, which the test drives by hand. Nothing is applied until {@link commit}. */
 export class LoneRaft implements Raft {
   readonly entries: { readonly term: number; readonly command: unknown }[] = [];
   readonly snapshots: { readonly index: number; readonly data: unknown }[] = [];
   term = 1;
   isLeader = true;
   committed = 0;
-  /** The result of `readIndex`; `undefined`: it rejects. */
+  /** The result of `readIndex`. If this is `undefined`, the call rejects. */
   index: number | undefined;
   lease: number | undefined;
   #apply: Apply = () => undefined;
@@ -41,7 +41,7 @@ export class LoneRaft implements Raft {
     return this.lease;
   }
 
-  /** Takes everything up. */
+  /** Applies all entries. */
   commit(upTo = this.entries.length): void {
     while (this.committed < upTo) {
       const entry = this.entries[this.committed];
@@ -50,20 +50,20 @@ export class LoneRaft implements Raft {
     }
   }
 
-  /** Another leader's snapshot takes the place of everything up to an index. */
+  /** Replaces everything up to an index with another leader's snapshot. */
   install(index: number, data: unknown): void {
     this.committed = index;
     void this.#apply({ kind: 'snapshot', index, term: this.term, data });
   }
 
-  /** Another leader's entries take the place of those from `index` on. */
+  /** Replaces the entries from `index` on with another leader's. */
   overwrite(index: number, term: number, ...commands: readonly unknown[]): void {
     this.entries.splice(index - 1, Infinity, ...commands.map((command) => ({ term, command })));
     this.term = term;
   }
 }
 
-/** A clock that stands still until it is told to go on. */
+/** A clock that advances only when the test tells it to. */
 export class HandClock implements Clock {
   #now = 0;
   #timers: { readonly at: number; readonly run: () => void }[] = [];
@@ -91,7 +91,7 @@ export class HandClock implements Clock {
   }
 }
 
-/** Lets all promises that can go on do so. */
+/** Runs all pending promise callbacks. */
 export async function settle(): Promise<void> {
   for (let i = 0; i < 30; i++) await Promise.resolve();
 }

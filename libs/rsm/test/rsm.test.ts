@@ -4,7 +4,7 @@ import { ReplicatedStateMachine } from '../src/index.ts';
 import type { RsmOptions, StateMachine, Submitted } from '../src/index.ts';
 import { HandClock, LoneRaft, settle } from './lone-raft.ts';
 
-/** Keeps what it has been told, in order; the result of a command is its place. */
+/** Records its commands in order, and returns each one's position. */
 class Memory implements StateMachine<string, number> {
   told: string[] = [];
 
@@ -32,7 +32,7 @@ async function isPending(promise: Promise<unknown>): Promise<boolean> {
 }
 
 describe('submit', () => {
-  it('gives what the machine made of the command, once it has come up', async () => {
+  it('returns the machine’s result once the command is applied', async () => {
     const { raft, rsm } = await make();
     const submitted = rsm.submit('a');
     expect(await isPending(submitted)).toBe(true);
@@ -41,13 +41,13 @@ describe('submit', () => {
     expect(rsm.appliedIndex).toBe(1);
   });
 
-  it('takes nothing where this server does not lead', async () => {
+  it('is rejected if this server is not the leader', async () => {
     const { raft, rsm } = await make();
     raft.isLeader = false;
     expect(await rsm.submit('a')).toEqual({ kind: 'not-leader' });
   });
 
-  it('is lost when another command comes up at its index', async () => {
+  it('is lost if another command is applied at its index', async () => {
     const { raft, rsm, memory } = await make();
     const submitted = rsm.submit('a');
     await settle();
@@ -57,7 +57,7 @@ describe('submit', () => {
     expect(memory.told).toEqual(['b']);
   });
 
-  it('is lost when leadership is, though nothing comes up any more', async () => {
+  it('is lost when leadership is lost, even if nothing more is applied', async () => {
     const { raft, clock, rsm } = await make();
     const submitted = rsm.submit('a');
     await settle();
@@ -66,7 +66,7 @@ describe('submit', () => {
     expect(await submitted).toEqual({ kind: 'lost' });
   });
 
-  it('is lost when this server leads again in a later term', async () => {
+  it('is lost if this server becomes the leader again in a later term', async () => {
     const { raft, clock, rsm } = await make();
     const submitted = rsm.submit('a');
     await settle();
@@ -75,7 +75,7 @@ describe('submit', () => {
     expect(await submitted).toEqual({ kind: 'lost' });
   });
 
-  it('is lost when a snapshot takes its place', async () => {
+  it('is lost if a snapshot replaces its entry', async () => {
     const { raft, rsm, memory } = await make();
     const submitted = rsm.submit('a');
     await settle();
@@ -84,7 +84,7 @@ describe('submit', () => {
     expect(memory.told).toEqual(['a', 'b', 'c']);
   });
 
-  it('ends for everybody, in any history, and only those hear of a result whose command came up', async () => {
+  it('always finishes, and returns a result only for a command that was applied', async () => {
     const step = fc.oneof(
       fc.record({ do: fc.constant('submit' as const) }),
       fc.record({ do: fc.constant('commit' as const), by: fc.integer({ min: 1, max: 3 }) }),
@@ -122,7 +122,7 @@ describe('submit', () => {
 });
 
 describe('snapshots', () => {
-  it('are handed to Raft when the log has grown to its bound, with the state up to that entry', async () => {
+  it('are taken when the log reaches its limit, with the state up to that entry', async () => {
     const { raft, rsm } = await make({ maxLogBytes: 100 });
     for (let i = 0; i < 20; i++) void rsm.submit(`command ${i}`);
     await settle();
@@ -131,7 +131,7 @@ describe('snapshots', () => {
     for (const { index, data } of raft.snapshots) expect(data).toHaveLength(index);
   });
 
-  it('are never taken without a bound', async () => {
+  it('are never taken without a limit', async () => {
     const { raft, rsm } = await make();
     for (let i = 0; i < 100; i++) void rsm.submit('x'.repeat(100));
     await settle();
@@ -141,7 +141,7 @@ describe('snapshots', () => {
 });
 
 describe('read', () => {
-  it('through the log waits for an entry of its own', async () => {
+  it('through the log waits for its own entry', async () => {
     const { raft, rsm, memory } = await make();
     const read = rsm.read(() => memory.told.length);
     expect(await isPending(read)).toBe(true);
@@ -149,7 +149,7 @@ describe('read', () => {
     expect(await read).toEqual({ kind: 'answered', value: 0 });
   });
 
-  it('by readIndex waits until so much has been applied, and puts nothing into the log', async () => {
+  it('with readIndex waits for that index to be applied, and adds nothing to the log', async () => {
     const { raft, rsm, memory } = await make({ reads: 'index' });
     void rsm.submit('a');
     await settle();
@@ -161,12 +161,12 @@ describe('read', () => {
     expect(raft.entries).toHaveLength(1);
   });
 
-  it('by readIndex is refused where Raft refuses it', async () => {
+  it('with readIndex fails if Raft rejects it', async () => {
     const { rsm } = await make({ reads: 'index' });
     expect(await rsm.read(() => 0)).toEqual({ kind: 'not-leader' });
   });
 
-  it('under a lease asks readIndex only where the lease does not hold', async () => {
+  it('with a lease calls readIndex only when the lease has expired', async () => {
     const { raft, rsm } = await make({ reads: 'lease', clockDriftBound: 0.01 });
     raft.lease = 0;
     expect(await rsm.read(() => 'leased')).toEqual({ kind: 'answered', value: 'leased' });
@@ -179,7 +179,7 @@ describe('read', () => {
 });
 
 describe('a new leader', () => {
-  it('starts an entry of its term that changes nothing', async () => {
+  it('submits a no-op in its term', async () => {
     const { raft, memory } = await make();
     raft.options.onLeader?.(1);
     await settle();

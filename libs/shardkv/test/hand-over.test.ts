@@ -8,17 +8,17 @@ import { GroupMachine } from '../src/group/machine.ts';
 
 const GROUPS = [1, 2, 3] as const;
 
-/** So many shards are written, moved by hand, and sent: the fewer, the more happens to each. */
+/** How many shards the test writes and moves. With fewer shards, each one sees more events. */
 const BUSY = 2;
 
-/** A key of each shard. */
+/** One key in each shard. */
 const KEYS = Array.from({ length: SHARDS }, (_, shard) => keyOf(shard));
 
 function keyOf(shard: number): string {
   for (let i = 0; ; i++) if (shardOf(`k${i}`) === shard) return `k${i}`;
 }
 
-/** The next event: a number chooses among all that may come. */
+/** The next event. A number selects one of the possible events. */
 type Step =
   | { readonly kind: 'change'; readonly choice: number }
   | { readonly kind: 'learn'; readonly group: number; readonly many: number }
@@ -47,12 +47,12 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   fc.record({ kind: fc.constant('restart' as const), group: fc.constantFrom(...GROUPS) }),
 );
 
-/** A message between groups. It is never taken away, so that it may come again at any time. */
+/** A message between groups. It is never removed, so it can be delivered again at any time. */
 type Message =
   | { readonly kind: 'arrival'; readonly from: number; readonly to: number; readonly arrival: Arrival }
   | { readonly kind: 'thanks'; readonly to: number; readonly shard: number; readonly hop: number };
 
-/** Three groups, a controller, and a network that keeps everything and delivers it in any order. */
+/** Three groups, a controller, and a network that keeps every message and delivers them in any order. */
 class World {
   readonly configurations: ShardConfiguration[] = [NO_CONFIGURATION];
   readonly groups = new Map<number, GroupMachine>(GROUPS.map((group) => [group, new GroupMachine(group)]));
@@ -87,14 +87,14 @@ class World {
     }
   }
 
-  /** A group learns of the configurations after its own. */
+  /** Gives a group the configurations that follow its current one. */
   learn(group: number, many: number): void {
     const machine = this.group(group);
     const from = machine.ownership.configuration.number + 1;
     machine.apply({ kind: 'configure', configurations: this.configurations.slice(from, from + many) });
   }
 
-  /** Everything that has to be done is done, and messages come. */
+  /** Finishes all pending work and delivers all messages. */
   settle(): void {
     for (let round = 0; round < 4 * this.configurations.length + 8; round++) {
       for (const group of GROUPS) this.learn(group, 100);
@@ -155,7 +155,7 @@ class World {
     this.messages.push({ kind: 'thanks', to: from, shard: arrival.shard, hop: arrival.hop });
   }
 
-  /** Any message, more often than not one of the last. */
+  /** Picks any message, usually a recent one. */
   #recent(choice: number): Message | undefined {
     const among = choice % 3 === 0 ? this.messages : this.messages.slice(-6);
     return among[choice % Math.max(1, among.length)];
@@ -177,10 +177,10 @@ class World {
   }
 }
 
-describe('hand-over', () => {
+describe('a handover', () => {
   const steps = fc.array(step, { minLength: 60, maxLength: 200, size: 'max' });
 
-  it('never has two groups serve a shard, nor loses a write, whatever comes late or twice', () => {
+  it('never lets two groups serve a shard or loses a write, despite late and duplicate messages', () => {
     fc.assert(
       fc.property(steps, (all) => {
         const world = new World();
@@ -194,7 +194,7 @@ describe('hand-over', () => {
     );
   });
 
-  it('ends with every shard at its owner, whole, and nowhere else', () => {
+  it('ends with every shard complete at its owner and nowhere else', () => {
     fc.assert(
       fc.property(steps, (all) => {
         const world = new World();
@@ -215,7 +215,7 @@ describe('hand-over', () => {
     );
   });
 
-  it('takes the next configuration while a shard waits for an owner that does not answer', () => {
+  it('does not block the next configuration while a shard waits for an unresponsive owner', () => {
     const world = new World();
     const [first, second, third] = [0, 1, 2];
     world.take({ kind: 'change', choice: first });
@@ -230,7 +230,7 @@ describe('hand-over', () => {
     expect(staying).toHaveLength(SHARDS / 3);
   });
 
-  it('takes no configuration out of turn, for it would not know which shards there are', () => {
+  it('ignores a configuration that is out of order', () => {
     const world = new World();
     world.take({ kind: 'change', choice: 0 });
     world.take({ kind: 'change', choice: 1 });

@@ -4,7 +4,7 @@ import { SequenceWindow } from '../src/sequence-window.ts';
 import { Sessions } from '../src/sessions.ts';
 
 describe('sessions', () => {
-  it('let each operation happen once, whatever order copies of requests come in', () => {
+  it('execute each operation once, in whatever order duplicates arrive', () => {
     const copies = fc.shuffledSubarray(
       Array.from({ length: 24 }, (_, i) => ({ clerk: `c${i % 2}`, sequence: (i >> 1) % 6 })),
       { minLength: 24 },
@@ -24,7 +24,7 @@ describe('sessions', () => {
     );
   });
 
-  it('drop results that the clerk knows, and refuse late copies of their requests', () => {
+  it('discard acknowledged results, and reject late duplicates of their requests', () => {
     const sessions = new Sessions<number>();
     sessions.record('c', 0, 10);
     sessions.record('c', 1, 11);
@@ -35,7 +35,7 @@ describe('sessions', () => {
     expect(sessions.save()).toEqual([['c', 1, [[1, 11]]]]);
   });
 
-  it('are the same after they were stored', () => {
+  it('survive being saved and restored', () => {
     const sessions = new Sessions<number | undefined>();
     sessions.record('c', 3, undefined);
     sessions.touch('c', 2);
@@ -48,7 +48,7 @@ describe('sessions', () => {
 });
 
 describe('sequence numbers', () => {
-  it('are settled below the first operation that is not over', async () => {
+  it('are settled below the first unfinished operation', async () => {
     const numbers = new SequenceWindow();
     for (let i = 0; i < 3; i++) expect(await numbers.take()).toBe(i);
     numbers.settle(1);
@@ -57,7 +57,7 @@ describe('sequence numbers', () => {
     expect(numbers.firstOutstanding).toBe(2);
   });
 
-  it('keep a clerk from running far ahead of an operation that hangs', async () => {
+  it('keep a clerk from getting far ahead of a stuck operation', async () => {
     const numbers = new SequenceWindow();
     for (let i = 0; i < 128; i++) await numbers.take();
     for (let i = 1; i < 128; i++) numbers.settle(i);

@@ -9,7 +9,7 @@ import type { Prepare, Settle, TransactionId, Vote } from '../src/transactions/m
 import { nameOf } from '../src/transactions/participant.ts';
 import { outcomeOf, partsOf } from '../src/transactions/parts.ts';
 
-/** Keys of three shards. A transaction reads two of them or all, and may write them. */
+/** Keys in three shards. A transaction reads two or three of them, and may write them. */
 const KEYS = ['k0', 'k1', 'k2'] as const;
 const SETS = [
   [0, 1],
@@ -41,24 +41,24 @@ const step = fc.record({
 
 type Step = typeof step extends fc.Arbitrary<infer Value> ? Value : never;
 
-/** The messages between groups. They are never taken away, so that it may come again at any time. */
+/** A message between groups. It is never removed, so it can be delivered again at any time. */
 interface Message {
   readonly to: number;
   readonly command: Prepare | Settle;
 }
 
-/** A transaction that has happened: the versions that it has found. */
+/** A finished transaction and the versions that it read. */
 interface Outcome {
   readonly versions: ReadonlyMap<string, number>;
   readonly isWrite: boolean;
 }
 
-/** Two groups that act on what they know, in any order, and a network that delivers anything at any time. */
+/** Two groups that take their steps in any order, and a network that can deliver any message at any time. */
 class World {
   configuration: ShardConfiguration = NO_CONFIGURATION;
   readonly groups = new Map<number, GroupMachine>(GROUPS.map((group) => [group, new GroupMachine(group)]));
   readonly messages: Message[] = [];
-  /** Votes that have come back, by attempt. */
+  /** The votes received for each attempt. */
   readonly votes = new Map<string, Map<number, Vote>>();
   #sequence = 0;
 
@@ -90,7 +90,7 @@ class World {
     }
   }
 
-  /** All attempts come to their end. */
+  /** Finishes all attempts. */
   settle(): void {
     for (const id of this.#attempts()) {
       const asked = this.messages.length;
@@ -108,7 +108,7 @@ class World {
     return shard;
   }
 
-  /** The answers that clerks got to their transactions. */
+  /** The results that the clerks received. */
   outcomes(): Outcome[] {
     return KEYS.map(shardOf).flatMap((home) =>
       this.shard(home)
@@ -207,7 +207,7 @@ class World {
     this.#at(shard).apply({ kind: 'settle', id, open, shards: [shard], isApplied: fate === 'applied' });
   }
 
-  /** A shard goes to the other group, with all that is under way in it. */
+  /** Moves a shard to the other group, along with its unfinished transactions. */
   #move(choice: number): void {
     const shard = shardOf(KEYS[choice % KEYS.length] ?? 'k0');
     const group = this.configuration.shards[shard] === 1 ? 2 : 1;
@@ -240,7 +240,9 @@ function pick<Thing>(things: readonly Thing[], choice: number, use: (thing: Thin
   if (thing !== undefined) use(thing);
 }
 
-/** True if one has to come before the other: it has found an older version, or the one that the other replaced. */
+/**
+ * Returns true if one must precede the other, because it read an older version or the one that the other replaced.
+ */
 function precedes(one: Outcome, other: Outcome): boolean {
   return [...one.versions].some(([key, version]) => {
     const later = other.versions.get(key);
@@ -249,7 +251,7 @@ function precedes(one: Outcome, other: Outcome): boolean {
   });
 }
 
-/** Takes away whoever nobody has to come before, again and again; what is left goes in circles. */
+/** Repeatedly removes transactions that have no predecessor. Any that remain form a cycle. */
 function inCircles(outcomes: readonly Outcome[]): readonly Outcome[] {
   const first = outcomes.find((one) => outcomes.every((other) => other === one || !precedes(other, one)));
   return first === undefined ? outcomes : inCircles(outcomes.filter((one) => one !== first));
@@ -258,7 +260,7 @@ function inCircles(outcomes: readonly Outcome[]): readonly Outcome[] {
 describe('transactions', () => {
   const steps = fc.array(step, { minLength: 80, maxLength: 250, size: 'max' });
 
-  it('happen in all shards or in none, once, whatever moves and whatever comes late or twice', () => {
+  it('are atomic and run once, despite moves and late or duplicate messages', () => {
     fc.assert(
       fc.property(steps, (all) => {
         const world = new World();
@@ -269,7 +271,7 @@ describe('transactions', () => {
             const version = versions.get(key);
             return isWrite && version !== undefined ? [version] : [];
           });
-          // Each has found what the one before it has written.
+          // Each transaction read what the previous one wrote.
           expect(found.sort((a, b) => a - b)).toEqual(found.map((_, i) => i));
           expect(world.shard(shardOf(key)).store.get(key).version).toBe(found.length);
         }
@@ -278,7 +280,7 @@ describe('transactions', () => {
     );
   });
 
-  it('happen one after the other', () => {
+  it('are serializable', () => {
     fc.assert(
       fc.property(steps, (all) => {
         const world = new World();
@@ -289,7 +291,7 @@ describe('transactions', () => {
     );
   });
 
-  it('leave no lock behind', () => {
+  it('leave no locks behind', () => {
     fc.assert(
       fc.property(steps, (all) => {
         const world = new World();
@@ -306,7 +308,7 @@ describe('transactions', () => {
     );
   });
 
-  it('happen at all', () => {
+  it('do commit sometimes', () => {
     const world = new World();
     world.take({ kind: 'begin', choice: 7 });
     world.settle();

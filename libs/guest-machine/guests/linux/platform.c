@@ -1,7 +1,7 @@
 /*
- * The same platform on Linux: events come from standard input as (kind, length, bytes), packets go to standard output
- * as (length, bytes), lines to standard error. Clock and entropy are formulas, and the disk is memory that is ready at
- * once, so that a run depends on its input alone.
+ * The platform on Linux. Events come from standard input as (kind, length, bytes). Packets go to standard output as
+ * (length, bytes), and lines go to standard error. The clock and entropy are computed, and the disk is in memory, so
+ * a run depends only on its input.
  */
 #include "../guest.h"
 

@@ -3,7 +3,7 @@ ENTRY(_start)
 
 MEMORY { ram (rwx) : ORIGIN = 0x80000000, LENGTH = 256K }
 
-/* Data begins in a page of its own: a store into a page that holds instructions is slow. */
+/* Data starts on its own page, because stores to a page with instructions are slow. */
 SECTIONS {
   .text : { *(.text.start) *(.text .text.*) } > ram
   .rodata : { *(.rodata .rodata.* .srodata .srodata.*) } > ram

@@ -11,7 +11,7 @@
 
 #define QUEUE 16
 
-/* What the handler has taken from the devices, and the program not yet from here. */
+/* Events that the handler has taken from the devices, but the program hasn't consumed yet. */
 static struct { u32 length; u8 bytes[MAX_PACKET]; } packets[QUEUE];
 static struct { u32 request; u32 ok; } completions[QUEUE];
 static volatile u32 packets_in, packets_out, completions_in, completions_out, has_fired;
@@ -31,7 +31,7 @@ static void take_completion(void) {
   completions_in++;
 }
 
-/* Interrupts are levels: a handler has to silence its device, or to mask it. */
+/* Interrupts are level-triggered, so a handler must clear or mask its device. */
 __attribute__((interrupt("machine"), aligned(4))) void on_trap(void) {
   u32 cause;
   __asm__ volatile("csrr %0, mcause" : "=r"(cause));
@@ -41,7 +41,7 @@ __attribute__((interrupt("machine"), aligned(4))) void on_trap(void) {
   } else if (cause == CAUSE_EXTERNAL) {
     while ((INTERRUPTS & DISK_LINE) != 0) take_completion();
     while ((INTERRUPTS & NETWORK_LINE) != 0 && packets_in - packets_out < QUEUE) take_packet();
-    /* No room: leave the rest with the card until the program has made some. */
+    /* The buffers are full, so leave the rest on the card until the program frees one. */
     if ((INTERRUPTS & NETWORK_LINE) != 0) __asm__ volatile("csrc mie, %0" : : "r"(EXTERNAL_BIT));
   } else {
     power_off(1000 + cause);
@@ -55,9 +55,9 @@ static int has_event(void) {
 void next_event(struct event *event) {
   __asm__ volatile("csrs mie, %0" : : "r"(EXTERNAL_BIT));
   /*
-   * Looking and waiting are one step, with interrupts off but for one moment. The first look has them on: what comes
-   * right after it is seen with the next interrupt, like a packet that was late. To mend that here would change the
-   * instruction counts, and so the runs of all seeds; the machine sees to it that an interrupt can come, see `wfi`.
+   * Checking and waiting are one step, with interrupts off except for a moment. The first check runs with them on, so
+   * an event right after it is noticed only at the next interrupt, like a late packet. Fixing that here would change
+   * the instruction counts of every run. Instead, the machine ensures that an interrupt can arrive (see `wfi`).
    */
   while (!has_event()) __asm__ volatile("wfi; csrsi mstatus, 8; csrci mstatus, 8" : : : "memory");
   if (completions_in != completions_out) {

@@ -1,4 +1,4 @@
-/* The device registers of the machine. All are words; the README says what each does. */
+/* The machine's device registers, one word each. The README describes them. */
 #ifndef REGISTERS_H
 #define REGISTERS_H
 

@@ -1,4 +1,4 @@
-# Where the machine begins: all registers are zero, and interrupts are off.
+# The entry point. All registers are zero, and interrupts are off.
   .section .text.start
   .globl _start
 _start:
