@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { startBrowser, whyNot } from '../../viewer/test/browser.ts';
+import { click, startBrowser, textOf, textsOf, whyNot } from '../../viewer/test/browser.ts';
 import { renderReport, type Results, type SubmissionResult } from '../src/index.ts';
 
 const COUNT = 100;
@@ -62,8 +62,8 @@ const CLASS: Results = {
 };
 
 // oxlint-disable-next-line no-restricted-properties -- the browser is optional; the title says when it is missing
-test.runIf(whyNot === '')(
-  `the page of a large class finds, sorts and shows its students${whyNot}`,
+test.runIf(whyNot() === '')(
+  `the page of a large class finds, sorts and shows its students${whyNot()}`,
   async () => {
     const folder = mkdtempSync(join(tmpdir(), 'lockstep-class-page-'));
     const browser = await startBrowser();
@@ -71,22 +71,17 @@ test.runIf(whyNot === '')(
       writeFileSync(join(folder, 'report.html'), renderReport(CLASS));
       const page = await browser.newPage();
       await page.goto(pathToFileURL(join(folder, 'report.html')).href);
-      const rows = page.locator('tbody tr:visible');
-      const points = (): Promise<string[]> => rows.locator('.total').allInnerTexts();
+      const points = (): Promise<string[]> => textsOf(page, 'tbody tr .total');
 
-      expect(await page.locator('figcaption').innerText()).toBe(
-        'Mean 49.5, median 49.5 of 100 points; 100 handed in',
-      );
-      await page.getByRole('button', { name: 'Points' }).click();
+      expect(await textOf(page, 'figcaption')).toBe('Mean 49.5, median 49.5 of 100 points; 100 handed in');
+      await click(page, 'Points');
       expect((await points()).slice(0, 3)).toEqual(['99', '98', '97']);
-      await page.getByRole('searchbox').fill('zoe 137');
+      await page.type('[type=search]', 'zoe 137');
       expect(await points()).toEqual(['1']);
-      await rows.locator('.part-way').first().waitFor();
+      expect(await textsOf(page, 'tbody tr .part-way')).not.toEqual([]);
 
-      await rows.getByRole('link', { name: 'Zoë 137' }).click();
-      expect(await page.locator('.submission:visible').allInnerTexts()).toEqual([
-        expect.stringContaining('--><b>of Zoë 137</b>'),
-      ]);
+      await click(page, 'Zoë 137', '//tbody');
+      expect(await textsOf(page, '.submission')).toEqual([expect.stringContaining('--><b>of Zoë 137</b>')]);
     } finally {
       await browser.close();
       rmSync(folder, { recursive: true });

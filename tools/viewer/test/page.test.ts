@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, Page } from 'puppeteer-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { renderRunPage, type RunView } from '../src/index.ts';
-import { startBrowser, whyNot } from './browser.ts';
+import { click, startBrowser, textOf, textsOf, whyNot } from './browser.ts';
 import { sampleView } from './sample-run.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-viewer-'));
@@ -17,7 +17,7 @@ let browser: Browser | undefined;
 beforeAll(async () => {
   view = await sampleView();
   writeFileSync(FILE, await renderRunPage(view));
-  if (whyNot === '') browser = await startBrowser();
+  if (whyNot() === '') browser = await startBrowser();
 });
 
 afterAll(async () => {
@@ -25,24 +25,26 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-const errors: Error[] = [];
+const errors: unknown[] = [];
 
 afterEach(() => expect(errors.splice(0)).toEqual([]));
 
 /** Opens a page as its file is opened by those who got it. */
 async function open(file = FILE): Promise<Page> {
-  const page = await (browser as Browser).newPage({ viewport: { width: 1400, height: 900 } });
+  const page = await (browser as Browser).newPage();
   page.on('pageerror', (error) => errors.push(error));
   await page.goto(pathToFileURL(file).href);
-  await page.getByRole('slider').waitFor();
+  await page.waitForSelector('[role=slider]');
   return page;
 }
 
-function heldBy(page: Page, node: string): Promise<string> {
-  return page
-    .getByRole('article')
-    .filter({ has: page.getByRole('heading', { name: node }) })
-    .innerText();
+async function heldBy(page: Page, node: string): Promise<string | undefined> {
+  return (await textsOf(page, 'article')).find((text) => text.startsWith(node));
+}
+
+/** The moment at the cursor, as a screen reader announces it. */
+async function moment(page: Page): Promise<string> {
+  return String(await page.evaluate(`document.querySelector('[role=slider]').ariaValueText`));
 }
 
 test('a page is one small file that loads nothing', async () => {
@@ -53,10 +55,10 @@ test('a page is one small file that loads nothing', async () => {
 });
 
 // oxlint-disable-next-line no-restricted-properties -- the browser is optional; the title says when it is missing
-describe.runIf(whyNot === '')(`in a browser${whyNot}`, () => {
+describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
   test('begins at the violation, and shows what every node holds there', async () => {
     const page = await open();
-    expect(await page.getByRole('banner').innerText()).toContain('state machine safety on n5');
+    expect(await textOf(page, 'header')).toContain('state machine safety on n5');
     const held = await heldBy(page, 'n5');
     expect(held).toContain('leader of term 6');
     expect(held).toMatch(/2\s+committed "overwrites" \(term 2\)/);
@@ -64,10 +66,7 @@ describe.runIf(whyNot === '')(`in a browser${whyNot}`, () => {
 
   test('goes to each step of the way that led there', async () => {
     const page = await open();
-    await page
-      .getByRole('listitem')
-      .getByRole('button', { name: 'commits index 2, whose entry is of term 1' })
-      .click();
+    await click(page, 'commits index 2, whose entry is of term 1', '//li');
     expect(await heldBy(page, 'n2')).toMatch(/commitIndex\s+2 \(was 0\)/);
     await page.keyboard.press('p');
     expect(await heldBy(page, 'n2')).toMatch(/commitIndex\s+0/);
@@ -75,20 +74,20 @@ describe.runIf(whyNot === '')(`in a browser${whyNot}`, () => {
 
   test('is moved by keys alone, on all nodes or on one', async () => {
     const page = await open();
-    const slider = page.getByRole('slider');
     await page.keyboard.press('Home');
-    expect(await slider.getAttribute('aria-valuetext')).toContain('boot');
+    expect(await moment(page)).toContain('boot');
     await page.keyboard.press('ArrowRight');
-    await page.keyboard.press('Shift+ArrowRight');
-    const [, node] = /, (\w+): /.exec((await slider.getAttribute('aria-valuetext')) ?? '') ?? [];
+    await page.keyboard.down('Shift');
+    await page.keyboard.press('ArrowRight');
+    const [, node] = /, (\w+): /.exec(await moment(page)) ?? [];
     expect(node).toBe(view.trace[1]?.node);
   });
 
   test('is moved by keys when a checkbox was the last thing clicked', async () => {
     const page = await open();
-    await page.getByRole('checkbox').first().click();
+    await page.click('[type=checkbox]');
     await page.keyboard.press('Home');
-    expect(await page.getByRole('slider').getAttribute('aria-valuetext')).toContain('boot');
+    expect(await moment(page)).toContain('boot');
   });
 
   test('shows what users have named as text', async () => {
@@ -96,7 +95,7 @@ describe.runIf(whyNot === '')(`in a browser${whyNot}`, () => {
     const file = join(folder, 'hostile.html');
     writeFileSync(file, await renderRunPage({ ...view, implementation }));
     const page = await open(file);
-    expect(await page.getByRole('heading', { level: 1 }).innerText()).toContain(implementation);
+    expect(await textOf(page, 'h1')).toContain(implementation);
     expect(await page.title()).toContain('raft/E/figure-8-exact');
   });
 });

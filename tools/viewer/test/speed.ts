@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Page } from 'playwright-core';
+import type { Page } from 'puppeteer-core';
 import { renderRunPage, type RunView } from '../src/index.ts';
 import { startBrowser } from './browser.ts';
 import { viewOfRun } from './sample-run.ts';
@@ -74,11 +74,13 @@ try {
   const view = prolonged(await viewOfRun('raft/C/figure-8-unreliable'));
   const file = join(folder, 'run.html');
   writeFileSync(file, await renderRunPage(view));
-  const page = await browser.newPage({ viewport: SIZE, bypassCSP: true });
-  await page.addInitScript(STOPWATCH);
+  const page = await browser.newPage();
+  await page.setViewport(SIZE);
+  await page.setBypassCSP(true);
+  await page.evaluateOnNewDocument(STOPWATCH);
   const begun = performance.now();
   await page.goto(pathToFileURL(file).href);
-  await page.getByRole('slider').waitFor();
+  await page.waitForSelector('[role=slider]');
   const opened = performance.now() - begun;
   console.log(
     `${view.trace.length} events, ${view.states.length} changes; there after ${opened.toFixed(0)} ms`,

@@ -3,9 +3,9 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Browser } from 'playwright-core';
+import type { Browser } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { startBrowser, whyNot } from './browser.ts';
+import { click, startBrowser, textOf, whyNot } from './browser.ts';
 
 const IMPLEMENTATION = join(REPO_ROOT, 'examples/submissions/raft/figure-8');
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-what-if-'));
@@ -36,7 +36,7 @@ function outputOf(child: ChildProcess, until?: RegExp): Promise<string> {
 }
 
 beforeAll(async () => {
-  if (whyNot === '') browser = await startBrowser();
+  if (whyNot() === '') browser = await startBrowser();
 });
 
 afterAll(async () => {
@@ -46,21 +46,21 @@ afterAll(async () => {
 });
 
 // oxlint-disable-next-line no-restricted-properties -- the browser is optional; the title says when it is missing
-describe.runIf(whyNot === '')(`in a browser${whyNot}`, () => {
+describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
   test('a run that passes fails with one choice made otherwise, and is kept as a failure', async () => {
     server = lockstep('view', 'raft/C/figure-8', '--impl', IMPLEMENTATION, '--serve');
     const address = await outputOf(server, /http:\S+(?=\n)/);
     const page = await (browser as Browser).newPage();
     await page.goto(address);
-    expect(await page.getByRole('banner').innerText()).toContain('This run passes.');
-    await page.getByRole('searchbox').fill('applies "first"');
+    expect(await textOf(page, 'header')).toContain('This run passes.');
+    await page.type('[type=search]', 'applies "first"');
     await page.keyboard.press('Enter');
-    await page.getByRole('button', { name: 'Crash n1 here, for 200 ms' }).click();
-    await page.getByRole('status').filter({ hasText: 'The runs part at' }).waitFor();
-    expect(await page.getByRole('banner').innerText()).toContain('state machine safety');
-    await page.getByRole('button', { name: 'Save as a failure file' }).click();
-    const saved = page.getByRole('status').filter({ hasText: 'Saved as' });
-    const [, file = ''] = /Saved as (\S+)\. /.exec(await saved.innerText()) ?? [];
+    await click(page, 'Crash n1 here, for 200 ms');
+    await textOf(page, '.what-if [role=status]', 'The runs part at');
+    expect(await textOf(page, 'header')).toContain('state machine safety');
+    await click(page, 'Save as a failure file');
+    const saved = await textOf(page, '.what-if [role=status]', 'Saved as');
+    const [, file = ''] = /Saved as (\S+)\. /.exec(saved) ?? [];
     expect(await outputOf(lockstep('replay', file))).toContain('the same as when it was recorded');
   }, 300_000);
 });
