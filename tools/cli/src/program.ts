@@ -20,6 +20,7 @@ import { addResults } from './results/command.ts';
 import { addRun } from './run/command.ts';
 import { exitHelp } from './shared/exit.ts';
 import { said, type Io } from './shared/io.ts';
+import { addSite } from './site/command.ts';
 import { addSubmit } from './submit/command.ts';
 import { addTest } from './test/command.ts';
 import { addView } from './view/command.ts';
@@ -32,7 +33,19 @@ type Settle = (status: number) => void;
 const GROUPS = [
   [
     'For students:',
-    [addDemo, addLabs, addNew, addTest, addReplay, addView, addExplore, addSubmit, addCompare, addGuest],
+    [
+      addSite,
+      addDemo,
+      addLabs,
+      addNew,
+      addTest,
+      addReplay,
+      addView,
+      addExplore,
+      addSubmit,
+      addCompare,
+      addGuest,
+    ],
   ],
   ['For teachers:', [addCourse, addGrade, addWorker, addResults, addBugs, addMutants]],
   ['For real clusters:', [addRun, addBackup, addChaos, addCheck, addMr]],

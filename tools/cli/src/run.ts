@@ -31,12 +31,8 @@ export async function run(args: readonly string[], given: Io): Promise<number> {
 /** The help and the complaints are in the language, too, so it is known before the arguments are understood. */
 async function speaking(io: Io, language: Language): Promise<Io> {
   if (language === 'en') return io;
-  const { pageWords, translate } = await import('./language/translate.ts');
-  return {
-    ...io,
-    say: (text) => translate(text, language),
-    page: { tag: language, words: pageWords(language) },
-  };
+  const { speech } = await import('./language/translate.ts');
+  return { ...io, ...speech(language) };
 }
 
 function statusFor(error: unknown, io: Io): number {

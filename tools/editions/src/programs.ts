@@ -9,7 +9,7 @@ export const PROGRAMS = 'dist/programs';
 
 /**
  * Makes all programs that a package has ready: the command line, the child of each lab, the bundler's, that of
- * MapReduce jobs, that of clusters, that of the pages of runs, that of type checks, and the references.
+ * MapReduce jobs, that of clusters, that of the pages of runs, that of type checks, those of the site, and the references.
  *
  * @param root the package's folder.
  * @param ids the labs; default: all.
@@ -59,8 +59,10 @@ async function fillCache(folder: string, ids: readonly string[] | undefined): Pr
   await bundleOf(PAGE_PROGRAM);
   const { TYPES_PROGRAM } = await import('../../cli/src/test/typecheck.ts');
   await bundleOf(TYPES_PROGRAM);
-  for (const lab of await discoverLabs()) {
-    if (ids?.includes(lab.id) === false) continue;
+  const labs = (await discoverLabs()).filter(({ id }) => ids?.includes(id) !== false);
+  const { sitePrograms } = await import('../../cli/src/site/programs.ts');
+  await Promise.all(Object.values(sitePrograms(labs)).map(bundleOf));
+  for (const lab of labs) {
     const built = await buildReference(lab);
     if (!built.ok) throw new Error(`the reference of ${lab.id} cannot be built: ${built.message}`);
     writeFileSync(prebuiltReference(lab, folder), JSON.stringify(built.bundle));

@@ -1,9 +1,9 @@
 import type { RejectionListener } from '../world/engine.ts';
 
 /*
- * A browser can't run its microtasks on demand, so the simulation uses this Promise and its own job queue. It queues the
- * same jobs in the same order as ECMA-262 §27.2, which gives the same trace hashes as Node. Async functions don't use
- * it by themselves: all code must have them lowered to generators.
+ * A browser can't run its microtasks on demand, so the simulation uses this Promise and its own job queue. It queues
+ * the same jobs in the same order as ECMA-262 §27.2, which gives the same trace hashes as Node. Async functions don't
+ * use it by themselves: all code must have them lowered to generators.
  */
 
 type Handler = ((value: unknown) => unknown) | null | undefined;
@@ -86,7 +86,7 @@ export class SimPromise {
   }
 
   finally(onSettled?: (() => unknown) | null): Promise<unknown> {
-    if (typeof onSettled !== 'function') return this.then();
+    if (typeof onSettled !== 'function') return this.then(undefined, undefined);
     return this.then(
       (value) => SimPromise.resolve(onSettled()).then(() => value),
       (reason) =>

@@ -33,7 +33,7 @@ async function checkDictionaries(): Promise<string[]> {
   const english = [...texts, ...commander].map(({ text }) => text.replace(/^error: /, ''));
   const missing = missingTexts(texts, (text, dictionary) =>
     dictionary === 'page'
-      ? Object.hasOwn(pageWords(LANGUAGE), text)
+      ? [pageWords(LANGUAGE), CHINESE.site].some((words) => Object.hasOwn(words, text))
       : CHINESE.texts.has(text) ||
         translate(text, LANGUAGE) !== text ||
         CHINESE.sentences.some(([key]) => canProduce(text, key)),

@@ -45,7 +45,7 @@ function sourceTexts(root: string): Text[] {
     .filter((path) => /\.tsx?$/.test(path) && !/(?<!src)\/test\/|\/zh-cn\/|^tools\/checks\//i.test(path))
     .flatMap((path) => {
       const source = readFileSync(join(root, path), 'utf8');
-      const dictionary = path.startsWith('tools/viewer/src/page/')
+      const dictionary = /^tools\/(?:viewer\/src\/page|site)\//.test(path)
         ? 'page'
         : /^tools\/(?:cli|grader)\//.test(path)
           ? 'program'

@@ -37,7 +37,8 @@ export function isInEdition(path: string, { own, below }: Edition, shared: reado
   const compiled = below.map((lab) => prebuiltReference(lab, 'dist/programs').split(sep).join('/'));
   if (compiled.includes(path)) return true;
   if (NOT_FOR_STUDENTS.some((pattern) => pattern.test(path))) return false;
-  const [, lab] = /^labs\/([^/]+)\//.exec(path) ?? /^dist\/programs\/run-(.*?)-[0-9a-f]{16}/.exec(path) ?? [];
+  const [, lab] =
+    /^labs\/([^/]+)\//.exec(path) ?? /^dist\/programs\/(?:run|site-lab)-(.*?)-[0-9a-f]{16}/.exec(path) ?? [];
   if (lab !== undefined) return labs.includes(lab) || (shared.includes(lab) && FOR_OTHER_SUITES.test(path));
   // The command for jobs of one's own is the reference of this lab.
   const isMapReduce = /^(tools\/mr\/|dist\/programs\/mr-)/.test(path);

@@ -1,4 +1,5 @@
 import { fill, type Phrase, type Sentence, type Words } from '@lockstep/linearizability/sentences';
+import type { Speech } from '../shared/io.ts';
 import type { Language } from './language.ts';
 import type { Pattern, Translations } from './translations.ts';
 import { CHINESE } from './zh-cn/index.ts';
@@ -9,6 +10,17 @@ const TRANSLATIONS: Readonly<Record<Exclude<Language, 'en'>, Translations>> = { 
 /** The own texts of the pages of runs, by the English ones. */
 export function pageWords(language: Exclude<Language, 'en'>): Readonly<Record<string, string>> {
   return TRANSLATIONS[language].page;
+}
+
+/** The texts of the site's page, by their English wording. */
+export function siteWords(language: Language): Readonly<Record<string, string>> {
+  return language === 'en' ? {} : TRANSLATIONS[language].site;
+}
+
+/** Makes commands and pages use a language. */
+export function speech(language: Language): Speech {
+  if (language === 'en') return {};
+  return { say: (text) => translate(text, language), page: { tag: language, words: pageWords(language) } };
 }
 
 /**

@@ -18,4 +18,6 @@ export interface Translations {
   readonly sentences: readonly Pattern[];
   /** The own texts of the pages of runs, by the English ones. */
   readonly page: Readonly<Record<string, string>>;
+  /** The texts of the site's page, by their English wording. */
+  readonly site: Readonly<Record<string, string>>;
 }

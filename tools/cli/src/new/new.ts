@@ -1,26 +1,16 @@
 import { IS_CHECKOUT, type LabInfo } from '@lockstep/test-harness/runner';
-import {
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import { toJson, workFolder } from '@lockstep/grader';
+import { API_FOLDER, type Files } from '@lockstep/site/formats';
+import { LANGUAGES } from '../language/language.ts';
 import { findLab } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { engine, isInside, nextCommand, REPO_ROOT, shortPath, shellWord } from '../shared/harness.ts';
-import { said, type Io } from '../shared/io.ts';
+import { said, type Io, type Speech } from '../shared/io.ts';
 import { submissionCompilerOptions } from '../shared/submission-types.ts';
 import { hasSameCode, withComments } from './comments.ts';
 import { sampleSuite, suiteSettings } from './suite-sample.ts';
-
-/** The folder in a work folder with the types of all that may be imported. Ours, and made anew each time. */
-const TYPES_FOLDER = '.lockstep-api';
 
 /** Makes a folder to work on a lab in. */
 export async function makeWork(io: Io, labId: string, folder: string | undefined): Promise<number> {
@@ -62,12 +52,9 @@ export interface Written {
 
 /** Adds the lab's starter, settings and types to a folder. Only the types are written again. */
 export function writeWork(io: Io, target: string, lab: LabInfo): Written {
-  const starter = join(lab.folder, 'starter');
-  if (!existsSync(starter)) throw new UsageError(`${lab.title} has no starter.`);
-  const say = (text: string): string => said(io, text);
-  const copies = filesIn(starter).map((path) => [
+  const copies = Object.entries(starterFiles(io, lab)).map(([path, text]) => [
     path,
-    (file: string) => writeFileSync(file, withComments(readFileSync(join(starter, path), 'utf8'), say)),
+    (file: string) => writeFileSync(file, text),
   ]);
   const written = addFiles(target, {
     ...(Object.fromEntries(copies) as Makers),
@@ -76,6 +63,22 @@ export function writeWork(io: Io, target: string, lab: LabInfo): Written {
   });
   refreshTypes(io, target);
   return written;
+}
+
+/** The files of a lab's starter, with comments in the user's language. */
+export function starterFiles(io: Speech, lab: LabInfo): Files {
+  const starter = join(lab.folder, 'starter');
+  if (!existsSync(starter)) throw new UsageError(`${lab.title} has no starter.`);
+  const read = (path: string): string =>
+    withComments(readFileSync(join(starter, path), 'utf8'), (text) => said(io, text));
+  return Object.fromEntries(filesIn(starter).map((path) => [path, read(path)]));
+}
+
+/** The sources of `@lockstep/api`, with comments in the user's language. */
+export function contractFiles(io: Speech): Files {
+  const source = join(REPO_ROOT, 'libs/api/src');
+  const paths = filesIn(source).filter((path) => !LANGUAGES.some((tag) => path.startsWith(`${tag}/`)));
+  return Object.fromEntries(paths.map((path) => [path, readFileSync(spoken(io, source, path), 'utf8')]));
 }
 
 /** How each file is made, by its path in the folder. */
@@ -103,12 +106,12 @@ function addFiles(target: string, makers: Makers): Written {
 function filesIn(folder: string): string[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((item) => item.isFile())
-    .map((item) => relative(folder, join(item.parentPath, item.name)))
+    .map((item) => relative(folder, join(item.parentPath, item.name)).split(sep).join('/'))
     .sort();
 }
 
 /** The path of the file's translation, or of the file itself if the translation is missing or has older code. */
-function spoken({ page }: Io, folder: string, path: string): string {
+function spoken({ page }: Speech, folder: string, path: string): string {
   const [original, translated] = [join(folder, path), join(folder, page?.tag ?? '', path)];
   if (page === undefined || !existsSync(translated)) return original;
   return hasSameCode(readFileSync(original, 'utf8'), readFileSync(translated, 'utf8'))
@@ -118,19 +121,18 @@ function spoken({ page }: Io, folder: string, path: string): string {
 
 /** Copies the sources of `@lockstep/api` into a work folder: an editor then finds them wherever it lies. */
 export function refreshTypes(io: Io, work: string): void {
-  const folder = join(work, TYPES_FOLDER);
-  const source = join(REPO_ROOT, 'libs/api/src');
+  const folder = join(work, API_FOLDER);
   rmSync(folder, { recursive: true, force: true });
-  for (const path of filesIn(source)) {
+  for (const [path, text] of Object.entries(contractFiles(io))) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
-    copyFileSync(spoken(io, source, path), join(folder, path));
+    writeFileSync(join(folder, path), text);
   }
 }
 
 /** The settings for editors. They have no say in how the code is run. */
 const SETTINGS = {
-  compilerOptions: submissionCompilerOptions(`./${TYPES_FOLDER}`),
-  include: ['**/*.ts', `${TYPES_FOLDER}/globals.d.ts`],
+  compilerOptions: submissionCompilerOptions(`./${API_FOLDER}`),
+  include: ['**/*.ts', `${API_FOLDER}/globals.d.ts`],
 };
 
 /** Attaches to a replay that waits for a debugger. */

@@ -13,7 +13,7 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
   program
     .command('replay')
     .description('Run a recorded failure again, on the code as it is now, and show its timeline.')
-    .argument('<failure.json>', 'a failure file, as test and grade write them')
+    .argument('<failure.json>', 'a failure file from test or grade, or a file or link shared from the site')
     .option('--impl <folder>', 'the implementation (default: where the failure came from)')
     .addOption(
       new Option('--recorded', 'run the code as it was when it failed, not as it is now').conflicts([

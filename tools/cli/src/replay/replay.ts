@@ -13,6 +13,7 @@ import type { Window } from '../shared/listing.ts';
 import { loadImplementation } from '../shared/load.ts';
 import { loadRecorded } from '../shared/recorded-code.ts';
 import { contextOf, runAgain, type Context, type DebuggerStop } from './run-again.ts';
+import { failureOfShared, readSharedRun } from './shared-run.ts';
 import { shrinkAndShow } from './shrink.ts';
 
 /** The options of `lockstep replay`. */
@@ -37,8 +38,11 @@ const LAST_ROWS = 80;
 const NOT_COMPARED = 'Not compared with what was recorded: a run that takes its process down has no hash.';
 
 /** Runs a recorded failure again. */
-export async function replay(io: Io, file: string, options: ReplayOptions): Promise<number> {
+export async function replay(io: Io, source: string, options: ReplayOptions): Promise<number> {
   const window = windowOf(options);
+  const shared = readSharedRun(source);
+  const file = shared === undefined ? source : await failureOfShared(io, shared, options.impl);
+  if (typeof file === 'number') return file;
   const failure = readFailure(file);
   const labs = await engine.discoverLabs();
   const lab = labFor(findLab(labs, failure.lab), { pattern: failure.test.id });

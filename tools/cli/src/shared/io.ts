@@ -30,6 +30,9 @@ export interface Io {
   readonly isLive: boolean;
 }
 
+/** The part of {@link Io} that sets the language. It is empty for English. */
+export type Speech = Pick<Io, 'say' | 'page'>;
+
 /** Translates a text into the user's language. A text without a translation stays English. */
 export function said({ say }: Pick<Io, 'say'>, text: string | Sentence): string {
   return say === undefined ? String(text) : say(text);

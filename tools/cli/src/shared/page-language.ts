@@ -1,7 +1,7 @@
 import type { PageSpeech } from '@lockstep/grader';
 import { Phrases, shownTexts, worded } from '@lockstep/test-harness/trace';
 import type { RunView } from '@lockstep/viewer';
-import { said, saidVerdict, type Io } from './io.ts';
+import { said, saidVerdict, type Io, type Speech } from './io.ts';
 
 /** The language of the pages of a class; absent where that is English. */
 export function speechOf(io: Io): { readonly speech?: PageSpeech } {
@@ -11,7 +11,7 @@ export function speechOf(io: Io): { readonly speech?: PageSpeech } {
 }
 
 /** The page of a run in the language of the people who read it. What nodes and submissions say stays. */
-export function inLanguage(io: Io, view: RunView): RunView {
+export function inLanguage(io: Speech, view: RunView): RunView {
   const { page } = io;
   if (page === undefined) return view;
   const { test, failure, trace, states, phrases, why, notes, commands, links = [] } = view;

@@ -1,8 +1,7 @@
 import { locateEntry } from '@lockstep/grader';
-import { hasOldDecorators } from '@lockstep/test-harness/load';
+import { archiveOf, submittedFiles } from '@lockstep/site/archive';
 import { readSubmission } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
-import { strToU8, zipSync } from 'fflate';
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { findLab } from '../shared/choose.ts';
@@ -15,12 +14,6 @@ import { ownWork } from '../shared/own-work.ts';
 export interface SubmitOptions {
   readonly out?: string;
 }
-
-/** The editor's, and no part of the work unless it decides what a decorator is. */
-const SETTINGS = 'tsconfig.json';
-
-/** The same files give the same archive, so that handing in again changes nothing. */
-const TIME = new Date(2020, 0, 1);
 
 /** Reads and bundles a folder as the grader does, and writes what it would read into an archive. */
 export async function submit(
@@ -38,9 +31,8 @@ export async function submit(
   const built = await engine.buildSources(sources, lab);
   if (!built.ok) return refuse(io, path, built.message);
   const target = resolve(out ?? `${lab.id}-submission.zip`);
-  const isPart = hasOldDecorators(sources.files);
-  const files = [...sources.files].filter(([path]) => path !== SETTINGS || isPart);
-  writeArchive(target, files);
+  const files = submittedFiles(sources.files);
+  writeArchive(target, archiveOf(sources.files));
   for (const [name, reason] of sources.unread) io.out(said(io, `Left out: ${visibleText(name)} ${reason}.`));
   io.out(`${io.colors.green('✓')} ${said(io, `The grader will take ${lab.entry} and what it imports.`)}`);
   io.out(said(io, `Hand in ${shortPath(target)}: ${files.map(([path]) => visibleText(path)).join(', ')}`));
@@ -55,10 +47,9 @@ function refuse(io: Io, path: string, message: string): number {
   return EXIT.failed;
 }
 
-function writeArchive(target: string, files: readonly (readonly [path: string, text: string])[]): void {
-  const contents = files.map(([path, text]) => [path, strToU8(text)] as const);
+function writeArchive(target: string, archive: Uint8Array): void {
   try {
-    writeFileSync(target, zipSync(Object.fromEntries(contents), { mtime: TIME }));
+    writeFileSync(target, archive);
   } catch (error) {
     throw new UsageError(`${shortPath(target)} cannot be written: ${(error as Error).message}`);
   }

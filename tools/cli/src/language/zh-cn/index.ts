@@ -17,6 +17,7 @@ import page from './page.json';
 import properties from './properties.json';
 import report from './report.json';
 import sentences from './sentences.json';
+import site from './site.json';
 import situations from './situations.json';
 import starters from './starters.json';
 import { STORIES } from './stories.ts';
@@ -87,4 +88,5 @@ export const CHINESE: Translations = {
     'There is {1}.': '现有：{=1}。',
   }),
   page,
+  site,
 };

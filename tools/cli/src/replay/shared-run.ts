@@ -1,0 +1,92 @@
+import { toJson, writeWhole } from '@lockstep/grader/files';
+import { failureContext } from '@lockstep/grader/runs/implementation';
+import type { Files } from '@lockstep/site/formats';
+import { NotASharedRun, parseLink, parseSharedRun, type SharedRun } from '@lockstep/site/shared-run';
+import { digestSources } from '@lockstep/test-harness/load';
+import { failureFileName, makeFailure, visibleText } from '@lockstep/test-harness/trace';
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { chooseTests, findLab, labFor } from '../shared/choose.ts';
+import { EXIT, UsageError } from '../shared/exit.ts';
+import { engine } from '../shared/harness.ts';
+import { interruptible } from '../shared/interrupt.ts';
+import { said, type Io } from '../shared/io.ts';
+import { loadImplementation } from '../shared/load.ts';
+import { keepCode } from '../shared/recorded-code.ts';
+import { bugFile } from '../site/shown-runs.ts';
+import { runRecorded } from './run-again.ts';
+
+const FOLDER = join('.lockstep', 'shared');
+
+/** Reads a link or a file that the site made. Returns `undefined` for anything else, such as a failure file. */
+export function readSharedRun(source: string): SharedRun | undefined {
+  const isLink = source.includes('#/run/');
+  try {
+    return isLink ? parseLink(source) : parseSharedRun(readFileSync(resolve(source), 'utf8'));
+  } catch (error) {
+    if (!(error instanceof NotASharedRun)) return undefined;
+    throw new UsageError(`${isLink ? 'The link' : source} ${visibleText(error.message)}.`);
+  }
+}
+
+/**
+ * Makes a shared run on this machine, in the usual sandbox.
+ *
+ * @param impl replaces the code that came with the run.
+ * @returns the path of a failure file for it, or an exit status if the run doesn't fail.
+ */
+export async function failureOfShared(
+  io: Io,
+  run: SharedRun,
+  impl: string | undefined,
+): Promise<string | number> {
+  const labs = await engine.discoverLabs();
+  const lab = labFor(findLab(labs, run.lab), { pattern: run.test });
+  const own = impl ?? (run.files === undefined ? undefined : unpack(run.files));
+  const loaded = await loadImplementation(labs, lab, {
+    ...(own === undefined ? {} : { impl: own }),
+    ...(own !== undefined || run.bug === undefined ? {} : { patch: bugFile(lab, run.bug) }),
+    with: Object.entries(run.layers ?? {}).map(([id, files]) => `${id}=${unpack(files)}`),
+    suite: run.test.startsWith(`${lab.id}/Z/`) ? [join(lab.folder, 'src', 'demos.ts')] : [],
+  });
+  const [{ id, title, about } = { id: run.test, title: '', about: '' }] = chooseTests(loaded.lab, {
+    pattern: run.test,
+  });
+  const { seed, overrides = {}, plan } = run;
+  const asked = { test: id, seed, ...(Object.keys(overrides).length === 0 ? {} : { overrides }), plan };
+  const row = await interruptible((signal) => runRecorded(loaded, asked, signal));
+  if (row === undefined) return EXIT.interrupted;
+  if (own !== undefined && impl === undefined) io.out(said(io, `The code of this run is in ${own}.`));
+  if (row.traceHash === run.traceHash)
+    io.out(said(io, `Trace hash: ${row.traceHash}, the same as in the browser.`));
+  else if (impl === undefined)
+    io.err(
+      io.errColors.yellow(
+        said(
+          io,
+          'This run differs from the one in the browser. The site may have another version of the tests, ' +
+            'or the browser words an error differently.',
+        ),
+      ),
+    );
+  const failure = makeFailure(row, {
+    ...(await failureContext(engine, loaded)),
+    test: { id, title, about },
+    overrides,
+  });
+  if (failure === undefined) {
+    io.out(io.colors.green(`✓ ${said(io, `${id}, seed ${visibleText(seed)}: passes.`)}`));
+    return EXIT.ok;
+  }
+  const file = join(FOLDER, failureFileName(id, seed));
+  writeWhole(resolve(file), toJson(failure));
+  keepCode(FOLDER, loaded);
+  return file;
+}
+
+/** Writes sources into a folder that is named after their content, so it replaces nobody's work. */
+function unpack(files: Files): string {
+  const folder = join(FOLDER, digestSources(Object.entries(files)).slice(0, 12));
+  for (const [path, text] of Object.entries(files)) writeWhole(resolve(folder, path), text);
+  return folder;
+}

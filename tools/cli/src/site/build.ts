@@ -1,0 +1,43 @@
+import { ReferenceShelf } from '@lockstep/grader/runs/implementation';
+import { assembleSite, publishedCode } from '@lockstep/site';
+import { referenceAsset, type Code } from '@lockstep/site/formats';
+import { hasReference, type LabInfo } from '@lockstep/test-harness/runner';
+import { LANGUAGES } from '../language/language.ts';
+import { findLab } from '../shared/choose.ts';
+import { engine } from '../shared/harness.ts';
+import { buildWithBug } from '../shared/load.ts';
+import { textsIn } from './content.ts';
+import { sitePrograms } from './programs.ts';
+import { bugFile, ShownRuns } from './shown-runs.ts';
+
+/**
+ * Makes the files of the site, by their paths. It has the references that this edition has: in a course's repository,
+ * none of the labs that the students write.
+ *
+ * @param ids the labs, to which those below them are added; all labs if empty.
+ */
+export async function buildSite(ids: readonly string[]): Promise<Map<string, string>> {
+  const all = await engine.discoverLabs();
+  const named = ids.map((id) => findLab(all, id));
+  const labs = all.filter(
+    (lab) => ids.length === 0 || named.some((one) => one === lab || one.layers.includes(lab.id)),
+  );
+  const shelf = new ReferenceShelf(engine, all);
+  const shown = new ShownRuns(labs);
+  const data = new Map<string, unknown>();
+  for (const language of LANGUAGES)
+    for (const [name, content] of textsIn(language, labs, shown)) data.set(`${language}/${name}`, content);
+  for (const { id } of labs.filter(hasReference))
+    data.set(referenceAsset(id), await publishedCode(await shelf.bundle(id)));
+  for (const [lab, bug] of shown.bugs())
+    data.set(referenceAsset(lab.id, bug), await faultyCode(all, lab, bug));
+  return assembleSite(sitePrograms(labs), data);
+}
+
+/** A reference with a bug, which may be in a layer below. */
+async function faultyCode(labs: readonly LabInfo[], lab: LabInfo, bug: string): Promise<object> {
+  const built = await buildWithBug(labs, lab, bugFile(lab, bug), {});
+  const layers: Record<string, Code> = {};
+  for (const [id, { bundle }] of Object.entries(built.layers)) layers[id] = await publishedCode(bundle);
+  return { implementation: await publishedCode(built.bundle), layers };
+}

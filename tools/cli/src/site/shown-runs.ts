@@ -1,0 +1,85 @@
+import type { Action, AskedRun, ShownRun } from '@lockstep/site/formats';
+import { hasReference, type LabInfo } from '@lockstep/test-harness/runner';
+import { existsSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { DEMOS, type Demo } from '../demo/demos.ts';
+import { chooseTests } from '../shared/choose.ts';
+
+type Say = (text: string) => string;
+
+const TEXT = { type: 'string' } as const;
+const OPTIONS = { impl: TEXT, part: TEXT, patch: TEXT, seed: TEXT, test: TEXT, with: TEXT };
+/** The seeds that `lockstep test` uses by default. */
+const SEEDS = ['1', '2', '3', '4', '5'];
+
+/** The file of a bug in a lab's catalogue. */
+export function bugFile({ folder }: LabInfo, bug: string): string {
+  return join(folder, 'bugs', `${bug}.json`);
+}
+
+/** Turns the commands in documents into runs for the site, and remembers the bugs that those need. */
+export class ShownRuns {
+  readonly #labs: readonly LabInfo[];
+  readonly #bugs = new Map<string, readonly [LabInfo, string]>();
+
+  constructor(labs: readonly LabInfo[]) {
+    this.#labs = labs;
+  }
+
+  /** The bugs of all runs so far. */
+  bugs(): Iterable<readonly [lab: LabInfo, bug: string]> {
+    return this.#bugs.values();
+  }
+
+  /** The demos that this edition can run. */
+  demos(say: Say): ShownRun[] {
+    return DEMOS.flatMap((demo) => this.#ofDemo(demo, say) ?? []);
+  }
+
+  /**
+   * What the page can do in place of a command.
+   *
+   * @param command the words after `npx lockstep`.
+   * @param page the id of the lab whose handout has the command.
+   */
+  actionOf(command: string, page: string, say: Say): Action | undefined {
+    const { values, positionals } = parseArgs({ args: command.split(' '), options: OPTIONS, strict: false });
+    const [name, subject = ''] = positionals;
+    const { impl, part, patch, seed, test } = values as Partial<Record<keyof typeof OPTIONS, string>>;
+    const lab = this.#labs.find(({ id }) => id === subject.split('/')[0]);
+    if (name === 'test' && impl !== undefined)
+      return subject === page && part?.length === 1 && values.with === undefined ? { part } : undefined;
+    let show: ShownRun | undefined;
+    const demo = DEMOS.find((one) => one.name === subject);
+    if (name === 'demo' && demo !== undefined) show = this.#ofDemo(demo, say);
+    if (name === 'view' && lab !== undefined)
+      show = this.#of(lab, undefined, [{ test: subject, seed: seed ?? '1' }]);
+    if (name === 'test' && lab !== undefined && patch !== undefined) {
+      const tests = chooseTests(lab, {
+        ...(part === undefined ? {} : { part }),
+        ...(test === undefined ? {} : { pattern: test }),
+      });
+      const runs = tests.flatMap(({ id }) =>
+        (seed === undefined ? SEEDS : [seed]).map((one) => ({ test: id, seed: one })),
+      );
+      show = this.#of(lab, basename(patch, '.json'), runs);
+    }
+    return show === undefined ? undefined : { show };
+  }
+
+  #ofDemo({ test, seed, bug, title, story, moral }: Demo, say: Say): ShownRun | undefined {
+    const lab = this.#labs.find(({ id }) => test.startsWith(`${id}/`));
+    const run = lab === undefined ? undefined : this.#of(lab, bug, [{ test, seed }]);
+    return run === undefined ? undefined : { ...run, title: say(title), story: [say(story), say(moral)] };
+  }
+
+  #of(lab: LabInfo, bug: string | undefined, runs: readonly AskedRun[]): ShownRun | undefined {
+    const needed = this.#labs.filter((one) => one === lab || lab.layers.includes(one.id));
+    if (!needed.every(hasReference)) return undefined;
+    if (bug === undefined) return { lab: lab.id, runs };
+    if (!existsSync(bugFile(lab, bug))) return undefined;
+    this.#bugs.set(`${lab.id}/${bug}`, [lab, bug]);
+    return { lab: lab.id, bug, runs };
+  }
+}

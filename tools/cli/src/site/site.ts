@@ -1,0 +1,68 @@
+import { writeWhole } from '@lockstep/grader/files';
+import { ASSETS, GENERATOR, serveSite } from '@lockstep/site';
+import { once } from 'node:events';
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { EXIT, UsageError } from '../shared/exit.ts';
+import { shortPath } from '../shared/harness.ts';
+import { interruptible } from '../shared/interrupt.ts';
+import { said, type Io } from '../shared/io.ts';
+import { wordsOf } from '../shared/options.ts';
+import { openInBrowser } from '../view/open.ts';
+import { buildSite } from './build.ts';
+
+/** The options of `lockstep site`. */
+export interface SiteOptions {
+  readonly out?: string;
+  readonly labs?: string;
+  readonly port: number;
+}
+
+/** Builds the site, and writes it to a folder or serves it. */
+export async function site(io: Io, { out, labs = '', port }: SiteOptions): Promise<number> {
+  if (out !== undefined) checkFolder(resolve(out));
+  io.err(`lockstep: ${said(io, 'building the site')}`);
+  const files = await buildSite(wordsOf(labs));
+  if (out !== undefined) {
+    write(resolve(out), files);
+    io.out(
+      said(io, `Wrote the site to ${shortPath(resolve(out))}. Any web server can host it, at any path.`),
+    );
+    return EXIT.ok;
+  }
+  const server = await serveSite(files, port).catch((error: NodeJS.ErrnoException) => {
+    throw new UsageError(
+      `Can't use port ${port} (${error.code}). If the site is running already, use that one. ` +
+        `Otherwise choose another --port, where the browser won't find work that you saved before.`,
+    );
+  });
+  const url = `http://127.0.0.1:${port}/`;
+  io.out(said(io, `The course is at ${url} until you press Ctrl-C.`));
+  await openInBrowser(io.page === undefined ? url : `${url}?lang=${io.page.tag}`);
+  await interruptible((signal) => once(signal, 'abort'));
+  server.closeAllConnections();
+  server.close();
+  return EXIT.ok;
+}
+
+/** Refuses to overwrite somebody else's files. */
+function checkFolder(folder: string): void {
+  const page = join(folder, 'index.html');
+  const isOurs = existsSync(page) && readFileSync(page, 'utf8').includes(GENERATOR);
+  if (!isOurs && (existsSync(page) || existsSync(join(folder, ASSETS))))
+    throw new UsageError(
+      `${shortPath(folder)} holds another site. Choose a folder without index.html and ${ASSETS}.`,
+    );
+}
+
+function write(folder: string, files: ReadonlyMap<string, string>): void {
+  try {
+    for (const [path, text] of files) writeWhole(join(folder, path), text);
+    // An older build may have published a reference that this one must not.
+    for (const name of readdirSync(join(folder, ASSETS)))
+      if (!files.has(`${ASSETS}/${name}`) && /-[0-9a-f]{12}\.js(on)?$/.test(name))
+        rmSync(join(folder, ASSETS, name));
+  } catch (error) {
+    throw new UsageError(`${shortPath(folder)} cannot be written: ${(error as Error).message}`);
+  }
+}

@@ -1,0 +1,16 @@
+/* This module runs in the site's page, which loads it for readers of another language. */
+import type { RunTranslator } from '@lockstep/site/formats';
+import { languageNamed } from '../language/language.ts';
+import { speech } from '../language/translate.ts';
+import { said, saidVerdict } from '../shared/io.ts';
+import { inLanguage } from '../shared/page-language.ts';
+
+/** Translates runs just as the command line does. */
+export function translatorFor(tag: string): RunTranslator {
+  const io = speech(languageNamed(tag) ?? 'en');
+  return {
+    view: (view) => inLanguage(io, view),
+    verdict: (verdict) => saidVerdict(io, verdict),
+    text: (text) => said(io, text),
+  };
+}

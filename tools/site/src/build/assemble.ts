@@ -1,0 +1,101 @@
+import { bundleOf, type Program } from '@lockstep/runner';
+import { STYLE } from '@lockstep/viewer/style';
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { FRAME_SCRIPT } from '../frame.ts';
+import { checkLowered } from './lower.ts';
+import { SITE_STYLE } from './style.ts';
+import TOURS from './tours.json' with { type: 'json' };
+
+/** The folder of all files whose names contain a hash. */
+export const ASSETS = 'assets';
+
+/** Marks a folder that we wrote and may write again. */
+export const GENERATOR = '<meta name="generator" content="Lockstep">';
+
+/**
+ * Makes all files of a site, by their paths.
+ *
+ * @param programs by the names that the page loads them by.
+ * @param data the content of the JSON files, by their names.
+ */
+export async function assembleSite(
+  programs: Readonly<Record<string, Program>>,
+  data: ReadonlyMap<string, unknown>,
+): Promise<Map<string, string>> {
+  const files = new Map<string, string>();
+  const paths: Record<string, string> = {};
+  const add = (name: string, text: string): void => {
+    const path = `${ASSETS}/${name.replaceAll('/', '-').replace(/\.\w+$/, `-${hashOf(text).slice(0, 12)}$&`)}`;
+    paths[name] = path;
+    files.set(path, text);
+  };
+  const bundling = Object.entries(programs).map(async ([name, program]): Promise<[string, string]> => {
+    const js = readFileSync(await bundleOf(program), 'utf8');
+    return [name, program.options?.supported === undefined ? js : checkLowered(name, js)];
+  });
+  for (const [name, js] of await Promise.all(bundling)) add(name, js);
+  for (const [name, value] of [...data, ['tours.json', TOURS] as const]) add(name, JSON.stringify(value));
+  const page = indexPage(paths);
+  files.set('service-worker.js', serviceWorker(hashOf(page).slice(0, 12), Object.values(paths)));
+  return files.set('index.html', page);
+}
+
+function hashOf(text: string, encoding: 'hex' | 'base64' = 'hex'): string {
+  return createHash('sha256').update(text).digest(encoding);
+}
+
+function indexPage(paths: Readonly<Record<string, string>>): string {
+  // Sandboxed frames inherit this policy, so it must allow their script, `blob:` and `eval`. They add a stricter one.
+  const scripts = `'self' 'sha256-${hashOf(FRAME_SCRIPT, 'base64')}' blob: 'unsafe-eval'`;
+  const policy =
+    `default-src 'none'; script-src ${scripts}; connect-src 'self'; ` +
+    `style-src 'unsafe-inline'; img-src data:; base-uri 'none'`;
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
+${GENERATOR}
+<title>Lockstep</title>
+<link rel="icon" href="data:,">
+<style>${STYLE}${SITE_STYLE}</style>
+<script type="application/json" id="assets">${JSON.stringify(paths)}</script>
+<script type="module" src="${paths['page.js'] ?? ''}"></script>
+</head>
+<body><div id="site">
+<p class="soft padded">This page needs JavaScript and a web server. <code>npx lockstep site</code> starts one.</p>
+</div></body>
+</html>
+`;
+}
+
+/**
+ * Keeps the whole site for use offline. The page comes from the network while there is one, so updates show at once. A
+ * new version waits until no tab uses the old one, whose files the server may no longer have.
+ */
+function serviceWorker(version: string, paths: readonly string[]): string {
+  return `const PREFIX = 'lockstep ' + registration.scope + ' ';
+const CACHE = PREFIX + '${version}';
+const FILES = ${JSON.stringify(paths)};
+const cached = (request) => caches.match(request, { cacheName: CACHE, ignoreVary: true });
+oninstall = (event) =>
+  event.waitUntil(caches.open(CACHE).then((cache) => cache.addAll([new Request('./', { cache: 'reload' }), ...FILES])));
+onactivate = (event) =>
+  event.waitUntil(
+    caches.keys().then((names) => {
+      const old = names.filter((name) => name.startsWith(PREFIX) && name !== CACHE);
+      return Promise.all([clients.claim(), ...old.map((name) => caches.delete(name))]);
+    }),
+  );
+onfetch = (event) => {
+  const { request } = event;
+  const answer =
+    request.mode === 'navigate'
+      ? fetch(request).catch(() => cached('./'))
+      : cached(request).then((response) => response ?? fetch(request));
+  event.respondWith(answer);
+};
+`;
+}

@@ -1,0 +1,69 @@
+import { markup } from '@lockstep/simulator/text';
+import { Marked, Renderer, type RendererObject } from 'marked';
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { Action, Document } from '../formats.ts';
+
+/** The surroundings of a document on the site. */
+export interface Setting {
+  /** The document's own route, such as `#/lab/raft`. */
+  readonly route: string;
+  /** The routes of other documents, by the folder or the name that links give them. */
+  readonly routes: ReadonlyMap<string, string>;
+  /** What a command in the text can do in the page, if anything. */
+  actionOf(command: string): Action | undefined;
+  say(text: string): string;
+}
+
+/** Renders a handout or the course page. A link to something that the site lacks becomes plain text. */
+export function renderDocument(path: string, { route, routes, actionOf, say }: Setting): Document {
+  const actions: Action[] = [];
+  const buttons = (text: string): string =>
+    [...text.matchAll(/npx lockstep ([^\n]*?)(?: -->)?$/gm)]
+      .flatMap(([, command = '']) => actionOf(command) ?? [])
+      .map((action) => {
+        const label = 'show' in action ? say('Show it here') : say('Run it here');
+        const index = actions.push(action) - 1;
+        return ` <button type="button" class="primary" data-action="${index}">${markup(label)}</button>`;
+      })
+      .join('');
+  const renderer: RendererObject = {
+    heading({ tokens, depth, text }) {
+      // The same anchors as on GitHub.
+      const anchor = text
+        .toLowerCase()
+        .replace(/[^\p{L}\p{M}\p{N}\p{Pc} -]/gu, '')
+        .trim()
+        .replaceAll(' ', '-');
+      return `<h${depth} id="h-${anchor}">${this.parser.parseInline(tokens)}</h${depth}>`;
+    },
+    codespan: ({ text }) => `<code>${markup(text)}</code>${buttons(text)}`,
+    code: ({ text, lang }) =>
+      `<pre tabindex="0"><code>${markup(text)}</code></pre>${lang === 'sh' ? buttons(text) : ''}`,
+    // A comment above a sample of output holds the command that printed it.
+    html: ({ text }) => (text.startsWith('<!--') ? buttons(text) : text),
+    table(token) {
+      return `<div class="table" tabindex="0">${Renderer.prototype.table.call(this, token)}</div>`;
+    },
+    image({ href, text }) {
+      if (!/^[\w./-]+\.svg$/.test(href)) return markup(text);
+      const data = readFileSync(join(dirname(path), href)).toString('base64');
+      return `<img src="data:image/svg+xml;base64,${data}" alt="${markup(text)}">`;
+    },
+    link({ href, tokens }) {
+      const label = this.parser.parseInline(tokens);
+      if (/^https?:/.test(href))
+        return `<a href="${markup(href)}" target="_blank" rel="noreferrer">${label}</a>`;
+      const [file = '', anchor] = href.split('#');
+      const contract = /(?:libs\/api\/src|\.lockstep-api)\/(?:zh-CN\/)?([\w.-]+\.ts)$/.exec(file)?.[1];
+      if (contract !== undefined && route.startsWith('#/lab/'))
+        return `<button type="button" class="link" data-contract="${contract}">${label}</button>`;
+      const [, name = ''] = /([\w-]+)(?:\/README[\w.-]*\.md|\.md|\/)?$/.exec(file) ?? [];
+      const target = file === '' ? route : file.includes('libs/') ? undefined : routes.get(name);
+      return target === undefined
+        ? label
+        : `<a href="${markup(anchor === undefined ? target : `${target}/${anchor}`)}">${label}</a>`;
+    },
+  };
+  return { html: new Marked({ renderer }).parse(readFileSync(path, 'utf8'), { async: false }), actions };
+}

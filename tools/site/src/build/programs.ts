@@ -1,0 +1,45 @@
+import type { LabInfo, Program } from '@lockstep/runner';
+import { existsSync } from 'node:fs';
+import { basename, join } from 'node:path';
+
+/** The syntax that must be lowered for the simulator's own Promise. */
+export const WITHOUT_ASYNC = { 'async-await': false, 'async-generator': false, 'for-await': false } as const;
+
+const SOURCES = './tools/site/src';
+
+function script(name: string, path: string, options: Program['options'] = {}): Program {
+  return {
+    name: `site-${name}`,
+    source: `export * from '${SOURCES}/${path}';`,
+    isForBrowsers: true,
+    options,
+  };
+}
+
+/** The programs of every site, by the names of their files. */
+export const SITE_PROGRAMS: Readonly<Record<string, Program>> = {
+  'page.js': script('page', 'page/main.tsx', { format: 'esm' }),
+  'editor.js': script('editor', 'page/editor.ts', { format: 'esm' }),
+  'file-formats.js': script('file-formats', 'page/file-formats.ts', { format: 'esm' }),
+  'viewer.js': script('viewer', 'page/viewer.ts'),
+  'compiler.js': script('compiler', 'compiler/main.ts'),
+  'playground.js': script('playground', 'worker/playground.ts', { supported: WITHOUT_ASYNC }),
+};
+
+/** The worker of one lab: the simulator, the suite and the lab's demos. It contains no implementation. */
+export function labProgram({ id, folder }: Pick<LabInfo, 'id' | 'folder'>): Program {
+  const own = `./labs/${basename(folder)}`;
+  const hasDemos = existsSync(join(folder, 'src/demos.ts'));
+  const lines = [
+    `import '${SOURCES}/worker/platform.ts';`,
+    `import { serveLab } from '${SOURCES}/worker/run.ts';`,
+    `import lab from '${own}/lab.ts';`,
+    hasDemos ? `import demos from '${own}/src/demos.ts'; serveLab(lab, demos);` : 'serveLab(lab);',
+  ];
+  return {
+    name: `site-lab-${id}`,
+    source: lines.join('\n'),
+    isForBrowsers: true,
+    options: { supported: WITHOUT_ASYNC },
+  };
+}

@@ -1,0 +1,139 @@
+import { hasOldDecorators, resolveImport } from '@lockstep/runner/browser';
+import ts from 'typescript';
+import { LOOP_CHECK, type Code, type Files, type Module } from '../formats.ts';
+
+/** Why code can't be run. The message begins with the file and the line. */
+export class CompileError extends Error {
+  override readonly name = 'CompileError';
+}
+
+const OPTIONS: ts.CompilerOptions = {
+  // The newest target that lowers async functions, and `**` as the grader does.
+  target: ts.ScriptTarget.ES2015,
+  module: ts.ModuleKind.CommonJS,
+  useDefineForClassFields: true,
+  sourceMap: true,
+};
+
+/**
+ * Compiles an entry file and what it imports, under the grader's rules for imports. Type errors don't matter here.
+ *
+ * @throws {@link CompileError}
+ */
+export function compile(name: string, files: Files, entry: string): Code {
+  const sources = new Map(Object.entries(files));
+  if (!sources.has(entry)) throw new CompileError(`There is no ${entry}.`);
+  const modules = new Map<string, Module>();
+  const paths = new Set([entry]);
+  for (const path of paths) {
+    const module = path.endsWith('.json') ? compileJson(path, sources) : compileModule(path, sources);
+    modules.set(path, module);
+    for (const target of Object.values(module.imports ?? {})) paths.add(target);
+  }
+  return { name, entry, modules: Object.fromEntries(modules) };
+}
+
+function compileJson(path: string, sources: ReadonlyMap<string, string>): Module {
+  const text = sources.get(path) ?? '';
+  try {
+    JSON.parse(text);
+  } catch {
+    throw new CompileError(`${path}:1: is not valid JSON.`);
+  }
+  return { js: `module.exports = JSON.parse(${JSON.stringify(text)});` };
+}
+
+function compileModule(path: string, sources: ReadonlyMap<string, string>): Module {
+  const text = (sources.get(path) ?? '').replace(/^#![^\r\n]*/, '');
+  const refuse = (position: number, why: string): never => {
+    throw new CompileError(`${path}:${text.slice(0, position).split('\n').length}: ${why}.`);
+  };
+  const imports: Record<string, string> = {};
+  const names = {
+    has: (file: string) => sources.has(file),
+    reason: () => undefined,
+    library: () => undefined,
+  };
+  // Imports of types alone are gone by now, so they may lead anywhere.
+  const link = (specifier: string): void => {
+    const found = resolveImport(specifier, path, names);
+    if (found.to === 'refusal')
+      refuse(text.search(new RegExp(`['"]${specifier.replace(/\W/g, '\\$&')}['"]`)), found.why);
+    if (found.to === 'file') imports[specifier] = found.path;
+  };
+  const {
+    outputText,
+    sourceMapText = '',
+    diagnostics = [],
+  } = ts.transpileModule(text, {
+    // A file called .mts would stay an ES module.
+    fileName: 'module.ts',
+    compilerOptions: { ...OPTIONS, experimentalDecorators: hasOldDecorators(sources) },
+    reportDiagnostics: true,
+    transformers: {
+      before: [everyNode((node) => checked(node, refuse))],
+      after: [everyNode((node) => linked(node, link))],
+    },
+  });
+  const error = diagnostics.find(({ file }) => file !== undefined);
+  if (error !== undefined)
+    refuse(error.start ?? 0, ts.flattenDiagnosticMessageText(error.messageText, ' ').replace(/\.$/, ''));
+  // The first line, "use strict", maps to nothing, so the worker can put a function's head before it.
+  return { js: outputText.replace(/\/\/# sourceMappingURL=.*$/, ''), map: sourceMapText, imports };
+}
+
+function everyNode(change: (node: ts.Node) => ts.Node): ts.TransformerFactory<ts.SourceFile> {
+  return (context) => (file) => {
+    const visit = (node: ts.Node): ts.Node => change(ts.visitEachChild(node, visit, context));
+    return ts.visitEachChild(file, visit, context);
+  };
+}
+
+/** Refuses what the grader refuses. */
+function checked(node: ts.Node, refuse: (position: number, why: string) => never): ts.Node {
+  if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword)
+    refuse(node.end, "uses import(), which a submission can't");
+  if (ts.isCallExpression(node) && ts.isIdentifier(node.expression) && node.expression.text === 'require')
+    refuse(node.end, "uses require(), which a submission can't");
+  const awaits =
+    ts.isAwaitExpression(node) || (ts.isForOfStatement(node) && node.awaitModifier !== undefined);
+  const owner = awaits ? ts.findAncestor(node, ts.isFunctionLike) : undefined;
+  if (awaits && (owner === undefined || !(ts.getCombinedModifierFlags(owner) & ts.ModifierFlags.Async)))
+    refuse(node.getStart(), 'uses await outside an async function');
+  return node;
+}
+
+/** Finds the imports that are left, guards each loop, and restores object spread. */
+function linked(node: ts.Node, link: (specifier: string) => void): ts.Node {
+  const { factory } = ts;
+  if (ts.isIterationStatement(node, false)) {
+    const check = factory.createCallExpression(factory.createIdentifier(LOOP_CHECK), undefined, []);
+    const body = factory.createBlock(
+      [factory.createExpressionStatement(ts.setSourceMapRange(check, node)), node.statement],
+      true,
+    );
+    return ts.visitEachChild(node, (child) => (child === node.statement ? body : child), undefined);
+  }
+  if (!ts.isCallExpression(node)) return node;
+  const { expression: callee, arguments: args } = node;
+  const [first] = args;
+  if (
+    ts.isIdentifier(callee) &&
+    callee.text === 'require' &&
+    first !== undefined &&
+    ts.isStringLiteral(first)
+  )
+    link(first.text);
+  // TypeScript lowers a spread to Object.assign, which calls the setter for a key named `__proto__`.
+  if (
+    callee.pos < 0 &&
+    ts.isPropertyAccessExpression(callee) &&
+    callee.name.text === 'assign' &&
+    ts.isIdentifier(callee.expression) &&
+    callee.expression.text === 'Object'
+  )
+    return factory.createParenthesizedExpression(
+      factory.createObjectLiteralExpression(args.map((part) => factory.createSpreadAssignment(part))),
+    );
+  return node;
+}

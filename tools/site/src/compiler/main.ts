@@ -1,0 +1,24 @@
+/* The compiler's worker. It parses code and never runs it, so it needs no sandbox. */
+import { serve } from '../channel.ts';
+import type { Types } from '../formats.ts';
+import { compile } from './compile.ts';
+import { LanguageService } from './language-service.ts';
+
+/** The methods of the compiler's worker. */
+export interface Compiler extends Pick<LanguageService, 'problems' | 'completions' | 'explain'> {
+  compile: typeof compile;
+  /** Must come before any question about types. */
+  useTypes(types: Types): void;
+}
+
+addEventListener('message', ({ ports: [port] }: MessageEvent) => {
+  if (port === undefined) return;
+  let service: LanguageService | undefined;
+  serve<Compiler>(port, {
+    compile,
+    useTypes: (types) => void (service = new LanguageService(types)),
+    problems: (place) => service?.problems(place) ?? [],
+    completions: (place) => service?.completions(place) ?? [],
+    explain: (place, name) => service?.explain(place, name),
+  });
+});

@@ -1,0 +1,130 @@
+import type { Verdict } from '@lockstep/simulator/suite';
+import type { RunView } from '@lockstep/viewer/run-view';
+
+/* The data that the site's files hold, and that its page, frames and workers exchange. */
+
+/** Source files by path. */
+export type Files = Readonly<Record<string, string>>;
+
+/** A CommonJS module without async functions. */
+export interface Module {
+  readonly js: string;
+  /** The source map, as JSON. References have none. */
+  readonly map?: string;
+  /** The path of the module that each relative import leads to. */
+  readonly imports?: Readonly<Record<string, string>>;
+}
+
+/** An implementation, compiled. */
+export interface Code {
+  readonly name: string;
+  readonly entry: string;
+  readonly modules: Readonly<Record<string, Module>>;
+}
+
+/** The function that compiled code calls in each iteration of a loop. */
+export const LOOP_CHECK = '__lockstepLoop';
+
+/** All code that a lab's runs need. */
+export interface Stack {
+  readonly implementation: Code;
+  /** The implementations below, by lab. */
+  readonly layers: Readonly<Record<string, Code>>;
+  /** The references of the layers that are somebody's own, where the site has them. */
+  readonly references: Readonly<Record<string, Code>>;
+}
+
+/** One run of a lab. */
+export interface AskedRun {
+  readonly test: string;
+  readonly seed: string;
+  readonly overrides?: Readonly<Record<string, number>> | undefined;
+  readonly plan?: unknown;
+}
+
+/** The outcome of a run. */
+export interface Outcome {
+  readonly verdict: Verdict;
+  /** The failure in a few words. */
+  readonly headline?: string;
+  readonly traceHash: string;
+  /** Situations that every run of the test should reach, and this one didn't. */
+  readonly unreached: readonly string[];
+  /** The code didn't return, or filled the memory. The worker can't be used again. */
+  readonly isFatal?: true;
+  /** The recording, if it was asked for. */
+  readonly view?: RunView;
+}
+
+/** A lab, as the first page lists it. */
+export interface LabSummary {
+  readonly id: string;
+  readonly title: string;
+  readonly entry: string;
+  readonly layers: readonly string[];
+}
+
+/** The texts that every page needs, in one language. */
+export interface Catalogue {
+  readonly labs: readonly LabSummary[];
+  readonly demos: readonly ShownRun[];
+  /** The page's own texts, by their English wording. */
+  readonly words: Readonly<Record<string, string>>;
+}
+
+/** A run of one of our own systems that a text refers to: the first of these that fails, or else the first. */
+export interface ShownRun {
+  readonly lab: string;
+  /** The id of a bug in the lab's catalogue. */
+  readonly bug?: string;
+  readonly runs: readonly AskedRun[];
+  readonly title?: string;
+  /** Paragraphs that explain it. */
+  readonly story?: readonly string[];
+}
+
+/** What a button beside a command does. */
+export type Action = { readonly show: ShownRun } | { readonly part: string };
+
+/** A handout or the course page. A button's `data-action` is its index in `actions`. */
+export interface Document {
+  readonly html: string;
+  readonly actions: readonly Action[];
+}
+
+/** A part of a lab. */
+export interface Part {
+  readonly id: string;
+  readonly title: string;
+  readonly tests: readonly { readonly id: string; readonly title: string; readonly about: string }[];
+}
+
+/** The content of a lab's page, in one language. */
+export interface LabContent {
+  readonly handout: Document;
+  readonly parts: readonly Part[];
+  readonly starter: Files;
+}
+
+/** What the compiler needs besides a student's files. */
+export interface Types {
+  /** As in the `tsconfig.json` of a work folder. */
+  readonly options: object;
+  /** The language's declarations in `/lib`, and the sources of `@lockstep/api` in {@link API_FOLDER}. */
+  readonly files: Files;
+}
+
+/** The folder of the contracts, beside a student's files. Its name is the same in a work folder. */
+export const API_FOLDER = '.lockstep-api';
+
+/** The name of the asset that holds a lab's reference, with or without a bug. */
+export function referenceAsset(lab: string, bug?: string): string {
+  return bug === undefined ? `reference-${lab}.json` : `bug-${lab}-${bug}.json`;
+}
+
+/** Puts what the harness says of a run into another language. */
+export interface RunTranslator {
+  view(view: RunView): RunView;
+  verdict(verdict: Extract<Verdict, { status: 'fail' }>): string;
+  text(text: string): string;
+}

@@ -1,0 +1,11 @@
+/**
+ * The course as a static site. This is the part that builds and serves it on Node.
+ *
+ * @packageDocumentation
+ */
+export { assembleSite, ASSETS, GENERATOR } from './build/assemble.ts';
+export { publishedCode } from './build/lower.ts';
+export { renderDocument } from './build/markdown.ts';
+export type { Setting } from './build/markdown.ts';
+export { labProgram, SITE_PROGRAMS } from './build/programs.ts';
+export { serveSite } from './build/serve.ts';

@@ -1,0 +1,54 @@
+import { say } from '@lockstep/viewer/page/words';
+
+/** The path of each file of the site, by its name. Paths contain a hash of the content. */
+const PATHS: Readonly<Record<string, string>> = JSON.parse(
+  document.getElementById('assets')?.textContent ?? '{}',
+);
+
+const texts = new Map<string, Promise<string>>();
+
+/** True if the site has this file. A course's site lacks some references, for example. */
+export function hasAsset(name: string): boolean {
+  return Object.hasOwn(PATHS, name);
+}
+
+/** The address of a file. */
+export function urlOf(name: string): string {
+  if (!hasAsset(name)) throw new Error(say("This site doesn't have {1}.", name));
+  return new URL(PATHS[name] ?? '', location.href).href;
+}
+
+/** Loads a file once. If that fails, the next call tries again. */
+export function loadText(name: string): Promise<string> {
+  const download = async (): Promise<string> => {
+    const response = await fetch(urlOf(name)).catch(() => undefined);
+    if (response?.ok === true) return response.text();
+    texts.delete(name);
+    throw new Error(say("Couldn't load {1}. Check your connection and reload the page.", name));
+  };
+  const loading = texts.get(name) ?? download();
+  texts.set(name, loading);
+  return loading;
+}
+
+/** Loads a JSON file that our own build wrote. */
+export async function loadJson<T>(name: string): Promise<T> {
+  return JSON.parse(await loadText(name)) as T;
+}
+
+/** Imports a module that isn't part of the first page. */
+export function loadModule<T>(name: string): Promise<T> {
+  return import(urlOf(name)) as Promise<T>;
+}
+
+/** Loads the code that reads and writes archives and shared runs. */
+export function loadFormats(): Promise<typeof import('./file-formats.ts')> {
+  return loadModule('file-formats.js');
+}
+
+/** Lets the user save a file. */
+export function download(name: string, content: string | Uint8Array): void {
+  const url = URL.createObjectURL(new Blob([typeof content === 'string' ? content : content.slice()]));
+  Object.assign(document.createElement('a'), { href: url, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(url), 60_000);
+}

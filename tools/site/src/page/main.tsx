@@ -1,0 +1,105 @@
+import { render, type VNode } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { Catalogue, Document, ShownRun } from '../formats.ts';
+import { hasAsset, loadJson } from './assets.ts';
+import { SiteContext, useLoaded, useSite } from './context.ts';
+import { Home } from './home.tsx';
+import { LabPage } from './lab.tsx';
+import { Reading, RunDialog } from './reading.tsx';
+import { Waiting } from './run-pane.tsx';
+import { SharedPage } from './shared.tsx';
+import { say, setWords } from '@lockstep/viewer/page/words';
+import { Picker } from './work-menu.tsx';
+
+const LANGUAGES: Readonly<Record<string, string>> = { en: 'English', 'zh-CN': '简体中文' };
+/** The service worker downloads the whole site. It waits this long, so that the first page comes first. */
+const OFFLINE_AFTER_MS = 2_000;
+
+/** The language in the address, or else the browser's. */
+function firstLanguage(): string {
+  const asked = new URLSearchParams(location.search).get('lang') ?? navigator.language;
+  return Object.keys(LANGUAGES).find((tag) => tag.slice(0, 2) === asked.slice(0, 2).toLowerCase()) ?? 'en';
+}
+
+function App(): VNode {
+  const [language, setLanguage] = useState(firstLanguage);
+  const [hash, setHash] = useState(location.hash);
+  const [shown, setShown] = useState<ShownRun>();
+  const [file, setFile] = useState<File>();
+  useEffect(() => addEventListener('hashchange', () => (setHash(location.hash), setShown(undefined))), []);
+  const { value: site, error } = useLoaded(async () => {
+    const catalogue = await loadJson<Catalogue>(`${language}/catalogue.json`);
+    setWords(catalogue.words);
+    document.documentElement.lang = language;
+    return { ...catalogue, language, show: setShown };
+  }, [language]);
+  if (site === undefined) return <Waiting error={error} />;
+  const switchTo = (tag: string): void => {
+    history.replaceState(null, '', `?lang=${tag}${location.hash}`);
+    setLanguage(tag);
+  };
+  return (
+    <SiteContext.Provider value={site}>
+      <nav class="bar top">
+        <a class="brand" href="#/">
+          Lockstep
+        </a>
+        {hasAsset('en/course.json') && <a href="#/course">{say('Course')}</a>}
+        {site.labs.map(({ id }) => (
+          <a class="lab" href={`#/lab/${id}`} aria-current={hash.split('/')[2] === id ? 'page' : undefined}>
+            {id}
+          </a>
+        ))}
+        <span class="last" />
+        <Picker
+          label={say('Open a run')}
+          accept=".json"
+          onPick={([picked]) => (setFile(picked), (location.hash = '#/file'))}
+        />
+        {Object.entries(LANGUAGES).map(
+          ([tag, name]) =>
+            tag !== language && (
+              <button type="button" lang={tag} onClick={() => switchTo(tag)}>
+                {name}
+              </button>
+            ),
+        )}
+      </nav>
+      <Route key={site.language} hash={hash} file={file} />
+      {shown !== undefined && <RunDialog shown={shown} onClose={() => setShown(undefined)} />}
+    </SiteContext.Provider>
+  );
+}
+
+/** Routes are in the hash, so any static server can host the site, at any path. */
+function Route({ hash, file }: { readonly hash: string; readonly file: File | undefined }): VNode {
+  const { labs } = useSite();
+  const [, page, name, anchor] = hash
+    .split('/')
+    .map((piece) => new URLSearchParams(`x=${piece}`).get('x') ?? '');
+  const lab = page === 'lab' ? labs.find(({ id }) => id === name) : undefined;
+  useEffect(() => void (document.title = lab === undefined ? 'Lockstep' : `${lab.title} · Lockstep`), [lab]);
+  if (lab !== undefined) return <LabPage key={lab.id} lab={lab} anchor={anchor} />;
+  if (page === 'course') return <CoursePage anchor={name} />;
+  if (page === 'run') return <SharedPage key={hash} source={hash} />;
+  return page === 'file' && file !== undefined ? <SharedPage key={file} source={file} /> : <Home />;
+}
+
+function CoursePage({ anchor }: { readonly anchor: string | undefined }): VNode {
+  const { language } = useSite();
+  const { value, error } = useLoaded(() => loadJson<Document>(`${language}/course.json`), []);
+  return (
+    <main class="home">
+      {value === undefined ? <Waiting error={error} /> : <Reading text={value} anchor={anchor} />}
+    </main>
+  );
+}
+
+const root = document.getElementById('site') ?? document.body;
+root.replaceChildren();
+render(<App />, root);
+// Without HTTPS there are no service workers. Then the site works online only.
+setTimeout(
+  () => void navigator.serviceWorker?.register('service-worker.js').catch(() => undefined),
+  OFFLINE_AFTER_MS,
+);

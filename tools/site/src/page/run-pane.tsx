@@ -1,0 +1,153 @@
+import type { RunView } from '@lockstep/viewer/run-view';
+import type { VNode } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { messageOf, remote, serve } from '../channel.ts';
+import type { AskedRun, Outcome } from '../formats.ts';
+import type { SharedRun } from '../shared-run.ts';
+import { download, loadFormats, loadText } from './assets.ts';
+import { loadTranslator, useLoaded, useSite } from './context.ts';
+import { Runner, stackOf, type Subject } from './runner.ts';
+import { startSandbox } from './sandbox.ts';
+import type { ViewerFrame, ViewerHost } from './viewer.ts';
+import { say } from '@lockstep/viewer/page/words';
+
+/** The runs to choose from: the pane shows the first that fails, or else the first. */
+export interface Wanted {
+  readonly subject: Subject;
+  readonly runs: readonly AskedRun[];
+  /** The name of the code, if it isn't a reference. */
+  readonly name?: string;
+  /** The hash that the run had for the person who shared it. */
+  readonly traceHash?: string | undefined;
+}
+
+/** A run as it is on the screen, with all "what if" changes. */
+type Current = AskedRun & { readonly traceHash: string };
+
+/** Makes a run with a full recording, and shows its page with "what if" and a way to share it. */
+export function RunPane({ wanted }: { readonly wanted: Wanted }): VNode {
+  const { labs } = useSite();
+  const [current, setCurrent] = useState<Current>();
+  const closing = useRef(new AbortController());
+  useEffect(() => () => closing.current.abort(), []);
+  const { value, error } = useLoaded(async () => {
+    const runner = new Runner(wanted.subject.lab, await stackOf(wanted.subject, labs, wanted.name ?? ''));
+    closing.current.signal.throwIfAborted();
+    closing.current.signal.addEventListener('abort', () => runner.close());
+    const asked = await firstFailing(runner, wanted.runs);
+    const record = async (changes: AskedRun['overrides']): Promise<Outcome & { view: RunView }> => {
+      const changed = { ...asked, overrides: { ...asked.overrides, ...changes } };
+      const { view, ...outcome } = await runner.run(changed, true);
+      if (view === undefined) throw new Error(say('The run left no recording.'));
+      if (outcome.isFatal !== true || changes === undefined)
+        setCurrent({ ...changed, traceHash: String(outcome.traceHash) });
+      return { ...outcome, view };
+    };
+    const { view, traceHash } = await record(undefined);
+    const isChanged = (wanted.traceHash ?? traceHash) !== traceHash;
+    return { view, isChanged, rerun: async (changes: AskedRun['overrides']) => (await record(changes)).view };
+  }, []);
+  if (value === undefined) return <Waiting error={error} />;
+  return (
+    <div class="run-pane">
+      {current !== undefined && <Share subject={wanted.subject} current={current} />}
+      {value.isChanged && (
+        <p class="notice">
+          {say(
+            'This run differs from the one that was shared. The site may have another version of the tests.',
+          )}
+        </p>
+      )}
+      <Viewer view={value.view} rerun={value.rerun} />
+    </div>
+  );
+}
+
+async function firstFailing(runner: Runner, runs: readonly AskedRun[]): Promise<AskedRun> {
+  const [first] = runs;
+  if (first === undefined) throw new Error('no run is asked for');
+  if (runs.length === 1) return first;
+  for (const asked of runs) if ((await runner.run(asked, false)).verdict.status === 'fail') return asked;
+  return first;
+}
+
+/** Stands in for content that is being loaded, or says why it can't be. */
+export function Waiting({ error }: { readonly error?: string | undefined }): VNode {
+  return (
+    <p class={error === undefined ? 'soft padded' : 'notice'} role="status">
+      {error ?? say('Loading…')}
+    </p>
+  );
+}
+
+/** The page of a run, in a frame of its own. */
+export function Viewer({
+  view,
+  rerun,
+}: {
+  readonly view: RunView;
+  readonly rerun?: ViewerHost['rerun'];
+}): VNode {
+  const { language } = useSite();
+  const place = useRef<HTMLDivElement>(null);
+  const { value, error } = useLoaded(
+    () => Promise.all([loadText('viewer.js'), loadTranslator(language)]),
+    [],
+  );
+  useEffect(() => {
+    if (value === undefined || place.current === null) return undefined;
+    const [program, translator] = value;
+    const { ports, close } = startSandbox(program, {
+      parent: place.current,
+      title: say('Timeline of the run'),
+    });
+    if (rerun !== undefined)
+      serve<ViewerHost>(ports[1], { rerun: async (changes) => translator.view(await rerun(changes)) });
+    void remote<ViewerFrame>(ports[0]).show(translator.view(view), rerun !== undefined);
+    return close;
+  }, [value, view]);
+  return error === undefined ? <div class="viewer" ref={place} /> : <Waiting error={error} />;
+}
+
+function Share({ subject, current }: { readonly subject: Subject; readonly current: Current }): VNode {
+  const [link, setLink] = useState('');
+  const [status, setStatus] = useState('');
+  useEffect(() => (setLink(''), setStatus('')), [current]);
+  const share = async (asFile: boolean): Promise<void> => {
+    const { linkTo, SHARED_RUN_VERSION: version } = await loadFormats();
+    const run: SharedRun = { version, ...subject, ...current };
+    if (asFile)
+      return download(`${run.test}-${run.seed}.run.json`.replace(/[^\w.-]+/g, '-'), JSON.stringify(run));
+    const made = linkTo(location.href, run);
+    setLink(made);
+    // A page without HTTPS has no clipboard. Then the field is enough.
+    await navigator.clipboard?.writeText(made).then(
+      () => setStatus(say('Copied.')),
+      () => undefined,
+    );
+  };
+  const onClick = (asFile: boolean) => (): void =>
+    void share(asFile).catch((error: unknown) => setStatus(messageOf(error)));
+  return (
+    <div class="bar">
+      <button type="button" onClick={onClick(false)}>
+        {say('Copy a link to this run')}
+      </button>
+      <button type="button" onClick={onClick(true)}>
+        {say('Download this run')}
+      </button>
+      {link !== '' && (
+        <input
+          readOnly
+          value={link}
+          aria-label={say('Link to this run')}
+          onFocus={({ currentTarget }) => currentTarget.select()}
+        />
+      )}
+      <span class="soft" role="status">
+        {status} {subject.files !== undefined && say('A shared run contains the code.')}{' '}
+        {current.traceHash !== '' && say('Trace hash: {1}', current.traceHash)}
+      </span>
+    </div>
+  );
+}

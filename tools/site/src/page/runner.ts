@@ -1,0 +1,139 @@
+import { remote, type Remote } from '../channel.ts';
+import type { Compiler } from '../compiler/main.ts';
+import {
+  referenceAsset,
+  type AskedRun,
+  type Code,
+  type Files,
+  type LabSummary,
+  type Outcome,
+  type Stack,
+} from '../formats.ts';
+import type { LabWorker } from '../worker/run.ts';
+import { hasAsset, loadJson, loadText, urlOf } from './assets.ts';
+import { startSandbox, type Sandbox } from './sandbox.ts';
+import { say } from '@lockstep/viewer/page/words';
+
+/** The code to run: somebody's files, or our reference with or without a bug. */
+export interface Subject {
+  readonly lab: string;
+  readonly files?: Files | undefined;
+  readonly bug?: string | undefined;
+  /** The layers below that aren't references. */
+  readonly layers?: Readonly<Record<string, Files>> | undefined;
+}
+
+/** Seconds without a sign of life after which a worker is ended. Its own watchdog catches loops much sooner. */
+const SILENCE_S = 15;
+
+let compiler: Promise<Remote<Compiler>> | undefined;
+
+/** The compiler's worker, which starts on first use. */
+export function loadCompiler(): Promise<Remote<Compiler>> {
+  const start = async (): Promise<Remote<Compiler>> => {
+    // A worker that can't load its script doesn't say why, so fetch the script first.
+    await loadText('compiler.js').catch((error: unknown) => {
+      compiler = undefined;
+      throw error;
+    });
+    const { port1, port2 } = new MessageChannel();
+    new Worker(urlOf('compiler.js')).postMessage(null, [port2]);
+    return remote<Compiler>(port1);
+  };
+  return (compiler ??= start());
+}
+
+/** Compiles or loads all code that runs of the subject need. Rejects with a sentence for the user. */
+export async function stackOf(subject: Subject, labs: readonly LabSummary[], name: string): Promise<Stack> {
+  const labOf = (id: string): LabSummary => {
+    const lab = labs.find((one) => one.id === id);
+    if (lab === undefined) throw new Error(say("This site doesn't have {1}.", id));
+    return lab;
+  };
+  const codeOf = async (id: string, files: Files | undefined): Promise<Code> =>
+    files === undefined
+      ? loadJson(referenceAsset(id))
+      : (await loadCompiler()).compile(name, files, labOf(id).entry);
+  const layers: Record<string, Code> = {};
+  const references: Record<string, Code> = {};
+  for (const id of labOf(subject.lab).layers) {
+    const own = subject.layers?.[id];
+    layers[id] = await codeOf(id, own);
+    if (own !== undefined && hasAsset(referenceAsset(id))) references[id] = await codeOf(id, undefined);
+  }
+  if (subject.bug === undefined)
+    return { implementation: await codeOf(subject.lab, subject.files), layers, references };
+  const faulty = await loadJson<Omit<Stack, 'references'>>(referenceAsset(subject.lab, subject.bug));
+  return { implementation: faulty.implementation, layers: { ...layers, ...faulty.layers }, references };
+}
+
+/** Runs one stack of code in a sandbox, one run at a time. A run that kills the worker gets the next run a new one. */
+export class Runner {
+  readonly #lab: string;
+  readonly #stack: Stack;
+  #sandbox: Sandbox | undefined;
+  #worker: Remote<LabWorker> | undefined;
+  #queue: Promise<unknown> = Promise.resolve();
+  #abort: (error: Error) => void = () => undefined;
+  #silentS = 0;
+  #isClosed = false;
+
+  constructor(lab: string, stack: Stack) {
+    this.#lab = lab;
+    this.#stack = stack;
+  }
+
+  /** Rejects if the worker falls silent, or if the runner is closed meanwhile. */
+  run(asked: AskedRun, record: boolean): Promise<Outcome> {
+    const running = this.#queue.then(() => this.#runNow(asked, record));
+    this.#queue = running.catch(() => undefined);
+    return running;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#end(say('Stopped.'));
+  }
+
+  async #runNow(asked: AskedRun, record: boolean): Promise<Outcome> {
+    const program = await loadText(`lab-${this.#lab}.js`);
+    if (this.#isClosed) throw new Error(say('Stopped.'));
+    this.#silentS = 0;
+    // It counts ticks and not time, so a computer that slept doesn't blame the code.
+    const watch = setInterval(() => {
+      if (++this.#silentS < SILENCE_S) return;
+      this.#end(
+        say(
+          '{1} stopped responding. The code may recurse without end, or have run out of memory.',
+          asked.test,
+        ),
+      );
+    }, 1000);
+    try {
+      const aborted = new Promise<never>((_, reject) => (this.#abort = reject));
+      const outcome = await Promise.race([
+        (this.#worker ??= this.#start(program)).run(asked, record),
+        aborted,
+      ]);
+      if (outcome.isFatal === true) this.#end('');
+      return outcome;
+    } finally {
+      clearInterval(watch);
+    }
+  }
+
+  #start(program: string): Remote<LabWorker> {
+    this.#sandbox = startSandbox(program);
+    const [calls, beats] = this.#sandbox.ports;
+    beats.onmessage = () => (this.#silentS = 0);
+    const worker = remote<LabWorker>(calls);
+    worker.load(this.#stack).catch((error: Error) => this.#end(error.message));
+    return worker;
+  }
+
+  #end(reason: string): void {
+    this.#sandbox?.close();
+    this.#worker = undefined;
+    this.#abort(new Error(reason));
+  }
+}

@@ -1,0 +1,100 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { messageOf } from '../channel.ts';
+import type { AskedRun, LabSummary, Outcome, Part } from '../formats.ts';
+import { Runner, stackOf, type Subject } from './runner.ts';
+import { say } from '@lockstep/viewer/page/words';
+
+/** More workers than this gain little, and each holds a whole simulator. */
+const MAX_WORKERS = 4;
+
+/** One press of "Run tests". */
+export interface TestRun {
+  /** The code as it was at that moment. */
+  readonly subject: Subject;
+  readonly parts: readonly Part[];
+  readonly seeds: number;
+  /** By test: the outcomes of seeds 1, 2, … so far. */
+  readonly outcomes: ReadonlyMap<string, readonly Outcome[]>;
+  readonly isRunning: boolean;
+  readonly tookMs?: number;
+  /** Why the tests couldn't run, or stopped early. */
+  readonly error?: string;
+}
+
+/** Starts and stops tests. */
+export interface Testing {
+  readonly run: TestRun | undefined;
+  /** Resolves with the finished run, or with `undefined` if a newer one replaced it. */
+  start(subject: Subject, parts: readonly Part[], seeds: number): Promise<TestRun | undefined>;
+  stop(): void;
+}
+
+/** Runs tests in several workers at once. */
+export function useTesting(labs: readonly LabSummary[]): Testing {
+  const [run, setRun] = useState<TestRun>();
+  const active = useRef<AbortController>(undefined);
+  const stop = (): void => active.current?.abort();
+  useEffect(() => stop, []);
+  const start: Testing['start'] = async (subject, parts, seeds) => {
+    stop();
+    const own = (active.current = new AbortController());
+    const began = performance.now();
+    const outcomes = new Map<string, Outcome[]>();
+    let state: TestRun = { subject, parts, seeds, outcomes, isRunning: true };
+    const update = (change: Partial<TestRun> = {}): void => {
+      state = { ...state, ...change };
+      if (active.current === own) setRun(state);
+    };
+    update();
+    const waiting = parts.flatMap(({ tests }) => tests.map(({ id }) => id));
+    const work = async (runner: Runner): Promise<void> => {
+      own.signal.addEventListener('abort', () => runner.close());
+      for (let test = waiting.shift(); test !== undefined; test = waiting.shift())
+        for (let seed = 1; seed <= seeds; seed++) {
+          const outcome = await runner.run({ test, seed: String(seed) }, false);
+          outcomes.set(test, [...(outcomes.get(test) ?? []), outcome]);
+          update();
+          // The other runs would probably end in the same way, and each would take seconds.
+          if (outcome.isFatal === true) throw new Error(say('The remaining runs were skipped.'));
+        }
+    };
+    try {
+      const stack = await stackOf(subject, labs, say('your code'));
+      if (own.signal.aborted) throw new Error(say('Stopped.'));
+      const count = Math.min(MAX_WORKERS, navigator.hardwareConcurrency, waiting.length);
+      await Promise.all(Array.from({ length: count }, () => work(new Runner(subject.lab, stack))));
+    } catch (error) {
+      update({ error: messageOf(error) });
+    }
+    own.abort();
+    update({ isRunning: false, tookMs: performance.now() - began });
+    return active.current === own ? state : undefined;
+  };
+  return { run, start, stop };
+}
+
+/** The index of the first outcome that is a failure, or -1. */
+export function firstFailure(outcomes: readonly Outcome[] = []): number {
+  return outcomes.findIndex(({ verdict }) => verdict.status === 'fail');
+}
+
+/** True if every seed of the test has run and passed. */
+export function hasPassed({ outcomes, seeds }: TestRun, test: string): boolean {
+  return outcomes.get(test)?.length === seeds && firstFailure(outcomes.get(test)) < 0;
+}
+
+/** The ids of the parts whose tests have all passed. */
+export function passedParts(run: TestRun): string[] {
+  return run.parts.filter(({ tests }) => tests.every(({ id }) => hasPassed(run, id))).map(({ id }) => id);
+}
+
+/** The first failure in the handout's order. Code that isn't written yet calls for the handout, not for a timeline. */
+export function failureToShow({ parts, outcomes }: TestRun): AskedRun | undefined {
+  for (const { id: test } of parts.flatMap(({ tests }) => tests)) {
+    const index = firstFailure(outcomes.get(test));
+    const verdict = outcomes.get(test)?.[index]?.verdict;
+    if (verdict?.status === 'fail')
+      return verdict.notImplemented === true ? undefined : { test, seed: String(index + 1) };
+  }
+  return undefined;
+}

@@ -1,0 +1,71 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { Files } from '../formats.ts';
+import { KEY_PREFIX, Versions, type Safety, type Store } from '../versions.ts';
+
+function stores(): (readonly [Safety, Store])[] {
+  try {
+    return [
+      ['stored', localStorage],
+      ['tab', sessionStorage],
+    ];
+  } catch {
+    // The user has blocked this site's storage.
+    return [];
+  }
+}
+
+/** All saved work. */
+export const VERSIONS = new Versions(stores(), Date.now, () =>
+  crypto.getRandomValues(new Uint32Array(2)).join('-'),
+);
+
+addEventListener('beforeunload', (event) => {
+  if (VERSIONS.safety() !== 'stored') event.preventDefault();
+});
+
+/** A student's files for one lab. */
+export interface Work {
+  readonly lab: string;
+  /** The files as they are now, even between a change and the next rendering. */
+  files(): Files;
+  /** Saves a change. With `isNew`, the files before it stay in the history. */
+  save(files: Files, isNew?: boolean): void;
+  markPassed(files: Files, parts: readonly string[]): void;
+}
+
+/** The work on a lab. It follows changes that another tab makes. */
+export function useWork(lab: string, starter: Files): Work {
+  const [, setChanges] = useState(0);
+  const [work] = useState((): Work & { refresh(): void } => {
+    let files = VERSIONS.list(lab)[0]?.files ?? starter;
+    const refresh = (): void => {
+      files = VERSIONS.list(lab)[0]?.files ?? files;
+      setChanges((count) => count + 1);
+    };
+    return {
+      lab,
+      refresh,
+      files: () => files,
+      save: (changed, isNew) => (VERSIONS.save(lab, changed, isNew), refresh()),
+      markPassed: (tested, parts) => {
+        VERSIONS.markPassed(lab, tested, parts);
+        // Otherwise a browser that runs short of space may delete the site's data.
+        void navigator.storage?.persist?.();
+        refresh();
+      },
+    };
+  });
+  useEffect(() => {
+    const onStorage = ({ key }: StorageEvent): void => {
+      if (key?.startsWith(KEY_PREFIX) === true) work.refresh();
+    };
+    addEventListener('storage', onStorage);
+    // A page that comes back from the browser's history has missed those events.
+    addEventListener('pageshow', work.refresh);
+    return () => {
+      removeEventListener('storage', onStorage);
+      removeEventListener('pageshow', work.refresh);
+    };
+  }, []);
+  return work;
+}

@@ -1,0 +1,92 @@
+import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
+import * as z from 'zod';
+
+/** The format of a run that is shared as a file or a link. */
+export const SHARED_RUN_VERSION = 'lockstep-run/1';
+
+/** The part of a link that comes before the run. */
+const LINK = '#/run/';
+/** Limits on a link and on its content: far more than any lab's solution needs. */
+const MAX_LINK = 1 << 20;
+const MAX_BYTES = 1 << 24;
+
+const name = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/);
+
+/** The command line writes these files, so a path must stay inside its folder on every system. */
+export const SOURCE_PATH = /^(?:[^./\\:\0][^/\\:\0]*\/)*[^./\\:\0][^/\\:\0]*\.(?:ts|mts|json)$/i;
+
+const files = z.record(z.string().regex(SOURCE_PATH), z.string());
+
+/** The schema of a shared run. */
+export const sharedRunSchema = z.strictObject({
+  version: z.literal(SHARED_RUN_VERSION),
+  lab: name,
+  test: z.string().max(200),
+  seed: z.string().max(200),
+  overrides: z
+    .record(z.string(), z.number())
+    .optional()
+    .describe('The changes made with "what if", by site.'),
+  plan: z.unknown().optional().describe('Replaces the plan that the test would draw.'),
+  files: files.optional().describe("The implementation's sources, by path. Absent: the lab's reference."),
+  bug: name.optional().describe('A bug of the catalogue that is applied to the reference.'),
+  layers: z
+    .record(name, files)
+    .optional()
+    .describe("The sources of the layers below that aren't references, by lab."),
+  traceHash: z.string().max(16).optional().describe('The hash that the run had when it was shared.'),
+});
+
+/** A run with all the code that it needs, whether it passes or fails. */
+export type SharedRun = z.infer<typeof sharedRunSchema>;
+
+/** Thrown for a damaged link or file. The message continues a sentence about it. */
+export class NotASharedRun extends Error {
+  override readonly name = 'NotASharedRun';
+}
+
+/** A link to the site at `address` that holds the run. A browser never sends that part to the server. */
+export function linkTo(address: string, run: SharedRun): string {
+  const text = btoa(strFromU8(deflateSync(strToU8(JSON.stringify(run)), { level: 9 }), true));
+  return `${address.replace(/#.*/s, '')}${LINK}${text.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
+}
+
+/** Reads the run of a link, or returns `undefined` if the text is no such link. @throws {@link NotASharedRun} */
+export function parseLink(link: string): SharedRun | undefined {
+  const at = link.indexOf(LINK);
+  if (at < 0) return undefined;
+  if (link.length > MAX_LINK) throw new NotASharedRun('is longer than 1 MiB; share the run as a file');
+  let json: unknown;
+  try {
+    const text = atob(
+      link
+        .slice(at + LINK.length)
+        .replaceAll('-', '+')
+        .replaceAll('_', '/'),
+    );
+    json = JSON.parse(strFromU8(inflateSync(strToU8(text, true), { out: new Uint8Array(MAX_BYTES) })));
+  } catch {
+    throw new NotASharedRun('is incomplete; some chat programs cut long links, so ask for the run as a file');
+  }
+  return checked(json);
+}
+
+/** Reads a run file, or returns `undefined` if the text is something else. @throws {@link NotASharedRun} */
+export function parseSharedRun(text: string): SharedRun | undefined {
+  let json: { readonly version?: unknown } | null;
+  try {
+    json = JSON.parse(text.replace(/^\ufeff/, ''));
+  } catch {
+    return undefined;
+  }
+  return String(json?.version).startsWith('lockstep-run/') ? checked(json) : undefined;
+}
+
+function checked(json: unknown): SharedRun {
+  const { data, error } = sharedRunSchema.safeParse(json);
+  if (data !== undefined) return data;
+  const path = error.issues[0]?.path.join('.') ?? '';
+  if (path === 'version')
+    throw new NotASharedRun(`needs a newer Lockstep; this one reads ${SHARED_RUN_VERSION}`);
+  throw new NotASharedRun(`is damaged at ${JSON.stringify(path.slice(0, 100))}`);
+}

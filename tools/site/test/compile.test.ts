@@ -1,0 +1,63 @@
+import { runInThisContext } from 'node:vm';
+import { expect, test } from 'vitest';
+import { checkLowered } from '../src/build/lower.ts';
+import { compile } from '../src/compiler/compile.ts';
+import { LOOP_CHECK } from '../src/formats.ts';
+
+const jsOf = (source: string) =>
+  compile('mine', { 'raft.ts': source }, 'raft.ts').modules['raft.ts']?.js ?? '';
+
+/** Evaluates a module, and counts the checks of its loops. */
+function evaluate(source: string) {
+  const made = { exports: {} as Record<string, unknown>, checks: 0 };
+  runInThisContext(`(function (exports, ${LOOP_CHECK}) { ${jsOf(source)}\n})`)(
+    made.exports,
+    () => made.checks++,
+  );
+  return made;
+}
+
+test('only the files that the entry file imports values from are compiled', () => {
+  const files = {
+    'raft.ts':
+      "import { a } from './log.js'; import type { B } from './types.ts'; import c from './c.json'; a(c as B);",
+    'log.ts': 'export const a = (b: unknown) => b;',
+    'c.json': '1',
+    'types.ts': 'export type B = 1;',
+    'unused.ts': '}{',
+  };
+  expect(Object.keys(compile('mine', files, 'raft.ts').modules)).toEqual(['raft.ts', 'log.ts', 'c.json']);
+});
+
+test.each([
+  ['\nconst x = ;', 'raft.ts:2: Expression expected.'],
+  ["\n\nimport fs from 'node:fs'; fs();", 'raft.ts:3: imports "node:fs"'],
+  ["import './missing.ts';", 'raft.ts:1: imports "./missing.ts"'],
+  ["void import('./raft.ts');", 'raft.ts:1: uses import()'],
+  ["require('x');", 'raft.ts:1: uses require()'],
+  ['export {};\nawait 1;', 'raft.ts:2: uses await outside an async function'],
+])('what the grader refuses is refused with its line: %j', (source, message) => {
+  expect(() => jsOf(source)).toThrow(message);
+});
+
+test('every kind of loop is checked in each iteration, and keeps its labels', () => {
+  const loops = 'for (const a of [1]) ; for (const b in [1]) ; do ; while (0); let i = 0; while (i++ < 1) ;';
+  expect(evaluate(`${loops} outer: for (let k = 0; k < 2; k++) for (;;) continue outer;`).checks).toBe(8);
+});
+
+test('a spread copies a key called __proto__', () => {
+  const { exports } = evaluate(
+    `export const keys = Object.keys({ a: 1, ...JSON.parse('{"__proto__":{}}'), b: 2 });`,
+  );
+  expect(exports['keys']).toEqual(['a', '__proto__', 'b']);
+});
+
+test.each([
+  'async function f() {}',
+  'x = async () => 1',
+  'class A { async m() {} }',
+  'x = { async *g() {} }',
+])('a build fails if it leaves %j as it is, and the compiler lowers it', (source) => {
+  expect(() => checkLowered('lab', source)).toThrow('lab still has an async function');
+  expect(() => checkLowered('mine', jsOf(`${source}; const text = 'async function';`))).not.toThrow();
+});

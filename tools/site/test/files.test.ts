@@ -1,0 +1,83 @@
+import fc from 'fast-check';
+import { strToU8, zipSync } from 'fflate';
+import { describe, expect, test } from 'vitest';
+import { archiveOf, readWork } from '../src/archive.ts';
+import { linkTo, parseLink, parseSharedRun, type SharedRun } from '../src/shared-run.ts';
+
+const picked = (path: string, bytes: Uint8Array) => ({
+  path,
+  size: bytes.length,
+  read: () => Promise.resolve(bytes),
+});
+const zipOf = (files: Record<string, string>) =>
+  picked(
+    'work.ZIP',
+    zipSync(Object.fromEntries(Object.entries(files).map(([path, text]) => [path, strToU8(text)]))),
+  );
+
+describe('work that is opened', () => {
+  test('is what was downloaded', async () => {
+    const files = { 'log/entries.ts': '// 日志', 'raft.ts': 'export {};\n' };
+    const archive = archiveOf(new Map(Object.entries(files)));
+    expect(await readWork([picked('raft-submission.zip', archive)], 'raft.ts')).toEqual(files);
+  });
+
+  test("is the lab's folder of a repository, without settings and tools", async () => {
+    const repository = zipOf({
+      'labs\\work\\raft\\raft.ts': 'mine',
+      'labs/work/raft/tsconfig.json': '{}',
+      'labs/work/raft/.lockstep-api/raft.ts': 'contract',
+      'labs/work/kv/kv.ts': 'other lab',
+      '__MACOSX/labs/work/raft/raft.ts': 'junk',
+    });
+    expect(await readWork([repository], 'raft.ts')).toEqual({ 'raft.ts': 'mine' });
+  });
+
+  test('may be in UTF-16', async () => {
+    const file = picked('raft/raft.ts', Buffer.from('\ufeff// größer', 'utf16le'));
+    expect(await readWork([file], 'raft.ts')).toEqual({ 'raft.ts': '// größer' });
+  });
+
+  test.each([
+    [picked('raft.zip', strToU8('Rar!')), 'raft.zip is damaged, or is not a zip archive.'],
+    [zipOf({ 'a/raft.ts': '', 'b/raft.ts': '' }), 'several files called raft.ts: a/raft.ts, b/raft.ts'],
+    [zipOf({ 'raft.ts': ' '.repeat(2 << 20) }), 'raft.ts is larger than 1 MiB'],
+  ])('is refused with the cause: %#', (file, cause) =>
+    expect(readWork([file], 'raft.ts')).rejects.toThrow(cause),
+  );
+});
+
+describe('a shared run', () => {
+  const run: SharedRun = { version: 'lockstep-run/1', lab: 'raft', test: 'raft/A/re-election', seed: '3' };
+
+  test('comes out of its link as it went in', () =>
+    fc.assert(
+      fc.property(fc.string({ unit: 'binary' }), fc.nat(), (text, ms) => {
+        const shared = { ...run, files: { 'raft.ts': text }, overrides: { 'crash:n1:5': ms } };
+        const link = linkTo('https://example.org/course/?lang=en#/lab/raft', shared);
+        expect(link).toMatch(/^https:\/\/example\.org\/course\/\?lang=en#\/run\/[\w-]+$/);
+        expect(parseLink(link)).toEqual(shared);
+      }),
+      { seed: 1 },
+    ));
+
+  test('says when its link was cut short', () => {
+    expect(() => parseLink(linkTo('', run).slice(0, -20))).toThrow('is incomplete');
+  });
+
+  test.each([
+    '../raft.ts',
+    '/raft.ts',
+    'C:raft.ts',
+    'a\\..\\raft.ts',
+    'a/../../raft.ts',
+    '.git/x.ts',
+    'run.sh',
+  ])("can't name the file %s", (path) =>
+    expect(() => parseSharedRun(JSON.stringify({ ...run, files: { [path]: '' } }))).toThrow('is damaged'),
+  );
+
+  test('of a later format asks for a newer version', () => {
+    expect(() => parseSharedRun('{"version":"lockstep-run/2"}')).toThrow('needs a newer Lockstep');
+  });
+});

@@ -1,0 +1,3 @@
+import { describeSite } from './journeys.ts';
+
+describeSite('firefox', true);

@@ -1,0 +1,129 @@
+import { REPO_ROOT } from '@lockstep/runner';
+import { execFile } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import type { Browser, BrowserContext, Frame, Page } from 'puppeteer-core';
+import { click, textOf } from '../../viewer/test/browser.ts';
+import { serveSite } from '../src/index.ts';
+
+/** Runs the command line in a folder. */
+export function lockstep(cwd: string, ...args: string[]): Promise<{ status: unknown; out: string }> {
+  const binary = join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs');
+  return new Promise((resolve) =>
+    execFile(
+      process.execPath,
+      [binary, ...args],
+      { cwd, env: { ...process.env, LC_ALL: 'C' } },
+      (error, out, err) => resolve({ status: error?.code ?? 0, out: out + err }),
+    ),
+  );
+}
+
+/** A site that is being served, with the paths that were asked for. */
+export type Hosted = Awaited<ReturnType<typeof host>>;
+
+/** Serves a folder under a sub-path, as GitHub Pages does. */
+export async function host(folder: string) {
+  const paths = [
+    'index.html',
+    'service-worker.js',
+    ...readdirSync(join(folder, 'assets')).map((name) => `assets/${name}`),
+  ];
+  const files = new Map(paths.map((path) => [path, readFileSync(join(folder, path), 'utf8')]));
+  const server = await serveSite(files, 0, '/course/2027/');
+  const requests: string[] = [];
+  server.on('request', ({ url = '' }) => requests.push(url.replace('/course/2027/', '') || 'index.html'));
+  const close = () => server.close().closeAllConnections();
+  return {
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/course/2027/`,
+    files,
+    requests,
+    close,
+  };
+}
+
+/** The paths of the source files in a folder of this repository. */
+export function sourcesIn(folder: string): string[] {
+  return readdirSync(join(REPO_ROOT, folder))
+    .filter((name) => name.endsWith('.ts'))
+    .map((name) => join(REPO_ROOT, folder, name));
+}
+
+/** One tab, with what a student can do in it. */
+export class Tab {
+  readonly page: Page;
+  readonly errors: unknown[] = [];
+
+  constructor(page: Page) {
+    this.page = page;
+    page.on('pageerror', (error) => this.errors.push(error));
+    page.setDefaultTimeout(process.env['LOCKSTEP_FULL'] === '1' ? 600_000 : 50_000);
+  }
+
+  static async open(browser: Browser | BrowserContext, url: string): Promise<Tab> {
+    const tab = new Tab(await browser.newPage());
+    await tab.page.goto(url);
+    return tab;
+  }
+
+  click(label: string, within?: string): Promise<void> {
+    return click(this.page, label, within);
+  }
+
+  text(selector: string, wanted = '', place: Page | Frame = this.page): Promise<string> {
+    return textOf(place, selector, wanted);
+  }
+
+  /** Opens files from the disk in a lab's page. */
+  async upload(...paths: string[]): Promise<void> {
+    await this.text('.cm-content');
+    const saves = 'Object.keys(localStorage).sort().join()';
+    const before = await this.page.evaluate(saves);
+    await (await this.page.waitForSelector('input[accept*=zip]'))?.uploadFile(...paths);
+    await this.page.waitForFunction(`${saves} !== ${JSON.stringify(before)}`, { polling: 50 });
+  }
+
+  /** Runs a part, or `*` for all. Returns the results as text. */
+  async run(part: string, seeds = 1): Promise<string> {
+    await this.page.waitForSelector('.controls');
+    await this.page.select('.controls > select', part);
+    await this.page.select('.controls label select', String(seeds));
+    await this.click('Run tests');
+    await this.text('.controls .primary', 'Run tests');
+    return this.text('.results');
+  }
+
+  /** The trace hashes of the last run, by test. */
+  async hashes(): Promise<Record<string, string>> {
+    const rows = `[...document.querySelectorAll('[data-test]')].map(({ dataset }) => [dataset.test, dataset.hashes])`;
+    return Object.fromEntries((await this.page.evaluate(rows)) as [string, string][]);
+  }
+
+  /** Clicks a button, and returns the file that the page offers for download. */
+  async download(label: string): Promise<Buffer> {
+    await this.page.evaluate(`{
+      const create = URL.createObjectURL;
+      window.offered = new Promise((resolve) => (URL.createObjectURL = (blob) => (resolve(blob), create(blob))));
+      HTMLAnchorElement.prototype.click = () => {};
+    }`);
+    await this.click(label, '//*[@class="code" or @class="shared"]');
+    const bytes = 'offered.then((blob) => blob.arrayBuffer()).then((buffer) => [...new Uint8Array(buffer)])';
+    return Buffer.from((await this.page.evaluate(bytes)) as number[]);
+  }
+
+  /** Presses a key with Control. */
+  async control(key: 'a' | 'End' | 'Enter'): Promise<void> {
+    await this.page.keyboard.down('Control');
+    await this.page.keyboard.press(key);
+    await this.page.keyboard.up('Control');
+  }
+
+  /** The frame that shows a run. */
+  async timeline(): Promise<Frame> {
+    const frame = await (await this.page.waitForSelector('.viewer iframe'))?.contentFrame();
+    if (frame === undefined) throw new Error('there is no timeline');
+    await frame.waitForSelector('.verdict');
+    return frame;
+  }
+}
