@@ -34,7 +34,7 @@ describe('lockstep grade', () => {
     const { status, out, err } = await lockstep([...args, '--jobs', '1'], { cwd });
     expect(err).toContain('Every score is as expected.');
     expect(status).toBe(0);
-    expect(out).toContain('There is no raft.ts or any other');
+    expect(out).toContain('There is no raft.ts, but the submission has "notes.txt".');
     expect(out).toMatch(/raft\.ts:1.*Unexpected/);
     expect(out + err).not.toMatch(/^\s+at /m);
     const results = readResults(cwd);
@@ -80,7 +80,7 @@ describe('lockstep grade', () => {
       }),
     });
     const { status, err } = await lockstep(['grade', 'ann', '--expect', 'expected.json'], { cwd });
-    expect(err).toContain('These scores are not as expected:');
+    expect(err).toContain('These scores differ from the expected ones:');
     expect(err).toMatch(/ann +raft +all points +0 of \d+ points/);
     expect(status).toBe(1);
   });

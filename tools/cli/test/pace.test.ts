@@ -10,7 +10,7 @@ beforeEach(() => {
   pace = new Pace(() => now);
 });
 
-/** Has a submission graded with 10 runs. */
+/** Simulates grading a submission with 10 runs. */
 function grade(name: string, ms: number, isKnown = false): void {
   pace.planned(10, name);
   for (let i = 0; i < 10; i++) {
@@ -21,13 +21,13 @@ function grade(name: string, ms: number, isKnown = false): void {
   pace.finished({ name }, ms);
 }
 
-test('nobody can say how long it takes before some runs were made', () => {
+test('there is no estimate before the first runs', () => {
   pace.begins(10);
   grade('ann', 0, true);
   expect(pace.leftMs()).toBeUndefined();
 });
 
-test('those that are left take as long as those that are done', () => {
+test('the remaining submissions are expected to take as long as the finished ones', () => {
   pace.begins(10);
   grade('ann', MINUTE);
   grade('bob', 3 * MINUTE);
@@ -35,14 +35,14 @@ test('those that are left take as long as those that are done', () => {
   expect(pace.slowest).toEqual({ name: 'bob', ms: 3 * MINUTE });
 });
 
-test('what was run before the grading was interrupted does not make the rest look short', () => {
+test("stored runs from an interrupted grading don't shorten the estimate", () => {
   pace.begins(100);
   for (let i = 0; i < 50; i++) grade(`known ${i}`, 1, true);
   grade('new', MINUTE);
   expect(pace.leftMs()).toBeCloseTo(49 * MINUTE);
 });
 
-test('runs of those under way count', () => {
+test('runs of unfinished submissions count', () => {
   pace.begins(2);
   grade('ann', MINUTE);
   pace.planned(10, 'bob');

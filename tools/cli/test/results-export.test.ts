@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { exportCommand } from '../src/results/export.ts';
 import { makeFolder, quietIo, ROOT } from './run-cli.ts';
 
-/** The output of `results export` on the results of a class, some text of which was replaced. */
+/** Runs `results export` on a sample class, after replacing some text in its results. */
 function exported(
   format: string,
   files: Readonly<Record<string, string>>,
@@ -27,13 +27,13 @@ function exported(
   return { out: said.join('\n'), err: told.join('\n') };
 }
 
-test('names with escape sequences can only be read on a terminal', () => {
+test('escape sequences in names are made harmless on a terminal', () => {
   const { out } = exported('csv', {}, ['jdoe', 'jdoe\\u001b[2J']);
   expect(out).toMatch(/^\ufeffid,/);
   expect(out).toContain('jdoe␛[2J');
 });
 
-test('old points and new ones are shown before an import, and who stays as they are', () => {
+test('an export shows old and new points, and the cells that it leaves unchanged', () => {
   const rows = ['"Doe, Jane",1,jdoe,A,0', '"Khan, Omar",2,okhan,A,', '"Reza, Ali",3,ali,A,EX'];
   const header = 'Student,ID,SIS Login ID,Section,Raft (7)';
   const { out, err } = exported('canvas', { 'gradebook.csv': [header, ...rows].join('\n') });

@@ -33,7 +33,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe('a class as Canvas exports it', () => {
-  test('has forty students under their numbers, one archive each', () => {
+  test('has forty students with one archive each', () => {
     expect(readdirSync(join(folder, 'submissions'))).toHaveLength(CLASS_SIZE);
     expect(submissions.map(({ name }) => name)).toEqual(
       Array.from({ length: CLASS_SIZE }, (_, i) => `${10_000 + i}`),
@@ -42,7 +42,7 @@ describe('a class as Canvas exports it', () => {
     expect(submissions.every(({ problem }) => problem === undefined)).toBe(true);
   });
 
-  test('says in its roster whose each archive is, and who has handed in nothing', () => {
+  test('matches each archive to the roster, and finds the absent student', () => {
     const { absent, doubt } = matchClass(submissions, readRoster(join(folder, 'roster.csv')).roster);
     expect({ absent: absent.map(({ name }) => name), doubt }).toEqual({
       absent: ['10040'],
@@ -50,12 +50,12 @@ describe('a class as Canvas exports it', () => {
     });
   });
 
-  test('has a bomb of 200 MB in an archive of less than one', () => {
+  test('has a 200 MB zip bomb in less than 1 MB', () => {
     const bomb = readdirSync(join(folder, 'submissions')).find((name) => name.endsWith('bomb.zip')) ?? '';
     expect(statSync(join(folder, 'submissions', bomb)).size).toBeLessThan(1_000_000);
   });
 
-  test('is read, and what cannot be has its reason, in one sentence', async () => {
+  test('gives a one-sentence reason for each unreadable archive', async () => {
     const reasons: Record<string, string> = {};
     for (const { name, handin } of submissions) {
       const wanted = expected.submissions[name]?.['raft'];
@@ -68,7 +68,7 @@ describe('a class as Canvas exports it', () => {
       }
       expect(wanted?.status, `${name}: ${read.message}`).toBe('refused');
       expect(read.message).toMatch(/^[^\n]+\.$/);
-      // The rest of what a library says of a damaged file is its own business.
+      // The rest of the message comes from a library and may change.
       reasons[handin.path.split('_').at(-1) ?? ''] = read.message.slice(0, 70);
     }
     expect(reasons).toMatchInlineSnapshot(`

@@ -8,27 +8,27 @@ import {
 } from '../../../test-harness/runner/test/submission/make-archive.ts';
 
 /*
- * A class folder as Canvas exports it: forty students, most with one of the shipped examples, packed as people pack,
- * and among them whatever a folder of a real class holds. Beside it a roster, a grading.yaml and the scores that
- * everybody must get. `npx nx run grader:class` makes one in `tmp/canvas`.
+ * Builds a Canvas export of forty students. Most hand in one of our examples, packed in various ways, and some hand
+ * in broken files. It comes with a roster, a grading.yaml and the expected scores. `npx nx run grader:class` writes
+ * it to `tmp/canvas`.
  */
 
 const EXAMPLES = join(REPO_ROOT, 'examples/submissions/raft');
 
-/** The result that an example must have. Those that break in tests of their own have a few of the others' points. */
+/** The expected result of each example. A faulty example still earns the points of the tests that it passes. */
 const EXPECTED: Readonly<Record<string, Expectation>> = {
   'async-loops': { points: 'all' },
   'prevote-whole-log': { points: 'all' },
   'figure-8': { points: { atLeast: 1, atMost: 1000 } },
   'throws-on-start': { points: 'none', reason: 'Cannot read properties of undefined' },
-  // On a busy machine its time is over before its memory is.
+  // On a busy machine it runs out of time before it runs out of memory.
   'memory-hog': { points: 'none' },
   'never-yields': { points: 'none', reason: 'yields control' },
   'reads-files-and-exits': { points: 'none', reason: 'nothing to read and nowhere to go' },
   'syntax-error': { points: 'none', status: 'refused', reason: 'raft.ts:13' },
 };
 
-/** As in a file of expected scores. */
+/** An entry in a file of expected scores. */
 interface Expectation {
   readonly points: 'all' | 'none' | { readonly atLeast: number; readonly atMost: number };
   readonly status?: 'missing' | 'refused';
@@ -42,7 +42,7 @@ interface Upload {
   readonly expected: Expectation;
 }
 
-/** How somebody packs a folder. */
+/** One way to pack a folder. */
 interface Packing {
   readonly file: string;
   readonly pack: (files: readonly ArchiveEntry[]) => Buffer;
@@ -52,7 +52,7 @@ function under(folder: string, files: readonly ArchiveEntry[]): ArchiveEntry[] {
   return files.map((file) => ({ ...file, name: `${folder}/${file.name.toString()}` }));
 }
 
-/** The shadow that macOS adds to each file, in bytes that are no text. */
+/** Adds the binary metadata files that macOS puts into an archive. */
 function withShadows(files: readonly ArchiveEntry[]): ArchiveEntry[] {
   const shadows = files.map(({ name }) => {
     const [path, base] = [name.toString(), basename(name.toString())];
@@ -80,7 +80,7 @@ const PACKINGS: readonly Packing[] = [
   { file: 'notes.zip', pack: (files) => makeZip([...files, { name: 'README.md', content: '# My Raft' }]) },
 ];
 
-/** An oddity of an upload. */
+/** An upload with something wrong with it. */
 interface Oddity {
   readonly file: string;
   readonly bytes: (good: readonly ArchiveEntry[]) => Buffer;
@@ -90,7 +90,7 @@ interface Oddity {
 const refused = (reason: string): Expectation => ({ points: 'none', status: 'refused', reason });
 const missing = (reason: string): Expectation => ({ points: 'none', status: 'missing', reason });
 
-/** The bomb: so many bytes of nothing, in some kilobytes. */
+/** The unpacked size of the zip bomb. */
 const BOMB_BYTES = 200 * 2 ** 20;
 
 const ODDITIES: readonly Oddity[] = [
@@ -138,7 +138,7 @@ const ODDITIES: readonly Oddity[] = [
   },
 ];
 
-/** Students' names in the gradebook; those of files are made of their letters alone. */
+/** Students' names in the gradebook. File names use only their letters. */
 const NAMES = [
   'Doe, Jane',
   'Müller, François',
@@ -149,10 +149,10 @@ const NAMES = [
   'García López, Ana',
 ];
 
-/** Students in the class's export. */
+/** The number of students in the export. */
 export const CLASS_SIZE = 40;
 
-/** Writes the folder, and beside it what a teacher has: everything that `lockstep grade` is called with. */
+/** Writes the class folder and the other inputs of `lockstep grade`. */
 export function makeCanvasClass(folder: string): void {
   mkdirSync(join(folder, 'submissions'), { recursive: true });
   const uploads = allUploads();
@@ -170,14 +170,14 @@ export function makeCanvasClass(folder: string): void {
 function allUploads(): Upload[] {
   const good = entriesOf('async-loops');
   const odd = ODDITIES.map(({ file, bytes, expected }) => ({ file, bytes: bytes(good), expected }));
-  // One who hangs on every test is enough; the others come again and again, each time packed in another way.
+  // One submission that hangs is enough. The others repeat, packed differently each time.
   const often = Object.keys(EXPECTED).filter((name) => name !== 'never-yields' && name !== 'memory-hog');
   const plain = Array.from({ length: CLASS_SIZE - odd.length }, (_, i): Upload => {
     const name = i === 0 ? 'never-yields' : i === 1 ? 'memory-hog' : (often[i % often.length] ?? '');
     const { file, pack } = PACKINGS[i % PACKINGS.length] ?? { file: '', pack: makeZip };
     return { file, bytes: pack(entriesOf(name)), expected: EXPECTED[name] ?? { points: 'none' } };
   });
-  // Not in blocks: who is odd sits among the others.
+  // Shuffle, so the broken uploads are spread among the others.
   return [...plain, ...odd].map((_, i, all) => all[(i * 7) % all.length]).filter((one) => one !== undefined);
 }
 
@@ -194,7 +194,7 @@ function nameOf(i: number): string {
   return NAMES[i % NAMES.length] ?? '';
 }
 
-/** Every ninth is late, as Canvas marks it. */
+/** Every ninth upload has Canvas's late mark. */
 function canvasName(i: number, file: string): string {
   const name = nameOf(i)
     .toLowerCase()
@@ -206,7 +206,7 @@ function isLate(i: number): boolean {
   return i % 9 === 4;
 }
 
-/** With one student more, who has handed in nothing. */
+/** The roster has one extra student, who handed in nothing. */
 function roster(): string {
   const lines = Array.from({ length: CLASS_SIZE + 1 }, (_, i) => {
     const time = i === CLASS_SIZE ? '' : isLate(i) ? '2026-10-02 08:30:00 UTC' : '2026-10-01 20:15:00 UTC';

@@ -20,7 +20,7 @@ async function find(): Promise<readonly Submission[]> {
   return (await findSubmissions(engine, [toy.in('class')], [LAB], [LAB])).submissions;
 }
 
-/** The files of each submission that would be read, or why nothing is. */
+/** The files that each submission would be graded on, or its problem. */
 async function contents(): Promise<Record<string, string[] | string>> {
   const found: Record<string, string[] | string> = {};
   for (const { name, handin, problem } of await find()) {
@@ -30,7 +30,7 @@ async function contents(): Promise<Record<string, string[] | string>> {
   return found;
 }
 
-describe('names that platforms give', () => {
+describe('platform file names', () => {
   const [canvas, moodle] = [{ platform: 'Canvas' }, { platform: 'Moodle' }];
   const jane = { ...moodle, id: '55', person: 'Jane Doe' };
   const imitation = 'x_111_assignsubmission_file_toy.ts';
@@ -66,7 +66,7 @@ describe('names that platforms give', () => {
     ['mallory_222_5_x_111_7_toy.ts', { ...canvas, ...mallory, file: 'x_111_7_toy.ts' }],
     ['mallory_222_5_LATE_111_7_toy.ts', { ...canvas, ...mallory, file: 'LATE_111_7_toy.ts' }],
     ['mallory_LATE_222_5_x_111_7_toy.ts', { ...canvas, ...mallory, isLate: true, file: 'x_111_7_toy.ts' }],
-    // The platform leaves nothing of a name without letters, and a name of digits as it is.
+    // Canvas erases a name without letters, and keeps a name made of digits.
     ['_222_5_x_111_7_toy.ts', { ...canvas, id: '222', file: 'x_111_7_toy.ts' }],
     ['111_222_5_toy.ts', { ...canvas, id: '222', person: '111', file: 'toy.ts' }],
     ['mal_lory_222_5_toy.ts', { ...canvas, id: '222', person: 'mal_lory', file: 'toy.ts' }],
@@ -78,11 +78,11 @@ describe('names that platforms give', () => {
     [`mallory_222_assignsubmission_file_\n${imitation}`, { ...moodle, ...mallory, file: `\n${imitation}` }],
     ['No group_assignsubmission_file_1_2_toy.ts', { id: 'No group', file: '1_2_toy.ts' }],
     ['mal_lory_222_assignsubmission_file_x_111_assignsubmission_file_', { id: '222', person: 'mal_lory' }],
-  ])('end before the name that a student has given: %j', (name, expected) => {
+  ])('end before the part that the student chose: %j', (name, expected) => {
     expect(readExportNames([name]).get(name)).toMatchObject(expected);
   });
 
-  test('are read as those of the one platform that explains all of them', () => {
+  test('are parsed with the one format that fits them all', () => {
     const odd = 'anon_b_222_5_toy.ts';
     expect(readExportNames([odd, 'doejane_111_4_toy.ts']).get(odd)).toMatchObject({ id: '222' });
     // A display name that imitates Moodle, in a folder from Canvas.
@@ -90,7 +90,7 @@ describe('names that platforms give', () => {
     expect(readExportNames([worse, 'doejane_111_4_toy.ts']).get(worse)).toMatchObject({ id: '222' });
   });
 
-  test('are each read for themselves where exports of several platforms lie together', () => {
+  test('are parsed one by one if a folder mixes platforms', () => {
     const names = [
       'Jane_1_assignsubmission_file_x_2_3_toy.ts',
       'Jo_3_assignsubmission_file_toy.ts',
@@ -105,7 +105,7 @@ describe('names that platforms give', () => {
 });
 
 describe('a folder from Canvas', () => {
-  test('has a submission for each student, by their number', async () => {
+  test('has one submission per student id', async () => {
     put('doejane_12345_1_toy.zip', makeZip([ENTRY]));
     put('roejohn_LATE_77_2_solution-1.tgz', makeTgz([{ ...ENTRY, name: 'lab/toy.ts' }]));
     put('notes.txt', 'from the teacher');
@@ -116,7 +116,7 @@ describe('a folder from Canvas', () => {
     ]);
   });
 
-  test('puts the single files of one student together again', async () => {
+  test("groups each student's single files", async () => {
     put('doejane_5_1_toy-3.ts', 'a');
     put('doejane_5_2_log.ts', 'b');
     put('doejane_5_3_report.pdf', 'c');
@@ -134,7 +134,7 @@ describe('a folder from Canvas', () => {
   });
 });
 
-/** Two students, the second of whom names a file as if it were the first's. */
+/** The second student names a file to imitate the first student's. */
 describe.each([
   ['Canvas', (file: string) => `doejane_111_1_${file}`, (file: string) => `mallory_222_2_${file}`],
   [
@@ -142,7 +142,7 @@ describe.each([
     (file: string) => `Jane Doe_111_assignsubmission_file_${file}`,
     (file: string) => `Mallory_222_assignsubmission_file_${file}`,
   ],
-])('nobody vanishes from a folder from %s', (_, jane, mallory) => {
+])('no student is lost from a %s export', (_, jane, mallory) => {
   test.each(['x_111_assignsubmission_file_toy.ts', 'x_111_1_toy.ts', jane('toy.ts'), 'toy.ts_111_9_toy.ts'])(
     'whose file is called %s',
     async (file) => {
@@ -152,13 +152,13 @@ describe.each([
     },
   );
 
-  test('whose archive is called as if it were of somebody else', async () => {
+  test("if an archive's name imitates another student's", async () => {
     put(jane('toy.ts'), 'of Jane');
     put(mallory(jane('toy.zip')), makeZip([ENTRY]));
     expect(await contents()).toEqual({ '111': ['toy.ts'], '222': ['toy.ts'] });
   });
 
-  test('who has handed in nothing that can be graded', async () => {
+  test('if none of their files can be graded', async () => {
     put(jane('toy.pdf'));
     put(jane('toy.js'));
     expect(await contents()).toEqual({
@@ -168,7 +168,7 @@ describe.each([
     });
   });
 
-  test('whose number stands beside the name of another', async () => {
+  test('if their id appears with another name', async () => {
     put(jane('toy.ts'), 'of Jane');
     put(jane('toy.json').replace(/^\D+/, 'x_'), '{}');
     const found = await contents();
@@ -178,7 +178,7 @@ describe.each([
 });
 
 describe('files of one student', () => {
-  test('with the same name are a problem, and none of them is chosen', async () => {
+  test('conflict if they have the same name, and neither is chosen', async () => {
     put('doejane_5_1_toy.ts', 'a');
     put('doejane_5_2_toy-1.ts', 'b');
     expect(await contents()).toEqual({
@@ -203,7 +203,7 @@ describe('files of one student', () => {
     );
   });
 
-  test('count though the name of the student begins with a dot', async () => {
+  test("count even if the student's name begins with a dot", async () => {
     put('.Jane_5_assignsubmission_file_toy.ts', 'a');
     put('._.Jane_5_assignsubmission_file_toy.ts', 'a shadow');
     expect(await contents()).toEqual({ '5': ['toy.ts'] });
@@ -220,7 +220,7 @@ describe('a folder from Moodle', () => {
 });
 
 describe('a folder from Gradescope', () => {
-  test('says in a file of its own whose each submission is, and since when', async () => {
+  test('takes students and times from its metadata file', async () => {
     put('submission_1/toy.ts');
     put('submission_2/toy.ts');
     put('submission_3/toy.ts');
@@ -250,7 +250,7 @@ submission_2:
     ]);
   });
 
-  test('is graded though that file is damaged', async () => {
+  test('is graded even if the metadata file is damaged', async () => {
     put('submission_1/toy.ts');
     put('submission_metadata.yml', 'a: [');
     expect(await contents()).toEqual({ '1': ['toy.ts'] });
@@ -266,14 +266,14 @@ describe('other folders', () => {
     expect(await contents()).toEqual({ ann: ['toy.ts'], bob: ['toy.ts'], 'éva 😀': ['toy.ts'] });
   });
 
-  test('tell an archive and a folder of one name apart', async () => {
+  test('keep an archive and a folder with the same name apart', async () => {
     put('ann/toy.ts');
     put('ann.zip', makeZip([ENTRY]));
     const names = (await find()).map(({ name }) => name.split('/').at(-1));
     expect([...names].sort((a, b) => ((a ?? '') < (b ?? '') ? -1 : 1))).toEqual(['ann', 'ann.zip']);
   });
 
-  test('may hold single files, which belong together where their names begin alike', async () => {
+  test('may hold single files, which are grouped by their prefix', async () => {
     put('2100_Zhang/toy.ts');
     put('2101_Li_Toy.ts', "import './log';");
     put('2101_Li_log.ts');
@@ -288,7 +288,7 @@ describe('other folders', () => {
   });
 });
 
-test('a single file can be named alone, with what it imports and what lies there of the same student', async () => {
+test("a single file is graded with its imports and the student's other files", async () => {
   const alone = async (path: string): Promise<unknown> => {
     const { submissions } = await findSubmissions(engine, [toy.in(`class/${path}`)], [LAB], [LAB]);
     return submissions.map(({ name, handin, isNamedAlone }) => [
@@ -308,7 +308,7 @@ test('a single file can be named alone, with what it imports and what lies there
   expect(await alone('mail/toy.ts')).toEqual([['mail', ['lib/log.ts', 'lib/x.ts', 'toy.ts'], true]]);
 });
 
-test("a platform's archive of the whole class is not taken for the work of one student", async () => {
+test("a class export isn't mistaken for one student's archive", async () => {
   const zip = (...names: string[]): Buffer => makeZip(names.map((name) => ({ ...ENTRY, name })));
   const find = async (content: Buffer): Promise<readonly Submission[]> => {
     put('submissions.zip', content);
@@ -326,7 +326,7 @@ test("a platform's archive of the whole class is not taken for the work of one s
 test.each([
   ['Jane Doe_55_assignsubmission_file_', 'Moodle', { toy: makeZip([ENTRY]) }],
   ['doejane_55_66_toy', 'Canvas', { 'toy/toy': '' }],
-])('a folder of one student, named itself, is theirs: %s', async (name, platform, files) => {
+])("a student's folder can be graded directly: %s", async (name, platform, files) => {
   for (const [file, content] of Object.entries(files))
     put(`${name}/${file}${content === '' ? '.ts' : '.zip'}`, content);
   const { submissions } = await findSubmissions(engine, [toy.in(`class/${name}`)], [LAB], [LAB]);
@@ -342,7 +342,7 @@ test('a class whose folder has a date in its name is a class', async () => {
   expect(submissions.map(({ name }) => name)).toEqual(['ann', 'bob']);
 });
 
-describe('a folder with a class in it, beside its lists', () => {
+describe('a folder that contains the class folder and its lists', () => {
   test.each([
     ['Canvas', ['doejane_1_11_toy.zip', 'roebob_2_12_toy.zip'], ['1', '2']],
     [
@@ -350,14 +350,14 @@ describe('a folder with a class in it, beside its lists', () => {
       ['Jane Doe_1_assignsubmission_file_/toy.zip', 'Bob_2_assignsubmission_file_/toy.zip'],
       ['1', '2'],
     ],
-  ])('is that class, as %s exports it', async (_, files, names) => {
+  ])('leads to the class that %s exported', async (_, files, names) => {
     for (const file of files) put(`submissions/${file}`, makeZip([ENTRY]));
     put('grades.csv', 'Student,ID');
     put('grading.yaml');
     expect((await find()).map(({ name }) => name)).toEqual(names);
   });
 
-  test('has to be named where it could be the work of one student', async () => {
+  test("is refused if the inner folder could be one student's work", async () => {
     put('clones/lab-ann/toy.ts');
     put('roster.csv');
     expect((await find()).map(({ name }) => name)).toEqual(['clones']);
@@ -374,13 +374,13 @@ describe('a folder with a class in it, beside its lists', () => {
     async (zip) => {
       const files = ['doejane_1_11_toy.ts', 'roebob_2_12_toy.ts', 'roebob_2_13_toy.ts'];
       put(zip, makeZip(files.map((name) => ({ ...ENTRY, name }))));
-      // Of two files with one name, the teacher has left the one that counts.
+      // The teacher has deleted one of two files with the same name.
       for (const file of files.slice(0, 2)) put(`submissions/${file}`, ENTRY.content);
       expect(await contents()).toEqual({ '1': ['toy.ts'], '2': ['toy.ts'] });
     },
   );
 
-  test('is no class where the folder is that of one student', async () => {
+  test("isn't a class if it is one student's folder", async () => {
     put('Jane Doe_1_assignsubmission_file_/x_1_11_toy.zip', makeZip([ENTRY]));
     put('Jane Doe_1_assignsubmission_file_/y_2_12_toy.zip', makeZip([ENTRY]));
     expect((await find()).map(({ name }) => name)).toEqual(['1']);

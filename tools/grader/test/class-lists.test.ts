@@ -21,7 +21,7 @@ const roster = (text: string | Uint8Array): ReadRoster => readRoster(file(text))
 const rows = (text: string | Uint8Array): unknown[] =>
   roster(text).roster.map(({ id, name, email }) => [id, name, email]);
 
-describe('a list as people save it', () => {
+describe('a CSV list', () => {
   const cells = ['id', 'name', 'e-mail'];
   const jane = ['0042', 'François Müller', 'f@uni.edu'];
   const clean = [jane];
@@ -49,7 +49,7 @@ describe('a list as people save it', () => {
     expect(rows(content)).toEqual(clean);
   });
 
-  test('is read line by line, whichever way each line ends', () => {
+  test('may mix line endings', () => {
     const ends = fc.array(fc.constantFrom('\r\n', '\n'), { minLength: 3, maxLength: 12 });
     fc.assert(
       fc.property(ends, (all) => {
@@ -60,19 +60,19 @@ describe('a list as people save it', () => {
     );
   });
 
-  test('is refused where a line was appended to one without an end', () => {
+  test('is refused if two lines run together', () => {
     const glued = 'student,test,points,reason\r\n1001,total,5,agreed1002,total,4,Oral exam\n';
     expect(() => readOverrides(file(glued))).toThrow(/line 2, has more cells than the header \("total"\)/);
   });
 
-  test('may have points with a decimal comma, but none that could be thousands', () => {
+  test('may use a decimal comma, unless it could be a thousands separator', () => {
     const points = (text: string): number | undefined =>
       readOverrides(file(`student;test;points;reason\n1;total;${text};x\n`))[0]?.points;
     expect(['4,5', '4.5', '4.5E+00', '1000,25'].map(points)).toEqual([4.5, 4.5, 4.5, 1000.25]);
     expect(() => points('1,250')).toThrow('"1,250" is not a number of points');
   });
 
-  test('has no student made of a sum, a drawn line, or decimals that a program has added', () => {
+  test('skips totals and dividers, and strips decimals from ids', () => {
     const text = 'id,name\n1001.0,Ana 👩‍💻\n```,\nTotal,12\n';
     expect(roster(text).roster).toMatchObject([{ id: '1001', name: 'Ana 👩‍💻' }]);
   });
@@ -87,7 +87,7 @@ test('a spreadsheet that was not saved as CSV is refused', () => {
 });
 
 describe('a roster', () => {
-  test('is the worksheet of Moodle in other languages', () => {
+  test('may be a Moodle worksheet in another language', () => {
     const german =
       'ID,"Vollständiger Name",E-Mail-Adresse,Status,Gruppe,Bestwertung,"Zuletzt geändert (Abgabe)"\n' +
       'Teilnehmer/in7,"Jörg Groß",j@x.de,"Zur Bewertung abgegeben - Verlängertes Abgabeende bis: ' +
@@ -99,7 +99,7 @@ describe('a roster', () => {
     expect(jörg?.extendedTo).toMatch(/5\. Oktober 2026/);
   });
 
-  test('names the columns that it does not use, and the rows that are no students', () => {
+  test('reports unused columns and skipped rows', () => {
     const gradebook = [
       'LastName,FirstName,ID,SIS Login ID,Section,Lab 2 (4711)',
       ',,,,,Manual Posting',
@@ -114,7 +114,7 @@ describe('a roster', () => {
     ]);
   });
 
-  test('takes students without a number by their address, and leaves staff out', () => {
+  test('identifies students without an id by email, and skips staff', () => {
     const list =
       'First Name,Last Name,SID,Email,Role\nJane,Doe,,jane@x.edu,Student\nOmar,Khan,7,omar@x.edu,Student\n' +
       'Ada,Byron,,ada@x.edu,Instructor\n';
@@ -124,7 +124,7 @@ describe('a roster', () => {
     ]);
   });
 
-  test('takes `Name` for the last name where another column has the first', () => {
+  test('treats `Name` as the last name if there is a first-name column', () => {
     expect(rows('Matrikelnummer;Name;Vorname\n7;Groß;Jörg\n')).toEqual([['7', 'Jörg Groß', undefined]]);
     expect(rows('Matrikelnummer;Name;Vorname\n7;Jörg Groß;Jörg\n')).toEqual([['7', 'Jörg Groß', undefined]]);
     expect(rows('Matrikelnummer;Name;Vorname\n7;Petersen;Peter\n')).toEqual([
@@ -132,13 +132,13 @@ describe('a roster', () => {
     ]);
   });
 
-  test('has dates that only their own column can explain', () => {
+  test('resolves ambiguous dates only from their own column', () => {
     const text = 'id,handed in,extension\n1,10/5/2026,15/10/2026\n2,10/13/2026,-\n';
     expect(roster(text).roster[0]?.handedIn).toBe('2026-10-5');
     expect(roster(text.replace('10/13', '10/5')).roster[0]?.handedIn).toBe('10/5/2026');
   });
 
-  test('has somebody once who stands there for each section, and refuses two people of one id', () => {
+  test("merges a student's sections, and refuses two people with one id", () => {
     expect(rows('id,name,section\n1,Jane,A\n1,Jane,B\n')).toEqual([['1', 'Jane', undefined]]);
     expect(() => roster('id,name\n1,Jane\n1,Omar\n')).toThrow('line 3: Jane and Omar have the same id, "1"');
   });
@@ -153,7 +153,7 @@ describe('a roster', () => {
     expect(roster(list).roster).toMatchObject([{ extraDays: 2 }, { extendedTo: '2026-10-14' }]);
   });
 
-  test('takes extensions as days, as a date, and as Moodle has them', () => {
+  test("reads extensions as days, as dates, and from Moodle's status", () => {
     const extensions = (text: string): unknown[] =>
       roster(text).roster.map(({ extraDays, extendedTo }) => extraDays ?? extendedTo);
     expect(extensions('id,extraDays\n1,2\n2,"1,5"\n3,2026-10-05 23:59\n4,-\n')).toEqual([

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { copySources, findSubmissions } from '../src/index.ts';
 import { makeLab, makeTest, ScriptedEngine, ToyClass } from './helpers.ts';
 
-test('sources are laid out for programs that look for copies, without what the starter gave', async () => {
+test('sources are copied for plagiarism checkers, without starter files', async () => {
   const toy = new ToyClass();
   const lab = { ...makeLab([makeTest('toy/A/one', 1)]), folder: toy.in('lab') };
   toy.write('lab/starter/toy.ts', 'export default 1;\n');

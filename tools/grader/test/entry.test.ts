@@ -13,7 +13,7 @@ describe('a submission without the entry file', () => {
       'There is no raft.ts, only another archive, "work/hand-in.zip". Hand in its contents instead.',
     ],
     [['log.ts'], ['old.zip'], 'There is no raft.ts; there is only "log.ts".'],
-  ])('with the files %j and the archives %j is told so', (files, archives, missing) => {
+  ])('with the files %j and the archives %j gets an explanation', (files, archives, missing) => {
     const sources = {
       name: 'ann',
       root: '/ann',
@@ -25,7 +25,7 @@ describe('a submission without the entry file', () => {
   });
 });
 
-it('takes an entry file whose name has other capitals, unless there is the right one, too', () => {
+it('accepts an entry file in another letter case, but prefers the exact name', () => {
   const locate = (...files: string[]): unknown => {
     const sources = {
       name: 'ann',

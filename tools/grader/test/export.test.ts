@@ -52,7 +52,7 @@ beforeAll(async () => {
   teams = await grade(moodleTeams(join(root, 'teams')));
 });
 
-/** The points of each student by the id of the platform; group mates have those of their group. */
+/** Each student's points, keyed by platform id. Group members get their group's points. */
 function pointsOf({ results }: GradedClass, scale: number): Record<string, number> {
   return Object.fromEntries(
     results.submissions.flatMap(({ students = [], status, points }) =>
@@ -61,8 +61,8 @@ function pointsOf({ results }: GradedClass, scale: number): Record<string, numbe
   );
 }
 
-describe('a gradebook that goes back', () => {
-  test('to Canvas has the columns that an import needs, names as they were, and all points', () => {
+describe('an exported gradebook', () => {
+  test('for Canvas has the required columns, unchanged names and all points', () => {
     const { content, notes } = exportResults('canvas', {
       results: canvas.results,
       roster: canvas.roster.file,
@@ -84,7 +84,7 @@ describe('a gradebook that goes back', () => {
     ]);
   });
 
-  test('to Canvas has the same points if "Points Possible" is translated', () => {
+  test('for Canvas has the same points if "Points Possible" is translated', () => {
     const file = join(root, 'translated.csv');
     writeFileSync(
       file,
@@ -95,7 +95,7 @@ describe('a gradebook that goes back', () => {
     expect(points(file)).toEqual(points(canvas.roster.file));
   });
 
-  test('to Canvas takes no excuse away, and tells old points and new ones', () => {
+  test('for Canvas keeps excused students, and reports old and new points', () => {
     const file = join(root, 'excused.csv');
     const cells = { '5020': 'EX', '5021': 'N/A', '5022': '"7,50"', '5023': '' };
     const rows = Object.entries(cells).map(([id, cell]) => `"Student, No ${id}",${id},u,A,${cell}\n`);
@@ -114,7 +114,7 @@ describe('a gradebook that goes back', () => {
     ]);
   });
 
-  test('to Canvas is the same where its list has decimal commas, and refused where a number is none', () => {
+  test("for Canvas accepts decimal commas, and refuses a maximum that isn't a number", () => {
     const text = readFileSync(canvas.roster.file, 'utf8');
     const points = (possible: string): string => {
       const file = join(root, 'comma.csv');
@@ -128,7 +128,7 @@ describe('a gradebook that goes back', () => {
   test.each([
     ['alone', () => moodle, 39],
     ['in teams', () => teams, 40],
-  ])('to Moodle is its own worksheet, for those who work %s', (_, made, count) => {
+  ])('for Moodle is the filled-in worksheet, for students who work %s', (_, made, count) => {
     const { results, roster } = made();
     const rows = rowsOf(write('moodle', { results, roster: roster.file }));
     expect(rows).toHaveLength(count);
@@ -140,7 +140,7 @@ describe('a gradebook that goes back', () => {
     );
   });
 
-  test('to Moodle is refused where the maximum grade of a student is no number', () => {
+  test("for Moodle is refused if a maximum grade isn't a number", () => {
     const file = join(root, 'maximum.csv');
     writeFileSync(file, readFileSync(moodle.roster.file, 'utf8').replace('10.00', '#####'));
     expect(() => write('moodle', { results: moodle.results, roster: file })).toThrow(
@@ -148,7 +148,7 @@ describe('a gradebook that goes back', () => {
     );
   });
 
-  test('is refused where it is not said which column takes the points', () => {
+  test('is refused if the column is ambiguous', () => {
     const file = join(root, 'two.csv');
     writeFileSync(file, 'Student,ID,SIS Login ID,Section,Lab 1 (1),Lab 2 (2)\n"Doe, Jane",4999,jdoe,A,,\n');
     const { results } = canvas;
@@ -167,7 +167,7 @@ describe('a gradebook that goes back', () => {
 });
 
 describe('a plain gradebook', () => {
-  test('keeps as text what a spreadsheet would run, whatever is its separator', () => {
+  test('escapes formulas, whichever separator the spreadsheet uses', () => {
     const [row] = canvas.results.submissions;
     const students = [
       { id: '=1+1', name: '@SUM(A1)', email: '+49' },
@@ -182,7 +182,7 @@ describe('a plain gradebook', () => {
 });
 
 describe('a report for other tools', () => {
-  test('is valid CTRF, with a test for each that anybody was to pass', () => {
+  test('is valid CTRF, with every test of every submission', () => {
     const report = JSON.parse(write('ctrf', { results: canvas.results })) as {
       results: { summary: { tests: number } };
     };
@@ -205,7 +205,7 @@ describe('a report for other tools', () => {
   });
 });
 
-/** As Gradescope documents `results.json`. */
+/** The documented format of Gradescope's `results.json`. */
 const visibility = z.enum(['hidden', 'after_due_date', 'after_published', 'visible']);
 const outputFormat = z.enum(['text', 'html', 'simple_format', 'md', 'ansi']);
 const gradescopeSchema = z.strictObject({
@@ -234,7 +234,7 @@ describe('one submission', () => {
     return { ...from.results, submissions: row === undefined ? [] : [row] };
   };
 
-  test('is what Gradescope takes, with its hidden tests shown when the work is due', () => {
+  test('is valid for Gradescope, and shows hidden tests after the due date', () => {
     const results = one(canvas);
     const [lab] = results.labs;
     const hidden = lab?.tests.map((own, i) => (i === 1 ? { ...own, hidden: true as const } : own)) ?? [];
@@ -248,7 +248,7 @@ describe('one submission', () => {
     expect(report.tests[1]?.output).toContain('a property: it broke');
   });
 
-  test('says of a hidden test only what broke, and when, and nothing of why something was not graded', () => {
+  test('reveals only the property and time of a hidden failure, and no internal errors', () => {
     const results = one(canvas);
     const hide = (test: object): object => ({ ...test, hidden: true });
     const labs = results.labs.map((lab) => ({ ...lab, tests: lab.tests.map(hide) }));
@@ -271,7 +271,7 @@ describe('one submission', () => {
     }
   });
 
-  test('does not say on Gradescope what its hidden tests brought, by the total or by what lateness cost', () => {
+  test("doesn't reveal hidden points on Gradescope through the total or the late penalty", () => {
     const { submissions, labs, ...rest } = one(canvas);
     const late = { days: 1, charged: 1, factor: 0.9, before: 16.66 };
     const rows = submissions.map((row) => ({ ...row, late }));
@@ -287,7 +287,7 @@ describe('one submission', () => {
     expect(outputOf(false)).toBe('15 of 20 points\n1 late day: you keep 90 % of 16.66 points.');
   });
 
-  test('is what Classroom 50 takes: whole numbers, and the identity that its runner gives', () => {
+  test("is valid for Classroom 50, with integer scores and the runner's identity", () => {
     const env = {
       CLASSROOM: 'ds',
       ASSIGNMENT: 'raft',
@@ -324,8 +324,8 @@ describe('one submission', () => {
   });
 });
 
-describe('an autograder of Gradescope', () => {
-  test('has one submission, whatever lies in it, with its student and its time', async () => {
+describe('a Gradescope autograder', () => {
+  test('finds one submission with its student and time, whatever the folder contains', async () => {
     const folder = join(root, 'autograder');
     mkdirSync(join(folder, 'submission/src'), { recursive: true });
     writeFileSync(join(folder, 'submission/src/Toy.ts'), '');
@@ -356,7 +356,7 @@ describe('pages for students', () => {
     return Object.entries(unzipSync(content as Uint8Array)).map(([name, page]) => [name, strFromU8(page)]);
   };
 
-  test('show nobody else', () => {
+  test('mention no other student', () => {
     const names = canvas.results.submissions.flatMap(({ students = [] }) =>
       students.map(({ name }) => name ?? ''),
     );
@@ -366,8 +366,8 @@ describe('pages for students', () => {
     }
   });
 
-  test('have the names by which Canvas and Moodle know whose they are', () => {
-    // Canvas takes the first two numbers between underscores for student and file, Moodle the second part.
+  test('are named so that Canvas and Moodle can match them', () => {
+    // Canvas reads the student and file ids from the first two numbers. Moodle reads the second part of the name.
     const handedIn = canvas.results.submissions.filter(({ labs }) => labs[0]?.status === 'graded');
     const files = pagesOf(canvas).map(([name]) => name);
     const numbers = files.map((name) => name.split('_').filter((part) => /^\d+$/.test(part)));

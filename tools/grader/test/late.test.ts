@@ -18,7 +18,7 @@ describe('lateness', () => {
     expect(lateness(overMs, extraDays, POLICY)).toEqual(expected);
   });
 
-  test('never takes more than everything', () => {
+  test('never makes the points negative', () => {
     const { lastDay: _, ...endless } = POLICY;
     expect(lateness(1000 * 24 * HOUR, 0, endless).factor).toBe(0);
   });

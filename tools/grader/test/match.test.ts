@@ -8,7 +8,7 @@ beforeEach(() => {
   toy = new ToyClass();
 });
 
-/** Somebody's folder or archive; with a person, as Canvas names it. */
+/** A student's folder or archive. With `person`, it is named as in a Canvas export. */
 function submission(name: string, person?: string): Submission {
   const own = { name, handin: { name, path: toy.in(name) } };
   if (person === undefined) return { ...own, students: [] };
@@ -37,7 +37,7 @@ function match(list: string, ...submissions: Submission[]): Matched {
   };
 }
 
-describe('whose a submission is', () => {
+describe("a submission's owner", () => {
   const LIST =
     '学号,姓名,邮箱\n2100012345,张三,zhang_san@x.edu.cn\n2100012346,李四,li.si@x.edu.cn\n12,王五,w5@x.edu.cn\n';
 
@@ -55,7 +55,7 @@ describe('whose a submission is', () => {
     expect(match(LIST, submission(name)).students).toEqual([id]);
   });
 
-  test('is told for a whole group by the tag that Classroom 50 gives a submission', () => {
+  test('is a whole group if its members share a Classroom 50 tag', () => {
     const scores =
       'username,first_name,last_name,score,submission_tag\nann,Ann,A,5,submit/2026-10-01T10-00-00Z-abc\n' +
       'bob,Bob,B,5,submit/2026-10-01T10-00-00Z-abc\ncem,Cem,C,5,submit/2026-10-01T11-00-00Z-def\n' +
@@ -65,10 +65,10 @@ describe('whose a submission is', () => {
   });
 });
 
-describe('a list that does not explain the submissions', () => {
+describe("a roster that doesn't fit the submissions", () => {
   const GRADEBOOK = 'Student,ID,Section\n"Doe, Jane",1,A\n"Roe, Bob",2,A\n"Ås, Øystein",3,A\n';
 
-  test('is doubted where groups hand in, and no list has their members', () => {
+  test("raises a doubt if no list has the groups' members", () => {
     const own = match(GRADEBOOK, submission('1', 'doejane'), submission('3', 'åsøystein'));
     expect(own.doubt).toBeUndefined();
     expect(match(GRADEBOOK, submission('1', 'teamred')).doubt).toMatch(
@@ -76,7 +76,7 @@ describe('a list that does not explain the submissions', () => {
     );
   });
 
-  test('is doubted where most of them are of nobody, and nobody gets 0 points for that', async () => {
+  test('raises a doubt if most submissions match nobody, and gives nobody 0', async () => {
     const anonymous = [submission('aB3', 'anon'), submission('cD4', 'anon')];
     expect(match(GRADEBOOK, ...anonymous).doubt).toMatch(/^2 of 2 submissions match nobody on the roster/);
     for (const { name } of anonymous) toy.handIn(name);

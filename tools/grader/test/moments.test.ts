@@ -4,7 +4,7 @@ import { parseExtension, parseMoment, withPlainDates } from '../src/points/momen
 const iso = (ms: number | undefined): string | undefined =>
   ms === undefined ? undefined : new Date(ms).toISOString();
 
-describe('a time of handing in', () => {
+describe('a submission time', () => {
   test.each([
     ['2026-10-02 09:14:00 -0700', '2026-10-02T16:14:00.000Z'],
     ['2026-10-02 09:14:00 UTC', '2026-10-02T09:14:00.000Z'],
@@ -21,7 +21,7 @@ describe('a time of handing in', () => {
     ['samedi 15 août 2026, 20:30', '2026-08-15T18:30:00.000Z'],
     ['jueves, 1 de enero de 2026, 20:30', '2026-01-01T18:30:00.000Z'],
     ['2026年10月2日 星期五 09:14', '2026-10-02T07:14:00.000Z'],
-  ])('%s is read, in the zone of the due date where it has none', (text, expected) => {
+  ])("%s is parsed, in the course's zone by default", (text, expected) => {
     expect(iso(parseMoment(text, '+02:00'))).toBe(expected);
   });
 
@@ -36,11 +36,11 @@ describe('a time of handing in', () => {
     '2026-10-02 25:00',
     '3 Foo 2026 09:14',
     '',
-  ])('%j is none', (text) => {
+  ])('%j is rejected', (text) => {
     expect(parseMoment(text, 'Z')).toBeUndefined();
   });
 
-  test('has its month where the rest of the column has it, if it could be the day', () => {
+  test('takes the order of day and month from the rest of its column', () => {
     expect(withPlainDates(['10/2/2026 9:14', '-', '10/22/26 9:14'])[0]).toBe('2026-10-2 9:14');
     expect(withPlainDates(['10/2/26 9:14', '22/10/2026 9:14'])[0]).toBe('2026-2-10 9:14');
     const unclear = ['10/2/2026 9:14', '1/2/2026 9:14'];
@@ -50,7 +50,7 @@ describe('a time of handing in', () => {
   });
 });
 
-test('an extension to a day ends at the hour at which the work was due', () => {
+test('an extension to a date ends at the original time of day', () => {
   const due = { zone: '+02:00', dueMs: Date.parse('2026-10-01T00:30:00+02:00') };
   expect(iso(parseExtension('2026-10-05', due))).toBe('2026-10-04T22:30:00.000Z');
   expect(iso(parseExtension('Extension granted until: 5 October 2026, 11:59 PM', due))).toBe(

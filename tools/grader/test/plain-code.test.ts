@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { identicalWork, hashOfCode, plainCode } from '../src/class/plain-code.ts';
 import type { Results, Times } from '../src/index.ts';
 
-describe('the code that a submission consists of', () => {
+describe("the hash of a submission's code", () => {
   const hash = (entry: string, log = 'export const log = "//";\n'): string =>
     hashOfCode(
       'raft.ts',
@@ -19,20 +19,20 @@ describe('the code that a submission consists of', () => {
     ['line ends', code.replaceAll('\n', '\r\n')],
     ['indents', code.replaceAll('\n', '\n\t')],
     ['comments', `/* don't */${code.replace('of mine', '')}// my own work`],
-  ])('is the same with other %s', (_, other) => expect(hash(other)).toBe(hash(code)));
+  ])('ignores %s', (_, other) => expect(hash(other)).toBe(hash(code)));
 
   test.each([
     ['a string', hash(code.replace('http://x', 'http://y'))],
     ['a statement', hash(`${code}log();`)],
     ['a file that it imports', hash(code, 'export const log = "/";')],
-  ])('is another with a change in %s', (_, other) => expect(other).not.toBe(hash(code)));
+  ])('changes with %s', (_, other) => expect(other).not.toBe(hash(code)));
 
-  test.each(["'", '`', '/*', '"\\', 'from ', '\\'])('is read in no time, whatever it is: %j', (part) => {
+  test.each(["'", '`', '/*', '"\\', 'from ', '\\'])('is fast for any input: %j', (part) => {
     expect(plainCode(part.repeat(100_000 / part.length)).length).toBeLessThanOrEqual(100_000);
   });
 });
 
-test('copies are found by their code, or by their sources where that is not known', () => {
+test('copies are found by code hash, or by source hash if there is none', () => {
   const hashes = { ann: 'a', bob: 'b', cem: 'c', old: 'a', eve: 'e' };
   const row = ([name, hash]: [string, string]): unknown => ({
     name,

@@ -19,7 +19,7 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 interface GradedClass {
   readonly rows: readonly SubmissionResult[];
-  /** The files of each submission that were built, by its hash. */
+  /** The files that were built for each submission, keyed by its hash. */
   readonly built: ReadonlyMap<string, readonly string[]>;
 }
 
@@ -45,7 +45,7 @@ describe.each([
   ['Gradescope', gradescopeClass],
   ['GitHub', githubClass],
 ])('a class of forty from %s', (title, make) => {
-  test('has a right row for each student, and an explanation for what is odd', async () => {
+  test('has the right row for each student, and explains anything unusual', async () => {
     const made = make(join(root, title));
     const { rows, built } = await grade(made);
     for (const { id, status, files, says, daysLate } of made.students) {
@@ -60,7 +60,7 @@ describe.each([
       expect(row?.late?.days, id).toBe(daysLate);
       expect(row?.points, id).toBe(status === 'graded' ? 10 - (daysLate ?? 0) : 0);
     }
-    // There is a row for nothing else.
+    // There are no other rows.
     const ids = rows.flatMap(({ students }) => (students ?? []).map(({ id }) => id));
     expect(ids.sort()).toEqual(made.students.map(({ id }) => id).sort());
     expect(new Set(rows.map(({ name }) => name)).size).toBe(rows.length);

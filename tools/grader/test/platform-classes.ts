@@ -2,23 +2,22 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 /*
- * A class of forty as each platform exports it, built by the rules of its sources: names as it cleans them, its own way
- * with groups, with files of one name, with text that was typed in, and with those who have handed in nothing. What a
- * student must get is said beside each.
+ * Builds a class of forty for each platform, following that platform's rules for names, groups, repeated file names,
+ * typed text and absent students. Each student comes with their expected result.
  */
 
 /** The expected result of a student. */
 export interface Expected {
   readonly id: string;
   readonly status: 'graded' | 'missing' | 'refused';
-  /** Sources that were graded, by their names. */
+  /** The names of the files that are graded. */
   readonly files?: readonly string[];
-  /** The words that the row must have. */
+  /** Text that the row must contain. */
   readonly says?: RegExp;
   readonly daysLate?: number;
 }
 
-/** An export on the disk. */
+/** An export on disk. */
 export interface PlatformClass {
   readonly submissions: string;
   readonly roster: { readonly file: string; readonly groups?: string };
@@ -62,12 +61,12 @@ class Folder {
   }
 }
 
-/** Canvas leaves letters, marks, digits and underscores of a name, in lower case. */
+/** Canvas lowercases a name and keeps only letters, marks, digits and underscores. */
 function canvasName(name: string): string {
   return name.toLowerCase().replace(/[^\p{L}\p{M}\p{N}\p{Pc}]/gu, '');
 }
 
-/** Canvas: groups of three hand in once; the first member of each stands for it in the export, by the group's name. */
+/** Canvas: a group of three hands in once, under the group's name and its first member's id. */
 export function canvasClass(root: string): PlatformClass {
   const folder = new Folder(root);
   let file = 70_000;
@@ -93,7 +92,7 @@ export function canvasClass(root: string): PlatformClass {
       put(`${own}_LATE_${id}_link.html`, '<a href="https://example.edu">');
       return { id, status: 'refused', says: /typed in/ };
     }
-    // Handed in for the third, and for the ninth time: the names were taken.
+    // On the third and ninth upload, Canvas has renamed the files.
     const again = student.i === 15 ? '-9b2d5c1e-0f3a-4b6c-8d7e-112233445566' : student.i === 14 ? '-2' : '';
     const late = student.i % 10 === 8 ? '_LATE' : '';
     put(`${own}${late}_${id}_${file++}_toy${again}.ts`);
@@ -107,7 +106,7 @@ export function canvasClass(root: string): PlatformClass {
       ...(late === '' ? {} : { says: /marked this as late/ }),
     };
   });
-  // The student's own name ends in a number, too.
+  // This student chose a file name that ends in a number.
   folder.put(`submissions/doejane_4999_${file++}_toy.ts`, "import './log-2';\n");
   folder.put(`submissions/doejane_4999_${file++}_log-2.ts`, '');
   const own = { id: '4999', status: 'graded', files: ['log-2.ts', 'toy.ts'] } as const;
@@ -156,14 +155,14 @@ function canvasLists(folder: Folder): PlatformClass['roster'] {
   return { file: roster, groups };
 }
 
-/** Moodle: the whole class hands in as teams, whose numbers are also those of students. */
+/** Moodle: everyone works in teams, and team ids overlap with student ids. */
 export function moodleTeams(root: string): PlatformClass {
   const folder = new Folder(root);
   const team = ({ i }: Student): number => Math.floor(i / 4);
   const students = STUDENTS.map((student): Expected => {
     const id = `Participant ${100 + student.i}`;
     const number = team(student);
-    // The last team has no group in Moodle, and hands in as "Default group", without a number.
+    // The last team has no group in Moodle, so it hands in as "Default group", without an id.
     const name = number === 9 ? 'Default group' : `Team ${number}_${100 + number}`;
     if (number === 8) return { id, status: 'missing', says: /Nothing was handed in/ };
     if (student.i % 4 === 0) {
@@ -179,7 +178,7 @@ export function moodleTeams(root: string): PlatformClass {
   return { submissions: join(root, 'submissions'), roster: { file: roster }, students };
 }
 
-/** Moodle: each student hands in alone, as files or as text; both ways have a folder. */
+/** Moodle: each student hands in alone. Files and typed text each get a folder. */
 export function moodleClass(root: string): PlatformClass {
   const folder = new Folder(root);
   const students = STUDENTS.map((student): Expected => {
@@ -226,7 +225,7 @@ function moodleWorksheet(folder: Folder, team: ((student: Student) => string[]) 
   ]);
 }
 
-/** Gradescope: a folder a submission; a file says whose. Only names and addresses are sure to be there. */
+/** Gradescope: one folder per submission, plus a metadata file. Some students have no id, only a name and email. */
 export function gradescopeClass(root: string): PlatformClass {
   const folder = new Folder(root);
   const inner = 'export/assignment_811_export';
@@ -268,7 +267,7 @@ function gradescopeEntry({ i }: Student, submitters: readonly Student[]): string
   );
 }
 
-/** GitHub Classroom and Classroom 50: clones called after the assignment and the account; teams share one. */
+/** GitHub Classroom and Classroom 50: clones are named after the assignment and account. A team shares one clone. */
 export function githubClass(root: string): PlatformClass {
   const folder = new Folder(root);
   const account = (i: number): string => (i % 3 === 0 ? `user-${i}` : `Dev${i}`);
@@ -278,7 +277,7 @@ export function githubClass(root: string): PlatformClass {
     if (i > 36) return { id, status: 'missing', says: /Nothing was handed in/ };
     const clone = `submissions/lab-2-${account(owner(i)).toLowerCase()}`;
     if (owner(i) === i) {
-      // Some work in a clone of the course, some in the root.
+      // Some students work in a clone of the course, others in the repository root.
       const place = i % 4 === 0 ? 'work/toy/' : '';
       folder.put(`${clone}/${place}toy.ts`);
       folder.put(`${clone}/${place}log.ts`, '');

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { makeLab, makeTest, ScriptedEngine, ToyClass } from './helpers.ts';
 
-test('a preview tells who is missing, late or refused, and runs no submission', async () => {
+test('a preview lists missing, late and refused work without running it', async () => {
   const toy = new ToyClass('ann', 'broken');
   toy.write('roster.csv', 'id,handed in\nann,2026-10-02 10:00\nbroken,\neve,\n');
   const lab = makeLab([makeTest('toy/A/one', 10, { partition: 'always' })]);
@@ -22,13 +22,13 @@ test('a preview tells who is missing, late or refused, and runs no submission', 
   expect(await toy.preview(how)).toMatchObject({ runs: 0, known: 5 });
 });
 
-test('a preview knows whose a file from elsewhere is', async () => {
+test('a preview assigns a correction to its student', async () => {
   const toy = new ToyClass();
   toy.handIn('fixed');
   toy.write('two.csv', 'id,name\n1,Ann\n2,Bob\n');
   const how = { paths: ['fixed'], config: { roster: { file: 'two.csv' } } };
   const { submissions } = await toy.preview({ ...how, students: ['Bob'] });
   expect(submissions.map(({ name, labs }) => [name, labs[0]?.status])).toEqual([['2', 'graded']]);
-  // By itself it has a row in the results, and so have no others.
+  // A submission that is graded alone gets the only row.
   expect((await toy.preview(how)).submissions.map(({ name }) => name)).toEqual(['fixed']);
 });
