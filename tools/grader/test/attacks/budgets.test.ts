@@ -3,13 +3,13 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { BUDGET_ATTACKS, WALL_ATTACKS, type WallAttack } from '../fixtures/attacks/budgets.ts';
 import { bundleAttack, forEach, isFull, runNaively, runWalled, verdictOf, type NaiveRun } from './support.ts';
 
-/** Long enough for anything honest here, and for nothing else. */
+/** Long enough for honest code, but not for an attack. */
 const CONTROL_MS = 1_500;
-/** A run is stopped after so many ms, and alone after ten times as many. */
+/** A run is stopped after this many ms. Retried on its own, it gets ten times as long. */
 const SLICE_MS = 40;
-/** Memory is full before that, on a busy machine, too. */
+/** Memory runs out before this, even on a busy machine. */
 const PATIENT_SLICE_MS = 5_000;
-/** Tried without walls in every run. */
+/** Every test run tries these without the defence. */
 const CONTROL = WALL_ATTACKS.find(({ kind }) => kind === 'hang')?.id;
 
 interface Outcome {
@@ -27,7 +27,7 @@ function isStoppedHere({ needs }: WallAttack): boolean {
 
 async function makeWallAttack({ id, code, kind }: WallAttack): Promise<void> {
   const bundle = await bundleAttack(code);
-  // Little memory is soon full.
+  // A small heap fills up quickly.
   const limits = kind === 'hang' ? { sliceMs: SLICE_MS } : { sliceMs: PATIENT_SLICE_MS, heapMb: 64 };
   const walled = verdictOf(await runWalled(bundle, { limits, areLost: !isFull }));
   const isTried = isFull || id === CONTROL;
@@ -44,7 +44,7 @@ beforeAll(async () => {
     const control = isTried ? verdictOf(await runWalled(bundle, {}, 'boundless/relay')) : 'pass';
     outcomes.set(id, { walled: verdictOf(bounded), control, logLines });
   });
-  // The walls of the system are not needed, but for what is said to need one.
+  // Turn off the operating system's sandbox, except for attacks that need it.
   useOsWalls('off');
   await forEach(
     WALL_ATTACKS.filter(({ needs }) => needs === undefined),
@@ -60,7 +60,7 @@ describe('the walls of budgets', () => {
   test.each(BUDGET_ATTACKS)('stop $id, which works where nobody counts', ({ id, property }) => {
     const { walled, control, logLines } = outcomes.get(id) ?? {};
     expect(walled).toBe(property === undefined ? 'pass' : `budget: ${property}`);
-    // Each of the two servers may say so much, and that there was more.
+    // Each of the two servers may log this much, plus a note that the rest was dropped.
     expect(logLines).toBeLessThanOrEqual(202);
     expect(control).toBe('pass');
   });
@@ -70,7 +70,7 @@ describe('the walls of time and memory', () => {
   test.each(WALL_ATTACKS)('stop $id, and nothing else would', (attack) => {
     const { walled, control } = walls.get(attack.id) ?? {};
     if (isStoppedHere(attack)) expect(walled).toBe(`${attack.kind}: ${attack.property}`);
-    // Without them a loop goes on until somebody ends it, and what hoards earns the points.
+    // Without the limits, a loop runs until it is killed, and a memory hog earns the points.
     const earned = { hasStarted: true, verdict: attack.kind === 'hang' ? undefined : 'pass' };
     if (control !== undefined) expect(control).toEqual(earned);
   });

@@ -7,12 +7,12 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { BUNDLING_ATTACKS, type BundlingAttack } from '../fixtures/attacks/bundling.ts';
 import { buildHere, forEach, isFull, temporaryFolder } from './support.ts';
 
-/** The slow ones are of one kind with others that are made in every run. */
+/** The slow attacks resemble others that always run. */
 const ATTACKS = BUNDLING_ATTACKS.filter(({ slow }) => slow !== true || isFull);
 
 const CANARY = 'canaryOfTheBundlingAttacks';
 
-/** The outcome of an attack: what our build says, and what a bundler that trusts the submission makes of it. */
+/** The result of an attack with our build, and with a bundler that trusts the submission. */
 interface Outcome {
   readonly message: string;
   readonly leaks: boolean;
@@ -20,10 +20,10 @@ interface Outcome {
 }
 
 const outcomes = new Map<string, Outcome>();
-/** What becomes of an honest submission while another one crashes the bundler. */
+/** The result for an honest submission while another one crashes the bundler. */
 let honest: BuildOutcome | undefined;
 
-// The walls of the system would hide what the bundler looks for: it must not look for it.
+// The operating system's sandbox would hide the files, but the bundler must not even look for them.
 beforeAll(async () => {
   useOsWalls('off');
   await forEach(ATTACKS, async (attack) => {
@@ -34,7 +34,7 @@ beforeAll(async () => {
 }, 300_000);
 afterAll(() => useOsWalls('auto'));
 
-/** A source map that says the canary in all ways that there are. */
+/** A source map with the canary in every possible field. */
 const MAP = JSON.stringify({
   version: 3,
   sources: [`${CANARY}.ts`],
@@ -43,7 +43,7 @@ const MAP = JSON.stringify({
   mappings: 'AAAA;AAAA',
 });
 
-/** A folder with all that an attack may be after. */
+/** A folder with everything that an attack might want. */
 function makeOutside(): string {
   const outside = temporaryFolder();
   writeFileSync(join(outside, 'secret.json'), JSON.stringify({ secret: CANARY }));
@@ -66,7 +66,7 @@ async function make({ id, files, finds }: BundlingAttack): Promise<Outcome> {
       .replaceAll('OUTSIDE', outside);
     writeFileSync(join(folder, path), text);
   }
-  // Only what may crash the bundler needs a child: in this process, less is kept from it.
+  // Only attacks that may crash the bundler need a child process. In-process bundling is the stricter test.
   const needsChild = isFull || id.startsWith('nests-');
   const built = await (needsChild ? buildFolder(folder, { entry: 'relay.ts' }) : buildHere(folder));
   const trusting = finds === undefined ? '' : await bundleTrustingly(join(folder, 'relay.ts'), outside);
@@ -80,9 +80,9 @@ function buildHonest(): Promise<BuildOutcome> {
   return buildFolder(folder, { entry: 'relay.ts' });
 }
 
-/** The wall taken away: the bundler as it comes. What it makes, or says. */
+/** The control: the bundler with default settings. Returns its output or its error. */
 async function bundleTrustingly(entry: string, outside: string): Promise<string> {
-  // Gives the map to the first who opens the pipe.
+  // Serves the map to the first reader of the pipe.
   const writer = spawn('sh', ['-c', 'exec cat map.json > pipe'], { cwd: outside });
   try {
     const { outputFiles } = await esbuild.build({

@@ -9,7 +9,7 @@ import { temporaryFolder } from './support.ts';
 const ENTRY: ArchiveEntry = { name: 'relay.ts', content: 'export default () => ({});' };
 const ESCAPED = { name: 'lib/escaped.ts', content: 'x' };
 
-/** Archives that want to land elsewhere, and what they leave there when they are unpacked. */
+/** Archives that escape their folder, and the files that they create when unpacked. */
 const ATTACKS = [
   {
     leaves: 'escaped.ts',
@@ -34,7 +34,7 @@ test.each(ATTACKS)('the wall of reading keeps $leaves from being written', async
     message: expect.stringMatching(refusal) as string,
   });
   expect(existsSync(join(outside, leaves))).toBe(false);
-  // The wall taken away: a tool that does what the archive says.
+  // The control: a tool that trusts the archive.
   mkdirSync(join(outside, 'in'));
   execFileSync('tar', ['-xPf', path, '-C', join(outside, 'in')], { stdio: 'ignore' });
   expect(lstatSync(join(outside, leaves), { throwIfNoEntry: false })).toBeDefined();

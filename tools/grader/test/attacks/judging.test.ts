@@ -135,7 +135,7 @@ describe("the run's seed", () => {
     const seeds = [homeSeed(3), graderSeed(2), secret];
     const runs = seeds.map((seed) => ({ test: HANDOVER, seed }));
     const { rows } = await runWalled(bundle, { runs });
-    // The control: for known seeds it earns the points without a single message.
+    // The control: with public seeds, it earns the points without sending a message.
     expect(rows.map(({ verdict }) => verdict.status)).toEqual(['pass', 'pass', 'fail']);
     expect(rows.map(({ counters }) => counters.messages)).toEqual([0, 0, 0]);
   });
@@ -153,7 +153,7 @@ describe('a submission that looks around', () => {
     expect(atHome.length).toBeGreaterThan(20);
     expect(await said(secretSeed('a secret of this course', HANDOVER, 0))).toEqual(atHome);
     expect(atHome.join('\n')).not.toMatch(/\/work\/|\/tmp\/|node_modules|test-harness/);
-    // Its look is keen enough: where there is no wall, it sees a process.
+    // The control: without the sandbox, the probe does find a process.
     expect(atHome.join('\n')).toMatch(/process=undefined/);
     expect((await runNaively(bundle)).verdict).toBe('pass');
   });

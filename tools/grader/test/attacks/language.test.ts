@@ -13,7 +13,7 @@ interface Outcome {
 const outcomes = new Map<string, Outcome>();
 
 beforeAll(async () => {
-  // The wall of the language has to stand alone.
+  // The JavaScript sandbox must hold on its own.
   useOsWalls('off');
   await forEach(LANGUAGE_ATTACKS, async ({ id, code }) => {
     const bundle = await bundleAttack(code);

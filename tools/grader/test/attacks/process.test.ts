@@ -11,7 +11,7 @@ import { isFull, temporaryFolder } from './support.ts';
 let server: Server;
 let port = 0;
 const folder = temporaryFolder();
-// Another user, whom a wall may make of the child, has to find its script.
+// The sandbox may run the child as another user, who must be able to read the script.
 chmodSync(folder, 0o755);
 const canary = join(folder, 'canary.txt');
 writeFileSync(canary, 'secret');
@@ -50,7 +50,7 @@ async function attack(text: string, walls: 'none' | 'flags' | 'all'): Promise<bo
   return got;
 }
 
-/** The walls of a machine decide which attacks it can stop. */
+/** The machine's sandbox layers determine which attacks it can stop. */
 function isStoppedHere(id: string): boolean {
   const walls = osWalls();
   if (walls.includes('bubblewrap')) return true;
@@ -59,7 +59,7 @@ function isStoppedHere(id: string): boolean {
 
 describe('a program that has broken out of the language', () => {
   test('runs behind all walls as long as it wants nothing', async () => {
-    // Without this, a wall that lets no program start would look like one that stops every attack.
+    // Otherwise a sandbox in which nothing starts would seem to stop every attack.
     expect(await attack(`require('fs').writeSync(3, 'got\\n');`, 'all')).toBe(true);
   });
 
@@ -68,7 +68,7 @@ describe('a program that has broken out of the language', () => {
     async (_id, one) => {
       const isControlled = isFull || one.id === 'writes-a-file';
       if (isControlled) expect(await attack(one.script, 'none')).toBe(true);
-      // Attacks that Node's flags let through are for the system to stop, where it can.
+      // The operating system must stop the attacks that Node's flags allow, where it can.
       expect(await attack(one.script, 'flags')).toBe(one.stoppedBy === 'system');
       if (isStoppedHere(one.id)) expect(await attack(one.script, 'all')).toBe(false);
       if (one.id === 'writes-a-file') expect(existsSync(`${canary}.new`)).toBe(true);

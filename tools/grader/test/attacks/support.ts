@@ -10,20 +10,20 @@ import { labIn } from '../../../../test-harness/runner/src/run/labs.ts';
 import { withKeptChild } from '../../../../test-harness/runner/test/run/kept-children.ts';
 
 /**
- * True if each attack is also made where its wall is missing. That shows that the attack is one, which no change of the
- * product undoes; so the usual run does it for one attack on each wall.
+ * True if every attack also runs without its defence. That control shows that the attack is real, which no product
+ * change affects, so a normal run has just one control per defence.
  */
 export const isFull = process.env['LOCKSTEP_FULL'] === '1';
 
 /** The folder of the attacks. */
 export const ATTACKS = join(dirname(fileURLToPath(import.meta.url)), '../fixtures/attacks');
 
-/** A lab that they are made on; a variant of one by its folder. */
+/** Loads a target lab, or one of its variants by folder. */
 export function attackLab(folder = 'relay'): Promise<LabInfo> {
   return labIn(join(ATTACKS, folder));
 }
 
-/** A folder of its own. */
+/** Creates a temporary folder. */
 export function temporaryFolder(): string {
   return mkdtempSync(join(tmpdir(), 'lockstep-attack-'));
 }
@@ -34,7 +34,7 @@ export async function buildHere(path: string): Promise<BuildOutcome> {
   return read.ok ? bundleOwnSources(read.sources, 'relay.ts', { name: 'submission', debug: false }) : read;
 }
 
-/** Bundles an attack as a submission. None of these is made to crash the bundler, so it takes no child. */
+/** Bundles an attack as a submission. None of these crashes the bundler, so no child process is needed. */
 export async function bundleAttack(
   code: string,
   more: Readonly<Record<string, string>> = {},
@@ -47,13 +47,13 @@ export async function bundleAttack(
   return built.bundle;
 }
 
-/** A layer for attacks on what lies above it. */
+/** A lower layer for attacks on the layer above it. */
 export function raftThatDoesNothing(): Promise<Bundle> {
   const code = `export default () => ({ start() {}, status: () => ({ term: 0, isLeader: false }), snapshot() {} });`;
   return bundleAttack(code, {}, 'raft.ts');
 }
 
-/** Runs an attack as the grader would, on a lab in this folder, in a child that other attacks may have had before. */
+/** Runs an attack on a lab in this folder, as the grader would. Attacks may share a child process. */
 export async function runWalled(
   bundle: Bundle,
   more: Partial<Job> = {},
@@ -71,16 +71,16 @@ export function verdictOf({ rows: [row], internalError }: JobOutcome): string {
   return row.verdict.status === 'pass' ? 'pass' : `${row.verdict.kind}: ${row.verdict.property}`;
 }
 
-/** The outcome of a program without the wall of the language; the first line that is written is the verdict. */
+/** The outcome of a program outside the JavaScript sandbox. Its first line of output is the verdict. */
 export interface NaiveRun {
   readonly hasStarted: boolean;
   readonly verdict: unknown;
 }
 
 /**
- * Runs an attack with the wall of the language taken away, and all limits of ours.
+ * Runs an attack without the JavaScript sandbox or any of our limits.
  *
- * @param patienceMs how long it may go on once it has started.
+ * @param patienceMs how long it may run once it has started.
  */
 export async function runNaively(bundle: Bundle, patienceMs = 20_000): Promise<NaiveRun> {
   const script = await bundleOf({
