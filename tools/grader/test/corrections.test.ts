@@ -162,3 +162,13 @@ describe('a submission that is downloaded after a correction', () => {
     });
   });
 });
+
+test('a correction is refused if two students have the name that the teacher typed', async () => {
+  toy.write('roster.csv', 'id,name\nann,Li Wei\nbob,Li Wei\n');
+  const config = { roster: { file: 'roster.csv' } };
+  await toy.grade({ config });
+  toy.handIn('mail');
+  await expect(toy.grade({ config, paths: ['mail'], students: ['Li Wei'] })).rejects.toThrow(
+    'could be ann or bob',
+  );
+});

@@ -172,6 +172,11 @@ describe('a group', () => {
     });
   });
 
+  test('with a short number is recognized at the start of a file name', async () => {
+    const found = await scores(roster('7', '7', '5', '2'), ['5/toy.ts', '07_lab2.rar']);
+    expect(found).toEqual({ '1001': naming('.rar'), '1002': naming('.rar'), '1003': 15, '1004': 0 });
+  });
+
   test('is not mixed up with one that differs only in a zero', async () => {
     toy.write('roster.csv', roster('07', '07', '7', '7'));
     toy.handIn('class/07');

@@ -113,3 +113,9 @@ test.each([
   const { results } = await toy.grade({ paths: ['autograder/submission'], config: { late: LATE } });
   expect(results.submissions[0]?.late?.days ?? 0).toBe(days);
 });
+
+test("a penalty gets a note if Gradescope's scores say that the work was on time", async () => {
+  toy.write('roster.csv', 'SID,Submission Time,Lateness (H:M:S)\nann,2026-10-04 10:00:00 -0700,00:00:00\n');
+  const graded = await toy.grade({ config: { roster: { file: 'roster.csv' }, late: LATE } });
+  expect(rowOf(graded, 'ann').notes).toEqual([expect.stringContaining('If the student has an extension')]);
+});

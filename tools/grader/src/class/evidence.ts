@@ -73,8 +73,11 @@ export function mentions(
   const line = ` ${words.map(withoutZeros).join(' ')} `;
   const contains = (key: string): boolean => {
     const parts = wordsOf(key).flatMap((word) => word.match(/\d+|\D+/g) ?? []);
-    // A short number is more likely part of "lab 2" than an id.
-    return parts.join('').length > 2 && line.includes(` ${parts.map(withoutZeros).join(' ')} `);
+    const phrase = ` ${parts.map(withoutZeros).join(' ')} `;
+    // A short number counts only at the start of a name. Elsewhere it is probably part of "lab 2".
+    return parts.join('').length > 2
+      ? line.includes(phrase)
+      : parts.length > 0 && isTyped && line.startsWith(phrase);
   };
   const logins = [...keys].map((key) => key.replace(/@.*/, ''));
   if ([...logins, ...group.split(/[,;]/)].some(contains)) return true;

@@ -91,11 +91,16 @@ function assignTo(
   const entry = findInRoster(roster, [student]);
   if (own?.keys.has(key) === true || (entry !== undefined && own?.entries.includes(entry) === true))
     return submission;
-  const row = rows.find(({ name, students = [] }) =>
+  const [row, ...others] = rows.filter(({ name, students = [] }) =>
     [name, ...students.flatMap(({ id, name: called, email }) => [id, called, email])].some(
       (text) => text !== undefined && (plainKey(text) === key || text === entry?.id),
     ),
   );
+  const idsOf = ({ name, students: people }: MeantRow): string =>
+    people?.map(({ id }) => id).join('+') ?? name;
+  const other = row && others.find((one) => idsOf(one) !== idsOf(row));
+  if (row !== undefined && other !== undefined && entry === undefined)
+    throw new BadGrading(`"${student}" could be ${idsOf(row)} or ${idsOf(other)}. Use the student's id.`);
   // A correction from one member counts for the whole group.
   const students = row?.students ?? (entry === undefined ? undefined : [personOf(entry)]);
   const name = row?.name ?? entry?.id;

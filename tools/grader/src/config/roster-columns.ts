@@ -45,6 +45,8 @@ export const EXTENDED_TO = headers('extended due date, extended to, extended unt
 export const GROUP = headers(`
   group, group name, team, team name, groups, gruppe, grupo, groupe, grup, gruppo, groep, grupp
 `);
+/** Gradescope's scores say how late the platform considers a submission, after extensions. */
+export const LATENESS = headers('lateness (h:m:s)');
 export const ROLE = headers('role');
 /** Moodle also puts the end of an extension in this column. */
 export const STATUS = headers('status, submission status, submitted, estado, statut, estat, stato, 状态');

@@ -22,6 +22,8 @@ export interface RosterEntry extends Person {
   readonly submissionTag?: string;
   /** The submission's status, as the list words it. */
   readonly status?: string;
+  /** The platform doesn't consider the submission late. */
+  readonly isOnTime?: true;
   /** A teacher entered a score for the student in Classroom 50. */
   readonly hasTypedScore?: true;
   /** The GitHub account, in lowercase. Repository names end with it. */
@@ -107,6 +109,7 @@ interface Places {
   readonly group: string | undefined;
   readonly role: string | undefined;
   readonly status: string | undefined;
+  readonly lateness: string | undefined;
   readonly github: string | undefined;
   readonly repository: string | undefined;
   readonly submissionTag: string | undefined;
@@ -144,6 +147,7 @@ function placesIn(file: string, { headers }: Table, columns: RosterColumns): Pla
     group: find(usual.GROUP, columns.group),
     role: find(usual.ROLE),
     status: find(usual.STATUS),
+    lateness: find(usual.LATENESS),
     github: find(usual.GITHUB),
     repository: find(usual.REPOSITORY),
     submissionTag: find(usual.SUBMISSION_TAG),
@@ -202,6 +206,7 @@ function entryOf(where: string, row: TableRow, at: Places, index: number): Roste
     ...(repository === '' ? {} : { repository }),
     ...(submissionTag === '' ? {} : { submissionTag }),
     ...(status === '' ? {} : { status }),
+    ...(/^0+:00:00$/.test(cell(row, at.lateness)) ? { isOnTime: true as const } : {}),
   };
   return {
     id,

@@ -63,6 +63,10 @@ class Settlement {
     const earned = roundPoints(before * (late?.factor ?? 1));
     const final = this.#overrideOf('total');
     const notes = this.#notes(labs.some((lab) => lab.status === 'graded'));
+    if ((late?.charged ?? 0) > 0 && this.#identity.entries.some(({ isOnTime }) => isOnTime === true))
+      notes.push(
+        "Gradescope doesn't count this as late. If the student has an extension, add it to the roster.",
+      );
     return {
       name,
       ...(students.length === 0 ? {} : { students: [...students] }),
