@@ -4,7 +4,13 @@
  */
 import '../compartment/lockdown.ts';
 import * as api from '@lockstep/api';
-import { defineLab, type Lab, type Part, type Implementation } from '@lockstep/simulator/suite';
+import {
+  defineLab,
+  type Lab,
+  type Part,
+  type Implementation,
+  type RunOptions,
+} from '@lockstep/simulator/suite';
 import { makeImplementation } from '../compartment/compartment.ts';
 import { cut } from '@lockstep/simulator/trace';
 import { runSimulation } from '@lockstep/simulator/node';
@@ -14,7 +20,7 @@ import { describeLab } from '../protocol/lab-description.ts';
 import { dropPrivileges } from './drop-privileges.ts';
 import { inputLines } from '../process/input-lines.ts';
 import { lastEvents } from './last-events.ts';
-import { layersFor, type LoadedLayer } from './layer-choice.ts';
+import { layersFor, type Layers } from './layer-choice.ts';
 import { ResultChannel } from './result-channel.ts';
 import { Watchdog } from './watchdog.ts';
 import type { CodeRequest, DescribeRequest, RunRequest } from '../protocol/wire.ts';
@@ -24,6 +30,9 @@ declare const module: { readonly compiled?: () => Buffer };
 
 /** Exit status of a child that could not do its work. */
 const FAILED = 70;
+
+/** Enough events for a server to boot and start the layer below it. */
+const PROBE_EVENTS = 500;
 
 /** Taken before the lab's own modules are evaluated: what they throw is reported, too. */
 const privileged = dropPrivileges();
@@ -89,8 +98,8 @@ interface Watchers {
 
 interface LoadedCode {
   readonly implementation: Implementation;
-  readonly layers: Readonly<Record<string, LoadedLayer>>;
-  readonly references: Readonly<Record<string, LoadedLayer>>;
+  readonly layers: Layers;
+  readonly references: Layers;
 }
 
 /** Code of the request before: often the next one has the same, of which the engine has learned much by then. */
@@ -130,13 +139,8 @@ function loadCode(request: RunRequest, { loops, stop }: Watchers): LoadedCode {
       },
     );
   };
-  const loadAll = (codes: RunRequest['layers']): Record<string, LoadedLayer> =>
-    Object.fromEntries(
-      Object.entries(codes).map(([id, code]) => [
-        id,
-        { js: code.js, implementation: load(code, `layer-${id}`) },
-      ]),
-    );
+  const loadAll = (codes: RunRequest['layers']): Layers =>
+    Object.fromEntries(Object.entries(codes).map(([id, code]) => [id, load(code, `layer-${id}`)]));
   const all = {
     implementation: load(request.implementation, 'submission', request.tellPlaces ? places : undefined),
     layers: loadAll(request.layers),
@@ -153,24 +157,26 @@ async function runAll(lab: Lab, request: RunRequest, channel: ResultChannel): Pr
   const stop = request.debug === undefined ? undefined : new DebuggerStop(request.debug);
   await stop?.ready();
   const loops = request.tellLoops ? new LoopFinder() : undefined;
-  const { implementation, layers, references } = loadCode(request, { loops, stop });
+  const { implementation, ...below } = loadCode(request, { loops, stop });
   const watchdog = new Watchdog(request.debug === undefined ? request.sliceMs : undefined, channel, loops);
   for (const [index, asked] of request.runs.entries()) {
     channel.send({ kind: 'start', run: index });
     const begun = channel.nowMs();
-    // What a run has left behind that did not end.
-    places.take();
     try {
+      const guard: RunOptions['guard'] = (slice, position) => watchdog.run(slice, position);
+      const run = { ...asked, lab, implementation, guard };
+      const layers = await layersFor(lab, asked.test, below, (probed) =>
+        runSimulation({ ...run, layers: probed, maxEvents: PROBE_EVENTS }),
+      );
+      // Discard the coverage of the probe, and of an earlier run that didn't finish.
+      places.take();
       const result = await runSimulation({
-        ...asked,
-        lab,
-        implementation,
-        layers: layersFor(lab, asked.test, layers, references),
+        ...run,
+        layers,
         record: request.record,
         recordChoices: request.recordChoices,
         explore: request.explore,
         inspect: request.inspect,
-        guard: (slice, position) => watchdog.run(slice, position),
         ...(stop === undefined
           ? {}
           : {

@@ -1,35 +1,49 @@
 import type { Implementation, Lab } from '@lockstep/simulator/suite';
 
-/** The code of a layer below, and what came of loading it. */
-export interface LoadedLayer {
-  readonly js: string;
-  readonly implementation: Implementation;
-}
+/** The implementations of the layers below, by lab id. */
+export type Layers = Readonly<Record<string, Implementation>>;
 
 /**
- * The layers below in one test. Where a test asks a layer for something that is optional in its contract, and the
- * layer's code does not define it, the layer's reference takes its place: a student loses no points in one lab for what
- * another lab did not ask for.
+ * Chooses the layers for one run. If the test needs optional methods that a student's own layer lacks, the layer's
+ * reference takes its place, so the student loses no points for something that the other lab didn't require.
+ *
+ * @param probe runs the beginning of the test on the given layers, long enough for the servers to start them.
  */
-export function layersFor(
-  lab: Pick<Lab, 'parts'>,
+export async function layersFor(
+  lab: Pick<Lab, 'parts' | 'searched'>,
   testId: string,
-  layers: Readonly<Record<string, LoadedLayer>>,
-  references: Readonly<Record<string, LoadedLayer>>,
-): Record<string, Implementation> {
-  const test = lab.parts.flatMap(({ tests }) => tests).find(({ id }) => id === testId);
-  return Object.fromEntries(
-    Object.entries(layers).map(([id, layer]) => {
-      const names = test?.asksOfLayers?.[id] ?? [];
-      const lacks = names.some((name) => !defines(layer.js, name));
-      return [id, ((lacks ? references[id] : undefined) ?? layer).implementation];
-    }),
-  );
+  { layers, references }: { readonly layers: Layers; readonly references: Layers },
+  probe: (layers: Layers) => Promise<unknown>,
+): Promise<Layers> {
+  const tests = [...lab.parts.flatMap((part) => part.tests), ...(lab.searched ?? [])];
+  const chosen = { ...layers };
+  for (const [id, methods] of Object.entries(tests.find((test) => test.id === testId)?.asksOfLayers ?? {})) {
+    const [own, reference] = [layers[id], references[id]];
+    if (own === undefined || reference === undefined) continue;
+    let hasAll = false;
+    const inspect = (made: object): void => {
+      hasAll = methods.every((name) => typeof Reflect.get(made, name) === 'function');
+    };
+    await probe({ ...layers, [id]: watched(own, inspect) });
+    if (!hasAll) chosen[id] = reference;
+  }
+  return chosen;
 }
 
-/** True for a method, a field or a property of this name, as esbuild prints them; not for a call of it, or a text. */
-function defines(js: string, name: string): boolean {
-  const before = String.raw`(?:^|[{,;])\s*(?:(?:async|get|static) )*`;
-  const after = String.raw`(?:\([^\n]*\) \{|\s*[:=](?!=)|\s*[,}])`;
-  return new RegExp(`${before}${name}${after}|\\.${name} = `, 'm').test(js);
+/** Wraps an implementation so that `inspect` sees each object that its default export creates. */
+function watched(implementation: Implementation, inspect: (made: object) => void): Implementation {
+  return {
+    ...implementation,
+    instantiate(host) {
+      const exports = implementation.instantiate(host);
+      const factory = exports['default'];
+      if (typeof factory !== 'function') return exports;
+      const create = async (...args: unknown[]): Promise<unknown> => {
+        const made: unknown = await Reflect.apply(factory, undefined, args);
+        if (typeof made === 'object' && made !== null) inspect(made);
+        return made;
+      };
+      return { ...exports, default: create };
+    },
+  };
 }

@@ -1,52 +1,77 @@
+import { runSimulation } from '@lockstep/simulator/node';
+import { defineLab, type Implementation, type ScriptWorld, type Test } from '@lockstep/simulator/suite';
 import { describe, expect, it } from 'vitest';
-import { layersFor, type LoadedLayer } from '../../src/child/layer-choice.ts';
-import type { Test } from '@lockstep/simulator/suite';
+import { layersFor, type Layers } from '../../src/child/layer-choice.ts';
 
-const loaded = (name: string, js: string): LoadedLayer => ({
-  js,
-  implementation: { name, instantiate: () => ({}), describeStack: () => '' },
+const layer = (name: string, factory: () => unknown): Implementation => ({
+  name,
+  instantiate: () => ({ default: factory }),
+  describeStack: () => '',
 });
 
-const test = (id: string, asksOfLayers: Test<unknown>['asksOfLayers'] = {}): Test<unknown> => ({
+const test = (id: string, asksOfLayers: Test<unknown>['asksOfLayers'] = {}): Test<ScriptWorld> => ({
   id,
   title: id,
   about: '',
   points: 1,
   servers: 1,
   asksOfLayers,
-  run: () => Promise.resolve(),
+  run: (world) => world.sleep(10),
 });
 
-const tests = [test('x/A/plain'), test('x/A/asks', { below: ['readIndex'] })];
-const lab = { parts: [{ id: 'A', title: 'A', tests }] };
-const reference = loaded('reference', 'readIndex() {}');
+const ASKS = { below: ['readIndex'] };
+const lab = defineLab({
+  id: 'x',
+  title: 'X',
+  entry: 'x.ts',
+  contract: 'x/1',
+  reference: '',
+  layers: ['below'],
+  parts: [{ id: 'A', title: 'A', tests: [test('x/A/plain'), test('x/A/asks', ASKS)] }],
+  searched: [test('x/search/asks', ASKS)],
+  boot: (context) => (context.layer('below')['default'] as () => unknown)(),
+  judges: () => [],
+  script: (world): ScriptWorld => world,
+});
+const reference = layer('reference', () => ({ readIndex: () => 1 }));
 
-/** The name of what lies below in a test. */
-function below(id: string, own: LoadedLayer, references: Record<string, LoadedLayer>): string | undefined {
-  return layersFor(lab, id, { below: own }, references)['below']?.name;
+/** The name of the layer that a test runs on, if the student's own has this factory. */
+async function below(
+  id: string,
+  factory: () => unknown,
+  references: Layers = { below: reference },
+): Promise<string | undefined> {
+  const given = { layers: { below: layer('own', factory) }, references };
+  const chosen = await layersFor(lab, id, given, (layers) =>
+    runSimulation({ lab, test: id, seed: '1', implementation: reference, layers }),
+  );
+  return chosen['below']?.name;
 }
 
-describe('what lies below a test', () => {
-  const bare = loaded('bare', 'start() {}');
+class Reader {
+  readIndex(): number {
+    return 1;
+  }
+}
 
-  it('is what was given, where the test asks for nothing special', () => {
-    expect(below('x/A/plain', bare, { below: reference })).toBe('bare');
-  });
-
+describe('the layer below a test that needs readIndex', () => {
   it.each([
-    ['rich', 'class Raft {\n  async readIndex() {\n  }\n}'],
-    ['rich', 'class Raft {\n  readIndex = () => this.ask();\n}'],
-    ['rich', 'return { start, readIndex: () => 1 };'],
-    ['rich', 'return { start, readIndex };'],
-    ['reference', 'start() {}'],
-    ['reference', 'const reads = raft.readIndex === void 0 ? 1 : raft.readIndex();'],
-    ['reference', 'readIndex();'],
-    ['reference', "log.info('no readIndex here');"],
-  ])('is %s, where the test asks for readIndex and the given code has: %s', (name, js) => {
-    expect(below('x/A/asks', loaded('rich', js), { below: reference })).toBe(name);
+    ['own', 'inherits the method', () => new (class extends Reader {})()],
+    ['own', 'is created asynchronously', async () => new Reader()],
+    ['own', 'computes the name of the method', () => ({ [['read', 'Index'].join('')]: (): number => 1 })],
+    ['reference', 'lacks the method', () => ({ start: (): number => 1 })],
+    ['reference', 'has a field of that name in a message', () => ({ message: () => ({ readIndex: 1 }) })],
+    ['reference', 'has a number of that name', () => ({ readIndex: 1 })],
+  ])("is %s if the student's %s", async (name, _, factory) => {
+    expect(await below('x/A/asks', factory)).toBe(name);
+    expect(await below('x/search/asks', factory)).toBe(name);
   });
 
-  it('is what was given, where there is no reference beside it', () => {
-    expect(below('x/A/asks', bare, {})).toBe('bare');
+  it("is the student's if there is no reference", async () => {
+    expect(await below('x/A/asks', () => ({}), {})).toBe('own');
   });
+});
+
+it("a test that needs nothing optional runs on the student's layer", async () => {
+  expect(await below('x/A/plain', () => ({}))).toBe('own');
 });
