@@ -1,13 +1,13 @@
 /**
- * Finds the first of some candidates that still shows the failure: its position, or -1. Given several at a time, so
- * that they can be tried together.
+ * Returns the index of the first candidate that still fails, or -1. It gets several candidates at once, so that it
+ * can try them in parallel.
  */
 export type FindFirst<T> = (candidates: readonly T[]) => Promise<number>;
 
 /**
- * Removes items while what is left stays interesting: halves first, then ever smaller chunks, down to single items
- * (Zeller & Hildebrandt 2002, "Simplifying and isolating failure-inducing input"). The result is 1-minimal, unless
- * `findFirst` gave up: no single item more can be removed.
+ * Removes items as long as the rest still fails, starting with halves and ending with single items (Zeller &
+ * Hildebrandt 2002, "Simplifying and isolating failure-inducing input"). Unless `findFirst` gives up, the result is
+ * 1-minimal: no single item can be removed.
  */
 export async function reduceList<T>(
   items: readonly T[],
@@ -22,14 +22,14 @@ export async function reduceList<T>(
       const found = await findFirst(candidates);
       if (found < 0) break;
       kept = candidates[found] ?? kept;
-      // What followed the removed chunk has moved up to its place; what lies before it has been tried.
+      // The chunks before the removed one have been tried, and the later ones have moved up.
       start += found * chunk;
     }
   }
   return kept;
 }
 
-/** The rest of the list without one chunk, for each chunk from `start` on; never empty. */
+/** Returns the list without one chunk, for each chunk from `start` on. Empty results are skipped. */
 function removals<T>(items: readonly T[], start: number, chunk: number): (readonly T[])[] {
   const candidates: (readonly T[])[] = [];
   for (let at = start; at < items.length; at += chunk) {

@@ -1,35 +1,47 @@
 import { reduceList } from './reduce-list.ts';
 import type { FindFirst } from './reduce-list.ts';
 
+interface Options {
+  /** Only remove items. A smaller number may take away the time or the machines that a deadline counts on. */
+  readonly keepsNumbers?: boolean;
+}
+
 /**
- * Makes a plan smaller while it stays interesting: lists lose items, numbers go down to 0 or as near as they can. A
- * plan is plain data, so this needs to know nothing of what it means; a plan that a test can't follow is not
- * interesting.
+ * Shrinks a plan as long as it still fails, by removing list items and lowering numbers towards 0. A plan is plain
+ * data, so this doesn't need to know what it means. A plan that the test can't follow doesn't count as failing.
  */
-export async function reducePlan(plan: unknown, findFirst: FindFirst<unknown>): Promise<unknown> {
-  if (typeof plan === 'number') return reduceNumber(plan, findFirst);
-  if (Array.isArray(plan)) return reduceArray(plan, findFirst);
+export async function reducePlan(
+  plan: unknown,
+  findFirst: FindFirst<unknown>,
+  options: Options = {},
+): Promise<unknown> {
+  if (typeof plan === 'number') return options.keepsNumbers === true ? plan : reduceNumber(plan, findFirst);
+  if (Array.isArray(plan)) return reduceArray(plan, findFirst, options);
   if (typeof plan !== 'object' || plan === null) return plan;
   let record = plan as Readonly<Record<string, unknown>>;
   for (const key of Object.keys(record)) {
     const whole = record;
     const within: FindFirst<unknown> = (parts) => findFirst(parts.map((part) => ({ ...whole, [key]: part })));
-    record = { ...record, [key]: await reducePlan(record[key], within) };
+    record = { ...record, [key]: await reducePlan(record[key], within, options) };
   }
   return record;
 }
 
-async function reduceArray(items: readonly unknown[], findFirst: FindFirst<unknown>): Promise<unknown> {
+async function reduceArray(
+  items: readonly unknown[],
+  findFirst: FindFirst<unknown>,
+  options: Options,
+): Promise<unknown> {
   let kept = await reduceList(items, findFirst);
   for (const index of kept.keys()) {
     const whole = kept;
     const within: FindFirst<unknown> = (parts) => findFirst(parts.map((part) => whole.with(index, part)));
-    kept = kept.with(index, await reducePlan(whole[index], within));
+    kept = kept.with(index, await reducePlan(whole[index], within, options));
   }
   return kept;
 }
 
-/** Down to 0, or halfway to what is known to be needed, again and again. */
+/** Tries 0, and then bisects for the smallest value that still fails. */
 async function reduceNumber(value: number, findFirst: FindFirst<unknown>): Promise<number> {
   if (value === 0 || !Number.isFinite(value)) return value;
   if ((await findFirst([0])) === 0) return 0;

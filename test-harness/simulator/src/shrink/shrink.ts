@@ -1,49 +1,54 @@
 import type { RunResult } from '../suite/run.ts';
 import type { Violation } from '../suite/verdict.ts';
-import { cutFamily } from '../world/cuts.ts';
+import { cutFamily, cutsProtectedPart } from '../world/cuts.ts';
 import type { Cut } from '../world/cuts.ts';
 import { reduceList } from './reduce-list.ts';
 import { reducePlan } from './reduce-plan.ts';
 import { sizeOf, weightOf } from './size.ts';
 import type { RunSize } from './size.ts';
 
-/** The choices that determine a run besides code and test. */
+/** The choices that determine a run, besides the code and the test. */
 export interface ShrunkRun {
   readonly seed: string;
-  /** `null`: the one that the test draws. */
+  /** With `null`, the test draws its own plan. */
   readonly plan: unknown;
   readonly overrides: Readonly<Record<string, number>>;
 }
 
 /** A run to try. */
 export interface Candidate extends ShrunkRun {
-  /** It may end, as failed in another way, when it comes to more events: then it is not wanted. */
+  /** A run that exceeds this many events is too large to be useful, and may be aborted. */
   readonly maxEvents: number;
 }
 
-/** How a failure is made smaller. */
+/** The options of {@link shrink}. */
 export interface ShrinkOptions {
   readonly start: ShrunkRun;
-  /** The failure that must stay: same kind, same property; of a crash, also the same place in the code. */
+  /** The kind and property of the failure to preserve. A crash must also stay at the same place in the code. */
   readonly violation: Pick<Violation, 'kind' | 'property'>;
   /**
-   * Runs the test once for each candidate, with `recordChoices`; results in the same order, `undefined` for a run that
-   * could not be made (a plan that makes no sense).
+   * Runs the test once for each candidate, with `recordChoices`. Returns the results in the same order, with
+   * `undefined` for a run that couldn't be made, such as one with an invalid plan.
    */
   readonly run: (candidates: readonly Candidate[]) => Promise<readonly (RunResult | undefined)[]>;
-  /** Candidates that are tried together, most of them in vain. Which run comes out depends on it. Default 16. */
+  /**
+   * Runs a candidate on a correct implementation. If that fails too, the candidate asks for the impossible and is
+   * dropped. This is skipped if the original run fails there as well.
+   */
+  readonly control?: (candidate: Candidate) => Promise<RunResult | undefined>;
+  /** The number of candidates that are tried together. It affects the result. Default: 16. */
   readonly batch?: number;
-  /** Runs at the most. */
+  /** The maximum number of runs. */
   readonly maxRuns: number;
-  /** Asked before each batch of runs; once it is true, what comes out is the best so far. */
+  /** Called before each batch. Once it returns true, the best run so far is the result. */
   readonly isStopped?: () => boolean;
   readonly onProgress?: (progress: ShrinkProgress) => void;
 }
 
-/** How far it got. */
+/** The progress of shrinking. */
 export interface ShrinkProgress {
   readonly runs: number;
-  /** The attempt that is under way. */
+  /** The current step. */
   readonly step: string;
   readonly before: RunSize;
   readonly now: RunSize;
@@ -59,24 +64,26 @@ export interface Shrunk {
 }
 
 /**
- * Makes a failing run smaller while the same property breaks. First whole families of faults, nodes, and stretches of
- * time go. Then, in turns: other seeds, of which one may break it sooner;
- * calm, for the network and the disks, family by family and then choice by choice; cuts in the script, of nodes,
- * faults, calls and pauses; and a smaller plan. What is not smaller than the best so far is not run to its end.
- * Deterministic: the same failure shrinks to the same run. `undefined` when the start does not fail as it should.
+ * Shrinks a failing run while the same property still breaks.
+ *
+ * It first removes whole families of faults, nodes and stretches of time. Then it repeats these steps: try other
+ * seeds, calm the network and disks, cut parts of the script, and shrink the plan. A candidate is aborted once it is
+ * larger than the best run so far.
+ *
+ * The same failure always shrinks to the same run. Returns `undefined` if the original run doesn't fail as expected.
  */
 export async function shrink(options: ShrinkOptions): Promise<Shrunk | undefined> {
   const shrinking = new Shrinking(options);
   return shrinking.start();
 }
 
-/** A family of choices that has a calm value: 0, "not lost", "prompt". Randomness of nodes and ties have none. */
+/** The choices for which 0 is a calm value, such as "not lost". Nodes' random numbers and ties have no such value. */
 const CALMABLE = /^(message|disk):/;
-/** Seeds that are tried in each turn, of each variant: so many that the runs have so many events together. */
+/** The number of seeds that each variant tries per turn. It is chosen so that the runs total `events` events. */
 const SEEDS = { atLeast: 4, atMost: 128, events: 300_000 };
-/** Turns at the most; each one but the last has made the run smaller. */
+/** The maximum number of turns. Shrinking stops early after a turn without progress. */
 const MAX_TURNS = 6;
-/** Hundredths by which all pauses together are shortened: the first that will do. */
+/** The percentages by which all pauses are shortened together. The first one that works is used. */
 const SHORTER = [90, 75, 50, 25];
 
 class Shrinking {
@@ -87,10 +94,13 @@ class Shrinking {
   #runs = 0;
   #seeds = 0;
   #step = '';
-  /** The place at which the error of a crash is thrown, in the code as it is now. */
+  /** The place in the current code at which a crash is thrown. */
   #place: string | undefined;
-  /** Only what judges see counts in a run with cuts; whether this failure is one of those. */
+  /**
+   * Whether the failure can be shown with parts of the script cut out. Only a judge's verdict counts in such a run.
+   */
   #mayCut = false;
+  #control: ShrinkOptions['control'];
 
   constructor(options: ShrinkOptions) {
     this.#options = options;
@@ -101,13 +111,15 @@ class Shrinking {
     const [first] = await this.#options.run([{ ...this.#run, maxEvents: Infinity }]);
     if (first === undefined || !this.#isSame(first)) return undefined;
     this.#result = first;
-    // Every error that ends a server breaks the same property.
+    // All crashes break the same property, so they are told apart by their place.
     if (first.verdict.status === 'fail' && first.verdict.kind === 'crash')
       this.#place = placeOf(first.verdict.stack);
     this.#before = sizeOf(first);
     this.#step = 'cutting the script';
-    this.#mayCut = (await this.#findFirst([this.#with({ [cutFamily('fault')]: 0 })])) >= 0;
-    // What takes most out of the run with the fewest tries comes first: other seeds are then tried on less.
+    this.#control = this.#options.control;
+    if (!(await this.#isFair(this.#run))) this.#control = undefined;
+    this.#mayCut = !this.#isTimed && (await this.#findFirst([this.#with({ [cutFamily('fault')]: 0 })])) >= 0;
+    // Start with the steps that remove the most per try, so that other seeds are tried on a smaller run.
     await this.#calmFamilies();
     await this.#cutScript();
     for (let turn = 0; turn < MAX_TURNS && !this.#isSpent; turn++) {
@@ -129,11 +141,22 @@ class Shrinking {
     return this.#runs >= this.#options.maxRuns || this.#options.isStopped?.() === true;
   }
 
+  /** True if the failure is a missed deadline or an exceeded bound. Those hold only for what the script really does. */
+  get #isTimed(): boolean {
+    return ['liveness', 'budget'].includes(this.#options.violation.kind);
+  }
+
+  /** False if a correct implementation fails this run too. */
+  async #isFair(run: ShrunkRun | undefined): Promise<boolean> {
+    if (run === undefined || this.#control === undefined) return true;
+    return (await this.#control({ ...run, maxEvents: Infinity }))?.verdict.status === 'pass';
+  }
+
   get #weight(): number {
     return this.#result === undefined ? Infinity : weightOf(this.#result);
   }
 
-  /** Other choices throughout, the nodes' own among them; at first also other plans, where the test draws them. */
+  /** Tries other seeds, which change every choice. The first time, it also lets the test draw new plans. */
   async #reseed(): Promise<void> {
     this.#step = 'other seeds';
     const variants = this.#variants();
@@ -145,7 +168,10 @@ class Shrinking {
     }
   }
 
-  /** The present run and coarse cuts of it, which may take other seeds to fail: nodes fewer, the script still. */
+  /**
+   * Returns the current run and coarse cuts of it, which may fail only with other seeds: fewer nodes, no faults, no
+   * calls.
+   */
   #variants(): ShrunkRun[] {
     const now = this.#run;
     const isFirst = now.seed === this.#options.start.seed && now.plan !== null;
@@ -167,7 +193,7 @@ class Shrinking {
     }
   }
 
-  /** For families that can't be calm as a whole: calm but for as few choices as possible. */
+  /** For families that can't be calmed as a whole, calms as many single choices as possible. */
   async #calmChoices(): Promise<void> {
     for (const family of [...new Set(this.#restless().map(familyOf))].sort()) {
       const exceptions = this.#restless().filter((site) => familyOf(site) === family);
@@ -209,63 +235,73 @@ class Shrinking {
   async #shortenPlan(): Promise<void> {
     const plan = this.#run.plan ?? this.#result?.plan;
     this.#step = 'shortening the plan';
-    await reducePlan(plan, (plans) => this.#findFirst(plans.map((one) => ({ ...this.#run, plan: one }))));
+    await reducePlan(plan, (plans) => this.#findFirst(plans.map((one) => ({ ...this.#run, plan: one }))), {
+      keepsNumbers: this.#isTimed,
+    });
   }
 
   #with(overrides: Readonly<Record<string, number>>): ShrunkRun {
     return { ...this.#run, overrides: { ...this.#run.overrides, ...overrides } };
   }
 
-  /** The whole family with one value, but for these sites. */
+  /** Sets a whole family to one value, except for these sites. */
   #withFamily(family: string, value: number, exceptions: ReadonlyMap<string, number>): ShrunkRun {
     const others = Object.entries(this.#run.overrides).filter(([site]) => familyOf(site) !== family);
     return { ...this.#run, overrides: Object.fromEntries([...others, [family, value], ...exceptions]) };
   }
 
-  /** Sites of the present run whose choice is not the calm one. */
+  /** Returns the sites in the current run whose choice isn't the calm one. */
   #restless(): string[] {
     const choices = this.#result?.choices ?? [];
     return choices.filter(({ site, value }) => value !== 0 && CALMABLE.test(site)).map(({ site }) => site);
   }
 
-  /** Sites of the present run at which something might be cut, and is not. */
+  /** Returns the sites in the current run that could be cut and aren't. */
   #sites(cut: Cut, isWanted = (value: number): boolean => value === 0): string[] {
     const choices = this.#result?.choices ?? [];
     const own = choices.filter(({ site, value }) => familyOf(site) === cutFamily(cut) && isWanted(value));
     return [...new Set(own.map(({ site }) => site))];
   }
 
-  /** Takes the first candidate that fails in the same way and is no larger, and gives its position, or -1. */
+  /** Adopts the first candidate that fails in the same way and isn't larger. Returns its index, or -1. */
   async #findFirst(candidates: readonly ShrunkRun[]): Promise<number> {
     const size = this.#options.batch ?? 16;
     for (let start = 0; start < candidates.length && !this.#isSpent; start += size) {
       const batch = candidates.slice(start, start + size);
       const results = await this.#try(batch);
-      const found = results.findIndex((result) => result !== undefined && weightOf(result) <= this.#weight);
-      this.#take(batch[found], results[found]);
-      if (found >= 0) return start + found;
+      for (const [i, result] of results.entries()) {
+        if (result === undefined || weightOf(result) > this.#weight || !(await this.#isFair(batch[i])))
+          continue;
+        this.#take(batch[i], result);
+        return start + i;
+      }
     }
     return -1;
   }
 
-  /** Takes the smallest of the candidates that fail in the same way, if it is smaller than what there is. */
+  /** Adopts the smallest candidate that fails in the same way, if it is smaller than the current run. */
   async #findBest(candidates: readonly ShrunkRun[]): Promise<void> {
     if (this.#isSpent) return;
     const results = await this.#try(candidates);
     const weights = results.map((result) => (result === undefined ? Infinity : weightOf(result)));
     const least = Math.min(...weights);
     const found = weights.indexOf(least);
-    if (least < this.#weight) this.#take(candidates[found], results[found]);
+    if (least < this.#weight && (await this.#isFair(candidates[found])))
+      this.#take(candidates[found], results[found]);
   }
 
-  /** The results of those that fail in the same way. */
+  /** Runs candidates, and returns the results of those that fail in the same way without cutting a protected part. */
   async #try(batch: readonly ShrunkRun[]): Promise<(RunResult | undefined)[]> {
     const runs = batch.slice(0, this.#options.maxRuns - this.#runs);
     const maxEvents = Math.min(this.#weight, Number.MAX_SAFE_INTEGER);
     const results = await this.#options.run(runs.map((one) => ({ ...one, maxEvents })));
     this.#runs += runs.length;
     this.#tell();
-    return results.map((result) => (result !== undefined && this.#isSame(result) ? result : undefined));
+    return results.map((result) =>
+      result !== undefined && this.#isSame(result) && !cutsProtectedPart(result.choices ?? [])
+        ? result
+        : undefined,
+    );
   }
 
   #take(run: ShrunkRun | undefined, result: RunResult | undefined): void {
@@ -287,12 +323,12 @@ class Shrinking {
   }
 }
 
-/** The place at which an error was thrown: the innermost frame. */
+/** Returns the innermost frame of a stack. */
 function placeOf(stack: string | undefined): string | undefined {
   return stack?.trim().split('\n')[0];
 }
 
-/** The family of a site or of a family: `message:*:*:2` for `message:65:3:2`. */
+/** Returns the family of a site: `message:*:*:2` for `message:65:3:2`. */
 function familyOf(site: string): string {
   const parts = site.split(':');
   return `${parts[0] ?? ''}:*:*:${parts[3] ?? ''}`;

@@ -4,13 +4,13 @@ import { timelineRows } from '../trace/timeline-rows.ts';
 /** The size of a run. */
 export interface RunSize {
   readonly events: number;
-  /** Faults that happened: losses, crashes, cuts, … */
+  /** The number of faults, such as lost messages, crashes and partitions. */
   readonly faults: number;
   /** Virtual time in ms. */
   readonly simulatedMs: number;
 }
 
-/** The size of a run, for people. */
+/** Returns the size of a run. */
 export function sizeOf({ counters, faults, simulatedMs }: RunResult): RunSize {
   return {
     events: counters.events,
@@ -19,15 +19,15 @@ export function sizeOf({ counters, faults, simulatedMs }: RunResult): RunSize {
   };
 }
 
-/** The parts of a recorded run that are to be read. */
+/** How much there is to read in a recorded run. */
 export interface ReadingSize extends RunSize {
-  /** Rows of its timeline, with nothing left out but what repeats itself and what changes nothing. */
+  /** The rows of its timeline, leaving out only repetitions and events without any effect. */
   readonly rows: number;
-  /** Nodes that booted. */
+  /** The number of nodes that booted. */
   readonly nodes: number;
 }
 
-/** The size of a run that was recorded, for its readers. */
+/** Measures how much there is to read in a recorded run. */
 export function readingSizeOf(result: RunResult): ReadingSize {
   const { trace = [] } = result;
   const booted = trace.filter(({ kind }) => kind === 'boot').map(({ node }) => node);
@@ -35,10 +35,10 @@ export function readingSizeOf(result: RunResult): ReadingSize {
   return { ...sizeOf(result), rows, nodes: new Set(booted).size };
 }
 
-/** A fault asks as much of a reader as so many events. A lost message is also one that is not delivered. */
+/** One fault takes a reader as much effort as this many events. */
 const EVENTS_A_FAULT = 10;
 
-/** The length of a run for its reader. */
+/** Estimates how much effort a run takes to read. */
 export function weightOf(result: RunResult): number {
   const { events, faults } = sizeOf(result);
   return events + EVENTS_A_FAULT * faults;

@@ -1,5 +1,5 @@
 import { familyName, SITE } from './chooser.ts';
-import type { Chooser } from './chooser.ts';
+import type { Choice, Chooser } from './chooser.ts';
 
 /** The kinds of things that may be cut out of a test's script: the last number of the site. */
 export const CUTS = {
@@ -15,6 +15,21 @@ export const CUTS = {
 
 /** See {@link CUTS}. */
 export type Cut = keyof typeof CUTS;
+
+/** Pseudo-choices that mark where a part of the script that must not be cut begins and ends. */
+const UNCUT = { begin: 4, end: 5 } as const;
+
+/** True if these choices of a run cut something out of a part that `ScriptWorld.uncut` protects. */
+export function cutsProtectedPart(choices: readonly Choice[]): boolean {
+  let depth = 0;
+  for (const { site, value } of choices) {
+    if (!site.startsWith('cut:')) continue;
+    if (site.endsWith(`:${UNCUT.begin}`)) depth++;
+    else if (site.endsWith(`:${UNCUT.end}`)) depth--;
+    else if (depth > 0 && value !== 0) return true;
+  }
+  return false;
+}
 
 /** The override that cuts all there is of one kind. */
 export function cutFamily(cut: Cut): string {
@@ -58,6 +73,17 @@ export class Cuts {
   /** The script's next pause. */
   pauseMs(ms: number): number {
     return (ms * (100 - this.#chooser.choose(SITE.cut, ++this.#sleeps, 0, CUTS.sleep, 100))) / 100;
+  }
+
+  /** Only marks the part for the shrinker. Overrides still apply in it, so that stored failures replay. */
+  protect(part: () => Promise<void>): Promise<void> {
+    const mark = (purpose: number): void => void this.#chooser.choose(SITE.cut, 0, 0, purpose, 1);
+    const end = (): void => mark(UNCUT.end);
+    mark(UNCUT.begin);
+    // The caller gets the part's own promise: one more link in the chain would change the order of microtasks.
+    const running = part();
+    void running.then(end, end);
+    return running;
   }
 
   /** The methods of a control that are faults, each left out when it is cut. */

@@ -1,4 +1,4 @@
-import { ChildKeeper, runJob, type AskedRun, type Row } from '@lockstep/test-harness/runner';
+import { buildReference, ChildKeeper, runJob, type AskedRun, type Row } from '@lockstep/test-harness/runner';
 import { shrink, type Candidate, type Shrunk, type ShrinkProgress } from '@lockstep/test-harness/shrink';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { jobBase, type Loaded } from './implementation.ts';
@@ -38,7 +38,11 @@ export async function shrinkFailure(
 ): Promise<Shrunk | undefined> {
   const keepers = Array.from({ length: jobs }, () => new ChildKeeper());
   try {
+    const reference = await withReferences(loaded);
+    const control = async (candidate: Candidate): Promise<Row | undefined> =>
+      reference && (await runCandidates(test, reference, [candidate], keepers, signal))[0];
     return await shrink({
+      ...(reference === undefined ? {} : { control }),
       start: { seed, plan, overrides },
       violation: verdict,
       maxRuns: MAX_RUNS,
@@ -49,6 +53,16 @@ export async function shrinkFailure(
   } finally {
     await Promise.all(keepers.map((keeper) => keeper.close()));
   }
+}
+
+/** The same lab and suites with the reference in place of the code. A students' edition has no reference. */
+async function withReferences(loaded: Loaded): Promise<Loaded | undefined> {
+  const built = await buildReference(loaded.lab);
+  if (!built.ok) return undefined;
+  const layers = Object.entries(loaded.layers).map(
+    ([id, { bundle, reference = bundle }]) => [id, { bundle: reference }] as const,
+  );
+  return { ...loaded, bundle: built.bundle, layers: Object.fromEntries(layers) };
 }
 
 /** Returns a row for each candidate, or `undefined` for a candidate that hit an internal error. */
