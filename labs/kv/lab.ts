@@ -15,7 +15,7 @@ import { partC } from './suite/part-c.ts';
 import { partD } from './suite/part-d.ts';
 import { searched } from './suite/worlds.ts';
 
-/** A run of any test of ours takes a correct implementation a fraction of this. */
+/** A correct implementation needs only a fraction of this budget. */
 const budget: Partial<Budget> = { events: 1_500_000, messages: 400_000, bytes: 200_000_000 };
 
 function clientsOf({ settings = {} }: Pick<Test<Cluster>, 'settings'>): number {

@@ -16,12 +16,11 @@ import { partC } from './suite/part-c.ts';
 import { searched } from './suite/worlds.ts';
 
 /**
- * A run of any test takes a correct implementation a few ten thousand events; one that never rests
- * should fail soon.
+ * A correct implementation needs a few tens of thousands of events per run. This budget stops a runaway one early.
  */
 const budget: Partial<Budget> = { events: 100_000, messages: 30_000, bytes: 20_000_000 };
 
-/** Each run's own bookkeeping: made with its judges, and found again by its script. */
+/** The bookkeeping of each run, shared between its judges and its script. */
 const watches = new WeakMap<object, Watch>();
 
 function watchOf(world: WorldView): Watch {

@@ -12,11 +12,11 @@ import { partA } from './suite/part-a.ts';
 import { partB } from './suite/part-b.ts';
 import { partC } from './suite/part-c.ts';
 import { partD } from './suite/part-d.ts';
-import { devices } from './suite/rooms.ts';
+import { devices } from './suite/devices.ts';
 import { scenarios } from './suite/scenarios.ts';
 import { searched } from './suite/worlds.ts';
 
-/** Part A comes before the Output Rule. */
+/** Part A doesn't require the Output Rule yet. */
 function withoutOutputRule(part: Part<Cluster>): Part<Cluster> {
   const tests = part.tests.map((test) => ({ ...test, settings: { ...test.settings, holdsOutputs: false } }));
   return { ...part, tests };

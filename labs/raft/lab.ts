@@ -16,13 +16,10 @@ import { partE } from './suite/part-e.ts';
 import { scenarios } from './suite/scenarios.ts';
 import { searched } from './suite/worlds.ts';
 
-/**
- * A run of any test of ours takes a correct implementation some ten thousand events; one that never rests should fail
- * soon, not after a minute.
- */
+/** A correct implementation needs about ten thousand events per run. This budget stops a runaway one early. */
 const budget: Partial<Budget> = { events: 600_000, messages: 200_000, bytes: 100_000_000 };
 
-/** From part C on, disks count. */
+/** Persistence is required from part C on. */
 function complete(part: Part<Cluster>): Part<Cluster> {
   const isDurable = part.id >= 'C';
   return {

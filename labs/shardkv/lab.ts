@@ -18,10 +18,10 @@ import { partE } from './suite/part-e.ts';
 import { scenarios } from './suite/scenarios.ts';
 import { searched } from './suite/worlds.ts';
 
-/** A run of any test of ours takes a correct implementation a fraction of this. */
+/** A correct implementation needs only a fraction of this budget. */
 const budget: Partial<Budget> = { events: 1_000_000, messages: 300_000, bytes: 100_000_000 };
 
-/** All machines but the controller's servers, which are the test's own. */
+/** Every machine except the controller's servers, which the test declares itself. */
 function machinesOf({ settings = {} }: Test<Cluster>): NodeSpec[] {
   const { otherControllers, groups, clients, administrators } = topologyOf([], settings as ShardSettings);
   const servers = [...otherControllers, ...groups.flatMap((group) => group.servers)];

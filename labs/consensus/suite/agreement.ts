@@ -3,7 +3,7 @@ import { order } from './order.ts';
 import { overruled } from './overruled.ts';
 import { repeated } from './repeated.ts';
 
-/** Agreement and order: the same command at the same index everywhere, and a leader's commands in their order. */
+/** Tests that every server has the same command at each index, and that a leader's commands keep their order. */
 export const agreement: SharedPart = {
   id: 'B',
   title: 'Agreement',
@@ -12,56 +12,57 @@ export const agreement: SharedPart = {
       from: 'raft/B/basic-agree',
       title: 'Three commands',
       about:
-        'Three commands, one after the other, are applied by all three servers, at the indexes 1, 2 and 3: indexes ' +
-        'count commands, whatever else the log holds.',
+        'All three servers must apply three commands, in order, at indexes 1, 2 and 3. Indexes count only ' +
+        'commands, whatever else the log holds.',
       points: 2,
     },
     {
       from: 'raft/B/follower-failure',
-      title: 'Followers are cut off one by one',
+      title: 'Followers are disconnected one by one',
       about:
-        'With one of two followers cut off, a leader still commits; with both cut off, it accepts a command and ' +
-        'must not commit it, for a majority has to store it first.',
+        'The leader must still commit when one of its two followers is disconnected. When both are ' +
+        'disconnected, it accepts a command but must not commit it, because no majority has stored it.',
       points: 2,
     },
     {
       from: 'raft/B/leader-failure',
-      title: 'Leaders are cut off one by one',
+      title: 'Leaders are disconnected one by one',
       about:
-        'The leader is cut off and the two others go on; then the second leader is cut off too, and whatever ' +
-        'start() says on any of the three, nothing may be committed any more.',
+        'The leader is disconnected, and the other two servers continue. Then the second leader is ' +
+        'disconnected too. From then on nothing may be committed, whatever start() returns.',
       points: 2,
     },
     {
       from: 'raft/B/fail-agree',
       title: 'A follower returns',
       about:
-        'One of three servers is cut off; the other two go on to agree. When it is back, all three agree on new ' +
-        'commands, which means that it has caught up on what it missed.',
+        'One of three servers is disconnected while the other two keep committing commands. After it ' +
+        'reconnects, it must catch up and apply new commands like the others.',
       points: 2,
     },
     {
       from: 'raft/B/fail-no-agree',
       title: 'No agreement without a majority',
       about:
-        'Three of four followers are cut off: what the leader accepts now must not be committed. When they are ' +
-        'back, the next command goes right behind it or in its place, and all five agree again.',
+        'Three of four followers are disconnected, so the leader must not commit the command that it ' +
+        'accepts. After they reconnect, the next command either follows that one or replaces it. All five ' +
+        'servers must then agree again.',
       points: 3,
     },
     {
       from: 'raft/B/concurrent-starts',
-      title: 'Commands side by side',
+      title: 'Concurrent commands',
       about:
-        'A leader takes five commands at the same moment. Unless it is deposed meanwhile, each of them is applied ' +
-        'by all three servers at the index that start() answered.',
+        'The leader receives five commands at the same time. Unless it loses its leadership, all three ' +
+        'servers must apply each command at the index that start() returned.',
       points: 2,
     },
     {
       from: 'raft/B/rejoin',
       title: 'A leader returns',
       about:
-        'A leader that is cut off takes three commands that nobody else sees, while the others find another leader ' +
-        'and commit. When it returns, they must not disturb what was committed.',
+        'A disconnected leader accepts three commands while the others choose a new leader and commit. When ' +
+        'the old leader returns, its commands must not replace committed ones.',
       points: 2,
     },
     overruled,
@@ -69,28 +70,30 @@ export const agreement: SharedPart = {
     order,
     {
       from: 'raft/E/even-cluster',
-      title: 'Two of four are no majority',
+      title: 'Two out of four is not a majority',
       about:
-        'Four servers fall into two halves. The half with the leader may accept commands, and commit none; nobody ' +
-        'may lead the other half. Then one server changes sides, and three agree.',
+        'Four servers are split into two halves. The half with the leader may accept commands but must not ' +
+        'commit them. The other half must not get a leader. Then one server changes sides, and the three ' +
+        'must commit a command.',
       points: 2,
     },
     {
       from: 'raft/E/one-voter',
-      title: 'One server that answers often is one server',
+      title: 'Repeated replies from one server count once',
       about:
-        'Of five servers a candidate reaches one, whose answers take longer than it takes to ask again: that one ' +
-        'helps again and again, and is still one. Then a leader has one follower in reach, which acknowledges the ' +
-        'same entry again and again: that is no majority, either.',
+        'In a cluster of five, a candidate reaches only one other server. The replies are slow, so the ' +
+        'candidate retries and receives the same reply several times. That still counts as one server. Then ' +
+        "a leader reaches only one follower, which acknowledges the same entry several times. That isn't a " +
+        'majority either.',
       points: 2,
     },
     {
       from: 'raft/E/first-entry',
-      title: 'What comes back from disk need not be committed',
+      title: "A command on disk isn't necessarily committed",
       about:
-        'A leader is cut off, accepts the first command of all, and restarts, still alone. The command is on its ' +
-        'disk, and nobody else knows of it, so it must not be applied: the others agree on another one at the same ' +
-        'index.',
+        'A disconnected leader accepts the very first command and restarts, still disconnected. The command ' +
+        'is on its disk but on no other, so it must not be applied. The other servers commit a different ' +
+        'command at the same index.',
       points: 2,
     },
   ],

@@ -8,14 +8,15 @@ const MISSED = 100;
 const WITHIN_MS = 5000;
 const LOOK_MS = 0.1;
 
-/** The cost of the three things that every algorithm has to do. `lockstep compare` shows it. */
+/** Measures the three things that every algorithm has to do. `lockstep compare` prints the results. */
 export const costs = defineTest<Cluster>({
   id: 'costs',
-  title: 'What a command, a new leader and an absence cost',
+  title: 'The cost of a command, a failover and catching up',
   about:
-    'Three servers agree on fifty commands, one after the other; then the leader dies, and another server takes ' +
-    'over and commits a command; then a follower restarts without the last hundred commands. Calls, bytes and time ' +
-    'have wide bounds here; `lockstep compare` shows the figures of several algorithms side by side.',
+    'Three servers commit fifty commands, one at a time. Then the leader crashes, and a new one commits ' +
+    'a command. Finally, a follower restarts after missing a hundred commands. The limits on calls, ' +
+    'bytes and time are generous; `lockstep compare` prints the figures for several algorithms side by ' +
+    'side.',
   points: 2,
   servers: 3,
   network: () => labrpc({ longDelays: true }),

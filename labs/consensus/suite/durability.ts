@@ -1,6 +1,6 @@
 import type { SharedPart } from '../src/shared.ts';
 
-/** Durability: what was applied anywhere is there for ever. */
+/** Tests that an applied command is never lost. */
 export const durability: SharedPart = {
   id: 'C',
   title: 'Durability',
@@ -9,96 +9,97 @@ export const durability: SharedPart = {
       from: 'raft/C/persist-1',
       title: 'All servers restart',
       about:
-        'All servers crash and restart, then the leader, then a follower; between the crashes commands are agreed ' +
-        'on. What was committed must come back from disk each time, and the servers go on behind it.',
+        'First all servers crash and restart, then the leader, then a follower. The cluster commits commands ' +
+        'between the crashes. Committed commands must survive every restart, and new ones must follow them.',
       points: 3,
     },
     {
       from: 'raft/C/persist-2',
-      title: 'Majorities that overlap in one server',
+      title: 'Two majorities share only one server',
       about:
-        'Five times, two of five servers crash, the other three commit and crash too; then the first two restart, ' +
-        'and one of the three. That one alone has what was committed, and the majority that meets must go on from ' +
-        'there.',
+        'In each of five rounds, two of five servers crash. The other three commit a command and crash too. ' +
+        'Then the first two restart, along with one of the three. Only that server has the committed ' +
+        'command, and the new majority must keep it.',
       points: 3,
     },
     {
       from: 'raft/C/persist-3',
-      title: 'One disk has the command',
+      title: 'Only one disk has the command',
       about:
-        'A command is committed by the leader and one follower while the third server is cut off; both crash, and ' +
-        'the leader restarts together with the third. They must keep the command, which only the leader’s disk ' +
-        'holds.',
+        'The leader and one follower commit a command while the third server is disconnected. Both crash, ' +
+        "and the leader restarts and joins the third server. The command is now only on the leader's disk, " +
+        'and it must survive.',
       points: 2,
     },
     {
       from: 'raft/C/persist-vote',
-      title: 'A promise outlives a crash',
+      title: 'A promise survives a crash',
       about:
-        'Two of three servers cannot hear each other. The third helps one of them to lead, crashes at once and ' +
-        'restarts; then the other one asks for its help, and may know of no later term. If it gets it, a term has ' +
-        'two leaders.',
+        "Two of three servers can't reach each other. The third supports one of them as leader, then crashes " +
+        'and restarts. The other now asks for its support, possibly for the same term. If it agrees, that ' +
+        'term has two leaders.',
       points: 2,
     },
     {
       from: 'raft/E/follower-ack',
-      title: 'An acknowledgement is durable',
+      title: 'A follower persists entries before it acknowledges them',
       about:
-        'A leader and one follower, whose disk is slow, commit a command; in that moment the follower crashes, and ' +
-        'it and a server that knows nothing of the command are left. The command was committed, so the follower ' +
-        'must have had it on disk when it acknowledged it.',
+        'The leader and one follower commit a command, and the follower, whose disk is slow, crashes at that ' +
+        'moment. It then forms a majority with a server that never saw the command. The command survives ' +
+        'only if the follower persisted it before replying.',
       points: 3,
     },
     {
       from: 'raft/E/own-entry',
-      title: "A leader's own copy counts when it is durable",
+      title: 'The leader counts its own copy only once it is durable',
       about:
-        'A leader, whose disk is slow, and one follower commit a command; in that moment the leader crashes, the ' +
-        'follower is cut off, and the leader and a server that knows nothing of the command are left. The leader ' +
-        'may have counted itself only once the command was on its own disk.',
+        'A leader with a slow disk commits a command with one follower, and crashes at that moment. It then ' +
+        'forms a majority with a server that never saw the command. So the leader may count itself only ' +
+        'after the command is on its own disk.',
       points: 3,
     },
     {
       from: 'raft/E/truncation',
-      title: 'What was replaced stays replaced',
+      title: 'Replaced commands stay replaced',
       about:
-        'A leader and one follower are cut off with three commands; the leader returns to a successor, which puts ' +
-        'another one in their place that is committed with its help, and crashes. If its disk gives the old ones ' +
-        'back, the committed command is lost.',
+        'A leader and one follower are partitioned with three uncommitted commands. The leader rejoins, ' +
+        "replaces them with a new leader's command, helps to commit it, and crashes. If the old commands " +
+        'reappear from its disk, the committed one is lost.',
       points: 2,
     },
     {
       from: 'raft/E/lost-writes',
-      title: 'What a crash leaves of writes under way',
+      title: 'A crash loses some unconfirmed writes',
       about:
-        'Commands come faster than the disks write, and snapshots are taken in between; then some servers, or all, ' +
-        'lose power. Each write that was not confirmed is there or not, a later one perhaps without an earlier one; ' +
-        'what is left must fit together.',
+        'Commands and snapshots arrive faster than the disks can write, and then some or all servers lose ' +
+        'power. Each unconfirmed write may or may not survive, even a later one without an earlier one. The ' +
+        'state on disk must still be consistent.',
       points: 2,
     },
     {
       from: 'raft/E/plain-commands',
-      title: 'Empty commands are commands',
+      title: 'Empty and falsy commands',
       about:
-        'An empty string, 0, false, null, an empty array and an empty object are agreed on; then all servers ' +
-        'restart, first with these commands in their logs, then with nothing but a snapshot. The log does not look ' +
-        'into commands.',
+        'The cluster commits an empty string, 0, false, null, an empty array and an empty object. The log ' +
+        'must deliver each of them unchanged. All servers then restart, first with these commands in the ' +
+        'log, and later with only a snapshot.',
       points: 1,
     },
     {
       from: 'raft/E/cut-broadcast',
-      title: 'A leader that dies in the middle of a broadcast',
+      title: 'The leader crashes in the middle of a broadcast',
       about:
-        'The leader takes a command and dies after the first, the second, … of its effects: some followers have the ' +
-        'command, some have not. Whatever the others then agree on, no two servers may differ.',
+        'The leader accepts a command and crashes after its first message or write. In the next round it ' +
+        'crashes after the second, and so on. Only some followers have the command at that point. Whether or ' +
+        'not it survives, the logs must not diverge.',
       points: 2,
     },
     {
       from: 'raft/E/paused-leader',
-      title: 'A leader that was asleep',
+      title: 'A paused leader wakes up',
       about:
-        'The leader stops for two seconds with commands under way, and wakes up to a world that has another leader. ' +
-        'It still believes that it leads; nothing that it does may show.',
+        'The leader pauses for two seconds with commands in flight, and another server takes over. When it ' +
+        'wakes up, it still thinks that it is the leader, but it must do no harm.',
       points: 2,
     },
   ],

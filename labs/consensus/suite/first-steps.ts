@@ -3,22 +3,22 @@ import type { SharedPart } from '../src/shared.ts';
 /** See `Lab.firstSteps`. */
 export const firstSteps: SharedPart = {
   id: '0',
-  title: 'First steps, which count nothing',
+  title: 'First steps (not graded)',
   tests: [
     {
       from: 'raft/0/one-server',
-      title: 'One server is the leader',
+      title: 'A single server becomes the leader',
       about:
-        'A server alone is a majority. When it has heard no leader for a while it leads, calls onLeader, and says so ' +
-        'in status().',
+        'A single server is a majority by itself. After a while without a leader, it must become the leader, ' +
+        'call onLeader, and report this in status().',
       points: 0,
     },
     {
       from: 'raft/0/three-servers',
       title: 'Three servers agree on a leader',
       about:
-        'A server that has heard no leader for a while asks the two others, and leads when one of them has agreed. ' +
-        'Nothing has to keep it the leader yet.',
+        'After a while without a leader, a server asks the other two for support. It becomes the leader once ' +
+        "one of them agrees. It doesn't have to stay the leader yet.",
       points: 0,
     },
   ],

@@ -1,7 +1,7 @@
 import type { SharedPart } from '../src/shared.ts';
 import { rivals } from './rivals.ts';
 
-/** Progress: there is a leader while a majority can be reached, and one at a time. */
+/** Tests that a connected majority has a leader, and that a term never has two. */
 export const leaders: SharedPart = {
   id: 'A',
   title: 'One leader',
@@ -10,50 +10,52 @@ export const leaders: SharedPart = {
       from: 'raft/A/initial-election',
       title: 'A first leader',
       about:
-        'Three servers start; one of them leads, calls onLeader, and all agree on its term. As nothing fails, it ' +
-        'still leads the same term two seconds later: its heartbeats keep the others from trying.',
+        'Three servers start, and one becomes the leader. It must call onLeader, and all servers must agree ' +
+        'on the term. Nothing fails, so its heartbeats must keep it the leader of that term for the next two ' +
+        'seconds.',
       points: 4,
     },
     {
       from: 'raft/A/re-election',
-      title: 'Another leader when the first is cut off',
+      title: 'A new leader takes over after a disconnect',
       about:
-        'The leader is cut off and another server takes over; when the old one returns, it follows. With two of ' +
-        'three servers cut off nobody may lead, and as soon as a majority is back somebody must.',
+        'The leader is disconnected and another server takes over. When the old leader returns, it must step ' +
+        'down. No server may take over while two of the three are disconnected, but one must once a majority ' +
+        'is back.',
       points: 4,
     },
     {
       from: 'raft/A/many-elections',
       title: 'Many leaders',
       about:
-        'Nine times, up to three of seven servers are cut off. The others are a majority and must have a leader ' +
-        'each time. Then all are connected again.',
+        'In each of nine rounds, up to three of seven servers are disconnected and later reconnected. The ' +
+        'remaining servers are a majority and must have a leader every time.',
       points: 3,
     },
     {
       from: 'raft/E/later-term',
-      title: 'A leader that learns of its successor from an answer',
+      title: 'A leader sees a higher term in a reply',
       about:
-        'A leader is cut off, and another one takes over. When it is back, the two cannot reach each other; but the ' +
-        'followers refuse the old one with their later term. From such an answer alone it has to see that it leads ' +
-        'no more.',
+        'The leader is disconnected and replaced. When it returns, it can reach the followers but not the ' +
+        'new leader. The followers reject its messages with a higher term, and that reply alone must make it ' +
+        'step down.',
       points: 2,
     },
     {
       from: 'raft/E/stale-leader',
-      title: 'A deposed leader that goes on talking',
+      title: 'A deposed leader keeps sending heartbeats',
       about:
-        'A leader is cut off, and another one takes over; then the old one can be heard again, but hears nothing. ' +
-        'What it says is of an earlier term, and must not keep the others from finding a leader when theirs ' +
+        "The leader is disconnected and replaced. Then it can send again, but still can't receive. Its " +
+        'messages carry an old term, so they must not stop the others from choosing a new leader when theirs ' +
         'crashes.',
       points: 2,
     },
     {
       from: 'raft/E/deaf-candidate',
-      title: 'A candidate that hears nothing',
+      title: "A candidate that can't receive",
       about:
-        'A server can be heard, but hears nothing, and tries to lead again and again. It never can; so it must not ' +
-        'put the others off for good when their leader is gone.',
+        'One server can send but not receive, so it keeps trying to become the leader and never succeeds. It ' +
+        'must not stop the others from replacing a failed leader.',
       points: 2,
     },
     rivals,

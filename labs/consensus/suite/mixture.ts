@@ -1,7 +1,7 @@
 import type { SharedPart } from '../src/shared.ts';
 import { costs } from './costs.ts';
 
-/** Everything together, on bad networks, and what it may cost. */
+/** Tests with mixed faults on bad networks, and tests of costs. */
 export const mixture: SharedPart = {
   id: 'E',
   title: 'Faults and costs',
@@ -10,118 +10,120 @@ export const mixture: SharedPart = {
       from: 'raft/C/unreliable-agree',
       title: 'Agreement over an unreliable network',
       about:
-        'A tenth of all requests and of all replies is lost, the rest comes late and out of order. Nearly 250 ' +
-        'commands, up to five at a time, are agreed on all the same.',
+        'The network drops 10% of requests and replies, and delays and reorders the rest. The cluster must ' +
+        'still commit nearly 250 commands, up to five at a time.',
       points: 2,
     },
     {
       from: 'raft/C/unreliable-churn',
       title: 'Churn',
       about:
-        'Three clients keep submitting commands to whoever accepts them, while servers are cut off, crash and ' +
-        'return at random, on an unreliable network. In the end all hold every command that a client has ever seen ' +
+        'Three clients keep submitting commands over an unreliable network, while servers are disconnected, ' +
+        'crashed and restarted at random. At the end, every server must have every command that a client saw ' +
         'applied.',
       points: 2,
     },
     {
       from: 'raft/E/duplicates',
-      title: 'Messages that come twice, and late',
+      title: 'Duplicated and late messages',
       about:
-        'Requests and replies are delivered a second time up to one and a half seconds later, by which time another ' +
-        'server may lead and the log may have grown. What was true when it was said may be wrong by then.',
+        'Requests and replies are delivered again up to 1.5 seconds later. By then the leader may have ' +
+        'changed and the log may have grown. Stale messages must do no harm.',
       points: 2,
       replacedBy: 'E/worlds',
     },
     {
       from: 'raft/E/swarm',
-      title: 'Everything at once, and then a majority',
+      title: 'All faults at once, then a healthy majority',
       about:
-        'Forty faults of kinds that the seed chooses: crashes in the middle of an event, cuts, one-way cuts, ' +
-        'pauses, slow disks. Then a majority is healed for good: it must find a leader and agree, and nothing may ' +
-        'be lost.',
+        'The seed picks forty faults: crashes in the middle of an event, partitions, one-way links, pauses ' +
+        'and slow disks. Then a majority is healed. It must choose a leader, commit new commands and lose ' +
+        'nothing.',
       points: 2,
       replacedBy: 'E/disk-worlds',
     },
     {
       from: 'raft/E/swarm-snapshots',
-      title: 'Everything at once, with snapshots',
+      title: 'All faults at once, with snapshots',
       about:
-        'The same, while messages come twice and overtake each other, and each server takes a snapshot every ten ' +
-        'commands.',
+        'Like E/swarm, but messages are also duplicated and reordered, and each server takes a snapshot ' +
+        'every ten commands.',
       points: 1,
       replacedBy: 'E/snapshot-worlds',
     },
     {
       from: 'raft/E/worlds',
-      title: 'One server remembers for all',
+      title: 'Random faults',
       about:
-        'The seed draws the world: how many servers, and what their disks and links are like. In each round a bare ' +
-        'majority agrees on commands, and one of its servers crashes, stops or is cut off while it is at something. ' +
-        'It alone then joins the servers that were away, and must remember for all of them.',
+        'The seed picks the number of servers and the behavior of disks and links. In each round, a bare ' +
+        'majority commits commands, and one of its servers crashes, pauses or is disconnected in the middle ' +
+        'of a step. That server then forms a majority with the ones that were away, so it must remember ' +
+        'everything that was committed.',
       points: 2,
     },
     {
       from: 'raft/E/snapshot-worlds',
-      title: 'One server remembers for all, with snapshots',
-      about: 'The same, and each server takes a snapshot every ten commands.',
+      title: 'Random faults, with snapshots',
+      about: 'Like E/worlds, but each server takes a snapshot every ten commands.',
       points: 1,
     },
     {
       from: 'raft/E/disk-worlds',
-      title: 'One server remembers for all, on slow disks',
+      title: 'Random faults on slow disks',
       about:
-        'The same, on disks that are slower than a message to all servers and back, and lose what they have not ' +
-        'confirmed.',
+        'Like E/worlds, but a disk write takes longer than a round trip, and a crash loses all unconfirmed ' +
+        'writes.',
       points: 2,
     },
     {
       from: 'raft/E/idle-costs',
-      title: 'Former leaders are quiet',
+      title: 'Former leaders stay quiet',
       about:
-        'Fifteen times, on slow disks, the leader is cut off and another takes over, so that servers lead again. ' +
-        'Then nothing happens for a second, in which they may make 120 calls, at most ten more than before all ' +
-        'that, and write next to nothing to their disks.',
+        'On slow disks, the leader is disconnected and replaced fifteen times, so some servers lead more ' +
+        'than once. Then the cluster is idle for a second. It may make 120 calls, at most ten more than at ' +
+        'the start, and hardly any disk writes.',
       points: 1,
     },
     {
       from: 'raft/B/count',
-      title: 'Few calls: to find a leader, to agree, and when idle',
+      title: 'Call counts for choosing a leader, commands and idle time',
       about:
-        'Counts all calls of three servers: at most 30 until the first leader is seen, at most 42 for a dozen ' +
-        'commands in a row, at most 60 in an idle second. Commands that wait go out together.',
+        'Three servers may make at most 30 calls to choose the first leader, 42 to commit twelve commands, ' +
+        'and 60 in an idle second. Send pending commands together.',
       points: 1,
     },
     {
       from: 'raft/B/rpc-bytes',
       title: 'Each command is sent to each follower once',
       about:
-        'Ten commands of 5000 characters are agreed on. A leader that sends a command to a follower more than once, ' +
-        'though nothing is lost, exceeds the bound on bytes.',
+        'The cluster commits ten commands of 5000 characters each. No messages are lost, so a leader that ' +
+        'sends a command to a follower more than once exceeds the byte limit.',
       points: 1,
     },
     costs,
     {
       from: 'raft/E/write-costs',
-      title: 'Few disk writes for a command',
+      title: 'Disk writes per command',
       about:
-        'Twenty commands are agreed on, one after the other, on three servers. A server may take four disk writes ' +
-        'for each.',
+        'Three servers commit twenty commands, one at a time. Each server may use up to four disk writes per ' +
+        'command.',
       points: 1,
     },
     {
       from: 'raft/E/catching-up',
-      title: 'A server that was away is soon up to date',
+      title: 'A restarted server catches up quickly',
       about:
-        'A follower restarts without the last two hundred commands. It must have applied them within three seconds, ' +
-        'with at most 60 calls and 60 disk writes of all servers, and each command is sent to it twice at the most.',
+        'A follower restarts after missing two hundred commands, and must apply them within three seconds. ' +
+        'The whole cluster may use 60 calls and 60 disk writes for this, and may send each command at most ' +
+        'twice.',
       points: 1,
     },
     {
       from: 'raft/E/busy-costs',
-      title: 'Commands that come at once travel together',
+      title: 'Concurrent commands are batched',
       about:
-        'Eight times 64 commands are started within a fraction of a millisecond. That may take one call for a ' +
-        'command.',
+        'The test starts five bursts of 64 commands, each within a fraction of a millisecond. The cluster ' +
+        'may make at most one call per command.',
       points: 1,
     },
   ],

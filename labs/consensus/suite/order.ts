@@ -5,12 +5,12 @@ import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 
 const ROUNDS = 6;
-/** Long enough for a command to reach the others and their disks, and short enough to come before most heartbeats. */
+/** Long enough for a command to reach the other disks, and short enough to end before most heartbeats. */
 const STORED_MS = 5;
 
 const prompt = (): NetworkModel => labrpc({ longDelays: true });
 
-/** Requests of one server get lost. */
+/** Drops all requests from one server. */
 function losingRequestsOf(node: NodeId): NetworkModel {
   const { request, ...rest } = prompt();
   return {
@@ -23,7 +23,7 @@ function losingRequestsOf(node: NodeId): NetworkModel {
   };
 }
 
-/** One server hears no answers, so it does not learn that something has to be sent again. */
+/** Drops all replies to one server, so it never learns that it has to resend something. */
 function losingRepliesTo(node: NodeId): NetworkModel {
   const { reply, ...rest } = prompt();
   return {
@@ -36,14 +36,15 @@ function losingRepliesTo(node: NodeId): NetworkModel {
   };
 }
 
-/** The case with which the Zab paper begins: it is what a replicated log owes beyond agreement. */
+/** The opening example of the Zab paper: a replicated log must keep order as well as agree. */
 export const order = defineTest<Cluster>({
   id: 'order',
-  title: 'A second command without the first',
+  title: 'The second command arrives without the first',
   about:
-    'A leader takes two commands. What it sends of the first gets lost, the second arrives, and the leader dies. ' +
-    'Its successor finds the second one alone. A service that relies on the first must not see it, least of all at ' +
-    'another index than start() has answered; and the log has to go on behind the gap.',
+    'The leader accepts two commands. The first is lost on the network, the second arrives, and the ' +
+    'leader crashes. The next leader finds only the second command. It must not apply that command ' +
+    'without the first, or at a different index than start() returned. The log must still continue past ' +
+    'the gap.',
   points: 3,
   servers: 3,
   network: prompt,

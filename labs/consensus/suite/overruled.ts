@@ -2,19 +2,19 @@ import type { Cluster } from '@lockstep/lab-raft/cluster';
 import { labrpc } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 
-/** The fault depends on the next leader. */
+/** Whether a bug shows depends on which server leads next. */
 const ROUNDS = 6;
-/** After so long without a majority a leader has given up, and is quick to lead again. */
+/** After this long without a majority, a leader has stepped down and is quick to try again. */
 const GIVEN_UP_MS = 2000;
 
-/** Which of two commands was committed at an index, when the next leader finds both. */
+/** The next leader finds two commands at one index, and has to pick the committed one. */
 export const overruled = defineTest<Cluster>({
   id: 'overruled',
-  title: 'Commands that others have overruled',
+  title: 'The next leader finds conflicting commands',
   about:
-    'A leader that is cut off takes two commands, and the others commit two in their place. Then their leader dies, ' +
-    'and the first one returns: one server has the old commands, and one the new. Whoever leads next has to keep ' +
-    'those that were committed, and both of them. Six times, for it may be either server.',
+    'A disconnected leader accepts two commands, while the others commit two different ones at the same ' +
+    'indexes. Then the new leader crashes and the old one returns. The next leader must keep both ' +
+    'committed commands. The test runs six rounds, because either server may win.',
   points: 1,
   servers: 3,
   network: () => labrpc({ longDelays: true }),

@@ -4,14 +4,14 @@ import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 
 const ROUNDS = 4;
-/** After a leader's first messages, and before its next heartbeat, which would repair what they do. */
+/** Duplicates arrive after a leader's first messages, but before a heartbeat can repair the damage. */
 const AGAIN_MS = 40;
 const LOOK_MS = 0.5;
 const WITHIN_MS = 5000;
 
 const prompt = (): NetworkModel => labrpc({ longDelays: true });
 
-/** Every request comes a second time. */
+/** Delivers every request twice. */
 function twice(): NetworkModel {
   const { request, ...rest } = prompt();
   return {
@@ -24,14 +24,14 @@ function twice(): NetworkModel {
   };
 }
 
-/** A message that was carried out is old news. */
+/** A duplicate of a message that was already handled must change nothing. */
 export const repeated = defineTest<Cluster>({
   id: 'repeated',
-  title: 'A new leader’s first message comes twice',
+  title: "A new leader's first message arrives twice",
   about:
-    'A new leader has one follower, and commits a command with it. Then the follower gets once more what the leader ' +
-    'had sent first, before the command; and the leader dies. The follower alone knows of the command, and must not ' +
-    'have dropped it.',
+    'A new leader commits a command with its only follower. Then the follower receives a duplicate of ' +
+    "the leader's first message, and the leader crashes. The follower now has the only copy of the " +
+    'command, and must not have dropped it.',
   points: 1,
   servers: 3,
   network: prompt,

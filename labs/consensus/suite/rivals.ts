@@ -4,10 +4,10 @@ import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 
 const ROUNDS = 12;
-/** By then every server has heard nothing for longer than any timeout. */
+/** Longer than any election timeout. */
 const ALONE_MS = 1500;
 
-/** So long is a request under way: others ask meanwhile. */
+/** The delay of each request, during which other servers send theirs. */
 const REQUEST_MS = 60;
 
 function slow(): NetworkModel {
@@ -22,13 +22,13 @@ function slow(): NetworkModel {
   };
 }
 
-/** No majority may help two servers to lead the same term. */
+/** A majority must never support two leaders for one term. */
 export const rivals = defineTest<Cluster>({
   id: 'rivals',
-  title: 'All want to lead at once',
+  title: 'All servers try to lead at once',
   about:
-    'Five servers are cut off from each other until each of them has tried to lead. Then all are connected in the ' +
-    'same moment, and ask each other at once. One of them has to lead in the end, and no two the same term.',
+    'Five servers are isolated until each has tried to become the leader. Then they are all reconnected ' +
+    'at the same moment. One of them must win eventually, and no term may have two leaders.',
   points: 1,
   servers: 5,
   network: slow,

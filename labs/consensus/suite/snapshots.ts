@@ -1,6 +1,6 @@
 import type { SharedPart } from '../src/shared.ts';
 
-/** Snapshots: the log does not grow for ever, and nothing is missing. */
+/** Tests that snapshots keep the log short without losing anything. */
 export const snapshots: SharedPart = {
   id: 'D',
   title: 'Snapshots',
@@ -9,59 +9,61 @@ export const snapshots: SharedPart = {
       from: 'raft/D/snapshot-basic',
       title: 'Snapshots keep the log short',
       about:
-        'The service of each server hands over a snapshot every ten commands. What the snapshot covers must go: ' +
-        'without it, a server takes less than 2000 bytes on disk, though some 300 commands are agreed on.',
+        'Each service hands over a snapshot every ten commands. The server must discard the commands that ' +
+        'the snapshot covers. Apart from the snapshot, it must use under 2000 bytes of disk while the ' +
+        'cluster commits about 300 commands.',
       points: 2,
     },
     {
       from: 'raft/D/snapshot-install',
-      title: 'Snapshots for a server that was cut off',
+      title: 'Install snapshots after a disconnect',
       about:
-        'Each round, a follower or the leader is cut off while the others agree on commands and drop them behind a ' +
-        'snapshot. When it returns, it has to be given the snapshot in place of what is gone, and all three agree ' +
-        'again.',
+        'In each round, a follower or the leader is disconnected while the others commit commands and ' +
+        'compact their logs. When it returns, it must receive a snapshot, because the commands are gone. All ' +
+        'three servers must then agree again.',
       points: 3,
     },
     {
       from: 'raft/D/snapshot-install-unreliable',
-      title: 'Snapshots for a server that was cut off, unreliable',
+      title: 'Install snapshots after a disconnect, unreliable',
       about:
-        'The same on a network that loses a tenth of the requests and of the replies and delays the rest: snapshots ' +
-        'arrive late, more than once, or after newer commands, and must never take a server back.',
+        'Like D/snapshot-install, but the network drops 10% of requests and replies and delays the rest. ' +
+        'Snapshots may arrive late, twice, or after newer commands. They must never roll a server back.',
       points: 2,
     },
     {
       from: 'raft/D/snapshot-install-crash',
-      title: 'Snapshots for a server that crashed',
+      title: 'Install snapshots after a crash',
       about:
-        'As when servers are cut off, but they crash: on boot a server has to give its service the stored snapshot, ' +
-        'go on behind it, and take the leader’s snapshot when its own does not reach far enough.',
+        'Like D/snapshot-install, but servers crash. After a restart, a server must give its service the ' +
+        "stored snapshot and continue from there. If it is too far behind, it must install the leader's " +
+        'snapshot.',
       points: 2,
     },
     {
       from: 'raft/D/snapshot-all-crash',
       title: 'Snapshots survive a crash of all servers',
       about:
-        'Five times, after 5 to 14 more commands, all three servers crash in the same instant and restart. Snapshot ' +
-        'and log come back from disk and fit together, and the next command goes behind everything agreed on ' +
-        'before.',
+        'In each of five rounds, the cluster commits 5 to 14 commands, and then all three servers crash and ' +
+        'restart. The snapshot and the log on disk must be consistent. The next command must come after ' +
+        'every committed one.',
       points: 2,
     },
     {
       from: 'raft/E/late-snapshots',
-      title: 'Snapshots that come twice, and late',
+      title: 'Duplicated and late snapshots',
       about:
-        'Servers are cut off, fall behind and are sent snapshots, on a network that delivers half of the messages ' +
-        'again up to three seconds later. A snapshot older than what the service has seen must not take it back.',
+        'Disconnected servers fall behind and receive snapshots. The network delivers half of all messages ' +
+        'again, up to three seconds later. An old snapshot must not roll the service back.',
       points: 2,
     },
     {
       from: 'raft/E/snapshot-in-pieces',
-      title: 'A snapshot takes the place of the log in one piece',
+      title: 'A snapshot replaces the log atomically',
       about:
-        'A follower crashes after the first thing that it does from a command on behind which its service takes a ' +
-        'snapshot; the next time after the second, …; and again while it is sent a snapshot. Wherever the crash ' +
-        'comes, its disk has the log or the snapshot, and no part of both.',
+        'A follower crashes after each step of taking a snapshot in turn, and then after each step of ' +
+        'installing one. After every crash, its disk must hold either the old log or the new snapshot, not a ' +
+        'mix of both.',
       points: 1,
     },
   ],

@@ -8,10 +8,11 @@ const BOTH = 'a client saw both versions';
 
 const alone = defineTest<Cluster>({
   id: 'dynamo/A/alone',
-  title: 'Every server answers alone',
+  title: 'Every server answers on its own',
   about:
-    'Three servers do not hear each other. Each takes writes of the same key and gives them back, within half a ' +
-    'second (§2.3: always writable). When they hear each other again, nothing that was confirmed is lost.',
+    'Three servers are isolated from each other. Each must accept writes to the same key and return them ' +
+    'within half a second (§2.3: always writable). After the partition heals, no confirmed write may be ' +
+    'lost.',
   points: 4,
   servers: 3,
   network: () => labrpc({ longDelays: true }),
@@ -28,10 +29,11 @@ const alone = defineTest<Cluster>({
 
 const merged = defineTest<Cluster>({
   id: 'dynamo/A/merged-by-a-client',
-  title: 'A client merges what two sides wrote',
+  title: 'A client merges concurrent versions',
   about:
-    'Figure 3 of the paper: two servers that are cut apart each replace the version that both know. Both new ' +
-    'versions are kept, the old one is not, and a client that has seen both replaces them by one.',
+    'This is Figure 3 of the paper: two partitioned servers each replace a version that both know. The ' +
+    'store must keep both new versions and drop the old one. A client that has read both then replaces ' +
+    'them with one.',
   points: 5,
   servers: 3,
   situations: { [BOTH]: 'always' },
@@ -52,11 +54,11 @@ const merged = defineTest<Cluster>({
 
 const unseen = defineTest<Cluster>({
   id: 'dynamo/A/unseen-versions-stay',
-  title: 'A write replaces what its client has seen',
+  title: 'A write replaces only what its client has seen',
   about:
-    'Two clients read the same version, and write on the same server, one after the other; a third writes without ' +
-    'having read. None has seen what the others wrote, so all three versions stay: one number for each server ' +
-    'would not tell them apart (Preguiça et al., §3).',
+    'Two clients read the same version and then write to the same server, one after the other. A third ' +
+    "writes without reading. None has seen the others' writes, so all three versions must survive. One " +
+    "counter per server can't tell them apart (Preguiça et al., §3).",
   points: 4,
   servers: 2,
   async run(cluster) {
@@ -75,8 +77,8 @@ const carried = defineTest<Cluster>({
   id: 'dynamo/A/carried-context',
   title: 'A client knows more than its server',
   about:
-    'A client reads on one server, and writes or removes on another one that has not heard of what it saw. When ' +
-    'the servers hear each other again, the version that the client had seen is gone for good.',
+    "A client reads from one server, then writes or removes the key on another server that doesn't have " +
+    'that version yet. After the partition heals, the version that the client read must be gone for good.',
   points: 4,
   servers: 2,
   async run(cluster) {
@@ -92,11 +94,10 @@ const carried = defineTest<Cluster>({
 
 const shown = defineTest<Cluster>({
   id: 'dynamo/A/shown-is-durable',
-  title: 'What was shown is not taken back',
+  title: 'A version is durable before anyone sees it',
   about:
-    'A server crashes while its disk writes a version that a client may have been shown, or another server told ' +
-    'of. If it then gave the same number to another write, a client could replace that one without having seen ' +
-    'it.',
+    'A server crashes while writing a version that a client or another server may already have seen. If ' +
+    'it reuses that version number after the restart, a client can replace a write that it never saw.',
   points: 4,
   servers: 2,
   disk: slowDisk,
@@ -125,8 +126,8 @@ const clients = defineTest<Cluster>({
   id: 'dynamo/A/many-clients',
   title: 'A hundred clients leave no trace',
   about:
-    'A hundred clients replace each other’s versions on three servers. What the servers keep beside the value, ' +
-    'and hand to clients as context, grows with the servers, and not with clients or writes.',
+    "A hundred clients replace each other's versions on three servers. The metadata on disk and the " +
+    'context may grow with the number of servers, but not with the number of clients or writes.',
   points: 3,
   servers: 3,
   async run(cluster) {
@@ -146,7 +147,7 @@ const clients = defineTest<Cluster>({
 
 const storms = stormTest({
   id: 'dynamo/A/storm',
-  title: 'Cuts, crashes and power failures',
+  title: 'Partitions, crashes and power failures',
   points: 6,
   clients: 4,
   steps: 10,

@@ -9,11 +9,11 @@ const FILLING = { keys: keyNames(400), valueBytes: 300 };
 
 const difference = defineTest<Cluster>({
   id: 'dynamo/B/cost-of-a-difference',
-  title: 'Costs grow with the difference',
+  title: 'Repair costs depend on the difference',
   about:
-    'Three servers hold 400 keys. One is cut off while five keys change on each side. All copies become equal ' +
-    'again, for a part of what it costs to send every key once; and equal copies cost next to nothing (§4.7: ' +
-    'Merkle trees).',
+    'Three servers hold 400 keys. One is partitioned while five keys change on each side. The replicas ' +
+    'must converge for a fraction of the cost of sending every key, and identical replicas must exchange ' +
+    'almost nothing (§4.7: Merkle trees).',
   points: 6,
   servers: 3,
   settings: { valueBytes: FILLING.valueBytes },
@@ -28,10 +28,10 @@ const difference = defineTest<Cluster>({
 
 const away = defineTest<Cluster>({
   id: 'dynamo/B/removed-while-away',
-  title: 'Removed while a server was away',
+  title: 'Keys are removed while a server is down',
   about:
-    'A server is down while clients remove keys that it holds, and for much longer than anything else takes. When ' +
-    'it comes back, the others still know that the keys were removed; so they do after a power failure.',
+    'A server is down for a very long time while clients remove keys that it holds. When it returns, the ' +
+    'others must still know that the keys were removed, even after a power failure.',
   points: 4,
   servers: 3,
   async run(cluster) {
@@ -55,8 +55,9 @@ const twice = defineTest<Cluster>({
   id: 'dynamo/B/removed-twice',
   title: 'Removed, written and removed again',
   about:
-    'All servers know that a key was removed. Then it is written on two of them and removed again, while the one ' +
-    'that has the new version is down. That all knew of the first removal says nothing of the second.',
+    'All servers know that a key was removed. The key is then written on two servers and removed again, ' +
+    'while one server with the new version is down. Acknowledgements of the first removal must not count ' +
+    'for the second.',
   points: 3,
   servers: 3,
   async run(cluster) {
@@ -80,8 +81,8 @@ const forgotten = defineTest<Cluster>({
   id: 'dynamo/B/nothing-left',
   title: 'Nothing is left of removed keys',
   about:
-    'Clients write 200 keys and remove them. Once all servers know, what they remembered of the keys goes from ' +
-    'their disks, too, also where a server was away when most of the others knew.',
+    'Clients write 200 keys and remove them. Once all servers know about the removals, the tombstones ' +
+    'must disappear from their disks. This must also work if one server was away at the time.',
   points: 4,
   servers: 3,
   async run(cluster) {
@@ -100,10 +101,10 @@ const forgotten = defineTest<Cluster>({
 
 const anew = defineTest<Cluster>({
   id: 'dynamo/B/written-anew',
-  title: 'A removed key is written anew',
+  title: 'A removed key is written again',
   about:
-    'A key is removed and forgotten, then written anew. A client that had read it long before writes, too, with ' +
-    'the context of then: it has not seen the new version, so both stay.',
+    'A key is removed, forgotten, and then written again. Another client writes it too, with a context ' +
+    "from long before. That client hasn't seen the new version, so both versions must survive.",
   points: 3,
   servers: 2,
   async run(cluster) {
@@ -125,10 +126,11 @@ const anew = defineTest<Cluster>({
 
 const late = defineTest<Cluster>({
   id: 'dynamo/B/late-copies',
-  title: 'A message from before the removal',
+  title: 'A message from before the removal arrives late',
   about:
-    'What a server says of new keys comes a second time, four seconds later. By then the keys have been removed, ' +
-    'and all servers know: they must remember that until no old message can be on its way.',
+    'Messages about new keys are delivered again four seconds later, after every server has learned that ' +
+    'the keys were removed. Servers must keep their tombstones until no old message can still be in ' +
+    'flight.',
   points: 2,
   servers: 2,
   network: () => compose(labrpc(), repetition(4000)),
@@ -146,7 +148,7 @@ const late = defineTest<Cluster>({
 
 const storms = stormTest({
   id: 'dynamo/B/storm',
-  title: 'Removals in a storm',
+  title: 'Removals under random faults',
   points: 3,
   clients: 4,
   steps: 10,

@@ -6,7 +6,7 @@ import { boundDisks, boundJoin, boundLeave, boundShares } from '../src/costs.ts'
 import { keyNames, QUORUMS, stormTest } from './storms.ts';
 import { manyKeys } from './worlds.ts';
 
-/** Each key on three of the servers, two of which a client waits for. */
+/** Each key is stored on three servers, and a client waits for two of them. */
 const SOME = { copies: 3, quorum: 2 } as const;
 const FILLING = { keys: keyNames(200), valueBytes: 400 };
 const { keys: KEYS, valueBytes: VALUE_BYTES } = FILLING;
@@ -17,10 +17,11 @@ async function fill(cluster: Cluster, keys: readonly string[]): Promise<void> {
 
 const placement = defineTest<Cluster>({
   id: 'dynamo/C/placement',
-  title: 'Each key on three of six servers',
+  title: 'Each key is stored on three of six servers',
   about:
-    'Clients write 200 keys on whichever server they reach. Each key ends on three servers, no server has much ' +
-    'more than its share, and all give all keys (§4.2, §4.3).',
+    'Clients write 200 keys through different servers. Each key must end up on three servers, and no ' +
+    'server may hold much more than its share. Every server must be able to return every key (§4.2, ' +
+    '§4.3).',
   points: 3,
   servers: 6,
   settings: { ...SOME, valueBytes: VALUE_BYTES },
@@ -35,10 +36,10 @@ const placement = defineTest<Cluster>({
 
 const overlap = defineTest<Cluster>({
   id: 'dynamo/C/quorums-overlap',
-  title: 'Reads meet the last write',
+  title: 'Read and write quorums overlap',
   about:
-    'Nothing fails. Two of three servers have a write when it is confirmed, and two of three answer a read: so ' +
-    'whichever server a client asks next, it is given that write (§4.5).',
+    'Nothing fails in this test. A write is confirmed once two of three replicas have it, and a read ' +
+    'asks two of three. So the next read must return that write, whichever server the client asks (§4.5).',
   points: 3,
   servers: 6,
   settings: SOME,
@@ -56,10 +57,11 @@ const overlap = defineTest<Cluster>({
 
 const passing = defineTest<Cluster>({
   id: 'dynamo/C/unseen-versions-stay',
-  title: 'A server that holds no copy writes twice',
+  title: "A server that isn't a replica writes twice",
   about:
-    'Clients that have read nothing write one key on every server, twice, and most of them hold no copy of it. ' +
-    'None of the versions replaces another: also those that one server wrote one after the other stay.',
+    'Clients write one key twice through every server, without reading it first. Most of these servers ' +
+    "aren't replicas for the key. No version may replace another, not even two consecutive writes " +
+    'through the same server.',
   points: 3,
   servers: 6,
   settings: SOME,
@@ -76,8 +78,9 @@ const whichever = defineTest<Cluster>({
   id: 'dynamo/C/whichever-servers',
   title: 'Any two servers are enough',
   about:
-    'Six servers are cut into pairs. Each pair takes writes of all keys, be they its own or not (§4.6: a sloppy ' +
-    'quorum), and gives them to those they belong to when it reaches them.',
+    'Six servers are partitioned into pairs. Each pair must accept writes to every key, even keys that ' +
+    "it doesn't own (§4.6: sloppy quorum). After the partition heals, it must hand those keys to their " +
+    'owners.',
   points: 4,
   servers: 6,
   settings: SOME,
@@ -102,10 +105,10 @@ const whichever = defineTest<Cluster>({
 
 const handoff = defineTest<Cluster>({
   id: 'dynamo/C/handoff',
-  title: 'Stand-ins give back what is not theirs',
+  title: 'Stand-ins hand keys back to their owners',
   about:
-    'Three of six servers are down while clients write 200 keys. The others hold them, and give them back later: ' +
-    'each key ends on its own three servers, and on no others.',
+    'Three of six servers are down while clients write 200 keys. The others store the keys and hand them ' +
+    'off later. Each key must end up on its own three servers and on no others.',
   points: 3,
   servers: 6,
   settings: { ...SOME, valueBytes: VALUE_BYTES },
@@ -121,10 +124,11 @@ const handoff = defineTest<Cluster>({
 
 const removed = defineTest<Cluster>({
   id: 'dynamo/C/removed-meanwhile',
-  title: 'A stand-in comes back after the removal',
+  title: 'A stand-in returns after the removal',
   about:
-    'Two servers take writes in the place of others. One hands them on, and clients remove them; the other one is ' +
-    'cut off for long. When it comes back with what it kept, the removal still counts.',
+    'Two servers accept writes as stand-ins. One hands the keys off and clients remove them, while the ' +
+    'other stays partitioned for a long time. When it returns with its old copies, the keys must stay ' +
+    'removed.',
   points: 3,
   servers: 6,
   settings: SOME,
@@ -144,10 +148,10 @@ const removed = defineTest<Cluster>({
 
 const members = defineTest<Cluster>({
   id: 'dynamo/C/members-change',
-  title: 'Servers come and go',
+  title: 'Servers join and leave',
   about:
-    'A sixth server joins five, and takes over its share of the keys and no more (§4.2: consistent hashing). Then ' +
-    'another one leaves, gives away what it has, and is switched off for good.',
+    'A sixth server joins five others, and must take over only its share of the keys (§4.2: consistent ' +
+    'hashing). Then another server leaves, hands off its keys, and is shut down for good.',
   points: 3,
   servers: 6,
   settings: { ...SOME, valueBytes: VALUE_BYTES, members: ['n1', 'n2', 'n3', 'n4', 'n5'] },
@@ -162,7 +166,7 @@ const members = defineTest<Cluster>({
 
 const storms = stormTest({
   id: 'dynamo/C/storm',
-  title: 'Quorums in a storm',
+  title: 'Quorums under random faults',
   points: 3,
   clients: 4,
   steps: 10,

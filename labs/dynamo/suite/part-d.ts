@@ -2,17 +2,17 @@ import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../src/cluster.ts';
 import { stormTest } from './storms.ts';
 
-/** All servers, each by itself. */
+/** Isolates every server. */
 function cutApart(cluster: Cluster): void {
   cluster.split(...cluster.servers.map((server) => [server]));
 }
 
 const counter = defineTest<Cluster>({
   id: 'dynamo/D/counter',
-  title: 'A counter on both sides of a cut',
+  title: 'A counter survives a partition',
   about:
-    'Three servers count together, and then each by itself; one of them crashes in between. When they hear each ' +
-    'other again, everything that was added counts, once.',
+    'Three servers update a counter, first while connected and then while isolated. One of them crashes ' +
+    'along the way. After the partition heals, every update must count exactly once.',
   points: 5,
   servers: 3,
   async run(cluster) {
@@ -33,10 +33,10 @@ const counter = defineTest<Cluster>({
 
 const set = defineTest<Cluster>({
   id: 'dynamo/D/set',
-  title: 'The cart in which nothing comes back',
+  title: 'A cart where erased items stay erased',
   about:
-    'Two servers that are cut apart change one set. What one erases is gone afterwards, unless the other one has ' +
-    'inserted it again without knowing; and what was erased can be inserted again.',
+    'Two partitioned servers change the same set. An erased member must stay gone, unless the other ' +
+    'server inserted it concurrently. It must also be possible to insert an erased member again.',
   points: 5,
   servers: 2,
   async run(cluster) {
@@ -64,10 +64,10 @@ const set = defineTest<Cluster>({
 
 const register = defineTest<Cluster>({
   id: 'dynamo/D/register',
-  title: 'One value in the end',
+  title: 'A register converges to one value',
   about:
-    'Servers that are cut apart assign one register. Afterwards all give the same one of the values, and a value ' +
-    'that is assigned then replaces it, whichever server it comes from.',
+    'Partitioned servers assign different values to one register. After the partition heals, all of them ' +
+    'must return the same one. A later assignment on any server must replace it.',
   points: 4,
   servers: 3,
   async run(cluster) {
@@ -86,7 +86,7 @@ const register = defineTest<Cluster>({
 
 const storm = stormTest({
   id: 'dynamo/D/storm',
-  title: 'Data types in a storm',
+  title: 'Data types under random faults',
   points: 6,
   clients: 3,
   steps: 10,

@@ -9,17 +9,17 @@ import type { DynamoSettings, Look } from '../src/boot.ts';
 import type { Cluster } from '../src/cluster.ts';
 import { boundData, boundNothing, boundRest } from '../src/costs.ts';
 
-/** A storm, as one line of a table: how much it has of everything, and of which kinds. */
+/** The definition of one storm test: its size, faults and operations. */
 interface Storm {
   readonly id: string;
   readonly title: string;
   readonly points: number;
-  /** How many servers there may be. */
+  /** The possible numbers of servers. */
   readonly servers?: readonly number[];
-  /** How many servers hold a key, and have to answer: one of these. */
+  /** The possible numbers of replicas and quorum sizes. */
   readonly settings?: readonly DynamoSettings[];
   readonly clients: number;
-  /** The work of each client in a round. */
+  /** The number of steps per client and round. */
   readonly steps: number;
   readonly keys: number;
   readonly faults: readonly (
@@ -38,9 +38,9 @@ type Plan = ReturnType<typeof drawPlan>;
 const SERVERS = [2, 3, 3, 3, 4, 5];
 const WORLD = {
   ...LINKS,
-  /** Copies of messages may come as late as any message. */
+  /** Duplicates may arrive almost as late as the message lifetime allows. */
   againMs: [0, 40, 1500, MESSAGE_LIFETIME_MS - 100],
-  /** The keys beside the first one: such that are easily taken for each other, for none, or for something else. */
+  /** The other keys. They are easy to confuse with each other, with a missing key, or with object properties. */
   others: [
     ['k1', 'k2'],
     ['', '__proto__'],
@@ -48,48 +48,48 @@ const WORLD = {
     ['k', 'k0/k0'],
     ['constructor', 'é\n"\u{1d11e}'],
   ],
-  /** Nothing but cuts keeps servers from hearing each other, so that answers are in time where enough can. */
+  /** If true, no messages are lost outside of partitions, so servers with a quorum must answer in time. */
   isSound: [false, true, true],
-  /** A write to a disk takes up to so long. */
+  /** The longest disk write. */
   diskMs: [0.1, 15, 40],
-  /** How likely what a disk has not confirmed survives a crash. */
+  /** The probability that an unconfirmed write survives a crash. */
   survival: [0, 0, 0.5],
 };
 const ROUNDS = 3;
 const ROUND = {
-  /** Of ten steps so many are done, in the same time: where there are few, nothing hides what they did. */
+  /** How many of every ten steps run, spread over the same time. With few steps, later writes don't hide a bug. */
   density: [2, 5, 10],
-  /** Clients and crashes meet on so many servers, from one of them on. */
+  /** Clients and crashes concentrate on this many servers, starting at `first`. */
   meeting: [1, 2, 9],
   first: [0, 1, 2, 3, 4],
-  /** The end of all keys: they stay, or are removed at once, or later, and then forgotten. */
+  /** What happens to the keys at the end of the round. */
   end: ['stay', 'stay', 'removed', 'forgotten'],
 } as const;
-/** A client replaces versions that it has just seen, or saw some looks ago. */
+/** A client replaces the versions from its latest read, or from an earlier one. */
 const STEP = {
   looksAgo: [0, 0, 0, 1, 5],
   restMs: [0, 1, 5, 40, 150],
-  /** So many clients have seen the same, and write at once; on slow disks, one after the other. */
+  /** The number of clients that write at once with the same context. On slow disks, only one writes. */
   atOnce: [1, 1, 1, 2],
 };
 const FAULTS = 4;
 const OVERLAP_MS = 400;
-/** A crash comes with such an overlap, or with an answer: 0. */
+/** A crash happens at this overlap, or right after a reply if it is 0. */
 const FAULT = {
   overlap: [0, 0, 0, 1, 2, 4, 9],
   afterMs: [0, 0.3, 2],
   downMs: [3, 40, 400],
   cutMs: [40, 900, 900],
-  /** True if a split leaves no more than two servers together. */
+  /** If true, a partition leaves at most two servers together. */
   isInPairs: [false, true],
 };
-/** Long cuts, and keys that are forgotten, take their time. */
+/** Long partitions and forgetting keys take a lot of virtual time. */
 const TIME_LIMIT_MS = 600_000;
-/** The keys of changes that merge by themselves. */
+/** The key that each kind of update applies to. */
 const DATA = { add: 'counter', insert: 'set', erase: 'set', assign: 'register' } as const;
 const CONFLICT = 'a client saw versions side by side';
 
-/** Settings for stores of four servers or more, the usual one first. */
+/** Settings for four or more servers. The first is the usual one. */
 export const QUORUMS: readonly DynamoSettings[] = [
   { copies: 3, quorum: 2 },
   { copies: 3, quorum: 2 },
@@ -106,7 +106,7 @@ function drawPlan(draw: Draw, storm: Storm) {
   const names = ['k0', ...others].slice(0, storm.keys);
   return {
     world: { ...world, servers, settings, names },
-    /** The last change of keys that merge by themselves comes many times. */
+    /** This update is repeated many times at the end. */
     wear: drawUpdate(draw, 'worn'),
     rounds: below(ROUNDS).map((round) => drawRound(draw, storm, names, round)),
   };
@@ -147,7 +147,7 @@ function below(n: number): number[] {
   return Array.from({ length: n }, (_, i) => i);
 }
 
-/** The names of so many keys. */
+/** Returns `keys` key names. */
 export function keyNames(keys: number): string[] {
   return below(keys).map((i) => `k${i}`);
 }
@@ -156,16 +156,16 @@ function networkOf({ world }: Plan): NetworkModel {
   return world.isSound ? compose(labrpc(), duplication(0.3, world.againMs)) : drawnNetwork(world);
 }
 
-/** Makes a test whose seeds draw the servers, the network, the faults and what clients do. */
+/** Creates a test whose seed picks the servers, network, faults and workload. */
 export function stormTest(storm: Storm): Test<Cluster> {
   const { id, title, points, servers = SERVERS } = storm;
   return defineTest<Cluster, Plan>({
     id,
     title,
     about:
-      'The seed draws the world: servers, links, faults, and what clients read and write meanwhile, on whichever ' +
-      'server they reach. Every request is answered. Once all is repaired, all servers hold the same, nothing ' +
-      'that was confirmed is lost, and nothing that was removed or replaced comes back.',
+      'The seed picks the servers, links and faults, and what clients read and write on each server. Every ' +
+      'request must be answered. After the repair, the replicas must converge. No confirmed write may be ' +
+      'lost, and no removed or replaced version may come back.',
     points,
     general: true,
     servers: Math.max(...servers),
@@ -201,7 +201,7 @@ async function play(cluster: Cluster, plan: Plan, storm: Storm): Promise<void> {
     await cluster.repair();
     if (end === 'removed') await removeAll(cluster, names);
     await cluster.settle([]);
-    // A server that holds all keys gives them also when it is alone.
+    // A server that holds every key must also return them while isolated.
     if (settings.copies === undefined) cluster.split(...cluster.servers.map((server) => [server]));
     await cluster.look(names);
     cluster.network.heal();
@@ -214,12 +214,15 @@ async function play(cluster: Cluster, plan: Plan, storm: Storm): Promise<void> {
   }
 }
 
-/** The same change once more; each value that is assigned is another one. */
+/** Repeats an update. Each assignment gets a new value. */
 function again(update: DynamoUpdate, i: number): DynamoUpdate {
   return update.kind === 'assign' ? { ...update, value: `${update.value}.${i}` } : update;
 }
 
-/** Sees whether servers agree on what merges by itself, at last after many changes of one kind. */
+/**
+ * Checks that servers agree on the mergeable keys. In the last round, one kind of update is repeated many times
+ * first.
+ */
 async function lookAtData(cluster: Cluster, wear: DynamoUpdate | undefined): Promise<void> {
   if (wear !== undefined) await boundData(cluster, DATA[wear.kind], (i) => again(wear, i));
   for (const { members } of await cluster.lookAtData(new Set(Object.values(DATA)))) {
@@ -228,11 +231,11 @@ async function lookAtData(cluster: Cluster, wear: DynamoUpdate | undefined): Pro
   }
 }
 
-/** The versions of each key that clients have seen, from the first look on. */
+/** Every read of each key so far. */
 class Looks {
   readonly #all = new Map<string, Look[]>();
 
-  /** A look that is over, or the one that came so many before it. */
+  /** Records a read, and returns it or the one `ago` reads before it. */
   add(key: string, look: Look, ago: number): Look {
     const all = this.#all.get(key) ?? [];
     this.#all.set(key, [...all, look]);
@@ -240,19 +243,19 @@ class Looks {
   }
 }
 
-/** Two clients that have read nothing write the same key on one server. */
+/** Has two clients write the same key on one server without reading it. */
 async function makeConflict(cluster: Cluster): Promise<void> {
   const server = cluster.at(0);
   for (const _ of ['one', 'another']) await cluster.put(server, 'k0');
   for (let looks = 0; looks < 40; looks++) {
     const look = await cluster.read(server, 'k0');
     if (look !== undefined && look.values.length > 1) return cluster.world.reached(CONFLICT);
-    // With a quorum of 1, each version may be on another server.
+    // With a quorum of 1, the two versions may be on different servers.
     await cluster.world.sleep(100);
   }
 }
 
-/** A disk that takes longer for a write keeps clients waiting if many write at once. */
+/** With slower disk writes, concurrent clients would wait too long. */
 const SLOW_MS = 15;
 
 type Steps = Plan['rounds'][number]['clients'][number];
@@ -285,7 +288,7 @@ async function removeAll(cluster: Cluster, keys: readonly string[]): Promise<voi
 
 type Fault = Plan['rounds'][number]['faults'][number];
 
-/** Causes faults, one after the other; at the end servers are up, and may still be cut apart. */
+/** Injects faults one after another. Afterwards all servers are up, but they may still be partitioned. */
 async function causeFaults(cluster: Cluster, faults: readonly Fault[], { world }: Plan): Promise<void> {
   const { quorum = 1 } = world.settings;
   for (const fault of faults) {
@@ -301,19 +304,19 @@ async function causeFaults(cluster: Cluster, faults: readonly Fault[], { world }
 }
 
 function durationOf({ kind, cutMs, downMs }: Fault): number {
-  // What is forgotten too early is gone by then.
+  // Long enough for a server that forgets too early to have forgotten.
   if (kind === 'long cut' || kind === 'long absence') return SETTLE_MS + FORGET_MS;
   return kind === 'split' ? cutMs : downMs;
 }
 
-/** Waits until a server has answered a client: what it said then must survive. */
+/** Waits until a server has answered a client. That answer must survive the crash. */
 async function answerOf(cluster: Cluster, server: NodeId): Promise<void> {
   const before = cluster.answersOf(server);
   const latest = cluster.world.now + OVERLAP_MS;
   while (cluster.answersOf(server) === before && cluster.world.now < latest) await cluster.world.sleep(0.5);
 }
 
-/** @returns the servers that are up and hear each other from now on, if that stays so. */
+/** @returns the groups of servers that are up and can reach each other, if that is going to last. */
 async function cause(
   cluster: Cluster,
   { kind, left, victim, overlap, afterMs, isInPairs }: Fault,

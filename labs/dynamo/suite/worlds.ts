@@ -16,20 +16,20 @@ import { keyNames } from './storms.ts';
 
 const WORLD = {
   ...LINKS,
-  /** True if all servers hold all keys, or some, with quorums; and then, how many of the six are members at first. */
+  /** How many servers are members at first. With 3, every server holds every key; otherwise there are quorums. */
   members: [3, 5, 5, 6],
-  /** Which of the servers clients cannot use while they write the keys, and while they remove them: as bits. */
+  /** Bit masks of the servers that are away while keys are written, and while they are removed. */
   away: [0, 1, 7, 7, 7],
   awayLater: [0, 0, 1, 2, 4],
   absence: ['down', 'cut'],
-  /** So many parts of the keys are written or removed one after the other, each while others are away. */
+  /** The keys are handled in this many batches, each with different servers away. */
   turns: [1, 3],
-  /** The server that is down when the others are told of a new member, by its place; 0: none. */
+  /** The index of the server that is down when a new member is announced. 0 means none. */
   absent: [0, 2, 3, 4],
-  /** Who crashes after a change of the members, and whether an earlier change is told late. */
+  /** The servers that crash after a membership change. */
   crashes: ['none', 'none', 'none', 'the first', 'all'],
   isOvertaken: [false, true],
-  /** True if a server leaves in the end, where that is asked of the store, or all keys are removed. */
+  /** If true, a server leaves at the end, if the store supports that. Otherwise all keys are removed. */
   leaves: [false, true],
 } as const;
 
@@ -43,7 +43,7 @@ const SOME: Filling = { keys: keyNames(200), valueBytes: 400 };
 const QUORUM = { copies: 3, quorum: 2 } as const;
 const SERVERS = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
 
-/** Does something with all keys while some servers are away, or others in turn; those that stay answer. */
+/** Runs `work` on every key, through the servers that aren't away. */
 async function withoutSome(
   cluster: Cluster,
   { absence, turns }: World,
@@ -52,7 +52,7 @@ async function withoutSome(
   { keys }: Filling,
 ): Promise<void> {
   const { servers } = cluster;
-  // One stays where all hold all keys; else two do, whose quorum is for keys of any servers (Dynamo §4.6).
+  // One server must stay if all hold every key. Otherwise two must stay, to form a sloppy quorum (Dynamo §4.6).
   const bits = servers.length > 3 ? away : away & 3;
   for (let turn = 0; turn < turns; turn++) {
     const isAway = (server: string): boolean =>
@@ -68,13 +68,13 @@ async function withoutSome(
   await cluster.settle(keys.slice(0, 20));
 }
 
-/** So many clients replace each other's versions of one key, or remove them; the last one does. */
+/** The number of clients that replace or remove each other's versions of one key. The last one removes it. */
 const CLIENTS = 150;
 const WORN = 'worn';
 
 /**
- * What is kept of a key grows with the servers, not with clients or writes: the judges see it by the contexts. Where
- * all servers hold all keys, one does all the work; else those take part, too, that give away what they wrote.
+ * Writes one key many times. The judges check that contexts grow only with the number of servers. With quorums, the
+ * writes also go through servers that hand the key off.
  */
 async function wear(cluster: Cluster): Promise<void> {
   const { servers } = cluster;
@@ -85,7 +85,7 @@ async function wear(cluster: Cluster): Promise<void> {
   }
 }
 
-/** Writes some keys anew, one after the other, on servers that stay, while members change. */
+/** Rewrites some keys, one at a time, on servers that remain members during a change. */
 async function rewrite(cluster: Cluster, { keys }: Filling): Promise<void> {
   const staying = cluster.servers.slice(1, 5);
   for (const [i, key] of keys.slice(0, REWRITTEN).entries()) {
@@ -95,7 +95,7 @@ async function rewrite(cluster: Cluster, { keys }: Filling): Promise<void> {
   }
 }
 
-/** Nothing fails: whichever server a client asks next, it sees the last write or removal (Dynamo §4.5). */
+/** Checks that without faults, a read on any server sees the last write or removal (Dynamo §4.5). */
 async function checkOverlap(cluster: Cluster): Promise<void> {
   cluster.network.use(uniformDelay(0, 20));
   for (const [i, server] of cluster.servers.entries()) {
@@ -106,14 +106,15 @@ async function checkOverlap(cluster: Cluster): Promise<void> {
   }
 }
 
-/** The cost of many keys, in a drawn world. */
+/** Tests the cost of many keys under random faults. */
 export const manyKeys = defineTest<Cluster, World>({
   id: 'dynamo/C/worlds',
-  title: 'Many keys in any world',
+  title: 'Many keys under random faults',
   about:
-    'The seed draws how many servers there are, how many of them hold each key, what links are like, and which ' +
-    'servers are away while clients write hundreds of keys, or remove them. Once all is repaired, disks hold no more ' +
-    'than they have to, equal copies have little to say, servers come and go, and nothing is left of what was removed.',
+    'The seed picks the number of servers and replicas, the network, and which servers are away while ' +
+    'clients write or remove hundreds of keys. After the repair, disks must hold no extra copies, and ' +
+    'identical replicas must exchange little data. Servers must be able to join and leave, and removed ' +
+    'keys must leave nothing behind.',
   points: 0,
   general: true,
   servers: SERVERS.length,

@@ -8,17 +8,17 @@ import { ELECTION_MS, LOG_BYTES, SETTLE_MS } from '../src/numbers.ts';
 import { reliable } from './networks.ts';
 
 /*
- * Values that are easily taken for none, and that a server has to know after a restart as well as before: the empty
- * string, version 0, a put that was refused, a key that was only read.
+ * Tests of values that are easy to mistake for missing ones, and that must survive a restart: the empty string,
+ * version 0, a rejected put, and a key that was only read.
  */
 
-/** The key of a put that is refused: it is at version 0, and the put wants version 1. */
+/** The key of a rejected put. It is at version 0, and the put expects version 1. */
 const REFUSED = 'k3';
 
-/** The key of a write that is its clerk's first, and has no other after it that says that it is over. */
+/** The key of a clerk's only write. No later request tells the server that the write is finished. */
 const ONLY = 'k4';
 
-/** Leaves such values behind. */
+/** Writes the edge-case values. */
 async function leave(clerk: KvClerk, token: () => string): Promise<void> {
   await clerk.put('k0', '');
   await clerk.append('k0', '');
@@ -29,7 +29,7 @@ async function leave(clerk: KvClerk, token: () => string): Promise<void> {
   await clerk.putIf(REFUSED, token(), 1);
 }
 
-/** Looks for them, and writes on the condition that each is at the version at which it was left. */
+/** Reads the edge-case values, and checks their versions with conditional puts. */
 async function find(clerk: KvClerk, token: () => string): Promise<void> {
   for (const key of ['k0', '', 'k1', 'k2', REFUSED]) await clerk.get(key);
   await clerk.putIf('k0', token(), 2);
@@ -38,18 +38,18 @@ async function find(clerk: KvClerk, token: () => string): Promise<void> {
   await clerk.putIf('', token(), 2);
 }
 
-/** When each message comes again, in ms: to the server as it has restarted. */
+/** The delay of each duplicate message in ms. Duplicates arrive after the restart. */
 const AGAIN_MS = 80;
 
-/** The server is alone, and is told what it knew before. */
+/** A single server restarts with its saved state. */
 export const savedValues = defineTest<Cluster>({
   id: 'kv/A/saved-values',
-  title: 'Empty values over a planned restart',
+  title: 'Empty values survive a planned restart',
   about:
-    'Keys hold the empty string, to which nothing was appended, one was only read, a put was refused, and a clerk ' +
-    'has written once, when the server restarts. Then all requests come a second time. Every key is at the version ' +
-    'that it had, version 0 is a condition like others, a first write is a write like others, and the put stays ' +
-    'refused, though the key has come to the version that it wanted.',
+    'The server restarts with edge cases in its state: empty strings, a key that was only read, a ' +
+    'rejected put, and a clerk that has written once. Then every request arrives again. Each key must ' +
+    'keep its version, including version 0, and the single write must not be repeated. The put must stay ' +
+    'rejected, even though the key now has the version that it asked for.',
   points: 1,
   servers: 1,
   network: () => compose(labrpc(), repetition(AGAIN_MS)),
@@ -72,7 +72,7 @@ export const savedValues = defineTest<Cluster>({
   },
 });
 
-/** The same clerks throughout: no session is opened between two snapshots. */
+/** Reuses clerks, so that no session is opened between two snapshots. */
 class Clerks {
   readonly #clerks = new Map<string, KvClerk>();
 
@@ -85,14 +85,14 @@ class Clerks {
 
 const SNAPSHOT = 'a server took a snapshot that has the appends';
 
-/** Servers take snapshots, and know what is in there alone. */
+/** Servers restart from snapshots, with no log to fall back on. */
 export const snapshotValues = defineTest<Cluster>({
   id: 'kv/C/snapshot-values',
-  title: 'Empty values, and clients of long standing, in a snapshot',
+  title: 'Empty values and long-lived clients survive in a snapshot',
   about:
-    'Keys hold the empty string, and one was only read. Two clients have been there from the beginning: one has ' +
-    'appended, and cannot hear so, while the other writes until there are new snapshots. All servers restart from ' +
-    'them. Every key is at the version that it had, and the appends that are repeated are not done again.',
+    "Some keys hold the empty string, and one was only read. One client appends but doesn't receive the " +
+    'replies, while another writes enough to trigger new snapshots. Then all servers restart from their ' +
+    'snapshots. Each key must keep its version, and the retried appends must not be applied twice.',
   points: 1,
   servers: 3,
   network: reliable,

@@ -10,30 +10,29 @@ import { SETTLE_MS } from '../src/numbers.ts';
 import { reliable } from './networks.ts';
 import { HOLD_MS, LONG_HOLD_MS, takeTurns } from './part-a-locks.ts';
 
-/** The world of a run. */
 const WORLD = {
   ...LINKS,
   againMs: [0, 40, 300, 1500],
-  /** Nearly each message comes again, and requests overtake each other. */
+  /** Duplicates nearly every message, and reorders requests. */
   isEchoing: [false, false, true],
   ...CLIENTS,
   clients: [2, 3, 5, 8],
-  /** The further work of clients: they share a lock, perhaps by clerks that do not know the fate of a write. */
+  /** Whether clients also share a lock. With `in doubt`, their clerks report some outcomes as unknown. */
   locks: ['none', 'sure', 'in doubt', 'in doubt'],
-  /** The lock of each handle on the first machine; others have one. */
+  /** The lock names that the first machine uses. Every other machine has one handle. */
   handles: [['l'], ['l', 'l'], ['l', 'l2']],
 } as const;
 
-/** One round: clients work, and then something happens. */
+/** In each round, clients work for a while and then an event happens. */
 const ROUND = {
   workMs: [40, 150, 400, 900],
   event: ['restart', 'restart', 'deaf clients', 'deaf clients and restart', 'new client'],
-  /** So long some clients cannot hear the server, though it hears them. */
+  /** How long the server's replies to some clients are dropped. */
   deafMs: [100, 700],
 } as const;
 
 const ROUNDS = 5;
-/** More than it takes a client's machine to boot. */
+/** Longer than a client machine takes to boot. */
 const BOOT_MS = 5;
 
 interface Plan {
@@ -50,7 +49,7 @@ function drawPlan(draw: Draw): Plan {
   };
 }
 
-/** Has a machine begin its load, and take part in the locks. */
+/** Starts the load and the lock tasks on one client machine. */
 async function begin(
   cluster: Cluster,
   clients: DrawnClients,
@@ -70,15 +69,14 @@ async function begin(
   return begun;
 }
 
-/** Writes of one clerk that are measured, and what a server may know more after them. */
+/** The number of measured puts, and how much the saved state may grow with them. */
 const PUTS = 50;
 const GROWTH_BYTES = 100;
-/** Clerks that write once, after which another one is still known. */
+/** The number of one-time clerks. The server must still remember an earlier clerk after them. */
 const VISITORS = 70;
 
 /**
- * The state that a server keeps over a planned restart grows neither with past requests nor, beyond a bound, with
- * clients; and no client is missing there.
+ * Checks that the saved state doesn't grow with past requests, grows only a little per client, and omits no client.
  */
 async function boundSaved(cluster: Cluster, clients: DrawnClients): Promise<void> {
   const server = cluster.at(0);
@@ -108,15 +106,15 @@ async function boundSaved(cluster: Cluster, clients: DrawnClients): Promise<void
 
 const RESTARTED = 'the server restarted while clients worked';
 
-/** One server in drawn worlds. */
+/** Tests a single server under random faults. */
 export const loneWorlds = defineTest<Cluster, Plan>({
   id: 'kv/A/worlds',
-  title: 'One server in any world',
+  title: 'One server under random faults',
   about:
-    'The seed draws the world: how many clients there are, what they do, and what links are like. Again and again ' +
-    'the server is restarted with what it says that it has to know, and clients ask again for what it has done ' +
-    'before. The history is linearizable, each append is found once, and a lock has one holder. What the server has ' +
-    'to know does not grow with the requests that are over.',
+    'The seed picks the number of clients, their workload and the network. The server restarts several ' +
+    'times with its saved state, while clients retry requests that it has already applied. The history ' +
+    'must be linearizable, each append must appear once, and a lock must never have two holders. The ' +
+    'saved state must not grow with the number of finished requests.',
   points: 1,
   general: true,
   course: ['TestPutConcurrentReliable', 'TestConcurrent2'],
@@ -140,7 +138,7 @@ export const loneWorlds = defineTest<Cluster, Plan>({
     for (const place of cluster.clients.keys()) begun.push(...(await begin(cluster, clients, plan, place)));
     for (const { workMs, event, deafMs } of plan.rounds) {
       await cluster.sleep(workMs);
-      // A client that crashes keeps a lock for ever.
+      // A client that crashed while holding a lock would hold it forever.
       if (event === 'new client' && plan.world.locks === 'none') {
         cluster.crash(cluster.client(1));
         cluster.restart(cluster.client(1));

@@ -4,12 +4,12 @@ import type { NetworkModel } from '@lockstep/test-harness/faults';
 /** Nothing is lost. */
 export const reliable = (): NetworkModel => labrpc();
 
-/** One request and one reply in ten are lost, the others delayed by up to 26 ms. */
+/** Drops 10% of requests and replies, and delays the rest by up to 26 ms. */
 export const unreliable = (): NetworkModel => labrpc({ unreliable: true });
 
 /**
- * A third of all messages come a second time, up to two seconds later, and one in five is overtaken; some are lost
- * besides. What comes late may come to another leader, or to a server that has restarted since.
+ * Duplicates a third of all messages up to two seconds later, reorders one in five, and drops some. A late message
+ * may reach a new leader or a restarted server.
  */
 export const duplicating = (): NetworkModel =>
   compose(labrpc({ unreliable: true }), duplication(0.35, 2000), reordering(0.2, 60));

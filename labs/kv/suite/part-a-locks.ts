@@ -8,17 +8,18 @@ import { Lcg } from '@lockstep/test-harness/services';
 import { SETTLE_MS } from '../src/numbers.ts';
 import { reliable, unreliable } from './networks.ts';
 
-/** How long a lock is held; somebody else would be noticed meanwhile. */
+/** How long a lock is held. This is long enough to notice a second holder. */
 export const HOLD_MS = 10;
 /**
- * A client in doubt frees the lock of another by requests that take many round trips: the other must hold it that long.
+ * A client with an unknown outcome needs many round trips to release another client's lock by mistake. The other
+ * client has to hold the lock that long.
  */
 export const LONG_HOLD_MS = 150;
 
 const nested = defineTest<Cluster>({
   id: 'kv/A/lock-basic',
-  title: 'Locks of one client',
-  about: 'One client acquires and releases a lock, again and again, and two locks in several orders.',
+  title: 'One client uses locks',
+  about: 'One client repeatedly acquires and releases two locks, in different orders.',
   points: 1,
   servers: 1,
   course: ['TestReliableBasic', 'TestReliableNested', 'TestOneClientReliable'],
@@ -51,12 +52,12 @@ interface LockTest {
   readonly isReliable?: boolean;
 }
 
-/** How often a lock was acquired. */
+/** Counts how often a lock was acquired. */
 export interface Turns {
   count: number;
 }
 
-/** A client that acquires and releases a lock until its machine is to stop. */
+/** Acquires and releases a lock until the machine is told to stop. */
 export function takeTurns(
   turns: Turns,
   {
@@ -86,7 +87,7 @@ export function takeTurns(
   };
 }
 
-/** Ten clients take turns, and each looks whether it is alone. */
+/** Ten clients compete for one lock. */
 function contention({ isDoubtful = false, isReliable = false, ...rest }: LockTest): Test<Cluster> {
   const [forMs, holdMs] = isDoubtful ? [4000, LONG_HOLD_MS] : [1500, HOLD_MS];
   return defineTest<Cluster, number[]>({
@@ -118,7 +119,8 @@ export const locks = [
     id: 'kv/A/lock-contention',
     title: 'Ten clients and a lock',
     about:
-      'Ten clients acquire the same lock, hold it for 10 ms, and release it. Never do two of them hold it.',
+      'Ten clients repeatedly acquire the same lock, hold it for 10 ms, and release it. Two clients must ' +
+      'never hold it at the same time.',
     points: 1,
     course: ['TestManyClientsReliable'],
     isReliable: true,
@@ -126,17 +128,19 @@ export const locks = [
   contention({
     id: 'kv/A/lock-unreliable',
     title: 'Ten clients and a lock, unreliable',
-    about: 'The same while messages are lost.',
+    about:
+      'Ten clients compete for one lock while messages are lost. Two clients must never hold it at the ' +
+      'same time.',
     points: 1,
     course: ['TestOneClientUnreliable', 'TestManyClientsUnreliable'],
   }),
   contention({
     id: 'kv/A/lock-in-doubt',
-    title: 'A lock whose clerk does not know what it has done',
+    title: 'A lock on top of writes with unknown outcomes',
     about:
-      'Half of the writes end with OutcomeUnknown: they have happened, will never happen, or happen up to ' +
-      '300 ms later. Holders keep the lock for up to 150 ms. It still belongs to one client at most, and to ' +
-      'somebody again soon.',
+      'Half of the writes fail with OutcomeUnknown. Such a write may have been applied, may never be ' +
+      'applied, or may be applied up to 300 ms later. Clients hold the lock for up to 150 ms. It must ' +
+      'never have two holders, and it must not stay stuck.',
     points: 2,
     isDoubtful: true,
   }),

@@ -11,7 +11,7 @@ import { duplicating, reliable, unreliable } from './networks.ts';
 const LOAD_MS = 1000;
 const WHY = 'the server was there all the time';
 
-/** All clients at once for a while, and then one look at every key. */
+/** Runs all clients for a while, and then reads every key. */
 async function load(cluster: Cluster, seeds: readonly number[], keys: number, width = 1): Promise<void> {
   const begun = [];
   for (const [i, client] of cluster.clients.entries()) {
@@ -28,8 +28,8 @@ const basic = defineTest<Cluster>({
   id: 'kv/A/basic',
   title: 'Every operation once',
   about:
-    'One client, one server, a sound network: a key that was never written, puts, appends, and puts with a ' +
-    'condition that holds or does not; values may be empty, long, or in any script.',
+    'One client talks to one server over a reliable network. It reads missing keys, puts, appends, and ' +
+    'makes conditional puts that succeed or fail. Values may be empty, long or non-ASCII.',
   points: 1,
   servers: 1,
   course: ['TestReliablePut', 'TestBasic2'],
@@ -56,9 +56,10 @@ const basic = defineTest<Cluster>({
 
 const many = defineTest<Cluster, number[]>({
   id: 'kv/A/many-clients',
-  title: 'Ten clients and the same keys',
+  title: 'Ten clients share keys',
   about:
-    'Ten clients read, append and race with conditional puts: of several that name one version, one wins.',
+    'Ten clients read, append and race each other with conditional puts. If several puts expect the same ' +
+    'version, only one may succeed.',
   points: 1,
   replacedBy: 'kv/A/worlds',
   servers: 1,
@@ -73,8 +74,8 @@ const lossy = defineTest<Cluster, number[]>({
   id: 'kv/A/unreliable',
   title: 'Messages are lost',
   about:
-    'A tenth of the requests and of the replies are lost. A clerk tries again, and cannot tell a lost request from a ' +
-    'lost reply; each operation takes effect once, and its answer is that of the one time.',
+    "The network drops 10% of requests and replies. A clerk can't tell which of the two was lost, so it " +
+    'retries. Each operation must take effect once, and a retry must return the original result.',
   points: 2,
   servers: 1,
   course: ['TestUnreliableNet', 'TestUnreliable2'],
@@ -87,7 +88,9 @@ const lossy = defineTest<Cluster, number[]>({
 const oneKey = defineTest<Cluster>({
   id: 'kv/A/one-key',
   title: 'Five clients append to one key',
-  about: 'Each of ten appends of each of five clients is found in the value once, in its client’s order.',
+  about:
+    'Five clients each append ten times to the same key. Every append must appear once, in the order in ' +
+    'which its client made it.',
   points: 2,
   servers: 1,
   course: ['TestUnreliableOneKey2', 'TestUnreliableOneKey3A'],
@@ -110,10 +113,10 @@ const oneKey = defineTest<Cluster>({
 
 const duplicates = defineTest<Cluster, number[]>({
   id: 'kv/A/duplicates',
-  title: 'Messages come twice, and late',
+  title: 'Duplicated and late requests',
   about:
-    'Many messages come again up to two seconds later, when other clients have written the key. Each client ' +
-    'has four operations under way at once, which overtake each other.',
+    'Many messages are delivered again up to two seconds later, after other clients have written the ' +
+    'key. Each client has four operations in flight, and they arrive out of order.',
   points: 2,
   servers: 1,
   network: duplicating,
@@ -131,11 +134,11 @@ const COPY_MS = 300;
 
 const refused = defineTest<Cluster>({
   id: 'kv/A/refused-puts',
-  title: 'A put that was refused stays refused',
+  title: 'A rejected put stays rejected',
   about:
-    'A client puts on the condition of a version that the key does not have yet, and is refused. Others bring the ' +
-    'key to that version; then the same message comes a second time. It is not asked again: the answer was given, ' +
-    'and the put has not happened.',
+    "A conditional put is rejected because the key hasn't reached the expected version. Other writes " +
+    'bring the key to that version, and then a duplicate of the put arrives. The client has already seen ' +
+    'the rejection, so the duplicate must not be applied.',
   points: 1,
   servers: 1,
   network: () => compose(labrpc(), duplication(1, COPY_MS)),
@@ -157,11 +160,11 @@ const refused = defineTest<Cluster>({
 
 const plannedRestart = defineTest<Cluster, number[]>({
   id: 'kv/A/planned-restart',
-  title: 'A planned restart, and what it takes over',
+  title: 'State survives a planned restart',
   about:
-    'While clients repeat what was lost, the server is asked what it would have to know, and restarted with that: ' +
-    'repetitions of what was done before are still recognized. What it takes over does not grow with the number of ' +
-    'operations that there have been.',
+    'The test asks the server for its state and restarts it with that state, while clients retry lost ' +
+    'messages. The server must still recognize duplicates of earlier requests. The saved state must not ' +
+    'grow with the number of operations.',
   points: 3,
   servers: 1,
   course: ['TestMemGet2', 'TestMemPut2', 'TestMemAppend2'],
@@ -176,7 +179,7 @@ const plannedRestart = defineTest<Cluster, number[]>({
         await cluster.begin(client, 'puts and appends', async (machine) => {
           const clerk = machine.makeClerk();
           for (let n = 0; !machine.isStopping; n++) {
-            // What a key holds stays small, so that what is saved is small, unless it remembers requests.
+            // Keep the values small, so that the saved state is large only if it remembers requests.
             if (n % 5 === 0) await clerk.put(`k${i}`, cluster.token());
             else await clerk.append(`k${i}`, cluster.token());
           }
@@ -203,7 +206,8 @@ const pastClients = defineTest<Cluster>({
   id: 'kv/A/past-clients',
   title: 'Many clients come and go',
   about:
-    'Of each of 150 clients that have written and will never come back, a server may know 200 bytes for ever.',
+    '150 clients each write once and never return. The server may keep at most 200 bytes for each of ' +
+    'them.',
   points: 1,
   servers: 1,
   course: ['TestMemPutManyClientsReliable', 'TestMemPutMany2', 'TestMemGetMany2'],
@@ -224,7 +228,7 @@ const pastClients = defineTest<Cluster>({
   },
 });
 
-/** One server, and a lock that students build. */
+/** Part A: a single server, and a lock built on top of it. */
 export const partA = definePart<Cluster>({
   id: 'A',
   title: 'One server, exactly once',

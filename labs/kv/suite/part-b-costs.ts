@@ -7,15 +7,15 @@ import { reliable } from './networks.ts';
 
 const PUTS = 300;
 
-/** The test of speed, with and without snapshots. */
+/** Creates the speed test, with or without snapshots. */
 export function speed(part: 'B' | 'C'): Test<Cluster> {
   const isCompacted = part === 'C';
   return defineTest<Cluster>({
     id: `kv/${part}/speed`,
     title: isCompacted ? 'Three hundred puts, with snapshots' : 'Three hundred puts',
     about:
-      'Three hundred puts of one client, one after the other, take a third of a heartbeat’s interval at most: a ' +
-      'server that waits for the next heartbeat to replicate, or for a timer to answer, is too slow.',
+      'One client makes three hundred puts in a row, and each may take a third of a heartbeat interval on ' +
+      'average. A server is too slow if it waits for a heartbeat to replicate, or for a timer to reply.',
     points: 1,
     servers: 3,
     course: isCompacted ? ['TestSpeed4C', 'TestSpeed3B'] : ['TestSpeed4B', 'TestSpeed3A'],
@@ -40,16 +40,16 @@ export function speed(part: 'B' | 'C'): Test<Cluster> {
   });
 }
 
-/** Operations that each of the clients has under way. */
+/** The number of operations in flight. */
 const WIDTH = 64;
 const BATCHED = 640;
 
 const messages = defineTest<Cluster>({
   id: 'kv/B/messages',
-  title: 'Messages for each operation',
+  title: 'Messages per operation',
   about:
-    'One put after the other takes a bounded number of messages, and of 64 that are under way at once many travel ' +
-    'together: far less than a round of Raft for each.',
+    'Sequential puts may take only a few messages each. When 64 puts are in flight at once, Raft must ' +
+    'batch them, so that each costs much less than a full round of replication.',
   points: 2,
   servers: 3,
   network: reliable,

@@ -9,7 +9,7 @@ import { duplicating, reliable, unreliable } from './networks.ts';
 
 const LOAD = { keys: 4, restMs: 120, width: 2 };
 
-/** A fault at one server, and how long it lasts. */
+/** A fault on one server, and its duration. */
 export interface Fault {
   readonly place: number;
   readonly isLeader: boolean;
@@ -17,13 +17,13 @@ export interface Fault {
   readonly pauseMs: number;
 }
 
-/** A seed's draws for a test of faults. */
+/** The random choices of a fault test. */
 export interface FaultPlan {
   readonly seeds: readonly number[];
   readonly faults: readonly Fault[];
 }
 
-/** Draws faults that come one after the other. */
+/** Draws a sequence of faults. */
 export function drawFaults(
   draw: Draw,
   clients: number,
@@ -42,7 +42,7 @@ export function drawFaults(
   };
 }
 
-/** Clients work while one fault after the other comes and goes; then everything that was under way ends. */
+/** Runs a client load through a sequence of faults, then heals everything and waits for all operations. */
 export async function underLoad(
   cluster: Cluster,
   { seeds, faults }: FaultPlan,
@@ -65,10 +65,11 @@ export async function underLoad(
 
 const duplicates = defineTest<Cluster, FaultPlan>({
   id: 'kv/B/duplicates',
-  title: 'Messages come twice, and late, while leaders change',
+  title: 'Duplicated and late requests while leaders change',
   about:
-    'A third of the messages come again up to two seconds later, to servers that have restarted meanwhile or do not ' +
-    'lead any more. A request that was carried out under one leader is not carried out again under the next.',
+    'A third of the messages are delivered again up to two seconds later, when the receiver may have ' +
+    'restarted or stepped down. A request that was applied under one leader must not be applied again ' +
+    'under the next.',
   points: 2,
   servers: 3,
   network: duplicating,
@@ -84,10 +85,10 @@ const duplicates = defineTest<Cluster, FaultPlan>({
 
 const pauses = defineTest<Cluster, FaultPlan>({
   id: 'kv/B/paused-leaders',
-  title: 'Leaders fall asleep',
+  title: 'Leaders are paused',
   about:
-    'A server is paused for up to two seconds, often the leader, and wakes up in the belief that no time has passed, ' +
-    'with all that has come for it meanwhile. It may still think that it leads.',
+    'A server, usually the leader, is paused for up to two seconds. It wakes up to a backlog of messages ' +
+    'and may still think that it is the leader.',
   points: 2,
   replacedBy: 'kv/B/worlds',
   servers: 5,
@@ -104,10 +105,10 @@ const pauses = defineTest<Cluster, FaultPlan>({
 
 const oneWay = defineTest<Cluster, FaultPlan>({
   id: 'kv/B/one-way-cuts',
-  title: 'Servers that can hear and not speak',
+  title: 'One-way partitions between servers',
   about:
-    'A server’s messages, mostly the leader’s, do not reach the others, while theirs reach it; or the other way ' +
-    'round. Clients hear everybody.',
+    'One server, usually the leader, can receive from the other servers but not send to them, or the ' +
+    'other way around. Clients can reach every server.',
   points: 2,
   replacedBy: 'kv/B/worlds',
   servers: 5,
@@ -128,10 +129,10 @@ const oneWay = defineTest<Cluster, FaultPlan>({
 
 const rolling = defineTest<Cluster, FaultPlan>({
   id: 'kv/B/rolling-restarts',
-  title: 'One server after the other restarts',
+  title: 'Rolling restarts',
   about:
-    'Servers crash in the middle of their work, with disks that are slow and confirm late, and boot again: one after ' +
-    'the other, so that a majority is always there. Snapshots are taken meanwhile.',
+    'Servers with slow disks crash in the middle of their work and restart. They crash one at a time, so ' +
+    'a majority is always up. Servers take snapshots throughout.',
   points: 2,
   servers: 5,
   network: unreliable,
@@ -150,10 +151,10 @@ const rolling = defineTest<Cluster, FaultPlan>({
 
 const clientCrashes = defineTest<Cluster, FaultPlan>({
   id: 'kv/B/client-crashes',
-  title: 'Clients crash in the middle',
+  title: 'Clients crash with operations in flight',
   about:
-    'A client’s machine stops dead with operations under way, and comes back as another client. What it had asked ' +
-    'for may have happened, or may yet happen, once; and nobody else waits for it.',
+    'A client machine crashes with operations in flight, and comes back as a new client. Each of those ' +
+    'operations may take effect at most once, now or later. Other clients must not be blocked.',
   points: 2,
   servers: 3,
   network: unreliable,
@@ -181,5 +182,5 @@ async function beginAgain(cluster: Cluster, client: string, seeds: readonly numb
   return [await cluster.begin(client, 'a load', mixedLoad(cluster, seed, LOAD))];
 }
 
-/** Tests of faults that the course does not have. */
+/** Fault tests that go beyond the course. */
 export const faults = [duplicates, pauses, oneWay, rolling, clientCrashes];

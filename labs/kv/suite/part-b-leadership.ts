@@ -10,7 +10,7 @@ import { bringToLead } from './scenes.ts';
 
 const WRITES = 40;
 
-/** Clients that hear some servers only ask them for a lot at the same time. */
+/** Starts many concurrent operations on one client. */
 async function crowd(cluster: Cluster, client: NodeId, key: string, isReading: boolean): Promise<Begun> {
   return cluster.begin(client, 'a crowd', async (machine) => {
     const clerk = machine.makeClerk();
@@ -22,9 +22,10 @@ async function crowd(cluster: Cluster, client: NodeId, key: string, isReading: b
 
 const failure = defineTest<Cluster>({
   id: 'kv/B/leader-failure',
-  title: 'The leader goes, and comes back',
+  title: 'The leader is disconnected and returns',
   about:
-    'Each time that the leader is cut off, the others go on; when it is back it knows what they have done.',
+    'The leader is disconnected several times, and the other servers must keep serving. When it returns, ' +
+    'it must catch up.',
   points: 1,
   servers: 3,
   course: ['TestLeaderFailure4A', 'TestBasic4A'],
@@ -52,9 +53,9 @@ const minority = defineTest<Cluster>({
   id: 'kv/B/minority',
   title: 'A minority never answers',
   about:
-    'The leader is left with one other server; clients who hear only these two ask for many things at once. For two ' +
-    'seconds none of them may be answered, not even a read, while those who hear the majority are served. When the ' +
-    'network heals, everything that was asked for is done, once.',
+    'The leader is partitioned with one other server, and a client sends them many requests at once. For ' +
+    'two seconds they must not answer any, not even a read, while the majority keeps serving. After the ' +
+    'partition heals, every request must be applied exactly once.',
   points: 3,
   servers: 5,
   course: ['TestOnePartition4B', 'TestOnePartition3A', 'TestLeaderPartition4A'],
@@ -63,7 +64,7 @@ const minority = defineTest<Cluster>({
   run: askMinority,
 });
 
-/** Two clients and five servers: what a leader with one follower says, and what the others do meanwhile. */
+/** Checks that a leader with one follower out of four stays silent while the majority serves. */
 export async function askMinority(cluster: Cluster): Promise<void> {
   const { world, network } = cluster;
   const [inside, outside] = [cluster.client(0), cluster.client(1)];
@@ -90,11 +91,11 @@ export async function askMinority(cluster: Cluster): Promise<void> {
 
 const abandoned = defineTest<Cluster, number[]>({
   id: 'kv/B/leadership-lost',
-  title: 'Leadership is lost while clients wait',
+  title: 'The leader is deposed while clients wait',
   about:
-    'Many operations are under way when the leader is cut off from the other servers, though clients still hear it. ' +
-    'It can never answer them; others have taken over. Nobody is left hanging there: all are served before the ' +
-    'network heals.',
+    'Many operations are in flight when the leader loses contact with the other servers. Clients can ' +
+    'still reach it, but it can never answer them. Every operation must complete at the new leader ' +
+    'before the partition heals.',
   points: 2,
   servers: 3,
   course: ['TestLeaderPartition4A', 'TestShutdown4A'],
@@ -128,9 +129,9 @@ const deposed = defineTest<Cluster>({
   id: 'kv/B/deposed-leader',
   title: 'A deposed leader comes back',
   about:
-    'A leader that is cut off takes commands that will never be committed; at their places in the log others ' +
-    'commit theirs. When it returns, whoever waits for the old commands must not be told that they were done, and a ' +
-    'client that asks the old leader must not be told what it last knew.',
+    'A partitioned leader accepts commands that will never commit, while a new leader commits others at ' +
+    'the same indexes. When the old leader returns, it must not report its lost commands as applied. It ' +
+    'must not serve stale reads either.',
   points: 2,
   servers: 5,
   network: reliable,
@@ -140,7 +141,7 @@ const deposed = defineTest<Cluster>({
       await cluster.run(cluster.client(2), 'an append', appendOnce(cluster));
       const leader = await cluster.waitForLeader();
       const others = cluster.servers.filter((server) => server !== leader);
-      // One client hears the old leader alone, the others everybody else.
+      // One client reaches only the old leader. The others reach every server except the old leader.
       cluster.cut([leader, cluster.client(0)], [...others]);
       cluster.cut([cluster.client(1), cluster.client(2)], [leader]);
       const stuck = await crowd(cluster, cluster.client(0), 'k2', true);
@@ -149,7 +150,7 @@ const deposed = defineTest<Cluster>({
       const begun = await crowd(cluster, cluster.client(1), 'k4', false);
       await cluster.ended([begun], SETTLE_MS, 'a majority was there');
       await cluster.run(cluster.client(2), 'another append', appendOnce(cluster));
-      // The old leader may not know yet that it is one.
+      // The old leader may not know yet that it has been deposed.
       const late = await cluster.begin(cluster.client(0), 'a late look', readAll(5));
       await cluster.sleep(20);
       cluster.network.heal();
@@ -163,11 +164,11 @@ const LEADS_AGAIN = 'the deposed leader led again';
 
 const again = defineTest<Cluster>({
   id: 'kv/B/leads-again',
-  title: 'A deposed leader leads again',
+  title: 'A deposed leader is re-elected',
   about:
-    'A client hears one server only, which leads. While that server is cut off from the others it takes many ' +
-    'operations, which come to nothing: another leader’s commands take their places. Then it leads again. Whatever ' +
-    'it believes of those operations, the client repeats them, and now they have to be done.',
+    'A client can reach only the leader. The leader is partitioned and accepts many operations, which a ' +
+    'new leader overwrites. Then the first server is re-elected. The client retries its operations, and ' +
+    'this time they must be applied.',
   points: 2,
   servers: 3,
   network: reliable,
@@ -199,5 +200,5 @@ const again = defineTest<Cluster>({
   },
 });
 
-/** Tests of what becomes of operations when leadership changes. */
+/** Tests of operations in flight during a leader change. */
 export const leadership = [failure, minority, abandoned, deposed, again];

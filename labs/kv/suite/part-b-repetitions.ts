@@ -7,9 +7,9 @@ import { readAll } from '../src/load.ts';
 import { ELECTION_MS, LEADER_MS, SETTLE_MS } from '../src/numbers.ts';
 import { broken } from '../src/words.ts';
 import { reliable } from './networks.ts';
-import { delayApply, speaks, succession, type Succession } from './scenes.ts';
+import { delayApply, nextRaftMessage, succession, type Succession } from './scenes.ts';
 
-/** A copy comes so soon after the original, and a write to a disk takes longer. */
+/** A duplicate arrives within this time, which is shorter than a disk write. */
 const COPY_MS = 25;
 const WRITE_MS = [30, 40] as const;
 const COPIED = 8;
@@ -17,10 +17,11 @@ const UNDER_WAY = 'an append was under way when its copy had come';
 
 const copies = defineTest<Cluster>({
   id: 'kv/B/copied-requests',
-  title: 'Every request comes again before it is done',
+  title: 'A duplicate arrives before the original is applied',
   about:
-    'Each message comes a second time within 25 ms, and disks take longer than that. So a server gets the copy when ' +
-    'the original is in the log and not yet applied, and nothing that was applied tells it that this is one.',
+    'Every message is delivered again within 25 ms, and disk writes take longer than that. So a ' +
+    'duplicate arrives while the original is in the log but not yet applied. The applied state alone ' +
+    "can't identify it as a duplicate at that point.",
   points: 1,
   servers: 3,
   network: () => compose(labrpc(), duplication(1, COPY_MS)),
@@ -51,18 +52,20 @@ const copies = defineTest<Cluster>({
 
 const ROUNDS = 3;
 const APPENDS = 3;
-/** Long enough for a new leader to be noticed before it has committed anything. */
+/** Slow enough for the test to notice a new leader before it commits anything. */
 const VOTER_WRITE_MS = [20, 30] as const;
-/** How long it is kept from that: as long as a clerk may need to give up the old one and find it. */
+/**
+ * How long the new leader is kept from committing. A clerk may need this long to give up on the old one and find it.
+ */
 const STUCK_MS = 900;
 /**
- * Some replicated logs commit what they have inherited before they lead. So it takes longer to reach the next leader's
- * service, also by the heir's fast clock: it must not be applied when the appends come again.
+ * Some replicated logs commit inherited entries before they lead. This delay keeps those entries from being applied
+ * before the retries arrive, even on the next leader's fast clock.
  */
 const LAG_MS = 2 * STUCK_MS;
 const INHERITED = 'another server led, and could commit nothing, while appends were under way';
 
-/** Appends of one clerk, at the same time. */
+/** Makes concurrent appends with one clerk. */
 function appends(
   clerkOf: (client: Client) => KvClerk,
   key: string,
@@ -76,8 +79,9 @@ function appends(
 }
 
 /**
- * The next leader leads, and hears no other server: what it has in its log stays uncommitted for a while. Should the
- * heir lack what the other one has, it cannot win, and with its fast clock it is in the other's way; so not for long.
+ * Waits for the next leader and blocks its incoming messages, so that its log stays uncommitted for a while. If the
+ * favored server's log is outdated, it can't win and its fast clock disrupts the other one, so the clocks are reset
+ * soon.
  */
 async function stuck(cluster: Cluster, { others, restore }: Succession): Promise<void> {
   let looks = 0;
@@ -98,11 +102,11 @@ async function stuck(cluster: Cluster, { others, restore }: Succession): Promise
 
 const inherited = defineTest<Cluster, number[]>({
   id: 'kv/B/inherited-requests',
-  title: 'A request is repeated at the next leader, whose log has it already',
+  title: 'A retry reaches a new leader whose log already has the request',
   about:
-    'A leader replicates appends, and is gone. The next one has them in its log, but has not applied them, for it ' +
-    'cannot commit anything yet, when the client repeats them there. Now both copies are in the log, and both will ' +
-    'be committed; the second one changes nothing (Raft §8).',
+    'The leader replicates some appends and is disconnected. The new leader has them in its log but ' +
+    "can't commit yet, and the client retries them there. Both copies end up committed, so applying the " +
+    'second one must change nothing (Raft §8).',
   points: 2,
   servers: 3,
   network: reliable,
@@ -118,9 +122,9 @@ const inherited = defineTest<Cluster, number[]>({
     for (const [round, place] of places.entries()) {
       await cluster.run(client, 'a first append', task('k0', 1));
       const scene = await succession(cluster, place);
-      const { leader, heir, others } = scene;
+      const { leader, successor, others } = scene;
       const begun = await cluster.begin(client, 'appends', task(`k${2 * round + 2}`, APPENDS));
-      await speaks(cluster, heir);
+      await nextRaftMessage(cluster, successor);
       cluster.network.disconnect(leader);
       delayApply(cluster, others, LAG_MS);
       for (const server of others) cluster.world.useDisk(server, disk({ writeMs: VOTER_WRITE_MS }));
@@ -137,5 +141,5 @@ const inherited = defineTest<Cluster, number[]>({
   },
 });
 
-/** Tests of requests that are in the log twice. */
+/** Tests of requests that end up in the log twice. */
 export const repetitions = [copies, inherited];

@@ -26,7 +26,7 @@ const storms = [
   }),
   stormTest({
     id: 'kv/B/unreliable',
-    title: 'Five clients, messages are lost',
+    title: 'Five clients, message loss',
     points: 1,
     course: ['TestUnreliable4B', 'TestUnreliable3A', 'TestUnreliableOneKey3A'],
     isUnreliable: true,
@@ -55,7 +55,7 @@ const storms = [
   }),
   stormTest({
     id: 'kv/B/power-failure-unreliable',
-    title: 'Five clients, power failures, messages are lost',
+    title: 'Five clients, power failures, message loss',
     points: 1,
     course: ['TestPersistConcurrentUnreliable4B'],
     isCrashing: true,
@@ -63,7 +63,7 @@ const storms = [
   }),
   stormTest({
     id: 'kv/B/power-failure-partitions',
-    title: 'Five clients, power failures and partitions, messages are lost',
+    title: 'Five clients, power failures, partitions, message loss',
     points: 2,
     course: ['TestPersistPartition4B', 'TestPersistPartitionUnreliable4B'],
     isCrashing: true,
@@ -72,7 +72,7 @@ const storms = [
   }),
   stormTest({
     id: 'kv/B/everything',
-    title: 'Fifteen clients, seven servers, and everything at once',
+    title: 'Fifteen clients, seven servers, all faults',
     points: 2,
     replacedBy: 'kv/B/worlds',
     course: ['TestPersistPartitionUnreliableLinearizable4B', 'TestPersistPartitionUnreliableLinearizable3A'],

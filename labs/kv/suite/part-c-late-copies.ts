@@ -7,23 +7,23 @@ import { fill } from './part-c-sessions.ts';
 import { leadsAgain } from './scenes.ts';
 
 const ROUNDS = 2;
-/** Rounds in which another server leads afterwards show nothing. */
+/** A round counts only if the same server is the leader after the restart. */
 const MAX_ROUNDS = 6;
 const APPENDS = 12;
-/** Copies come within this time: some before the snapshot, some while all are down, and the rest after that. */
+/** Duplicates arrive within this time: before the snapshot, during the outage, or after it. */
 const COPY_MS = 3000;
-/** The clocks of those who are not to lead. */
+/** The clock rate of the servers that should not become leader. */
 const SLOW = 0.3;
 const COMPACTED = 'the leader took a snapshot that has the appends, and leads again after its restart';
 
-/** Copies of what was done, answered, and known to be answered before the servers restarted from their snapshots. */
+/** Tests duplicates of requests that were finished before the servers restarted from their snapshots. */
 export const lateCopies = defineTest<Cluster>({
   id: 'kv/C/late-copies',
-  title: 'Copies of requests that are older than the snapshot',
+  title: 'Duplicates of requests that are older than the snapshot',
   about:
-    'A client appends, one at a time, and hears each answer. Servers take snapshots, lose their power, and boot from ' +
-    'those. Then copies of the old requests come, up to three seconds late. That the client has had their answers ' +
-    'must still be known: it was in the requests that came after them, and those are in the snapshot.',
+    'A client makes appends one at a time and receives every reply. The servers take snapshots, lose ' +
+    'power and restart. Then duplicates of the old requests arrive, up to three seconds late. The ' +
+    'snapshot must record that those requests are finished.',
   points: 1,
   servers: 3,
   network: () => compose(labrpc(), duplication(1, COPY_MS)),

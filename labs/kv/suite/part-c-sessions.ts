@@ -12,8 +12,7 @@ import { reliable } from './networks.ts';
 const ROUNDS = 4;
 
 /**
- * A client asks for appends whose replies cannot reach it. They are carried out, and the client repeats them when it
- * hears again; `meanwhile` is what happens in between.
+ * Makes a client append while its replies are blocked, runs `meanwhile`, and then lets the client's retries through.
  */
 async function unheard(cluster: Cluster, round: number, meanwhile: () => Promise<void>): Promise<Begun> {
   const deaf = cluster.client(0);
@@ -36,16 +35,17 @@ async function unheard(cluster: Cluster, round: number, meanwhile: () => Promise
   return begun;
 }
 
-/** The clerk of an earlier task on a machine. */
+/** The clerk that an earlier task created on each machine. */
 const kept = new WeakMap<object, { append(key: string, value: string): Promise<number> }>();
 
-/** Sessions that outlive snapshots. */
+/** Tests that sessions survive in snapshots. */
 export const sessions = defineTest<Cluster, number[]>({
   id: 'kv/C/sessions',
   title: 'Retries across snapshots and restarts',
   about:
-    'A client’s appends are carried out, but it cannot hear so. Before it repeats them, the servers take snapshots, ' +
-    'restart from them, or are sent them: what tells a repetition from a new operation has to be in there.',
+    "A client's appends are applied, but the replies are lost. Before its retries get through, the " +
+    'servers take snapshots, restart from them, or receive them from the leader. So the snapshot must ' +
+    'include the state that detects duplicates.',
   points: 2,
   servers: 3,
   network: reliable,
@@ -56,7 +56,7 @@ export const sessions = defineTest<Cluster, number[]>({
     for (const [round, place] of places.entries()) {
       const away = cluster.at(place);
       await unheard(cluster, round, async () => {
-        // The one that was away learns of the appends by a snapshot alone, and is needed afterwards.
+        // The absent server learns of the appends only from a snapshot, and is then needed for the majority.
         cluster.network.disconnect(away);
         await cluster.run(cluster.client(1), 'enough for snapshots', fill(cluster));
         cluster.crash(...cluster.servers.filter((server) => server !== away));
@@ -74,7 +74,7 @@ export const sessions = defineTest<Cluster, number[]>({
   },
 });
 
-/** Enough puts for a snapshot or two, of a clerk of its own, to one key. */
+/** Makes enough puts for one or two snapshots, with a new clerk. */
 export function fill(cluster: Cluster): Task {
   return async (machine) => {
     const clerk = machine.makeClerk();
@@ -84,14 +84,15 @@ export function fill(cluster: Cluster): Task {
 
 const REMEMBERED = 4;
 
-/** Sessions that the servers may forget. */
+/** Tests sessions that the servers may forget. */
 export const forgotten = defineTest<Cluster>({
   id: 'kv/C/forgotten-clients',
-  title: 'Retries of a client that was forgotten',
+  title: 'Retries from a forgotten client',
   about:
-    'Servers need remember four clients only. A client’s appends are carried out, but it cannot hear so; many others ' +
-    'write before it repeats them. It may be told that the outcome is not known any more, but its appends are not ' +
-    'done again. What it asks for next is carried out, and those who were not forgotten notice nothing.',
+    "Servers have to remember only four clients. One client's appends are applied but the replies are " +
+    'lost, and many other clients write before it retries. It may get OutcomeUnknown, but its appends ' +
+    'must not be applied twice. Its next request must succeed, and the remembered clients must be ' +
+    'unaffected.',
   points: 2,
   servers: 3,
   network: reliable,
@@ -110,7 +111,7 @@ export const forgotten = defineTest<Cluster>({
           'a clerk that was forgotten is a new one from then on, and its next write was not remembered';
         await remembered(machine, why, () => clerk.append('k2', cluster.token()));
       });
-      // Three at the same time are all remembered, though servers come and go.
+      // Three concurrent clerks fit within the limit, so all of them must be remembered.
       await cluster.run(cluster.client(2), 'clients that are remembered', async (machine) => {
         const clerks = [machine.makeClerk(), machine.makeClerk(), machine.makeClerk()];
         for (let i = 0; i < 5; i++)
@@ -124,11 +125,11 @@ export const forgotten = defineTest<Cluster>({
 });
 
 const VISITORS = 16;
-/** After so many of them another server leads. */
+/** The leader changes after this many one-time clients. */
 const VISITORS_IN_A_TERM = 4;
 const SUCCEEDED = 'those who write again and again did so under a leader that had not opened their sessions';
 
-/** Clerks that write again and again, one less than must be remembered. */
+/** Clerks that write regularly. There is one fewer than the servers must remember. */
 class Regulars {
   readonly #token: () => string;
   #clerks: readonly KvClerk[] | undefined;
@@ -137,7 +138,7 @@ class Regulars {
     this.#token = token;
   }
 
-  /** Each of them appends. All have been among the last four to write, whoever came in between. */
+  /** Each clerk appends once. All of them are among the last four writers. */
   readonly append: Task = async (client) => {
     this.#clerks ??= Array.from({ length: REMEMBERED - 1 }, () => client.makeClerk());
     for (const clerk of this.#clerks) {
@@ -147,7 +148,7 @@ class Regulars {
   };
 }
 
-/** A write of a clerk that no server may have forgotten. */
+/** Makes a write that must not fail with `OutcomeUnknown`. */
 async function remembered(
   client: Client,
   why: string | Sentence,
@@ -161,14 +162,14 @@ async function remembered(
   }
 }
 
-/** Sessions that the servers may not forget, and that all servers must agree on. */
+/** Tests sessions that every server has to remember. */
 export const regulars = defineTest<Cluster>({
   id: 'kv/C/remembered-clients',
-  title: 'Clients that write again and again',
+  title: 'Regular clients are never forgotten',
   about:
-    'Servers need remember four clients only. Three write in turn with many others that come once each, so they are ' +
-    'always among the last four; every server forgets the others and never one of the three, also when it comes to ' +
-    'lead. Who is forgotten has to follow from the log alone.',
+    'Servers have to remember only four clients. Three regular clients alternate with many one-time ' +
+    'clients, so they are always among the last four. No server may forget one of the three, even after ' +
+    'a leader change. Decide which client to forget from the log alone.',
   points: 1,
   servers: 3,
   network: reliable,

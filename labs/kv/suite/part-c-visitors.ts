@@ -11,12 +11,12 @@ const CLIENTS = 5;
 const REMEMBERED = 4;
 const KEYS = 3;
 const ROUNDS = 4;
-/** How late a copy may come: most clerks have come and gone by then, and been forgotten. */
+/** The longest delay of a duplicate. Most clerks have been forgotten by then. */
 const COPY_MS = 1500;
 const FORGOTTEN = 'many more clerks came than are remembered';
 const SENT = 'a server was sent a snapshot';
 
-/** One round: who is away while the others go on, and for how long. */
+/** The server that is away in one round, and for how long. */
 interface Absence {
   readonly away: number;
   readonly ms: number;
@@ -37,7 +37,7 @@ function drawPlan(draw: Draw): Plan {
   };
 }
 
-/** Clerk after clerk, each of which writes once or a few times and is never seen again. */
+/** Creates one clerk after another. Each writes a few times and is never used again. */
 function visitors(cluster: Cluster, random: Lcg, came: { clerks: number }): Task {
   return async (client) => {
     while (!client.isStopping) {
@@ -45,24 +45,22 @@ function visitors(cluster: Cluster, random: Lcg, came: { clerks: number }): Task
       came.clerks++;
       for (let writes = 1 + random.below(3); writes > 0; writes--) {
         await forgiving(() => clerk.append(`k${random.below(KEYS)}`, cluster.token()));
-        // Some write quickly and some take their time, so the order of last writes is not that of the first ones.
+        // Vary the pace, so that clerks finish in a different order than they started.
         await client.sleep(random.below(4) * random.below(120));
       }
     }
   };
 }
 
-/**
- * The servers' memory of clerks, when those are forgotten all the time and servers learn of it in every way there is.
- */
+/** Tests the session table while clerks are constantly forgotten and servers catch up by snapshot. */
 export const visiting = defineTest<Cluster, Plan>({
   id: 'kv/C/visitors',
-  title: 'Clients that come and go, and copies of what they asked for',
+  title: 'Short-lived clients and their late duplicates',
   about:
-    'Servers need remember four clients only. Clients come, write a few times, and go; copies of their requests come ' +
-    'when they are forgotten. Again and again a server is away and is sent a snapshot afterwards: what ' +
-    'it knew of clients before is no part of it. Servers that do not agree on who is remembered, under which ' +
-    'number, answer for the wrong client sooner or later.',
+    'Servers have to remember only four clients. Each client writes a few times and leaves, and its ' +
+    'duplicates arrive after it has been forgotten. Servers take turns falling behind and receiving a ' +
+    'snapshot, which must replace their whole session table. If the tables differ, a server will ' +
+    "eventually return another client's result.",
   points: 1,
   servers: 3,
   network: () => compose(labrpc(), duplication(1, COPY_MS)),
@@ -73,7 +71,7 @@ export const visiting = defineTest<Cluster, Plan>({
     const came = { clerks: 0 };
     const generators = seeds.map((seed) => new Lcg(seed));
     let wasSent = false;
-    // In a few runs of a thousand no server has missed enough after so many rounds; they get more.
+    // In a few runs out of a thousand, no server has missed enough yet. Those runs get more rounds.
     for (const [round, absence] of [absences, absences, absences].flat().entries()) {
       if (round >= ROUNDS && wasSent) break;
       const begun = [];
@@ -93,7 +91,8 @@ export const visiting = defineTest<Cluster, Plan>({
 });
 
 /**
- * A server is away, comes back, and then has to do what there is to do with one other. Whether it was sent a snapshot.
+ * Disconnects a server, reconnects it, and then makes the majority depend on it. Returns whether it received a
+ * snapshot.
  */
 async function whileAway(cluster: Cluster, absence: Absence): Promise<boolean> {
   const away = cluster.at(absence.away);

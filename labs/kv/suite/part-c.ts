@@ -26,8 +26,9 @@ const lagging = defineTest<Cluster>({
   id: 'kv/C/lagging-server',
   title: 'A server that missed everything',
   about:
-    'One server is away while the others put fifty keys and compact their logs; then it is one of the two that are ' +
-    'left, and has to know all keys: only a snapshot can have told it (Raft §7).',
+    'One server is disconnected while the others write fifty keys and compact their logs. Then it ' +
+    'becomes one of only two connected servers, and must know every key. It can learn them only from a ' +
+    'snapshot (Raft §7).',
   points: 2,
   servers: 3,
   course: ['TestSnapshotRPC4C', 'TestSnapshotRPC3B', 'TestSnapshot4C'],
@@ -39,7 +40,7 @@ const lagging = defineTest<Cluster>({
     await cluster.run(client, 'a first append', async (machine) => {
       await machine.makeClerk().append('k0', cluster.token());
     });
-    // It has applied that: a snapshot that comes first of all could be one of its own.
+    // Let it apply that append first. Otherwise a snapshot from the leader would look like its own.
     await cluster.sleep(ELECTION_MS / 2);
     cluster.network.disconnect(away);
     const append: Task = async (machine) => {
@@ -73,7 +74,8 @@ const size = defineTest<Cluster>({
   id: 'kv/C/snapshot-size',
   title: 'A small state has a small snapshot',
   about:
-    'Three hundred operations on one key, whose value stays short: so does the snapshot, and so does the log.',
+    'One client makes three hundred operations on one key, whose value stays short. The snapshot and the ' +
+    'log must stay small too.',
   points: 1,
   servers: 3,
   course: ['TestSnapshotSize4C', 'TestSnapshotSize3B'],
@@ -106,8 +108,8 @@ const PAST_CLIENTS = 100;
 
 const pastClients = defineTest<Cluster>({
   id: 'kv/C/past-clients',
-  title: 'Clients of the past in the snapshot',
-  about: 'Of each of 100 clients that have written once, a snapshot holds 200 bytes at most.',
+  title: 'Past clients take little space in the snapshot',
+  about: '100 clients each write once. The snapshot may use at most 200 bytes for each of them.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -155,7 +157,7 @@ const storms = [
   }),
   stormTest({
     id: 'kv/C/unreliable',
-    title: 'Five clients, snapshots, messages are lost',
+    title: 'Five clients, snapshots, message loss',
     points: 1,
     course: ['TestSnapshotUnreliable4C', 'TestSnapshotUnreliable3B'],
     isCompacted: true,
@@ -163,7 +165,7 @@ const storms = [
   }),
   stormTest({
     id: 'kv/C/unreliable-recover',
-    title: 'Five clients, power failures, snapshots, messages are lost',
+    title: 'Five clients, power failures, snapshots, message loss',
     points: 1,
     course: ['TestSnapshotUnreliableRecover4C', 'TestSnapshotUnreliableRecover3B'],
     isCompacted: true,
@@ -172,7 +174,7 @@ const storms = [
   }),
   stormTest({
     id: 'kv/C/everything',
-    title: 'Fifteen clients, seven servers, snapshots, and everything at once',
+    title: 'Fifteen clients, seven servers, snapshots, all faults',
     points: 2,
     course: [
       'TestSnapshotUnreliableRecoverConcurrentPartition4C',

@@ -11,16 +11,16 @@ import { delayApply } from './scenes.ts';
 
 const KEY = 'k0';
 const ROUNDS = 3;
-/** Longer than it takes to elect a leader who can say up to where a read must have seen the log. */
+/** Longer than it takes a new leader to be elected and return a read index. */
 const LAG_MS = 700;
 const BEHIND = 'a new leader knew of an answered put that had not reached its service';
 
 const reading = again((clerk) => clerk.get(KEY), { width: 3, restMs: 50 });
 
 /**
- * An index says up to where a read must have seen the log; it takes more to have seen it.
+ * Tests that a read waits until its read index has been applied.
  *
- * @param reads how the servers read.
+ * @param reads how the servers serve reads.
  */
 export function appliedLate(
   id: string,
@@ -31,9 +31,9 @@ export function appliedLate(
     id,
     title,
     about:
-      'The followers’ Rafts know what is committed, but it takes long to reach the services above them. The leader ' +
-      'answers a put and dies, and another one leads before its service has seen that put: a read waits until ' +
-      'everything up to the index that Raft names has been applied (Raft dissertation §6.4, step 4).',
+      "Committed entries reach the followers' services with a long delay. The leader answers a put and " +
+      'crashes, and a new leader takes over before its service has applied that put. A read must wait ' +
+      'until everything up to the read index has been applied (Raft dissertation §6.4, step 4).',
     points: 1,
     servers: 3,
     network: reliable,

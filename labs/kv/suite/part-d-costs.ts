@@ -5,7 +5,7 @@ import { reliable } from './networks.ts';
 
 const READS = 200;
 
-/** The cost of reads so far, by the counter that grows. */
+/** The counters that reads add to. */
 interface Spent {
   readonly all: number;
   readonly raft: number;
@@ -17,7 +17,7 @@ function spent({ world }: Cluster): Spent {
   return { all: all.calls, raft: raft.calls, writes: all.diskWrites };
 }
 
-/** The cost of each of so many reads, so many at the same time. */
+/** Measures the cost per read of `count` reads, `width` at a time. */
 async function costOfReads(cluster: Cluster, width: number, count: number): Promise<Spent> {
   const before = spent(cluster);
   await cluster.run(cluster.client(0), 'reads', async (client) => {
@@ -38,7 +38,7 @@ async function costOfReads(cluster: Cluster, width: number, count: number): Prom
   };
 }
 
-/** A leader that is known to the client, with a key to read. */
+/** Writes a key, and lets the client find the leader. */
 async function prepare(cluster: Cluster): Promise<void> {
   await cluster.waitForLeader();
   await cluster.run(cluster.client(0), 'a put', async (client) => {
@@ -50,10 +50,10 @@ async function prepare(cluster: Cluster): Promise<void> {
 
 const index = defineTest<Cluster>({
   id: 'kv/D/index-costs',
-  title: 'What a read by readIndex costs',
+  title: 'The cost of a read with readIndex',
   about:
-    'A read writes nothing to any disk. It takes one round of messages between the servers, and 64 reads that wait ' +
-    'at the same time share theirs (Raft dissertation §6.4).',
+    'A read must not write to any disk. It takes one round of messages between the servers, and 64 ' +
+    'concurrent reads must share their rounds (Raft dissertation §6.4).',
   points: 2,
   servers: 3,
   network: reliable,
@@ -70,10 +70,10 @@ const index = defineTest<Cluster>({
 
 const lease = defineTest<Cluster>({
   id: 'kv/D/lease-costs',
-  title: 'What a read under a lease costs',
+  title: 'The cost of a read under a lease',
   about:
-    'While the leader’s lease holds, a read takes the client’s own call, and nothing else: no message between ' +
-    'servers, beside the heartbeats that there would be anyway, and no write to a disk (Raft dissertation §6.4.1).',
+    "While the leader holds a lease, a read costs only the client's call. It must not write to disk or " +
+    'add any messages to the usual heartbeats (Raft dissertation §6.4.1).',
   points: 2,
   servers: 3,
   network: reliable,

@@ -9,21 +9,19 @@ import { again, readAll } from '../src/load.ts';
 import { ELECTION_MS, SETTLE_MS } from '../src/numbers.ts';
 import type { KvSettings } from '../src/settings.ts';
 import { reliable } from './networks.ts';
-import { bringToLead, speaks, succession } from './scenes.ts';
+import { bringToLead, nextRaftMessage, succession } from './scenes.ts';
 
 const KEY = 'k0';
 const ROUNDS = 3;
 const READERS = 5;
-/** A write with its sync on the next leader's disk: it knows late what is committed. */
+/** Disk writes on the next leader are slow, so it learns late what is committed. */
 const SLUGGISH_MS = [120, 160] as const;
 const LEARNT_LATE = 'a put was answered that the next leader did not know to be committed';
 
-/**
- * Has a put answered by a leader that falls silent before it can say that it is committed. Tells whether it was.
- */
-async function silence(cluster: Cluster, put: Task, leader: NodeId, heir: NodeId): Promise<boolean> {
+/** Has the leader answer a put, and silences it before it can announce the commit. Returns whether it answered. */
+async function silence(cluster: Cluster, put: Task, leader: NodeId, successor: NodeId): Promise<boolean> {
   const begun = await cluster.begin(cluster.client(0), 'a put', put);
-  await speaks(cluster, heir);
+  await nextRaftMessage(cluster, successor);
   for (const server of cluster.servers) if (server !== leader) cluster.network.block(leader, server);
   await cluster.sleep(5);
   const isAnswered = cluster.hasEnded(begun);
@@ -31,7 +29,7 @@ async function silence(cluster: Cluster, put: Task, leader: NodeId, heir: NodeId
   return isAnswered;
 }
 
-/** One clerk for all rounds: a new one may have more to say than its put. */
+/** Uses one clerk for all rounds, because a new clerk may send other requests before its put. */
 function putsOfOneClerk(cluster: Cluster): Task {
   let clerk: KvClerk | undefined;
   return async (client) => {
@@ -40,24 +38,24 @@ function putsOfOneClerk(cluster: Cluster): Task {
   };
 }
 
-/** Has a new leader, whose disk is slow, be asked for what the old one has answered last. */
+/** Sends reads to a new leader with a slow disk, right after the old leader has answered a put. */
 async function succeed(cluster: Cluster, put: Task, place: number): Promise<void> {
   await cluster.run(cluster.client(0), 'a first put', put);
-  const { leader, heir, restore } = await succession(cluster, place);
-  const isAnswered = await silence(cluster, put, leader, heir);
+  const { leader, successor, restore } = await succession(cluster, place);
+  const isAnswered = await silence(cluster, put, leader, successor);
   if (isAnswered) cluster.reached(LEARNT_LATE);
-  cluster.world.useDisk(heir, disk({ writeMs: SLUGGISH_MS }));
+  cluster.world.useDisk(successor, disk({ writeMs: SLUGGISH_MS }));
   const reading = again((clerk) => clerk.get(KEY), { width: READERS, restMs: 10 });
   const reads = await cluster.begin(cluster.client(1), 'reads', reading);
   await cluster.sleep(ELECTION_MS);
   await cluster.stop();
-  cluster.world.useDisk(heir, disk());
+  cluster.world.useDisk(successor, disk());
   restore();
   cluster.network.heal();
   await cluster.ended([reads], SETTLE_MS, 'a majority was there');
 }
 
-/** A new leader whose disk is so slow that it learns late what is committed. */
+/** Tests a new leader whose slow disk delays its first commit. */
 function successorTest({
   reads,
   ...rest
@@ -83,31 +81,32 @@ function successorTest({
 const successors = [
   successorTest({
     id: 'kv/D/new-leader',
-    title: 'A new leader does not know yet what is committed',
+    title: "A new leader doesn't know the commit index yet",
     about:
-      'The old leader answers a put, and is gone before it can tell the others that it is committed. Its successor ' +
-      'has the entry, but knows that it is committed only when one of its own term is: until then it may answer no ' +
-      'read (Raft dissertation §6.4).',
+      'The leader answers a put and is disconnected before it can announce the commit. The new leader has ' +
+      "the entry, but doesn't know that it is committed. It must not serve reads until it has committed an " +
+      'entry from its own term (Raft dissertation §6.4).',
     points: 2,
     reads: { reads: 'index' },
   }),
   successorTest({
     id: 'kv/D/lease-new-leader',
-    title: 'A new leader with a lease does not know yet what is committed',
+    title: "A new leader with a lease doesn't know the commit index yet",
     about:
-      'The same with leases. That nobody else can lead says nothing about what the leader itself knows: it may not ' +
-      'answer before an entry of its own term is committed, whatever it has been promised.',
+      "Like kv/D/new-leader, but with leases. A lease rules out other leaders, but it doesn't mean that " +
+      'this leader is up to date. It must not serve reads until it has committed an entry from its own ' +
+      'term.',
     points: 1,
     reads: { reads: 'lease', clockDriftBound: 0.01 },
   }),
 ];
 
-/** Less than it takes a leader that is cut off to give up. */
+/** Shorter than a partitioned leader takes to step down. */
 const LATE_READ_MS = 100;
 
 /**
- * Cuts a leader off from the other servers, though not from clients: one asks it for a put, which another server has to
- * do, and one hears no other server, and may not be told what was there before.
+ * Partitions a leader from the other servers, but not from the clients. One client's put has to complete at the next
+ * leader. The other client reaches only the old leader, and must not get a stale read.
  */
 async function loseLeadership(cluster: Cluster, leader: NodeId, put: Task): Promise<void> {
   const [writer, reader] = [cluster.client(0), cluster.client(1)];
@@ -128,13 +127,13 @@ const LED_BEFORE = 'the next leader had led before';
 
 const secondTerm = defineTest<Cluster, number>({
   id: 'kv/D/leads-again',
-  title: 'A leader that has led before does not know what is committed either',
+  title: "A re-elected leader doesn't know the commit index either",
   about:
-    'A server has led, and had entries of its own term committed. Another one leads, answers a put, and is gone ' +
-    'before it can tell. The first one leads again: what it knew of its last term says nothing of this one, and ' +
-    'it may answer no read before an entry of the new term is committed (Raft dissertation §6.4). At last it is cut ' +
-    'off as a leader: a client that asks it comes to the next one, and what confirmed its reads in an earlier term ' +
-    'confirms none now.',
+    'A server commits entries as leader and is replaced. Its successor answers a put and is disconnected ' +
+    'before it can announce the commit. The first server is re-elected, and must not serve reads until ' +
+    'it has committed an entry from its new term (Raft dissertation §6.4). Finally, it is partitioned ' +
+    'while it is the leader. Clients must move on to the next leader, and confirmations from an earlier ' +
+    'term must not count for new reads.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -159,17 +158,17 @@ const secondTerm = defineTest<Cluster, number>({
   },
 });
 
-/** Reads that are asked of the old leader at these intervals, whether or not those before have been answered. */
+/** The interval between reads sent to the old leader, whether or not earlier ones were answered. */
 const READ_EVERY_MS = 20;
-/** Clocks of the one that keeps to the old leader, and of the leader while it sleeps: next to no time passes there. */
+/** The clock rate of the sleeping leader and of its loyal follower. Almost no time passes for them. */
 const ASLEEP = 0.05;
-/** Long enough for the leader to ask for a read or two, and to hear from one of those it asks. */
+/** Long enough for the leader to start confirming a read or two, and to get one reply. */
 const HALF_ASKED_MS = 50;
-/** Long enough after the leader has woken up for it to ask again, and to hear from another one. */
+/** Long enough for the woken leader to ask again and get a reply from another server. */
 const AWAKE_MS = ELECTION_MS / 3;
 const REPLACED = 'another leader took a put while the old one slept, and reads came for that one afterwards';
 
-/** A reader whose clerk has found the leader, and goes on reading there without waiting for answers. */
+/** A reader whose clerk has found the leader, and keeps reading there without waiting for answers. */
 class FaithfulReader {
   #clerk: KvClerk | undefined;
 
@@ -189,12 +188,12 @@ class FaithfulReader {
 
 const asleep = defineTest<Cluster, number[]>({
   id: 'kv/D/sleeping-leader',
-  title: 'A leader sleeps while it has its leadership confirmed',
+  title: 'A leader is paused while it confirms its leadership',
   about:
-    'A leader of five asks whether it still leads, hears from one server, and falls asleep. That one and two others ' +
-    'elect another leader, who takes a put. The old one wakes up, with reads that have come meanwhile, and now the ' +
-    'fourth server, which knows of no other leader, answers it too. For the new reads the first answer proves ' +
-    'nothing: those who answer have to be asked after a read has begun (Raft dissertation §6.4).',
+    'The leader of five servers asks for confirmation, gets one reply, and is paused. Three other ' +
+    'servers elect a new leader, which commits a put. The old leader wakes up to new reads, and the ' +
+    'fifth server, which missed the election, now replies too. The first reply must not count for the ' +
+    'new reads: only confirmations requested after a read began are valid (Raft dissertation §6.4).',
   points: 2,
   servers: 5,
   network: reliable,
@@ -217,7 +216,7 @@ const asleep = defineTest<Cluster, number[]>({
       cluster.cut([reader], [loyal, first, ...rest]);
       cluster.cut([writer], [leader, loyal]);
       world.bendClock(loyal, { rate: ASLEEP });
-      // From the next heartbeat on it waits by that clock.
+      // The new clock rate takes effect at the next heartbeat.
       await cluster.sleep(ELECTION_MS / 5);
       const reads = await cluster.begin(reader, 'reads at the leader', faithful.again);
       cluster.cut([leader], [loyal, ...rest]);

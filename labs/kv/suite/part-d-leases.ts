@@ -10,31 +10,31 @@ import { reliable } from './networks.ts';
 /** Each round has a key of its own. */
 const keyOf = (round: number): string => `k${round}`;
 const ROUNDS = 3;
-/** Many at once, so that some clerk asks the right server at the right moment. */
+/** Uses many concurrent operations, so that some clerk asks the right server at the right moment. */
 const MANY = { width: 5, restMs: 20 };
-/** Longer than anybody's lease: it is shorter than the shortest election timeout, and several of those fit into 5 s. */
+/** Longer than any lease. A lease is shorter than an election timeout, and several of those fit into 5 s. */
 const LEASE_MS = 1200;
 
-/** A clock that is wrong by no more than this is within what the leases allow for. Large, so that it matters. */
+/** The clock error that leases have to allow for. It is large, so that mistakes show. */
 export const DRIFT_BOUND = 0.2;
 
 const reading = (key: string): Task => again((clerk) => clerk.get(key), MANY);
-/** Puts, so that values stay short, and versions tell which of two is the later one. */
+/** Uses puts, which keep values short. The version shows which value is newer. */
 const putting = (cluster: Cluster, key: string): Task =>
   again((clerk) => clerk.put(key, cluster.token()), MANY);
 
-/** A leader, and two clients: one that hears it alone, and one that hears only the others. */
+/** A leader and two clients. One client reaches only the leader, and the other reaches only the followers. */
 interface Scene {
   readonly leader: NodeId;
   readonly others: readonly NodeId[];
   readonly begun: readonly Begun[];
-  /** Reads that the old leader has answered. */
+  /** The number of reads that the old leader has answered. */
   answered(): number;
-  /** Puts that the others have answered. */
+  /** The number of puts that the other servers have answered. */
   written(): number;
 }
 
-/** Sets the scene. Reads go to the leader from now on; puts wait for somebody else to lead. */
+/** Sets up a scene. From now on reads go to the leader, and puts wait for a new one. */
 async function set(cluster: Cluster, round: number): Promise<Scene> {
   const key = keyOf(round);
   const [reader, writer] = [cluster.client(0), cluster.client(1)];
@@ -60,7 +60,7 @@ async function set(cluster: Cluster, round: number): Promise<Scene> {
 const READ = 'the leader answered reads under its lease';
 const REPLACED = 'another leader took writes while the old one was cut off';
 
-/** The old leader can reach nobody now. When another one has taken writes for a while, everything heals, and ends. */
+/** Waits until a new leader has taken writes for a while, then heals everything and stops the clients. */
 async function end(cluster: Cluster, { begun, written }: Scene): Promise<void> {
   for (let waited = 0; waited < LEADER_MS && written() === 0; waited += 10) await cluster.sleep(10);
   if (written() > 0) cluster.reached(REPLACED);
@@ -71,24 +71,24 @@ async function end(cluster: Cluster, { begun, written }: Scene): Promise<void> {
   await cluster.ended(begun, SETTLE_MS, 'the network had healed');
 }
 
-/** Waits, but no longer than until one of these leads. */
+/** Waits until one of these servers is the leader, or `withinMs` have passed. */
 async function leads(cluster: Cluster, among: readonly NodeId[], withinMs: number): Promise<void> {
   for (let waited = 0; waited < withinMs && cluster.leader(among) === undefined; waited += 5) {
     await cluster.sleep(5);
   }
 }
 
-/** The clock of a candidate that has made no promise to anybody. */
+/** The clock rate of a candidate that isn't bound by any lease. */
 const EAGER = 4;
 
 const settings = { clients: 2, reads: 'lease', clockDriftBound: 0.01 } as const;
 
 const refused = defineTest<Cluster, number[]>({
   id: 'kv/D/vote-in-a-lease',
-  title: 'A candidate while a lease holds',
+  title: 'An election starts during a lease',
   about:
-    'One of three servers cannot hear the leader, and stands for election. The third one hears both. As long as the ' +
-    'leader may answer reads because of what the third has told it, the third may not vote for another (Raft ' +
+    'One of three servers loses contact with the leader and starts an election. The third server can ' +
+    'reach both. It must not vote while the leader may still hold a lease based on its reply (Raft ' +
     'dissertation §4.2.3, §6.4.1).',
   points: 2,
   servers: 3,
@@ -103,7 +103,7 @@ const refused = defineTest<Cluster, number[]>({
       cluster.cut([leader], [candidate]);
       await leads(cluster, scene.others, LEASE_MS);
       if (scene.answered() > 0) cluster.reached(READ);
-      // If there is another leader already, the old one does not learn of it.
+      // If there is a new leader already, the old one must not find out.
       cluster.cut([leader], scene.others);
       await end(cluster, scene);
     }
@@ -113,10 +113,11 @@ const refused = defineTest<Cluster, number[]>({
 
 const restarted = defineTest<Cluster, { place: number; ms: number }[]>({
   id: 'kv/D/restart-in-a-lease',
-  title: 'A voter restarts while a lease holds',
+  title: 'A voter restarts during a lease',
   about:
-    'As before; but the server that hears both crashes, and boots again at once. Memory has kept no promise, so it ' +
-    'has to wait for as long as any that it may have given, before it votes (Raft dissertation §6.4.1).',
+    'Like kv/D/vote-in-a-lease, but the server that reaches both crashes and restarts immediately. It no ' +
+    'longer remembers the lease that it supported. So it must wait a full lease period before it votes ' +
+    '(Raft dissertation §6.4.1).',
   points: 2,
   servers: 3,
   network: reliable,
@@ -130,7 +131,7 @@ const restarted = defineTest<Cluster, { place: number; ms: number }[]>({
       const [leader, candidate] = [scene.leader, scene.others[place] ?? ''];
       const voter = scene.others.find((server) => server !== candidate) ?? '';
       cluster.cut([leader], [candidate]);
-      // It stands for election again and again, and so often that one comes before the lease is over.
+      // It starts elections so often that one of them falls within the lease.
       cluster.world.bendClock(candidate, { rate: EAGER });
       await cluster.sleep(ELECTION_MS + ms);
       if (scene.answered() > 0) cluster.reached(READ);
@@ -145,14 +146,16 @@ const restarted = defineTest<Cluster, { place: number; ms: number }[]>({
   },
 });
 
-/** A leader whose clock is slow is cut off from servers whose clocks are fast, by a fraction `drift` each. */
+/**
+ * Partitions a leader with a slow clock from followers with fast clocks. Each clock is off by the fraction `drift`.
+ */
 export async function driftApart(cluster: Cluster, pauses: readonly number[], drift: number): Promise<void> {
   for (const [round, ms] of pauses.entries()) {
     const scene = await set(cluster, round);
     for (const server of cluster.servers) {
       cluster.world.bendClock(server, { rate: server === scene.leader ? 1 - drift : 1 + drift });
     }
-    // Heartbeats, and the promises that come with them, are of the time after that.
+    // Wait until the lease rests on heartbeats sent after the clocks changed.
     await cluster.sleep(LEASE_MS / 3 + ms);
     if (scene.answered() > 0) cluster.reached(READ);
     cluster.cut([scene.leader], scene.others);
@@ -163,10 +166,11 @@ export async function driftApart(cluster: Cluster, pauses: readonly number[], dr
 
 const drift = defineTest<Cluster, number[]>({
   id: 'kv/D/clock-drift',
-  title: 'Clocks that drift apart, within their bound',
+  title: 'Clocks drift apart within the bound',
   about:
-    'The leader’s clock runs slow, and those of the others fast, by as much as clockDriftBound allows. When the ' +
-    'leader is cut off, its lease must be over before another one can have been elected (Raft dissertation §6.4.1).',
+    "The leader's clock runs slow and the others run fast, by as much as clockDriftBound allows. Then " +
+    'the leader is partitioned. Its lease must expire before a new leader can be elected (Raft ' +
+    'dissertation §6.4.1).',
   points: 2,
   servers: 5,
   network: reliable,
@@ -176,16 +180,17 @@ const drift = defineTest<Cluster, number[]>({
   run: (cluster, pauses) => driftApart(cluster, pauses, DRIFT_BOUND),
 });
 
-/** How long the others' answers take. Shorter than any election timeout, so that nobody minds. */
+/** The delay of the followers' replies. It is shorter than any election timeout. */
 const SLOW_MS = 200;
 
 const slowAnswers = defineTest<Cluster, number[]>({
   id: 'kv/D/slow-answers',
-  title: 'Answers that take their time',
+  title: "Slow replies don't extend a lease",
   about:
-    'What the others send to the leader is late by 200 ms. Then what it sends to them is lost, while it still gets ' +
-    'their answers to what it sent before. Their promise counts from the moment when they heard from the leader, so ' +
-    'its lease counts from the moment when it asked, and not from the answer (Raft dissertation §6.4.1).',
+    "The followers' messages reach the leader 200 ms late. Then the leader's own messages are dropped, " +
+    "while older replies still arrive. A follower's promise starts when it receives the request. So the " +
+    'lease must start when the leader sends the request, not when the reply arrives (Raft dissertation ' +
+    '§6.4.1).',
   points: 1,
   servers: 3,
   network: reliable,
@@ -209,10 +214,10 @@ const slowAnswers = defineTest<Cluster, number[]>({
 
 const minority = defineTest<Cluster, number[]>({
   id: 'kv/D/lease-minority',
-  title: 'A leader and one other server of five',
+  title: "A minority can't renew a lease",
   about:
-    'The leader is cut off together with one of four others, which goes on answering it. A lease is a promise of a ' +
-    'majority: it is over before the rest elect another leader (Raft dissertation §6.4.1).',
+    'The leader is partitioned with one of its four followers, which keeps replying. A lease needs a ' +
+    'majority, so it must expire before the other three elect a new leader (Raft dissertation §6.4.1).',
   points: 1,
   servers: 5,
   network: reliable,

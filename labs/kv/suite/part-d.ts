@@ -15,7 +15,7 @@ import { readWorlds } from './worlds.ts';
 
 const storm = stormTest({
   id: 'kv/D/index',
-  title: 'Reads by readIndex, power failures and partitions, messages are lost',
+  title: 'Reads with readIndex, power failures, partitions, message loss',
   points: 1,
   replacedBy: 'kv/D/index-worlds',
   isCrashing: true,
@@ -26,10 +26,10 @@ const storm = stormTest({
 
 const minority = defineTest<Cluster>({
   id: 'kv/D/index-minority',
-  title: 'A minority’s leader confirms no read',
+  title: "A leader in a minority can't confirm reads",
   about:
-    'The leader is left with one other server of four. It cannot have a majority confirm that it leads, so it may ' +
-    'answer no read, for the others have another leader by now.',
+    "The leader is partitioned with one of its four followers. It can't confirm its leadership with a " +
+    'majority, so it must not answer any reads. The other servers have a new leader by then.',
   points: 1,
   servers: 5,
   network: unreliable,
@@ -37,7 +37,7 @@ const minority = defineTest<Cluster>({
   run: askMinority,
 });
 
-/** Every clock has a speed of its own, within the bound, and an origin of its own. */
+/** Gives every clock its own offset, and its own rate within the bound. */
 function bendClocks(cluster: Cluster): void {
   for (const server of cluster.servers) {
     const rate = 1 + DRIFT_BOUND * (2 * cluster.draw.uniform() - 1);
@@ -47,10 +47,10 @@ function bendClocks(cluster: Cluster): void {
 
 const faults = defineTest<Cluster, FaultPlan>({
   id: 'kv/D/lease-faults',
-  title: 'Leases, and leaders that sleep, crash, or are cut off',
+  title: 'Leases while leaders pause, crash or are partitioned',
   about:
-    'All clocks are wrong, within their bound. Leaders are paused, and wake up in the belief that their lease still ' +
-    'holds; they crash; they are cut off from the others, though clients hear them. No read is ever out of date.',
+    'All clocks drift within the bound. Leaders crash, are partitioned from the other servers, or are ' +
+    'paused and wake up thinking that they still hold a lease. No read may be stale.',
   points: 2,
   replacedBy: 'kv/D/lease-worlds',
   servers: 5,
@@ -73,23 +73,23 @@ const faults = defineTest<Cluster, FaultPlan>({
 });
 
 const late = [
-  appliedLate('kv/D/index-applied-late', 'Reads by readIndex, and what is committed is applied late', {
+  appliedLate('kv/D/index-applied-late', 'Reads with readIndex while entries are applied late', {
     reads: 'index',
   }),
-  appliedLate('kv/D/lease-applied-late', 'Reads under a lease, and what is committed is applied late', {
+  appliedLate('kv/D/lease-applied-late', 'Reads under a lease while entries are applied late', {
     reads: 'lease',
     clockDriftBound: DRIFT_BOUND,
   }),
 ];
 
-/** Reads that take no place in the log. */
+/** Part D: reads that bypass the log. */
 export const partD = definePart<Cluster>({
   id: 'D',
   title: 'Reads without the log',
   tests: [storm, minority, ...byIndex, ...leases, faults, ...late, ...costs, ...readWorlds].map(asking),
 });
 
-/** The optional parts of Raft are asked for here: no Raft needs them for its own lab. */
+/** Declares that a test needs Raft's optional read methods, which the Raft lab doesn't require. */
 function asking(test: Test<Cluster>): Test<Cluster> {
   const isLeased = (test.settings as KvSettings).reads === 'lease';
   return { ...test, asksOfLayers: { raft: ['readIndex', ...(isLeased ? ['leaseReadIndex'] : [])] } };

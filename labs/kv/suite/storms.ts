@@ -8,7 +8,7 @@ import { drawStorm, storm } from '../src/storm.ts';
 import type { StormOptions, StormPlan } from '../src/storm.ts';
 import { reliable, unreliable } from './networks.ts';
 
-/** A storm, as one line of a table. */
+/** The definition of one storm test. */
 interface Row extends Partial<StormOptions> {
   readonly id: string;
   readonly title: string;
@@ -16,11 +16,11 @@ interface Row extends Partial<StormOptions> {
   readonly course?: readonly string[];
   readonly replacedBy?: string;
   readonly isUnreliable?: boolean;
-  /** How gets are answered, and how well clocks run. */
+  /** How gets are served, and how much clocks may drift. */
   readonly reads?: Pick<KvSettings, 'reads' | 'clockDriftBound'>;
 }
 
-/** Makes a test of a storm. */
+/** Creates a storm test. */
 export function stormTest({
   id,
   title,
@@ -34,18 +34,18 @@ export function stormTest({
   const options = { clients: 5, servers: 5, keys: 3, restMs: 100, ...rest };
   const { clients, servers, isPartitioned, isCrashing, isCompacted } = options;
   const faults = [
-    ...(isUnreliable ? ['messages are lost'] : []),
-    ...(isPartitioned === true ? ['servers are cut apart again and again while clients work'] : []),
-    ...(isCrashing === true ? ['the power fails on all servers at a random moment of the work'] : []),
-    ...(isCompacted === true ? ['Raft’s log is bounded by snapshots'] : []),
+    ...(isUnreliable ? ['Messages are lost. '] : []),
+    ...(isPartitioned === true ? ['The servers are partitioned repeatedly. '] : []),
+    ...(isCrashing === true ? ['All servers lose power at a random moment. '] : []),
+    ...(isCompacted === true ? ['Snapshots keep the Raft log short. '] : []),
   ];
   return defineTest<Cluster, StormPlan>({
     id,
     title,
     about:
-      `${clients === 1 ? 'One client works' : `${clients} clients work`} on ${options.keys} keys of ${servers} ` +
-      `servers${faults.length === 0 ? '' : ` while ${faults.join(', and ')}`}. The history is linearizable, ` +
-      'each append is found once, and once everything has healed, every operation ends.',
+      `${clients === 1 ? 'One client uses' : `${clients} clients use`} ${options.keys} keys on ${servers} ` +
+      `servers. ${faults.join('')}The history must be linearizable, and each append must appear once. ` +
+      'After the faults end, every operation must complete.',
     points,
     servers,
     ...(course === undefined ? {} : { course }),

@@ -12,42 +12,44 @@ import { delayApply } from './scenes.ts';
 
 const HEARTBEATS_MS = 200;
 
-/** The fault of the server that leads, while all others are well: again and again, so that some lead again. */
+/** One turn deposes the leader while all other servers are healthy. Over several turns, some servers lead again. */
 const TURN = {
-  /** The server with a fast clock, which leads next: one that has led before, if there is any, or another one. */
+  /** The server with the fast clock, which should lead next: a former leader if there is one, or a given follower. */
   heir: ['former', 'former', 0, 1, 2],
-  /** The leader's clock is slow, and those of the others are … */
+  /** The speed of the other followers' clocks. The leader's is always slow. */
   clocks: ['slow', 'fast'],
   diskMs: [0.1, 0.1, 30, 150],
-  /** Whose disks are as slow as that. */
+  /** The servers whose disks are slow. */
   slow: ['all', 'all', 'heir'],
-  /** So long what is committed takes to the services of the others. */
+  /** The delay before committed entries reach the followers' services. */
   lagMs: [0, 0, 30, 700],
-  /** True if calls to servers that are away fail soon, and nothing is lost on other links. */
+  /** If true, calls to unreachable servers fail quickly, and other links lose nothing. */
   isSound: [false, true, true, true],
-  /** What the others send to the leader is so late, and still comes when it reaches none of them any more. */
+  /** The delay of messages to the leader. They keep arriving after the leader can no longer send. */
   answersMs: [0, 0, 200],
-  /** The client whose machine stops dead before, and boots again, so that its clerks are new ones; -1: none. */
+  /** The client that crashes and restarts before the turn, so that its clerks are new. -1 means none. */
   victim: [-1, -1, 0, 1],
-  /** The overlap at the leader with which all begins; 0: an answer of which the others know nothing yet. */
+  /** The overlap at the leader that starts the turn. With 0, it starts right after a client has been answered. */
   overlap: [0, 0, 0, 1, 3, 9],
-  /** Clients are heard by the leader, and do not hear it: they repeat to the next one what it has done. */
+  /** If true, the leader's replies are dropped, so clients retry applied requests at the next leader. */
   isMute: [false, false, true],
-  /** First it hears only so many others, who hear all; those may boot again meanwhile. */
+  /** How many followers the leader can still reach at first. They reach everyone, and may restart. */
   friends: [0, 0, 1, 'enough', 4],
   friendsMs: [30, 300, 900],
   reboots: [false, false, true],
-  /** Then it hears none. */
+  /** What happens to the leader once it is fully partitioned. */
   fault: ['none', 'none', 'none', 'pause', 'crash', 'power failure'],
-  /** That lasts until another one leads, and then so long. */
+  /** How long the partition lasts after a new leader has been elected. */
   aloneMs: [10, 100, 400],
-  /** How long clients have before to find out who leads. */
+  /** The time that clients get to find the leader before the turn. */
   calmMs: [HEARTBEATS_MS, HEARTBEATS_MS, 500],
-  /** Every other client hears it alone, from the first or the second on; the rest hear the others alone. */
+  /**
+   * Every second client, starting at this index, reaches only the old leader. The rest reach only the other servers.
+   */
   faithful: [0, 0, 1],
 } as const;
 
-/** A turn in which the leader is only cut off, and nothing else is wrong. */
+/** A turn in which the leader is partitioned and nothing else goes wrong. */
 const PLAIN_TURN = {
   ...TURN,
   lagMs: [0],
@@ -60,8 +62,8 @@ const PLAIN_TURN = {
 } as const;
 
 /**
- * A turn about nothing but clocks: the next leader is elected as early as it can be, while clients of the last one read
- * what the others write. Servers that have heard the last one may have booted since.
+ * A turn that tests only clocks. The next leader is elected as early as possible, while the old leader's clients read
+ * what the others write. The old leader's followers may have restarted.
  */
 const CLOCKS_TURN = {
   ...PLAIN_TURN,
@@ -75,7 +77,7 @@ const CLOCKS_TURN = {
   faithful: [0],
 } as const;
 
-/** A turn about nothing but what a leader knows when it leads again, and has yet to commit anything. */
+/** A turn that tests only a re-elected leader that hasn't committed anything in its new term. */
 const RETURN_TURN = {
   ...PLAIN_TURN,
   heir: ['former'],
@@ -88,7 +90,7 @@ const RETURN_TURN = {
 /** See {@link TURN}. */
 export type Turn = Drawn<typeof TURN>;
 
-/** Draws a turn; where reads depend on the leader, most are about that. */
+/** Draws a turn. If reads bypass the log, many turns target them. */
 export function drawTurn(draw: Draw, reads: KvSettings['reads'] = 'log'): Turn {
   const tables = {
     log: [TURN],
@@ -98,40 +100,40 @@ export function drawTurn(draw: Draw, reads: KvSettings['reads'] = 'log'): Turn {
   return drawEach(draw, draw.pick<typeof TURN | typeof CLOCKS_TURN | typeof RETURN_TURN>(tables[reads]));
 }
 
-/** The world that a turn needs to know. */
+/** The parts of the world that a turn uses. */
 export type Links = Drawn<typeof LINKS> & { readonly drift: number };
 
-/** The servers of a turn: who leads, all others, and those of them that hear the leader alone for a while. */
+/** The servers of a turn. `friends` are the followers that the leader can still reach for a while. */
 export interface Roles {
   readonly leader: NodeId;
   readonly others: readonly NodeId[];
   readonly friends: readonly NodeId[];
 }
 
-/** Finds out who leads, and gives all machines what the turn has for them. */
+/** Finds the leader, and sets up clocks, disks and links for the turn. */
 export async function prepare(cluster: Cluster, turn: Turn, links: Links, led: Set<NodeId>): Promise<Roles> {
   const { world, servers, network } = cluster;
-  // Answers that come after an election timeout can keep any server from being elected.
+  // Replies that take longer than an election timeout could prevent any election.
   network.use(reliable());
   const leader = await cluster.waitForLeader();
   const others = servers.filter((server) => server !== leader);
-  const heir = turn.heir === 'former' ? others.findLast((server) => led.has(server)) : others[turn.heir];
+  const successor = turn.heir === 'former' ? others.findLast((server) => led.has(server)) : others[turn.heir];
   led.add(leader);
   const late = turn.answersMs === 0 ? [] : others.map((one) => slowDirection(one, leader, turn.answersMs));
   network.use(compose(turn.isSound ? reliable() : drawnNetwork(links), ...late));
   for (const server of servers) {
-    const isFast = server !== leader && (turn.clocks === 'fast' || server === heir);
+    const isFast = server !== leader && (turn.clocks === 'fast' || server === successor);
     world.bendClock(server, { rate: isFast ? 1 + links.drift : 1 - links.drift });
-    const isSlow = turn.slow === 'all' || server === heir;
+    const isSlow = turn.slow === 'all' || server === successor;
     world.useDisk(server, isSlow ? disk({ writeMs: [turn.diskMs / 2, turn.diskMs] }) : promptDisk());
   }
   delayApply(cluster, others, turn.lagMs);
-  // With the leader they are a bare majority.
+  // Together with the leader, `enough` friends are a bare majority.
   const friends = turn.friends === 'enough' ? Math.floor(servers.length / 2) : turn.friends;
   return { leader, others, friends: others.slice(0, friends) };
 }
 
-/** Has the leader fall, and come back; gives what clients have begun to do meanwhile. */
+/** Deposes the leader and brings it back. Returns the client tasks that were started meanwhile. */
 export async function takeTurn(
   cluster: Cluster,
   drawn: DrawnClients,
@@ -139,10 +141,10 @@ export async function takeTurn(
   { leader, others, friends }: Roles,
 ): Promise<Begun[]> {
   const { world, clients, servers, network } = cluster;
-  // From the next heartbeat on they wait by their new clocks.
+  // The new clock rates take effect at the next heartbeat.
   await cluster.sleep(turn.calmMs);
   if (turn.isMute) for (const client of clients) network.block(leader, client);
-  const begun = turn.overlap === 0 ? await lastWords(cluster, drawn, turn) : [];
+  const begun = turn.overlap === 0 ? await answeredWrite(cluster, drawn, turn) : [];
   if (turn.overlap > 0) await world.overlap([leader], { count: turn.overlap, withinMs: HEARTBEATS_MS });
   cluster.cut(everyOther(clients, turn.faithful), others);
   cluster.cut(everyOther(clients, 1 - turn.faithful), [leader]);
@@ -167,7 +169,10 @@ export async function takeTurn(
   return begun;
 }
 
-/** Clients of the next leader read what the last one did last, and write; then one of the last leader's reads. */
+/**
+ * The new leader's clients read the old leader's last writes and make new ones. Then a client of the old leader
+ * reads.
+ */
 async function compare(cluster: Cluster, drawn: DrawnClients, { faithful, aloneMs }: Turn): Promise<Begun[]> {
   const reader = cluster.client(faithful);
   const writer = cluster.client(1 - faithful);
@@ -179,9 +184,9 @@ async function compare(cluster: Cluster, drawn: DrawnClients, { faithful, aloneM
   return [words, news, await cluster.begin(reader, 'a glance', drawn.glance)];
 }
 
-/** Waits until a client has the answer to a write. */
-async function lastWords(cluster: Cluster, drawn: DrawnClients, { diskMs }: Turn): Promise<Begun[]> {
-  // Each of them is new, and writes twice at the most.
+/** Waits until a client's write has been answered. */
+async function answeredWrite(cluster: Cluster, drawn: DrawnClients, { diskMs }: Turn): Promise<Begun[]> {
+  // The clerk is new, and needs at most two disk writes.
   const latest = cluster.world.now + HEARTBEATS_MS + 4 * diskMs;
   const words = await cluster.begin(cluster.client(1), 'last words', drawn.news);
   while (!cluster.hasEnded(words) && cluster.world.now < latest) await cluster.sleep(0.2);

@@ -20,27 +20,26 @@ import { reliable } from './networks.ts';
 import { drawTurn, prepare, takeTurn } from './turns.ts';
 import type { Turn } from './turns.ts';
 
-/** The world of a run. */
 const WORLD = {
   ...LINKS,
   ...CLIENTS,
   againMs: [0, 40, 1500, 1500],
   servers: [3, 3, 3, 4, 5],
-  /** No clock is further from the true speed. */
+  /** The largest error of any clock rate. */
   drift: [0.01, 0.4, 0.4, 0.4],
-  /** So many clerks must be remembered, where servers take snapshots; 0: all. */
+  /** The number of clerks that servers with snapshots must remember. 0 means all. */
   remembered: [0, 2, 4],
-  /** How long no server is up, while clients go on asking. */
+  /** How long all servers are down while clients keep retrying. */
   outageMs: [0, 0, 0, 10_000],
 } as const;
 
-/** Clients that soon see what others have written: a lease that lasts too long does so for a moment. */
+/** Makes clients read fresh writes quickly, because an overlong lease is wrong only for a moment. */
 const QUICK_WORLD = { ...WORLD, keys: [2, 2, 3], hasReaders: [true] } as const;
 
-/** More than it takes a client's machine to boot. */
+/** Longer than a client machine takes to boot. */
 const BOOT_MS = 5;
 
-/** The part of the world that is for one part of the lab. */
+/** The settings that depend on the part of the lab. */
 interface Ask {
   readonly isCompacted?: true;
   readonly reads?: KvSettings['reads'];
@@ -119,7 +118,7 @@ async function play(cluster: Cluster, plan: Plan): Promise<void> {
   const clients = new DrawnClients(cluster, world);
   let begun = await beginLoads(cluster, clients, seeds);
   const led = new Set<NodeId>();
-  /** Each once: the more writes have no end, the longer the judge of histories takes. */
+  /** Each client crashes at most once, because unfinished writes slow down the linearizability check. */
   const crashed = new Set<NodeId>();
   for (const turn of turns) {
     const roles = await prepare(cluster, turn, world, led);
@@ -151,7 +150,7 @@ async function play(cluster: Cluster, plan: Plan): Promise<void> {
   await checkRepaired(cluster, clients);
 }
 
-/** How long a test is, and what it is worth. */
+/** A test's length and points. */
 interface Length {
   readonly turns: number;
   readonly rounds: number;
@@ -165,11 +164,11 @@ function worldsTest(id: string, title: string, options: Length & Ask): Test<Clus
     id,
     title,
     about:
-      'The seed draws the world: how many servers and clients, and what they, clocks, disks and links are like. ' +
-      'First leaders are cut off, with some of the clients, and lead again. Then a bare majority serves, and one of ' +
-      'its servers crashes, stops or is cut off while it is at something, and alone joins those that were away. The ' +
-      'history is linearizable, each append is found once. Once all is repaired, every operation ends, and costs ' +
-      'what was promised.',
+      'The seed picks the number of servers and clients, the workload, and the behavior of clocks, disks ' +
+      'and links. First, leaders are partitioned along with some clients, and are later re-elected. Then a ' +
+      'bare majority serves until one of its servers fails in the middle of a step and joins the servers ' +
+      'that were away. The history must be linearizable, and each append must appear once. After the ' +
+      'repair, every operation must complete within the usual cost limits.',
     points,
     course,
     general: true,
@@ -186,11 +185,11 @@ function worldsTest(id: string, title: string, options: Length & Ask): Test<Clus
 }
 
 const LENGTH: Length = { turns: 2, rounds: 1 };
-/** Reads depend on the leader. */
+/** More leader changes, because these reads depend on the leader. */
 const LEADERS: Length = { turns: 4, rounds: 1 };
 
-/** The store in drawn worlds. */
-export const storeWorlds = worldsTest('kv/B/worlds', 'One server remembers for all', {
+/** Tests the store under random faults. */
+export const storeWorlds = worldsTest('kv/B/worlds', 'Random faults', {
   ...LENGTH,
   points: 7,
   course: [
@@ -202,22 +201,22 @@ export const storeWorlds = worldsTest('kv/B/worlds', 'One server remembers for a
   ],
 });
 
-/** The same with snapshots. */
-export const compactedWorlds = worldsTest('kv/C/worlds', 'One server remembers for all, with snapshots', {
+/** Like {@link storeWorlds}, with snapshots. */
+export const compactedWorlds = worldsTest('kv/C/worlds', 'Random faults, with snapshots', {
   ...LENGTH,
   points: 1,
   course: ['TestSnapshotRecoverManyClients4C', 'TestSnapshotRecoverManyClients3B'],
   isCompacted: true,
 });
 
-/** The same with reads that take no place in the log. */
+/** Like {@link storeWorlds}, with reads that bypass the log. */
 export const readWorlds = [
-  worldsTest('kv/D/index-worlds', 'One server remembers for all, reads by readIndex', {
+  worldsTest('kv/D/index-worlds', 'Random faults, reads by readIndex', {
     ...LEADERS,
     points: 1,
     reads: 'index',
   }),
-  worldsTest('kv/D/lease-worlds', 'One server remembers for all, reads under a lease', {
+  worldsTest('kv/D/lease-worlds', 'Random faults, reads under a lease', {
     ...LEADERS,
     points: 2,
     reads: 'lease',
@@ -226,8 +225,8 @@ export const readWorlds = [
 
 /** See `Lab.searched`. */
 export const searched = [
-  worldsTest('kv/search/worlds', 'One server remembers for all', { turns: 0, rounds: 2, isCompacted: true }),
-  worldsTest('kv/search/lease-worlds', 'One server remembers for all, reads under a lease', {
+  worldsTest('kv/search/worlds', 'Random faults', { turns: 0, rounds: 2, isCompacted: true }),
+  worldsTest('kv/search/lease-worlds', 'Random faults, reads under a lease', {
     turns: 1,
     rounds: 1,
     reads: 'lease',

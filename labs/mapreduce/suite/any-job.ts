@@ -24,7 +24,6 @@ import { drawJob, makeJob, paceOf, recordsOfMaps, TIME_LIMIT_MS } from './drawn-
 import type { DrawnJob, Trouble } from './drawn-jobs.ts';
 import { reliable } from './networks.ts';
 
-/** The world of a run. */
 const WORLD = {
   ...LINKS,
   loses: [false, false, false, true],
@@ -32,21 +31,21 @@ const WORLD = {
   strays: [0],
   bytesPerMs: [0, 0, 0, 50],
   workers: [1, 2, 3, 4, 7],
-  /** In the end a job is done with a combiner and without. */
+  /** The application that runs with and without a combiner at the end. */
   combined: ['none', 'none', 'sum', 'word-count'],
   vocabulary: [3, 12],
 } as const;
 
-/** How the machines do a job. */
+/** The timing and faults of one job. */
 const WORK = {
-  // A task that takes less than a second is not slow, however long others wait for it.
+  // A task under one second never counts as a straggler.
   mapMs: [0, 100, 700, 700, 3_000],
   reduceMs: [0, 100, 700, 700, 3_000],
   backupTasks: [false, true],
-  /** True if one machine never gets anything done. */
+  /** If true, one machine never finishes a task. */
   isOneStuck: [false, false, false, true],
   ...STRIKE,
-  /** What is wrong with a job that is poisoned. */
+  /** How a poisoned job fails. */
   trouble: ['skipped', 'skipped', 'at first', 'at first', 'map', 'reduce', 'partition', 'no input'],
 } as const;
 
@@ -64,26 +63,26 @@ function drawPlan(draw: Draw, jobs: number): Plan {
   };
 }
 
-/** How many times as long the application takes on a machine that is stuck. */
+/** The slowdown of the application on a stuck machine. */
 const STUCK = 10_000;
 
-/** How long a phase may take beyond its work where one machine is stuck, and its one task is like no other. */
+/** Extra time for a phase with one stuck machine and only one task, which has nothing to be compared with. */
 const STUCK_ALONE_MS = 12_000;
 
-/** How long a job may take beyond its work where links are slow or lose messages. */
+/** Extra time for a job on slow or lossy links. */
 const LINKS_MS = 60_000;
 
-/** Tasks that are done sooner than that need no backup, in ms; nor do those that take about as long as the others. */
+/** A task needs no backup if it is shorter than this, or takes about as long as the others. */
 const LEAST_BACKUP_MS = 900;
 const EVEN = 1.5;
 
-/** An application that fails at first on each machine must not fail four times: then its job has failed. */
+/** An application that fails once on each machine must fail fewer than four times, or the job fails. */
 const MOST_AT_FIRST = 3;
 
-/** So many failures, and a record is left out. */
+/** A record is skipped after this many failures. */
 const SKIPPED_AFTER = 2;
 
-/** A job, and the world that it is done in. */
+/** A posted job and its circumstances. */
 interface Posted {
   readonly made: JobOptions;
   readonly expected: Expected;
@@ -109,7 +108,7 @@ function post(cluster: Cluster, world: Plan['world'], drawn: OneJob, trouble: Tr
     job: {
       ...made.job,
       ...(backupTasks && job.usesDefaults ? {} : { backupTasks }),
-      // One failure, on the one machine, is no reason to leave a record out.
+      // With only one machine, a single failure is no reason to skip a record.
       ...(trouble === 'at first' && job.isPoisoned && !several ? { skipBadRecords: true } : {}),
     },
   });
@@ -122,7 +121,7 @@ function post(cluster: Cluster, world: Plan['world'], drawn: OneJob, trouble: Tr
   return { made, expected, isPlain, isStuck, backupTasks, withinMs, ...pace };
 }
 
-/** How long one machine may hold up a phase: others see by their own tasks that it takes too long (paper §3.6). */
+/** How long one machine may hold up a phase. The other tasks show that it is too slow (paper §3.6). */
 function stuckFor(tasks: number, longestMs: number): number {
   return tasks === 1 ? STUCK_ALONE_MS : PER_FAILURE_MS + 3 * longestMs;
 }
@@ -152,7 +151,7 @@ async function playJob(cluster: Cluster, world: Plan['world'], drawn: OneJob): P
       cluster.reduceCallsOn(keys) - before,
       { atMost: 0 },
     );
-    // What the others have is not done again (paper §3.3).
+    // Map output on the surviving machines must not be recomputed (paper §3.3).
     const atMost = Math.ceil(1.2 * (expected.records + again) + Math.max(0, ...recordsOfMaps(made)));
     if (isPlain)
       cluster.world.bound('map calls after the loss of a machine', cluster.watch.mapCalls, { atMost });
@@ -160,7 +159,7 @@ async function playJob(cluster: Cluster, world: Plan['world'], drawn: OneJob): P
   }
   if (strike === 'out of reach' && machines > 2 && !job.isPoisoned && !isStuck) {
     await hideOne(cluster, expected.mapTasks);
-    // Its map tasks are done again, once the others have given it up.
+    // Its map tasks run again once the other workers have given up on it.
     await cluster.succeed(withinMs + expected.mapMs + expected.reduceMs + 3 * PER_FAILURE_MS);
     cluster.network.heal();
     return;
@@ -174,10 +173,10 @@ async function playJob(cluster: Cluster, world: Plan['world'], drawn: OneJob): P
   checkReport(cluster, made, expected);
   checkMemory(cluster, made);
   if (isExact && job.isPoisoned && trouble === 'skipped') checkTries(cluster, SKIPPED_AFTER, made.isBad);
-  // A worker that is not heard for a moment may well be taken for a slow one (paper §3.6).
+  // A worker that is silent for a moment may reasonably be treated as a straggler (paper §3.6).
   if (posted.backupTasks && (strike === 'paused' || strike === 'apart')) return;
   if (isStuck && isPlain && longest(posted).map <= LEAST_BACKUP_MS) {
-    // Each task that the stuck machine has taken goes to one more worker, and not to a third (paper §3.6).
+    // Each task on the stuck machine gets one backup, not two (paper §3.6).
     const { watch, progress } = cluster;
     const needed = watch.mappers.get(cluster.worker(0)) ?? 0;
     const more = (progress?.map.backups ?? 0) - needed;
@@ -187,7 +186,7 @@ async function playJob(cluster: Cluster, world: Plan['world'], drawn: OneJob): P
   if (isStuck || job.isPoisoned) return;
   checkWork(cluster, world, posted);
   if (!isPlain) return;
-  // Tasks are executed side by side (paper §3.1): no worker is idle while there are others.
+  // Tasks must run in parallel: no worker is idle while tasks are waiting (paper §3.1).
   const longestMs = longest(posted);
   const atMost = Math.round(
     (expected.mapMs + expected.reduceMs) / machines + longestMs.map + longestMs.reduce + SLACK_MS,
@@ -196,7 +195,7 @@ async function playJob(cluster: Cluster, world: Plan['world'], drawn: OneJob): P
   checkCalls(cluster, expected, cluster.world.counters().calls - calls, tookMs);
 }
 
-/** How long the longest task of each phase takes, in ms. */
+/** The duration of the longest task in each phase, in ms. */
 function longest({
   made,
   expected,
@@ -211,8 +210,8 @@ function longest({
 }
 
 /**
- * Where nothing fails, each task is begun once, and again only for a backup. Where requests come a second time, a task
- * may be in the answer to such a copy, which no worker reads.
+ * Checks that without failures, each task starts once, plus any backups. Duplicate requests are exempt, because the
+ * reply to a duplicate may assign a task that no worker sees.
  */
 function checkAttempts(
   { world, progress }: Cluster,
@@ -225,7 +224,7 @@ function checkAttempts(
   world.bound('attempts beyond one for each task', attempts - tasks - backups, { atLeast: 0, atMost: 0 });
 }
 
-/** Nothing is done twice without need. */
+/** Checks that no work is repeated needlessly. */
 function checkWork(cluster: Cluster, links: Plan['world'], posted: Posted): void {
   const { world, watch, progress } = cluster;
   const { made, expected, isPlain, backupTasks } = posted;
@@ -233,8 +232,8 @@ function checkWork(cluster: Cluster, links: Plan['world'], posted: Posted): void
   const keys = expected.keys.map(({ length }) => length);
   const atMost = links.loses ? 1.6 + (3 * Math.max(0, ...records)) / Math.max(1, expected.records) : 1.2;
   const longestMs = longest(posted);
-  // A backup task is for one that takes long (paper §3.6), which may look so where links are slow. A single task that
-  // does has no other to be compared with.
+  // Backup tasks are for stragglers (paper §3.6). Slow links can make a task look like one, and so can having no
+  // other task to compare it with.
   const areEven = (sizes: readonly number[]): boolean =>
     sizes.length > 1 && Math.max(...sizes) <= EVEN * Math.min(...sizes);
   const isShort = (ms: number, sizes: readonly number[]): boolean =>
@@ -255,10 +254,10 @@ function checkWork(cluster: Cluster, links: Plan['world'], posted: Posted): void
 async function play(cluster: Cluster, plan: Plan): Promise<void> {
   cluster.addNeighbours();
   for (const [i, job] of plan.jobs.entries()) {
-    // What comes again of one job is not to meet the next one's machines.
+    // Let duplicates from the previous job arrive before the next one starts.
     await cluster.sleep(plan.world.againMs);
     if (i > 0) cluster.renew();
-    // Costs are bounded where links are good: all but the first job have such.
+    // Costs are bounded only on good links, so every job but the first gets those.
     const world: Plan['world'] = i === 0 ? plan.world : { ...plan.world, loses: false, bytesPerMs: 0 };
     cluster.network.use(drawnNetwork(world));
     await playJob(cluster, world, job);
@@ -276,11 +275,11 @@ async function play(cluster: Cluster, plan: Plan): Promise<void> {
 function jobsTest(id: string, jobs: number, points = 0): Test<Cluster> {
   return defineTest<Cluster, Plan>({
     id,
-    title: 'Any job',
+    title: 'Random jobs',
     about:
-      'The seed draws jobs with their applications, inputs and sizes, and what the links are like. One machine may ' +
-      'get nothing done, or be lost with its disk. Each output is that of a sequential run, and where nothing is ' +
-      'lost no work is done twice and no worker is idle while there are tasks (paper §3.1, §3.6).',
+      'The seed picks the applications, inputs and sizes of the jobs, and the network. One machine may be ' +
+      'stuck, or lost along with its disk. Every output must match a sequential run. If nothing is lost, ' +
+      'no work may be repeated and no worker may be idle while tasks are waiting (paper §3.1, §3.6).',
     points,
     general: true,
     settings: { showsProgress: true },
@@ -294,7 +293,7 @@ function jobsTest(id: string, jobs: number, points = 0): Test<Cluster> {
   });
 }
 
-/** Tests whose seeds draw jobs for machines that work. */
+/** Tests that run random jobs on mostly healthy machines. */
 export const drawnJobs = [jobsTest('mapreduce/C/jobs', 4, 1)];
 
 /** See `Lab.searched`. */

@@ -8,17 +8,15 @@ import { recordsOf } from '../src/sequential.ts';
 import type { Input } from '../src/sequential.ts';
 import { broken } from '../src/words.ts';
 
-/*
- * What the handout and the contract bound, in any job.
- */
+/* The limits that the handout and the contract set for any job. */
 
-/** A store of intermediate data that is larger than this is never full. */
+/** A memory limit this large is never reached. */
 const LARGE_BYTES = 1_000_000;
 
-/** Applications whose pairs a worker cannot merge, so that it holds them as they are. */
+/** Applications without a combiner, whose pairs a worker has to keep as they are. */
 const UNMERGED = ['word-count', 'sum', 'indexer', 'ordered', 'odd', 'tagged'];
 
-/** The job can't be done: the coordinator says so, and why, and workers go home. */
+/** Checks that the coordinator reports a failed job and its cause, and that the workers exit. */
 export async function checkFailure(cluster: Cluster, withinMs: number, thrown = 'bad'): Promise<void> {
   await cluster.finish(withinMs);
   const { progress } = cluster;
@@ -29,11 +27,11 @@ export async function checkFailure(cluster: Cluster, withinMs: number, thrown = 
   await cluster.exit();
 }
 
-/** By then all workers have been heard of, in ms; and how long the script listens to what they say. */
+/** The time by which the coordinator knows all workers, and how long the script counts their calls, in ms. */
 const KNOWN_MS = 1_000;
 const LISTENING_MS = 1_000;
 
-/** Looks at a job that takes longer than a moment: what the coordinator says of it, and how much is said. */
+/** Checks the progress report and the number of calls in the middle of a long job. */
 export async function checkMidway(cluster: Cluster, job: Expected): Promise<void> {
   const { mapTasks, inputBytes } = job;
   const { world, workers } = cluster;
@@ -51,7 +49,7 @@ export async function checkMidway(cluster: Cluster, job: Expected): Promise<void
   world.bound('input bytes', progress.inputBytes.total, { atLeast: inputBytes, atMost: inputBytes });
   const { calls } = world.counters();
   await world.sleep(LISTENING_MS);
-  // While no task begins or ends there are only signs of life, and fetches of reduce tasks that read as they go.
+  // While no task starts or ends, the only calls are heartbeats and the fetches of streaming reduce tasks.
   if (state() !== before) return;
   const { total, done, running } = progress.map;
   if (done < total) world.bound('map tasks that run', running, { atLeast: 1, atMost: workers.length });
@@ -61,20 +59,20 @@ export async function checkMidway(cluster: Cluster, job: Expected): Promise<void
   });
 }
 
-/** Fetches of a whole job at the most: for each pair of a map and a reduce task, and more where they are large. */
+/** The most fetches that a job may make: a few per pair of map and reduce task, and more for large inputs. */
 function fetchesOf({ mapTasks, keys, inputBytes }: Expected): number {
   return Math.round(3 * (mapTasks * keys.length + inputBytes / 25));
 }
 
-/** Calls of a whole job: fetches, and signs of life. */
+/** Bounds the calls of a whole job, which are fetches and heartbeats. */
 export function checkCalls({ world, workers }: Cluster, job: Expected, calls: number, tookMs: number): void {
   const atMost = 200 + fetchesOf(job) + Math.round(workers.length * (tookMs / 50));
   world.bound('calls', calls, { atMost });
 }
 
 /**
- * The application is called so often with what it always fails on (paper §4.6). What precedes that in its task is done
- * again with it.
+ * Checks how often the application is called on a record that always fails (paper §4.6). The records before it in the
+ * same task are repeated too.
  */
 export function checkTries(
   { world, watch }: Cluster,
@@ -86,7 +84,7 @@ export function checkTries(
   world.bound('calls on a bad record', most, { atLeast: tries, atMost: tries });
 }
 
-/** A job that is done has done all of its input, and left out what is bad, each time after two failures. */
+/** Checks that a finished job reports all of its input as done, and the bad records as skipped. */
 export function checkReport(
   { world, progress }: Cluster,
   { isBad, inputs }: JobOptions,
@@ -100,7 +98,7 @@ export function checkReport(
   world.bound('records and keys skipped', progress?.skipped ?? 0, { atLeast: bad, atMost: bad });
 }
 
-/** A worker does not wait until it holds several times as much as it may. */
+/** Checks that a worker spills before it holds several times its memory limit. */
 export function checkMemory(cluster: Cluster, { app, inputs, memoryBytes = LARGE_BYTES }: JobOptions): void {
   const longest = Math.max(0, ...inputs.flatMap(recordsOf).map((record) => record.length));
   if (memoryBytes >= LARGE_BYTES || longest > memoryBytes / 4 || !UNMERGED.includes(app)) return;
@@ -110,7 +108,7 @@ export function checkMemory(cluster: Cluster, { app, inputs, memoryBytes = LARGE
   });
 }
 
-/** What a machine goes through while a job is done, and when. */
+/** The fault of one machine during a job, and when it happens. */
 export const STRIKE = {
   strike: ['none', 'none', 'none', 'lost', 'lost', 'paused', 'apart', 'out of reach'],
   since: ['now', 'all mapped', 'one committed'],
@@ -126,7 +124,7 @@ async function untilSince(
   else await cluster.sleep(PER_FAILURE_MS / 20);
 }
 
-/** Loses a worker with its disk; gives how often it had called map. */
+/** Crashes a worker and erases its disk. Returns how often it had called map. */
 export async function loseOne(
   cluster: Cluster,
   since: (typeof STRIKE.since)[number],
@@ -139,7 +137,7 @@ export async function loseOne(
   return cluster.watch.mappers.get(victim) ?? 0;
 }
 
-/** Stops a worker or the coordinator for half the time-out of a worker, which is to cost nothing but that. */
+/** Pauses a worker or the coordinator for half the worker timeout. This should cost only that time. */
 export async function pauseOne(
   cluster: Cluster,
   since: (typeof STRIKE.since)[number],
@@ -154,10 +152,10 @@ export async function pauseOne(
   world.resume(victim);
 }
 
-/** Workers can't reach each other for so long, in ms, when they begin to fetch. */
+/** How long workers can't reach each other when they start to fetch, in ms. */
 const APART_MS = 150;
 
-/** Cuts all workers apart for a moment: blocks are fetched again, and map output does not count as lost. */
+/** Briefly partitions all workers. They must retry their fetches instead of declaring map output lost. */
 export async function partAll(cluster: Cluster, mapTasks: number): Promise<void> {
   const { network, workers } = cluster;
   network.use(labrpc());
@@ -168,7 +166,7 @@ export async function partAll(cluster: Cluster, mapTasks: number): Promise<void>
   network.heal();
 }
 
-/** Has the others not reach the worker any more that has done most of the map calls, when all are done. */
+/** After the map phase, partitions the worker that made the most map calls from the other workers. */
 export async function hideOne(cluster: Cluster, mapTasks: number): Promise<void> {
   const { network, workers, watch } = cluster;
   await cluster.mapsDone(mapTasks);
@@ -177,16 +175,16 @@ export async function hideOne(cluster: Cluster, mapTasks: number): Promise<void>
   for (const other of workers) if (other !== victim) cut(network, [victim], [other]);
 }
 
-/** The bytes that travel for a job. */
+/** Runs a job and returns the bytes sent. */
 async function bytesOf(cluster: Cluster, options: JobOptions): Promise<number> {
   const before = cluster.world.counters().bytes;
-  // Long splits, so that the values outweigh what coordinator and workers have to say.
+  // Use long splits, so that data outweighs control messages.
   cluster.post({ ...options, job: { splitBytes: 100_000, reduceTasks: 2 } });
   await cluster.succeed(30_000);
   return cluster.world.counters().bytes - before;
 }
 
-/** Does a job without and with a combiner, where splits have each word many times: that has to save bytes. */
+/** Runs a job with many repeated words twice, and checks that the combiner saves bytes. */
 export async function checkCombiner(
   cluster: Cluster,
   inputs: readonly Input[],

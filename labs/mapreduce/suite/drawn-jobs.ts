@@ -24,7 +24,7 @@ export const JOB = {
   files: [0, 1, 1, 2, 2, 5, 5, 9],
   lines: [1, 2, 16, 33],
   vocabulary: [1, 5, 40, 150],
-  /** One more file: see {@link FORMS}. */
+  /** An extra file with an awkward shape. See {@link FORMS}. */
   form: [
     'none',
     'empty',
@@ -35,20 +35,20 @@ export const JOB = {
     'nearly aligned',
     'odd spaces',
   ],
-  /** One more file has a word so often in each of its lines. */
+  /** An extra file that repeats a word this many times on each line. */
   repeats: [0, 0, 255, 2_049],
-  /** One more file has so many words that are in no other one. */
+  /** An extra file with this many words that occur nowhere else. */
   ownWords: [0, 0, 0, 0, 0, 0, 0, 0, 0, 2_500],
   reduceTasks: [1, 2, 4, 8, 17],
   splitBytes: [64, 256, 600, 8_192, 100_000, 100_000],
   memoryBytes: [512, 4_096, 67_108_864, 67_108_864],
-  /** Some records and a key on which the application fails. */
+  /** Adds records and a key on which the application fails. */
   isPoisoned: [false, false, false, true],
-  /** True if the job says nothing that it need not say. */
+  /** If true, the job leaves out every optional setting. */
   usesDefaults: [false, false, false, false, true],
 } as const;
 
-/** A job as a seed has drawn it. */
+/** A job that a seed has drawn. */
 export type DrawnJob = Drawn<typeof JOB>;
 
 /** Draws a job. */
@@ -59,7 +59,7 @@ export function drawJob(draw: Draw): DrawnJob {
 const half = (splitBytes: number, offset: number): string =>
   Array.from({ length: 9 }, (_, i) => `${i} ${'x'.repeat(splitBytes / 2 - 3 + offset)}\n`).join('');
 
-/** Texts at whose ends, or at those of their splits, something is easily lost. */
+/** Texts that make it easy to lose data at the end of a file or a split. */
 const FORMS: Readonly<Record<DrawnJob['form'], (splitBytes: number) => string>> = {
   none: () => '',
   empty: () => '',
@@ -68,11 +68,11 @@ const FORMS: Readonly<Record<DrawnJob['form'], (splitBytes: number) => string>> 
   'no line end': () => '1 the last word',
   aligned: (splitBytes) => half(splitBytes, 0),
   'nearly aligned': (splitBytes) => half(splitBytes, 1),
-  // None of these ends a line, and all of them belong to it.
+  // None of these characters ends a line, so all of them belong to the record.
   'odd spaces': () => '1 so \r\n2  so\t\n 3 so\u2028so\u0085 \n\ufeff4 so\v\f\r',
 };
 
-/** Different words, each of one Chinese character; no more than a line of a dozen splits has. */
+/** Distinct words that differ in one Chinese character. The line spans at most a dozen splits. */
 function ownWordsOf({ ownWords, splitBytes }: DrawnJob): string[] {
   return Array.from(
     { length: Math.min(ownWords, 2 * splitBytes) },
@@ -80,37 +80,37 @@ function ownWordsOf({ ownWords, splitBytes }: DrawnJob): string[] {
   );
 }
 
-/** A record or a key of which the poisoned application makes nothing. */
+/** True for a record or key on which the poisoned application fails. */
 const isBad = (record: string): boolean => record === '' || record.includes('poison');
 
-/** A text with one more record, in any place. */
+/** Inserts a bad record at a random line. */
 function withPoison(text: string, number: number, draw: Draw): string {
   const lines = text.split('\n');
   lines.splice(draw.integer(0, lines.length - 1), 0, `${number} poison`);
   return lines.join('\n');
 }
 
-/** What becomes of a poisoned job: bad records are left out, all is well in the end, or the job fails. */
+/** The outcome of a poisoned job: bad records are skipped, a retry succeeds, or the job fails. */
 export type Trouble = 'skipped' | 'at first' | 'map' | 'reduce' | 'partition' | 'no input';
 
-/** About so many map tasks a job has at the most; and texts are aligned with splits that are no longer than this. */
+/** The approximate limit on map tasks, and the longest split that texts are aligned with. */
 const MOST_TASKS = 40;
 const LONGEST_FORM = 800;
 
-/** The inputs of a drawn job, and what else is posted of it. */
+/** Builds the inputs and options of a drawn job. */
 export function makeJob(draw: Draw, drawn: DrawnJob, trouble: Trouble = 'skipped'): JobOptions {
   const { app, form, repeats, ownWords, reduceTasks, memoryBytes, isPoisoned, usesDefaults } = drawn;
   const plain = drawInputs(draw, { ...drawn, files: Math.max(drawn.files, isPoisoned ? 1 : 0) });
-  // Few enough tasks, and each split has two halves.
+  // Keep the number of tasks low, and the split size even.
   const bytes = plain.reduce((sum, { text }) => sum + text.length, 0);
   const splitBytes = Math.max(drawn.splitBytes, 2 * Math.ceil(bytes / 2 / MOST_TASKS));
   const more: Input[] =
     form === 'none'
       ? []
       : [{ path: 'in/form/été.txt', text: FORMS[form](Math.min(splitBytes, LONGEST_FORM)) }];
-  // A line takes up a dozen splits at most: each is a task.
+  // A line spans at most a dozen splits, because each split is a task.
   const words = Math.min(repeats, 4 * splitBytes);
-  // In a long split there is more of one word than a task sends at once.
+  // A long split has more copies of one word than a task sends at once.
   const lines = Array.from({ length: splitBytes > 10_000 ? 5 : 2 }, (_, i) => `${i}${' o'.repeat(words)}\n`);
   if (words > 0) more.push({ path: 'in/repeats', text: lines.join('') });
   if (ownWords > 0) more.push({ path: 'in/own-words', text: `1 ${ownWordsOf(drawn).join(' ')}\n` });
@@ -137,7 +137,7 @@ export function makeJob(draw: Draw, drawn: DrawnJob, trouble: Trouble = 'skipped
   }
 }
 
-/** The records of each map task: those that begin in its split. */
+/** Counts the records of each map task. A record belongs to the split in which it starts. */
 export function recordsOfMaps({ inputs, job }: JobOptions): number[] {
   const { splitBytes = DEFAULT_SPLIT_BYTES } = job ?? {};
   const bytesOf = (text: string): number => new TextEncoder().encode(text).length;
@@ -153,16 +153,16 @@ export function recordsOfMaps({ inputs, job }: JobOptions): number[] {
   });
 }
 
-/** How long the longest map task and about the longest reduce task of a job take, in ms. */
+/** The approximate duration of the longest map task and the longest reduce task, in ms. */
 export const PACE = { mapMs: [0, 100, 700, 3_000], reduceMs: [0, 100, 700, 3_000] } as const;
 
-/** All records or all keys of a job take so long at the most, in ms: one worker may have to do them all, twice. */
+/** The most time that all records or all keys may take, in ms. One worker may have to process all of them twice. */
 const PHASE_MS = 20_000;
 
-/** A drawn job ends by then, in ms of virtual time, or is late by its own bound. */
+/** The virtual time limit of a run, in ms. A job's own deadline comes earlier. */
 export const TIME_LIMIT_MS = 600_000;
 
-/** How long the application takes for a record, and for a key. */
+/** Computes how long the application takes per record and per key. */
 export function paceOf(
   made: JobOptions,
   drawn: DrawnJob,

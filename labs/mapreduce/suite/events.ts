@@ -10,7 +10,7 @@ import { reliable } from './networks.ts';
 
 const WORLD = { workers: [1, 2, 2, 3], ...PACE, backupTasks: [false, true] } as const;
 
-/** How many strikes a run has. */
+/** The number of faults in a run. */
 const STRIKES = [1, 2, 3, 4, 6] as const;
 
 interface Plan {
@@ -19,13 +19,13 @@ interface Plan {
   readonly strikes: readonly Strike[];
 }
 
-/** Faults at single events of a small job: see `Lab.searched`. */
+/** Injects faults at single events of a small job. See `Lab.searched`. */
 export const events = defineTest<Cluster, Plan>({
   id: 'mapreduce/search/events',
   title: 'Faults at single events',
   about:
-    'While a job runs, single messages are held back, lost or delivered twice, and machines crash, stop or are cut ' +
-    'off right after an event. Whatever happens, its output is that of a sequential run (paper §3.3).',
+    'While a job runs, single messages are delayed, lost or duplicated. Machines crash, pause or are ' +
+    'disconnected right after an event. The output must still match a sequential run (paper §3.3).',
   points: 0,
   general: true,
   servers: 3,
@@ -48,7 +48,7 @@ async function play(cluster: Cluster, { world, job, strikes }: Plan): Promise<vo
     job: { ...drawn.job, backupTasks: world.backupTasks },
   });
   await strikeEvents(cluster.world, [COORDINATOR, ...cluster.workers], strikes);
-  // Bad records and keys take three executions.
+  // A task with a bad record or key runs three times.
   const workMs = (mapMs + reduceMs) * (job.isPoisoned ? 3 : 1);
   await cluster.succeed(workMs + SLACK_MS + strikes.length * PER_FAILURE_MS);
 }

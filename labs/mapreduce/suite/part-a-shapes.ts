@@ -11,7 +11,7 @@ interface Shape {
   readonly splitBytes: number;
 }
 
-/** Files of awkward forms: empty, without a last line end, with empty and with very long lines. */
+/** Draws awkward files: empty ones, ones without a final newline, and ones with empty or very long lines. */
 function drawShape(draw: Draw): Shape {
   const plain = drawInputs(draw, { files: 2, lines: 25 });
   const long = Array.from({ length: 120 }, (_, i) => `word${'abcdefgh'.charAt(i % 8)}`).join(' ');
@@ -32,11 +32,11 @@ function drawShape(draw: Draw): Shape {
 
 const splits = defineTest<Cluster, Shape>({
   id: 'mapreduce/A/splits',
-  title: 'Whole lines from any split',
+  title: 'Splits yield whole lines',
   about:
-    'Inputs are cut into splits anywhere: within lines, within characters, right at a line end. A line belongs to ' +
-    'the split in which it begins, and each record is mapped once and whole (paper §3.1). There are empty files, ' +
-    'empty lines, and lines longer than splits.',
+    'A split may end anywhere: inside a line, inside a character, or exactly at a newline. A line ' +
+    'belongs to the split in which it starts, and each record must be mapped once, in full (paper §3.1). ' +
+    'The input includes empty files, empty lines, and lines longer than a split.',
   points: 3,
   servers: 3,
   network: reliable,
@@ -54,9 +54,8 @@ const splits = defineTest<Cluster, Shape>({
 
 const exactSplits = defineTest<Cluster, number>({
   id: 'mapreduce/A/split-at-line-end',
-  title: 'A split that ends with a line',
-  about:
-    'All lines are as long as a split, or half as long: each split ends exactly where a line does (paper §3.1).',
+  title: 'A split ends exactly at a newline',
+  about: 'Every line is half as long as a split, so each split ends exactly where a line ends (paper §3.1).',
   points: 2,
   servers: 2,
   network: reliable,
@@ -84,8 +83,8 @@ const emptyPartitions = defineTest<Cluster, Input[]>({
   id: 'mapreduce/A/empty-partitions',
   title: 'More reduce tasks than keys',
   about:
-    'Most of the thirty reduce tasks have no keys, and most map tasks have nothing for most of them: there are still ' +
-    'thirty output files, the others empty (paper §3.1: R output files). Then a job without any input.',
+    'Most of the thirty reduce tasks get no keys. The job must still produce thirty output files, some ' +
+    'of them empty (paper §2.2: R output files). A second job has no input at all.',
   points: 3,
   servers: 3,
   network: reliable,

@@ -11,8 +11,8 @@ const wordCount = defineTest<Cluster, Input[]>({
   id: 'mapreduce/A/word-count',
   title: 'Word count',
   about:
-    'Three workers count the words of eight files. Each of the output files holds what a sequential run of the ' +
-    'program puts there, to the byte, and keys in order (paper §2.1, §4.2).',
+    'Three workers count the words in eight files. Each output file must match a sequential run byte for ' +
+    'byte, with its keys in order (paper §2.1, §4.2).',
   points: 3,
   servers: 3,
   course: ['wc', 'TestWc'],
@@ -31,7 +31,8 @@ const indexer = defineTest<Cluster, Input[]>({
   id: 'mapreduce/A/indexer',
   title: 'Indexer',
   about:
-    'Two workers find out which words are in which files: map must be told whose records it is given (paper §2.3).',
+    'Two workers build an index of which words occur in which files. For this, map must receive the name ' +
+    'of the input file (paper §2.3).',
   points: 2,
   servers: 2,
   course: ['indexer', 'TestIndexer'],
@@ -47,10 +48,10 @@ const indexer = defineTest<Cluster, Input[]>({
 
 const mapParallelism = defineTest<Cluster, Input[]>({
   id: 'mapreduce/A/map-parallelism',
-  title: 'Maps side by side',
+  title: 'Map tasks run in parallel',
   about:
-    'Two workers execute eight equal map tasks of a second each: both at the same time, so that the phase takes ' +
-    'about half as long as on one (paper §3.1).',
+    'Two workers run eight map tasks of one second each. They must work in parallel, so that the phase ' +
+    'takes about half as long as with one worker (paper §3.1).',
   points: 3,
   servers: 2,
   course: ['map parallelism', 'TestMapParallel'],
@@ -72,8 +73,8 @@ const mapParallelism = defineTest<Cluster, Input[]>({
 
 const reduceParallelism = defineTest<Cluster, Input[]>({
   id: 'mapreduce/A/reduce-parallelism',
-  title: 'Reduces side by side',
-  about: 'Two workers execute eight reduce tasks: both at the same time (paper §3.1).',
+  title: 'Reduce tasks run in parallel',
+  about: 'Two workers run eight reduce tasks, and must work in parallel (paper §3.1).',
   points: 3,
   servers: 2,
   course: ['reduce parallelism', 'TestReduceParallel'],
@@ -83,7 +84,7 @@ const reduceParallelism = defineTest<Cluster, Input[]>({
   async run(cluster, inputs) {
     const { reduceMs } = cluster.post({ app: 'word-count', inputs, keyMs: 100, job: { reduceTasks: 8 } });
     const tookMs = await cluster.succeed(reduceMs + SLACK_MS);
-    // Partitions differ in size: one may have twice its share.
+    // Partitions differ in size, and one may be twice the average.
     cluster.world.bound('reduce tasks of two workers, ms', tookMs, { atMost: 0.75 * reduceMs + 1_500 });
     if (cluster.watch.mostReducing === 2) cluster.reached('both workers were reducing at the same time');
   },
@@ -93,9 +94,9 @@ const jobCount = defineTest<Cluster, Input[]>({
   id: 'mapreduce/A/job-count',
   title: 'Nothing is done twice',
   about:
-    'Four workers execute tasks that take 3 to 5 seconds. Nothing fails and nothing is unusually slow, so every ' +
-    'record is mapped once, every key is reduced once, and no message is wasted on waiting (paper §3.6: backup tasks ' +
-    'are for the last few that take unusually long).',
+    'Four workers run tasks that take 3 to 5 seconds. Nothing fails and nothing is unusually slow, so ' +
+    'every record must be mapped once and every key reduced once. Workers must not flood the coordinator ' +
+    'while they wait (paper §3.6: backup tasks are only for stragglers).',
   points: 4,
   servers: 4,
   course: ['job count', 'TestJobCount'],
@@ -117,13 +118,13 @@ const jobCount = defineTest<Cluster, Input[]>({
     const { calls } = cluster.world.counters();
     checkNotAgain(cluster, cluster.watch.mapCalls - records);
     cluster.world.bound('reduce calls beyond one for each key', cluster.watch.reduceCalls - 2, { atMost: 0 });
-    // 12 tasks, 8 x 4 fetches, and for each worker up to ten signs of life a second.
+    // 12 tasks, 8 x 4 fetches, and up to ten heartbeats per worker and second.
     cluster.world.bound('calls', calls, { atMost: 100 + 4 * 10 * (tookMs / 1000) });
     cluster.reached('every record was mapped');
   },
 });
 
-/** Names the first task that was executed again. */
+/** Fails with the first task that ran twice, if there is one. */
 function checkNotAgain({ world, watch: { again } }: Cluster, count: number): void {
   if (again === undefined) return world.bound('map calls beyond one for each record', count, { atMost: 0 });
   const { path, first, second } = again;
@@ -135,10 +136,10 @@ function checkNotAgain({ world, watch: { again } }: Cluster, count: number): voi
 
 const earlyExit = defineTest<Cluster, Input[]>({
   id: 'mapreduce/A/early-exit',
-  title: 'Nobody leaves early',
+  title: 'No worker exits early',
   about:
-    'Some reduce tasks take much longer than others. Workers that have nothing to do stay until the job is over, ' +
-    'nobody says that it is over before the last output is committed, and then all leave soon.',
+    'Some reduce tasks take much longer than others. Idle workers must stay until the job is over, and ' +
+    "the job isn't over until the last output is committed. Then all workers must exit promptly.",
   points: 2,
   servers: 4,
   course: ['early exit', 'TestEarlyExit'],
@@ -164,16 +165,16 @@ const earlyExit = defineTest<Cluster, Input[]>({
 
 interface Crashes {
   readonly inputs: Input[];
-  /** Which worker crashes, how long after the crash before, and how long it is away. */
+  /** For each crash: the worker, the time since the previous crash, and the downtime. */
   readonly crashes: readonly { readonly place: number; readonly waitMs: number; readonly downMs: number }[];
 }
 
 const crash = defineTest<Cluster, Crashes>({
   id: 'mapreduce/A/crash',
-  title: 'Workers that crash',
+  title: 'Workers crash and restart',
   about:
-    'Workers crash in the middle of their tasks, again and again, and come back a little later as new ones. Their ' +
-    'tasks are done by others, or by themselves again (paper §3.3).',
+    'Workers repeatedly crash in the middle of their tasks and restart a little later. Their tasks must ' +
+    'run again, on the same worker or another one (paper §3.3).',
   points: 5,
   general: true,
   servers: 3,
@@ -210,6 +211,6 @@ const crash = defineTest<Cluster, Crashes>({
 
 export const partA = definePart<Cluster>({
   id: 'A',
-  title: 'A job that is done',
+  title: 'Running a job',
   tests: [wordCount, indexer, mapParallelism, reduceParallelism, jobCount, earlyExit, crash, ...shapes],
 });

@@ -8,11 +8,10 @@ import { reliable } from './networks.ts';
 
 const goneForGood = defineTest<Cluster, Input[]>({
   id: 'mapreduce/B/gone-for-good',
-  title: 'Workers that do not come back',
+  title: 'Workers that never come back',
   about:
-    'One worker dies in the middle of a map task and another one in the middle of a reduce task, and neither boots ' +
-    'again. There are no backup tasks: the coordinator has to notice that they are silent, and give their tasks to ' +
-    'the others (paper §3.3).',
+    'One worker crashes during a map task and another during a reduce task, and neither restarts. Backup ' +
+    'tasks are turned off. The coordinator must notice the silence and reassign their tasks (paper §3.3).',
   points: 1,
   servers: 4,
   network: reliable,
@@ -41,15 +40,15 @@ const goneForGood = defineTest<Cluster, Input[]>({
   },
 });
 
-/** How long workers can't reach each other, in ms: much less than the time-out of a worker. */
+/** How long workers can't reach each other, in ms. This is much shorter than the worker timeout. */
 const BREAK_MS = 150;
 
 const shortBreak = defineTest<Cluster, Input[]>({
   id: 'mapreduce/B/short-break',
-  title: 'A short break between workers',
+  title: 'A brief partition between workers',
   about:
-    'When the last map task is done, workers can’t reach each other for 150 ms. Blocks are fetched again: map output ' +
-    'does not count as lost because one fetch has failed.',
+    "When the last map task finishes, workers can't reach each other for 150 ms. They must retry their " +
+    "fetches: one failed fetch doesn't mean that the map output is lost.",
   points: 1,
   servers: 3,
   network: () => labrpc(),

@@ -7,17 +7,15 @@ import type { Input } from '../src/sequential.ts';
 import { drawInputs } from '../src/text.ts';
 import { comingAgain, reliable, slowLink } from './networks.ts';
 
-/*
- * The remains of earlier executions: files of the same names, questions, and readers.
- */
+/* Tests of what earlier attempts leave behind: files with the same names, old requests, and readers. */
 
 const allCrash = defineTest<Cluster, Input[]>({
   id: 'mapreduce/B/all-crash',
-  title: 'All machines crash, the coordinator too',
+  title: 'All machines crash, including the coordinator',
   about:
-    'When the first bytes of an output are in a temporary file, the coordinator and all workers crash and boot again ' +
-    'with their disks. The new coordinator numbers its executions from the beginning, but none of them may meet what ' +
-    'an execution before the crash has left (paper §3.3: each task writes to private temporary files).',
+    'While an output is half written, the coordinator and all workers crash and restart with their disks ' +
+    'intact. The new coordinator numbers its attempts from the start. Its tasks must not pick up files ' +
+    'left over from before the crash (paper §3.3: each task writes to private temporary files).',
   points: 1,
   servers: 3,
   network: reliable,
@@ -41,15 +39,16 @@ const allCrash = defineTest<Cluster, Input[]>({
   },
 });
 
-/** How long each call of the coordinator to the shared file system takes, in ms. */
+/** The duration of each call from the coordinator to the shared file system, in ms. */
 const SLOW_CALL_MS = 150;
 
 const slowStart = defineTest<Cluster, Input[]>({
   id: 'mapreduce/B/slow-start',
-  title: 'Questions before the coordinator knows the job',
+  title: 'Workers ask before the coordinator is ready',
   about:
-    'The shared file system answers the coordinator slowly, when it starts and when it restarts. Workers ask for ' +
-    'tasks long before it knows the inputs, and which outputs are committed: it gives none until then.',
+    'The shared file system is slow for the coordinator, both at the start and after a restart. Workers ' +
+    'ask for tasks before it has listed the inputs and the committed outputs. It must not assign any ' +
+    'tasks until it has.',
   points: 1,
   servers: 3,
   network: () => labrpc(),
@@ -78,19 +77,19 @@ const slowStart = defineTest<Cluster, Input[]>({
   },
 });
 
-/** How long a block of map output is on its way to the reader, in ms: it reads for some seconds. */
+/** The delay of each block of map output, in ms. Reading all of them takes a few seconds. */
 const SLOW_BLOCK_MS = 80;
 
-/** By then it has begun to read, and is far from done, in ms. */
+/** By this time the reader has started, but is far from done. */
 const READING_MS = 300;
 
 const redone = defineTest<Cluster, Input[]>({
   id: 'mapreduce/B/redone-while-read',
-  title: 'Map output is made again while it is read',
+  title: 'Map output is recomputed while it is being read',
   about:
-    'A worker reads map output over a slow link when the coordinator restarts, and is cut off from it. The others do ' +
-    'all map tasks again, and map is not deterministic. The reader’s output comes from one execution of each map ' +
-    'task, not from the first half of one and the second half of another (paper §3.3).',
+    'A worker is reading map output over a slow link when the coordinator restarts and loses contact ' +
+    'with it. The other worker reruns all map tasks, and map is not deterministic. The reader must use a ' +
+    'single attempt of each map task, not parts of two (paper §3.3).',
   points: 1,
   servers: 2,
   network: () => labrpc(),
@@ -103,7 +102,7 @@ const redone = defineTest<Cluster, Input[]>({
       app: 'tagged',
       inputs,
       keyMs: 2,
-      // The reader is the first to commit.
+      // Slow down the other worker, so that the reader commits first.
       pace: { [other]: 100 },
       job: { reduceTasks: 2, splitBytes: 100_000, backupTasks: false },
     });
@@ -124,15 +123,16 @@ const redone = defineTest<Cluster, Input[]>({
   },
 });
 
-/** Longer than one map task takes, shorter than two, in ms. */
+/** Longer than one map task, and shorter than two. */
 const AGAIN_MS = 400;
 
 const oldQuestions = defineTest<Cluster, Input[]>({
   id: 'mapreduce/B/old-questions',
-  title: 'Questions of the task before come again',
+  title: 'Old requests for work arrive again',
   about:
-    'Each message comes again 400 ms later, when its sender has the next task. The worker does not wait for an ' +
-    'answer to the old question any more: that takes no task, and what the worker is executing goes on.',
+    'Every message is delivered again 400 ms later, when its sender is already on the next task. No ' +
+    'worker is waiting for the reply to such a duplicate. It must not be assigned a task or interrupt ' +
+    'the current one.',
   points: 1,
   servers: 3,
   network: () => comingAgain(AGAIN_MS),

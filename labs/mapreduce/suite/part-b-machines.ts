@@ -15,11 +15,11 @@ interface Victim {
 
 const lostDisk = defineTest<Cluster, Victim>({
   id: 'mapreduce/B/lost-disk',
-  title: 'A machine is lost with its disk',
+  title: 'A machine is lost along with its disk',
   about:
-    'After all map tasks are done, while reduce tasks run, a machine is lost for good, or comes back with an empty ' +
-    'disk. The map tasks whose output was on it are done again, the others are not, and outputs that are committed ' +
-    'stay (paper §3.3, worker failure).',
+    'During the reduce phase, a machine is lost for good or comes back with an empty disk. Only the map ' +
+    'tasks whose output was on that disk should run again. Committed outputs must stay (paper §3.3, ' +
+    'worker failure).',
   points: 3,
   servers: 4,
   network: reliable,
@@ -42,7 +42,7 @@ const lostDisk = defineTest<Cluster, Victim>({
     await cluster.mapsDone(expected.mapTasks);
     await cluster.sleep(waitMs);
     const victim = cluster.worker(place);
-    // Without failures and backup tasks, what was mapped there is map output now, on the disk or in memory.
+    // There were no failures or backup tasks, so whatever this worker mapped is output that is still needed.
     if (cluster.watch.mappers.has(victim) && cluster.watch.committed.size < 6)
       cluster.reached('map output was lost when it was still needed');
     cluster.crash(victim, 'lost');
@@ -61,10 +61,10 @@ function reduceCallsPerKey({ watch }: Cluster): number {
 
 const lostOneByOne = defineTest<Cluster, Input[]>({
   id: 'mapreduce/B/one-left',
-  title: 'All but one are lost',
+  title: 'All workers but one are lost',
   about:
-    'One machine after the other is lost with its disk, at the end of the map phase and in the reduce phase, until ' +
-    'one is left: it does everything again that the others had (paper §3.3).',
+    'Three of four machines are lost with their disks, one by one, from the end of the map phase on. The ' +
+    'last worker must redo everything that was lost (paper §3.3).',
   points: 2,
   servers: 4,
   network: reliable,
@@ -100,10 +100,10 @@ interface AnyPoint {
   }[];
 }
 
-/** A worker that does not do so much by then has little to do. */
+/** A worker that hasn't had enough effects by this time is mostly idle. */
 const AT_WORK_MS = 500;
 
-/** Has a worker die right after so many of its messages and writes. Says whether it did that much before the end. */
+/** Crashes a worker right after `effects` messages and writes. Returns whether it got that far. */
 async function diesAfter(cluster: Cluster, node: NodeId, effects: number): Promise<boolean> {
   const latest = cluster.world.now + AT_WORK_MS;
   cluster.world.crashAfterEffects(node, effects);
@@ -115,8 +115,9 @@ const crashAnywhere = defineTest<Cluster, AnyPoint>({
   id: 'mapreduce/B/crash-anywhere',
   title: 'Crashes at any point',
   about:
-    'Workers die right after any of their messages or writes: in the middle of intermediate files, of outputs, of a ' +
-    'commit. What is half done is never seen, and nothing is counted twice (paper §3.3, §4.9).',
+    'Workers crash right after a random message or write, in the middle of an intermediate file, an ' +
+    'output or a commit. Partial results must never be visible, and nothing may be counted twice (paper ' +
+    '§3.3, §4.9).',
   points: 3,
   replacedBy: 'mapreduce/B/worlds',
   general: true,
@@ -157,11 +158,12 @@ const crashAnywhere = defineTest<Cluster, AnyPoint>({
 
 const hung = defineTest<Cluster, Victim>({
   id: 'mapreduce/B/hung',
-  title: 'Workers that hang, and wake up',
+  title: 'Workers hang and wake up',
   about:
-    'A worker stops in the middle of a map task and another one in a reduce task, long enough to count as failed. ' +
-    'The job goes on without them; when they wake up, their old work has no effect: no output is touched, no task is ' +
-    'counted twice, and they can be used again (paper §3.3: completion messages of tasks that are done are ignored).',
+    'One worker hangs during a map task and another during a reduce task, long enough to count as ' +
+    'failed. The job must continue without them. When they wake up, their old work must not change any ' +
+    'output or be counted twice, but they can take new tasks (paper §3.3: completion messages for ' +
+    'finished tasks are ignored).',
   points: 3,
   servers: 4,
   network: reliable,
@@ -201,11 +203,10 @@ async function hang(cluster: Cluster, busy: ReadonlySet<NodeId>, place: number):
 
 const hungForGood = defineTest<Cluster, Input[]>({
   id: 'mapreduce/B/hung-to-the-end',
-  title: 'A worker that hangs until the job is over',
+  title: 'A worker hangs until the job is over',
   about:
-    'A worker hangs in the middle of a task, and the job is done without it. When it wakes up, it learns that the ' +
-    'job ' +
-    'is over, and what it was doing changes nothing any more.',
+    'A worker hangs in the middle of a task, and the job finishes without it. When it wakes up, it must ' +
+    'learn that the job is over and leave the output alone.',
   points: 2,
   servers: 3,
   network: reliable,
@@ -222,18 +223,18 @@ const hungForGood = defineTest<Cluster, Input[]>({
     await cluster.sleep(200);
     cluster.world.resume(node);
     await cluster.exit();
-    // Whatever it had in hand would be done by now.
+    // Give it time to finish whatever it was working on.
     await cluster.sleep(reduceMs);
   },
 });
 
 const halfWritten = defineTest<Cluster, Input[]>({
   id: 'mapreduce/B/half-written',
-  title: 'All workers crash over a half-written output',
+  title: 'All workers crash while an output is half written',
   about:
-    'When the first bytes of an output are in a temporary file, all workers crash at once and boot again. What was ' +
-    'half written is never committed, nor any part of what is (paper §3.3: an in-progress task writes to a private ' +
-    'temporary file).',
+    'All workers crash and restart while an output is only partly in its temporary file. That partial ' +
+    'data must never be committed or end up in a later output (paper §3.3: an in-progress task writes to ' +
+    'a private temporary file).',
   points: 2,
   servers: 3,
   network: reliable,

@@ -10,10 +10,10 @@ import { duplicating, reliable, unreliable } from './networks.ts';
 
 const lossy = defineTest<Cluster, Input[]>({
   id: 'mapreduce/B/unreliable',
-  title: 'Messages that get lost',
+  title: 'Lost messages',
   about:
-    'One request and one reply in ten are lost. A task whose assignment was lost is not forgotten, a report is ' +
-    'repeated until it has arrived, and blocks are fetched again; nobody is taken for dead for one lost message.',
+    'The network drops 10% of requests and replies. Lost task assignments must not be forgotten, and ' +
+    'reports and fetches must be retried. One lost message must not mark a worker as dead.',
   points: 3,
   servers: 3,
   network: unreliable,
@@ -29,10 +29,11 @@ const lossy = defineTest<Cluster, Input[]>({
 
 const duplicates = defineTest<Cluster, Input[]>({
   id: 'mapreduce/B/duplicates',
-  title: 'Messages that come twice, and late',
+  title: 'Duplicated and late calls',
   about:
-    'Half of the messages come again up to a second later. A request for work that comes twice takes one task, not ' +
-    'two; a report that comes twice finishes one task, not two; and neither brings anything back that is over.',
+    'Half of the messages are delivered again up to a second later. A duplicate request for work must ' +
+    'not take a second task, and a duplicate report must not complete one. Neither may reopen a finished ' +
+    'task.',
   points: 3,
   servers: 3,
   network: duplicating,
@@ -56,10 +57,10 @@ const COPY_MS = 30;
 
 const twice = defineTest<Cluster, Input[]>({
   id: 'mapreduce/B/everything-twice',
-  title: 'Every message comes twice',
+  title: 'Every message arrives twice',
   about:
-    'Each message comes again within 30 ms: when a worker has asked once more already, or has begun. Every question ' +
-    'takes one task, and every report finishes one.',
+    'Every message is delivered again within 30 ms, when the worker has already sent its next request or ' +
+    'started a task. Each request must take at most one task, and each report must complete one.',
   points: 1,
   servers: 3,
   network: () => compose(labrpc({ longDelays: true }), duplication(1, COPY_MS)),
@@ -93,12 +94,12 @@ const cut = (draw: Draw): Cut => ({
 
 const returning = defineTest<Cluster, Cut>({
   id: 'mapreduce/B/returning',
-  title: 'A worker that returns with stale work',
+  title: 'A worker returns with stale work',
   about:
-    'A worker is cut off in the map phase until others have done its tasks, and another one in the reduce phase. ' +
-    'Both ' +
-    'go on working meanwhile and return with what they have done: it is ignored, or used if nobody was faster, but ' +
-    'never counted twice, and map output that has been replaced does not come back (paper §3.3).',
+    'One worker is disconnected during the map phase and another during the reduce phase, long enough to ' +
+    'lose their tasks. Both keep working and report their results when they return. The coordinator may ' +
+    'use or ignore these results, but must not count them twice or bring back replaced map output (paper ' +
+    '§3.3).',
   points: 3,
   servers: 4,
   network: reliable,
@@ -125,11 +126,11 @@ const returning = defineTest<Cluster, Cut>({
 
 const deafToEachOther = defineTest<Cluster, Cut>({
   id: 'mapreduce/B/workers-apart',
-  title: 'Workers that reach the coordinator, but not each other',
+  title: 'A worker reaches the coordinator but not the other workers',
   about:
-    'When all maps are done, a worker can’t be reached by the other workers any more; the coordinator hears of it as ' +
-    'before. Reduce workers that can’t get at its output say so, and the maps are done again elsewhere (paper §3.3: ' +
-    'reduce workers are notified of re-execution).',
+    'After the map phase, one worker becomes unreachable for the other workers, but not for the ' +
+    "coordinator. Reduce workers must report that they can't fetch its output, and its map tasks must " +
+    'run again elsewhere (paper §3.3: reduce workers are notified of re-execution).',
   points: 3,
   servers: 3,
   network: reliable,
@@ -160,11 +161,11 @@ const deafToEachOther = defineTest<Cluster, Cut>({
 
 const coordinatorRestart = defineTest<Cluster, Cut>({
   id: 'mapreduce/B/coordinator-restart',
-  title: 'A coordinator that restarts',
+  title: 'The coordinator restarts',
   about:
-    'The coordinator’s machine crashes and boots again, once in the map phase and once in the reduce phase. Workers ' +
-    'wait for it; committed outputs stay and are not made again; the rest is done (paper §3.3, master failure, where ' +
-    'the client would start the job once more).',
+    'The coordinator crashes and restarts, once in the map phase and once in the reduce phase. Workers ' +
+    'must wait for it, and the job must finish. Committed outputs must not be computed again (paper ' +
+    '§3.3, master failure, where the client would restart the job).',
   points: 3,
   servers: 3,
   network: reliable,

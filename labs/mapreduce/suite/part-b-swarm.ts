@@ -68,7 +68,7 @@ function faulty(cluster: Cluster): Faulty {
   };
 }
 
-async function rage(cluster: Cluster, acts: readonly Act[]): Promise<void> {
+async function injectFaults(cluster: Cluster, acts: readonly Act[]): Promise<void> {
   const hand = faulty(cluster);
   for (const act of acts) {
     perform(hand, act);
@@ -85,10 +85,11 @@ async function rage(cluster: Cluster, acts: readonly Act[]): Promise<void> {
 
 const swarm = defineTest<Cluster, Swarm>({
   id: 'mapreduce/B/swarm',
-  title: 'Everything at once',
+  title: 'All faults at once',
   about:
-    'Twenty-five faults of kinds that the seed chooses, on a network that loses messages: crashes, lost disks, cuts, ' +
-    'hung workers. Then all is well again, and the job must be done soon, with the output of a sequential run.',
+    'The seed picks twenty-five faults on a lossy network: crashes, lost disks, partitions and hung ' +
+    'workers. Then everything is repaired. The job must finish soon, with the same output as a ' +
+    'sequential run.',
   points: 3,
   replacedBy: 'mapreduce/B/worlds',
   general: true,
@@ -106,18 +107,18 @@ const swarm = defineTest<Cluster, Swarm>({
     });
     await cluster.sleep(200);
     cluster.reached('faults struck while the job ran');
-    await rage(cluster, acts);
+    await injectFaults(cluster, acts);
     await cluster.succeed(mapMs + reduceMs + SLACK_MS + 4 * PER_FAILURE_MS);
   },
 });
 
 const oneExecution = defineTest<Cluster, Swarm>({
   id: 'mapreduce/B/one-execution',
-  title: 'Programs that are not deterministic',
+  title: 'Nondeterministic programs',
   about:
-    'Each execution of a map task gives something else, and tasks are executed several times, because machines fail ' +
-    'and because backup tasks run. Each output is then one that a sequential run could have given: made from one ' +
-    'execution of each map task, whole, and committed once (paper §3.3, semantics in the presence of failures).',
+    'Each attempt of a map task produces different output, and failures and backup tasks cause several ' +
+    'attempts. Each output file must match some sequential run. It must use exactly one complete attempt ' +
+    'of each map task, and be committed once (paper §3.3, semantics in the presence of failures).',
   points: 3,
   general: true,
   servers: 4,
@@ -134,7 +135,7 @@ const oneExecution = defineTest<Cluster, Swarm>({
       pace: { n1: 8 },
       job: { reduceTasks: 6 },
     });
-    await rage(cluster, acts);
+    await injectFaults(cluster, acts);
     await cluster.succeed(8 * (mapMs + reduceMs) + SLACK_MS + 4 * PER_FAILURE_MS);
     if (cluster.watch.mapCalls > records) cluster.reached('a map task was executed twice');
   },

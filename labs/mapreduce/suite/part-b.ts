@@ -9,6 +9,6 @@ import { drawnWorlds } from './worlds.ts';
 
 export const partB = definePart<Cluster>({
   id: 'B',
-  title: 'Machines that fail',
+  title: 'Machine failures',
   tests: [...machines, ...network, ...swarms, ...breaks, ...earlier, ...drawnWorlds],
 });

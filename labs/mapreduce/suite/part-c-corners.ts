@@ -5,16 +5,17 @@ import type { Input } from '../src/sequential.ts';
 import { drawInputs } from '../src/text.ts';
 import { reliable } from './networks.ts';
 
-/** The default partition of the empty key is not 0, which is where the second job wants it. */
+/** With this many tasks, the default partition of the empty key isn't 0, which is where the second job puts it. */
 const REDUCE_TASKS = 3;
 
 const emptyValues = defineTest<Cluster, Input[]>({
   id: 'mapreduce/C/empty-values',
   title: 'Empty records, keys and values',
   about:
-    'Map emits the empty string as a key, and as values the empty string, 0, false, null and an empty list; some ' +
-    'records are empty, too. All of them are records, keys and values like others, also when they have been on a ' +
-    'disk (paper §2.2), and in a second job, which has a combiner, a partition function and an order of its own.',
+    'Map emits the empty string as a key, and the empty string, 0, false, null and an empty list as ' +
+    'values. Some records are empty too. All of them must be treated like any other data, even after a ' +
+    'trip to disk (paper §2.2). A second job does the same with a combiner, a partition function and a ' +
+    'custom order.',
   points: 1,
   replacedBy: 'mapreduce/C/jobs',
   servers: 2,
@@ -29,7 +30,7 @@ const emptyValues = defineTest<Cluster, Input[]>({
     cluster.post({ app: 'corners', inputs, memoryBytes: 1_024 });
     await cluster.succeed(20_000);
     cluster.renew();
-    // Long splits, so that the empty key has more values in each than a combiner waits for.
+    // Use long splits, so that the empty key has enough values in each to trigger the combiner.
     cluster.post({ app: 'ordered-corners', inputs, job: { splitBytes: 100_000, reduceTasks: REDUCE_TASKS } });
     await cluster.succeed(20_000);
     cluster.reached('both jobs were done');
@@ -38,11 +39,11 @@ const emptyValues = defineTest<Cluster, Input[]>({
 
 const failedAttempts = defineTest<Cluster, Input[]>({
   id: 'mapreduce/C/failed-attempts',
-  title: 'What a failed call has emitted',
+  title: 'A failed call leaves nothing behind',
   about:
-    'Map throws on the first record of each split, and reduce on the empty key, each when it has emitted, written ' +
-    'and counted all that it had to. Both are left out after two failures, with all that came of them; nothing of a ' +
-    'failed attempt is in the next one (paper §4.6, §4.9).',
+    'Map throws on the first record of each split, and reduce throws on the empty key, after emitting ' +
+    'output and updating counters. Each must be skipped after two failures. Nothing from a failed ' +
+    'attempt may appear in the output or the counters (paper §4.6, §4.9).',
   points: 1,
   servers: 2,
   network: reliable,

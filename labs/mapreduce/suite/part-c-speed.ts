@@ -17,7 +17,7 @@ const drawStraggler = (draw: Draw): Straggler => ({
   place: draw.integer(0, 3),
 });
 
-/** One job with a machine that is ten times as slow as the others; gives how long it took. */
+/** Runs a job in which one machine is ten times slower, and returns how long it took. */
 async function withStraggler(
   cluster: Cluster,
   { inputs, place }: Straggler,
@@ -39,9 +39,9 @@ const backups = defineTest<Cluster, Straggler>({
   id: 'mapreduce/C/backup-tasks',
   title: 'Backup tasks',
   about:
-    'One of four machines is ten times as slow as the others. The same job runs without backup tasks and with them: ' +
-    'with them it must not take longer than two thirds, and only few tasks are executed twice (paper §3.6; §5.4 ' +
-    'measures 44% more time without).',
+    'One of four machines is ten times slower than the others. The same job runs first without backup ' +
+    'tasks and then with them. The second run may take at most two thirds as long, and may repeat only a ' +
+    'few tasks (paper §3.6; §5.4 measures 44% more time without them).',
   points: 4,
   servers: 4,
   network: reliable,
@@ -69,11 +69,11 @@ function backupsOf({ progress }: Cluster): number {
 
 const stuck = defineTest<Cluster, Straggler>({
   id: 'mapreduce/C/stuck-record',
-  title: 'A record that takes for ever on one machine',
+  title: 'A task gets stuck on one machine',
   about:
-    'In the reduce phase the application gets stuck on one machine, which goes on giving signs of life. A backup ' +
-    'task ' +
-    'gets the job done, and the machine is told to give up and is free for other work (paper §3.6).',
+    'During the reduce phase, the application gets stuck on one machine, which keeps sending heartbeats. ' +
+    'A backup task must finish the job, and the stuck worker must be told to give up its task (paper ' +
+    '§3.6).',
   points: 2,
   servers: 3,
   network: reliable,
@@ -99,8 +99,9 @@ const combiner = defineTest<Cluster, Input[]>({
   id: 'mapreduce/C/combiner',
   title: 'A combiner saves bytes',
   about:
-    'The same numbers are added up without and with a combiner. Its output is the same, and as map workers merge ' +
-    'the values of a key before they are written, at most 60 % of the bytes travel (paper §4.3).',
+    'The same numbers are summed without a combiner and then with one, and the output must be the same. ' +
+    "Map workers merge each key's values before writing them, so the second job may send at most 60% as " +
+    'many bytes (paper §4.3).',
   points: 3,
   servers: 3,
   network: reliable,
@@ -112,16 +113,16 @@ const combiner = defineTest<Cluster, Input[]>({
   },
 });
 
-/** "About so many bytes", says the contract; a worker counts its own overhead as it likes. */
+/** The contract makes this limit approximate, and a worker may count its overhead as it likes. */
 const SMALL_MEMORY_BYTES = 1_024;
 
 const spills = defineTest<Cluster, Input[]>({
   id: 'mapreduce/C/small-memory',
   title: 'More intermediate data than memory',
   about:
-    'A worker may hold a kilobyte of intermediate data, and one split gives many times that. It writes sorted ' +
-    'runs to its disk, and does not wait with that until it holds several times as much; reduce merges them block ' +
-    'by block. Keys are in several runs, and in several blocks.',
+    'A worker may hold one kilobyte of intermediate data, but one split produces much more. The worker ' +
+    'must spill sorted runs to disk before it holds several times the limit. Reduce must merge the runs ' +
+    'block by block, and a key may span several runs and blocks.',
   points: 2,
   servers: 2,
   network: reliable,
@@ -146,9 +147,9 @@ const manyValues = defineTest<Cluster, Input[]>({
   id: 'mapreduce/C/many-values',
   title: 'A key with very many values',
   about:
-    'Three words make up long lines: each key has thousands of values in each map task’s output, over many blocks, ' +
-    'and ' +
-    'none of them is lost where a block ends or a run does (paper §3.1, steps 4 and 5).',
+    'The input has long lines made of only three words. Each key gets thousands of values from each map ' +
+    'task, spread over many blocks. No value may be lost at the end of a block or a run (paper §3.1, ' +
+    'steps 4 and 5).',
   points: 1,
   servers: 2,
   network: reliable,

@@ -12,10 +12,10 @@ import { speed } from './part-c-speed.ts';
 
 const order = defineTest<Cluster, Input[]>({
   id: 'mapreduce/C/partition-and-order',
-  title: 'The user’s own partitions and order',
+  title: 'Custom partitions and key order',
   about:
-    'The application says which reduce task a key goes to, and how keys are ordered: by first letters, the longest ' +
-    'words first. Both must be kept, within runs and when runs are merged (paper §4.1, §4.2).',
+    'The application partitions keys by their first letter and sorts the longest words first. Workers ' +
+    'must follow both rules, within each run and when they merge runs (paper §4.1, §4.2).',
   points: 3,
   servers: 3,
   network: reliable,
@@ -54,8 +54,9 @@ const badRecords = defineTest<Cluster, Poison>({
   id: 'mapreduce/C/bad-records',
   title: 'Skipping bad records',
   about:
-    'Map throws on some records and reduce on one key, each time. After two failures a record is left out, and no ' +
-    'other with it; the job is done, and says how many were skipped (paper §4.6).',
+    'Map always throws on some records, and reduce always throws on one key. Each of these must be ' +
+    'skipped after two failures, and nothing else may be skipped. The job must finish and report how ' +
+    'many it skipped (paper §4.6).',
   points: 3,
   servers: 3,
   network: reliable,
@@ -86,10 +87,10 @@ const badRecords = defineTest<Cluster, Poison>({
 
 const failedJob = defineTest<Cluster, Poison>({
   id: 'mapreduce/C/failed-job',
-  title: 'A job that can’t be done',
+  title: 'A job that fails',
   about:
-    'The application throws on a record, and nobody asked to skip such. After four failures of a task the job has ' +
-    'failed: the coordinator says so and why, workers go home, and nothing goes on for ever.',
+    'The application throws on a record, and skipping is turned off. After a task has failed four times, ' +
+    'the job fails. The coordinator must report the failure and its cause, and the workers must exit.',
   points: 2,
   servers: 3,
   network: reliable,
@@ -104,11 +105,10 @@ const failedJob = defineTest<Cluster, Poison>({
 
 const counters = defineTest<Cluster, { inputs: Input[]; places: number[] }>({
   id: 'mapreduce/C/counters',
-  title: 'Counters count once',
+  title: 'Counters count each task once',
   about:
-    'Workers crash and lose their disks, tasks are executed again, and messages get lost; the counters are those of ' +
-    'a ' +
-    'sequential run all the same (paper §4.9: duplicate executions are eliminated).',
+    'Workers crash and lose their disks, tasks run again, and messages are lost. The counters must still ' +
+    'match a sequential run (paper §4.9: duplicate executions are eliminated).',
   points: 3,
   servers: 4,
   network: unreliable,
@@ -141,10 +141,11 @@ const counters = defineTest<Cluster, { inputs: Input[]; places: number[] }>({
 
 const progressReport = defineTest<Cluster, Input[]>({
   id: 'mapreduce/C/progress',
-  title: 'Progress is told',
+  title: 'The coordinator reports progress',
   about:
-    'While the job runs, the coordinator says how many tasks there are, run and are done, how much of the input that ' +
-    'is, and how many workers it knows; a worker that is gone is no longer counted (paper §4.8, status information).',
+    'While the job runs, the coordinator must report how many tasks exist, are running and are done. It ' +
+    'must also report the input bytes processed and the number of live workers. A crashed worker must ' +
+    'drop out of that count (paper §4.8, status information).',
   points: 2,
   servers: 4,
   network: reliable,
@@ -156,7 +157,7 @@ const progressReport = defineTest<Cluster, Input[]>({
     const middle = cluster.progress;
     const { bound } = cluster.world;
     bound('map tasks', middle?.map.total ?? 0, { atLeast: expected.mapTasks, atMost: expected.mapTasks });
-    // Four began together and three are done: one runs, and more as soon as the coordinator hands them out.
+    // Four tasks started together and three are done. At least one is still running.
     const left = expected.mapTasks - (middle?.map.done ?? 0);
     bound('map tasks that run', middle?.map.running ?? 0, { atLeast: 1, atMost: left });
     bound('input bytes', middle?.inputBytes.total ?? 0, {
@@ -183,6 +184,6 @@ const progressReport = defineTest<Cluster, Input[]>({
 
 export const partC = definePart<Cluster>({
   id: 'C',
-  title: 'The refinements of the paper',
+  title: "The paper's refinements",
   tests: [...speed, order, badRecords, failedJob, counters, progressReport, ...corners, ...drawnJobs],
 });

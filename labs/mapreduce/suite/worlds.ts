@@ -12,72 +12,71 @@ import type { DrawnJob } from './drawn-jobs.ts';
 import { events } from './events.ts';
 import { reliable } from './networks.ts';
 
-/** The world of a run. */
 const WORLD = {
   ...LINKS,
   workers: [1, 2, 3, 3, 4, 7],
   ...PACE,
-  /** Each call of the first worker to the shared file system takes so long. */
+  /** The duration of each call from the first worker to the shared file system. */
   storeMs: [0, 0, 5, 60],
   backupTasks: [false, true],
-  /** The coordinator boots so much later than the workers. */
+  /** How much later than the workers the coordinator boots. */
   lateMs: [0, 0, 0, 12_000],
-  /** So many blows come, and then so many workers leave for good, in the middle of their work. */
+  /** The number of faults. After them, `leaving` workers leave for good in the middle of their tasks. */
   blows: [0, 1, 1, 2, 3, 5],
   leaving: [0, 1, 1, 6],
   leavingMs: [50, 150, 400],
   leavingBy: ['crash', 'pause', 'cut', 'apart', 'apart'],
-  /** The coordinator boots again when the first output is half written. */
+  /** If true, the coordinator restarts when the first output is half written. */
   reboots: [false, true],
-  /** The power fails everywhere. */
+  /** When all machines lose power. */
   powerFails: ['one committed', 'in the end', 'in the end'],
 } as const;
 
-/** The faults of machines in the middle of a step. */
-const BLOW = {
-  /** How far the job is by then. */
+/** A fault that hits machines in the middle of a step. */
+const FAILURE = {
+  /** How far the job has progressed by then. */
   since: ['now', 'now', 'all mapped', 'half written', 'one committed'],
-  /** The blow comes with this overlap at a worker or the coordinator, and so long after it. */
+  /** The fault happens `afterMs` after this overlap on a worker or the coordinator. */
   at: ['worker', 'worker', 'coordinator'],
   overlap: [1, 1, 2, 3, 5, 9, 33],
   afterMs: [0, 0.2, 1, 5, 40, 300],
-  /** The machine that was at something, another worker, or more of them. */
+  /** The victims: the machine with the overlap, another one, or several. */
   struck: ['it', 'it', 'it', 'another', 'coordinator', 'workers', 'all'],
   fault: ['crash', 'lost disk', 'pause', 'cut', 'apart', 'slow', 'unheard', 'unheard'],
-  /** Less and more than it takes until a worker counts as failed. */
+  /** Downtimes both shorter and longer than the worker timeout. */
   downMs: [0, 30, 400, 1_500, 2_500],
-  /** True if it works again then, or when all is repaired. */
+  /** If true, the victim recovers after its downtime. Otherwise it waits for the final repair. */
   returns: [true, true, false],
 } as const;
 
-type Blow = Drawn<typeof BLOW>;
+type Failure = Drawn<typeof FAILURE>;
 
 interface Plan {
   readonly world: Drawn<typeof WORLD>;
   readonly job: DrawnJob;
-  readonly blows: readonly Blow[];
+  readonly blows: readonly Failure[];
 }
 
 function drawPlan(draw: Draw, blows: number): Plan {
   return {
     world: drawEach(draw, WORLD),
     job: drawJob(draw),
-    blows: Array.from({ length: blows }, () => drawEach(draw, BLOW)),
+    blows: Array.from({ length: blows }, () => drawEach(draw, FAILURE)),
   };
 }
 
-/** How long the script waits for a moment of the job, and for a machine that is at something, in ms. */
+/** How long the script waits for a phase of the job, and for an overlap, in ms. */
 const PATIENCE_MS = 2_000;
 const STEP_MS = 200;
-/** How often it looks. */
+/** The polling interval. */
 const LOOK_MS = 4;
 
-/** How many times as long the application takes on a machine that is slow. */
+/** The slowdown of the application on a slow machine. */
 const SLOWNESS = 20;
 
 async function untilSince(
   cluster: Cluster,
-  since: Blow['since'],
+  since: Failure['since'],
   mapTasks: number,
   patienceMs = PATIENCE_MS,
 ): Promise<void> {
@@ -90,7 +89,7 @@ async function untilSince(
   while (!isThere() && !cluster.isOver && cluster.world.now < latest) await cluster.sleep(LOOK_MS);
 }
 
-function struckBy(cluster: Cluster, { struck }: Blow, it: NodeId): readonly NodeId[] {
+function struckBy(cluster: Cluster, { struck }: Failure, it: NodeId): readonly NodeId[] {
   const { workers } = cluster;
   if (struck === 'it') return [it];
   if (struck === 'another') return [cluster.worker(workers.indexOf(it) + 1)];
@@ -98,7 +97,7 @@ function struckBy(cluster: Cluster, { struck }: Blow, it: NodeId): readonly Node
   return struck === 'workers' ? workers : [COORDINATOR, ...workers];
 }
 
-function cause(cluster: Cluster, node: NodeId, fault: Blow['fault']): void {
+function cause(cluster: Cluster, node: NodeId, fault: Failure['fault']): void {
   const { world, network, workers } = cluster;
   if (fault === 'crash') cluster.crash(node);
   if (fault === 'lost disk') cluster.crash(node, 'lost');
@@ -126,32 +125,32 @@ function repair(cluster: Cluster, nodes: readonly NodeId[]): void {
   }
 }
 
-/** How long it may take beyond the work to see who can't be reached by the others, and to do without. */
+/** Extra time to detect a worker that the others can't reach, and to work around it. */
 const APART_MS = SLACK_MS + 3 * PER_FAILURE_MS;
 
 const STRUCK = 'a machine was struck while the job ran';
 
-async function strike(cluster: Cluster, blow: Blow, mapTasks: number): Promise<void> {
-  await untilSince(cluster, blow.since, mapTasks);
-  const at = blow.at === 'worker' ? cluster.workers : [COORDINATOR];
-  const it = await cluster.world.overlap(at, { count: blow.overlap, withinMs: STEP_MS });
-  await cluster.sleep(blow.afterMs);
+async function strike(cluster: Cluster, failure: Failure, mapTasks: number): Promise<void> {
+  await untilSince(cluster, failure.since, mapTasks);
+  const at = failure.at === 'worker' ? cluster.workers : [COORDINATOR];
+  const it = await cluster.world.overlap(at, { count: failure.overlap, withinMs: STEP_MS });
+  await cluster.sleep(failure.afterMs);
   if (!cluster.isOver) cluster.reached(STRUCK);
-  const nodes = struckBy(cluster, blow, it ?? cluster.worker(0));
-  for (const node of nodes) cause(cluster, node, blow.fault);
-  await cluster.sleep(blow.downMs);
-  // What it has done since is never reported.
-  if (blow.fault === 'unheard') for (const node of nodes) cluster.crash(node);
-  if (blow.returns) repair(cluster, nodes);
+  const nodes = struckBy(cluster, failure, it ?? cluster.worker(0));
+  for (const node of nodes) cause(cluster, node, failure.fault);
+  await cluster.sleep(failure.downMs);
+  // The crash ensures that its work since then is never reported.
+  if (failure.fault === 'unheard') for (const node of nodes) cluster.crash(node);
+  if (failure.returns) repair(cluster, nodes);
 }
 
-/** All workers, those first that are executing a task. */
+/** Returns all workers, the busy ones first. */
 function atWorkFirst({ watch, workers }: Cluster): readonly NodeId[] {
   const isAtWork = (node: NodeId): boolean => watch.mapping.has(node) || watch.reducing.has(node);
   return [...workers.filter(isAtWork), ...workers.filter((node) => !isAtWork(node))];
 }
 
-/** Those that leave for good: all but one at the most. Who only can't reach the other workers is the only one. */
+/** Makes workers leave for good, but keeps at least one. With `apart`, only one leaves. */
 function leave(cluster: Cluster, { leaving, leavingBy }: Plan['world']): readonly NodeId[] {
   const { length: machines } = cluster.workers;
   if (leavingBy === 'apart' && machines < 3) return [];
@@ -162,7 +161,10 @@ function leave(cluster: Cluster, { leaving, leavingBy }: Plan['world']): readonl
   return gone;
 }
 
-/** All machines crash, and boot again: all that is committed is still known (paper §3.3, master failure). */
+/**
+ * Crashes and restarts all machines, and checks that committed outputs aren't recomputed (paper §3.3, master
+ * failure).
+ */
 async function failPower(cluster: Cluster, withinMs: number): Promise<void> {
   const machines = [COORDINATOR, ...cluster.workers];
   const keys = cluster.committedKeys();
@@ -191,13 +193,13 @@ async function play(cluster: Cluster, { world, job, blows }: Plan): Promise<void
     await cluster.sleep(world.lateMs);
     cluster.restart(COORDINATOR);
   }
-  for (const blow of blows.slice(0, world.blows)) await strike(cluster, blow, mapTasks);
+  for (const failure of blows.slice(0, world.blows)) await strike(cluster, failure, mapTasks);
   cluster.network.use(reliable());
   devices.shared.slow(cluster.worker(0), 0);
   repair(cluster, [COORDINATOR, ...cluster.workers]);
-  // Bad records and keys take three executions.
+  // A task with a bad record or key runs three times.
   const workMs = (mapMs + reduceMs) * (job.isPoisoned ? 3 : 1);
-  // A call that a slow machine has begun is as slow to its end.
+  // A call that started on a slow machine stays slow until it returns.
   const isSlow = blows.slice(0, world.blows).some(({ fault }) => fault === 'slow');
   const callMs = isSlow ? SLOWNESS * Math.max(pace.recordMs, pace.keyMs) : 0;
   const failures = world.blows + (world.reboots ? 1 : 0);
@@ -211,14 +213,14 @@ async function play(cluster: Cluster, { world, job, blows }: Plan): Promise<void
     cluster.crash(COORDINATOR);
     cluster.restart(COORDINATOR);
   }
-  // Others need what is on the disk of one that they can't reach.
+  // Wait until the others need the map output of the worker that they won't reach.
   if (world.leavingBy === 'apart') await untilSince(cluster, 'all mapped', mapTasks, withinMs);
   else await cluster.sleep(world.leavingMs);
   const gone = leave(cluster, world);
   const isApart = world.leavingBy === 'apart' && gone.length > 0;
   const apartMs = 2 * workMs + callMs + APART_MS;
   await cluster.finish(isApart ? apartMs : withinMs + gone.length * PER_FAILURE_MS);
-  // Who can't reach the other workers still hears the coordinator.
+  // A worker that can't reach the other workers can still reach the coordinator.
   await cluster.exit(cluster.workers.filter((node) => isApart || !gone.includes(node)));
   if (gone.length > 0 && !isApart) {
     await cluster.sleep(PER_FAILURE_MS);
@@ -231,11 +233,12 @@ async function play(cluster: Cluster, { world, job, blows }: Plan): Promise<void
 function worldsTest(id: string, blows: number, points = 0): Test<Cluster> {
   return defineTest<Cluster, Plan>({
     id,
-    title: 'Any job in any world',
+    title: 'A random job under random faults',
     about:
-      'The seed draws the job, its inputs, and the world: how many workers there are, what links are like. ' +
-      'Machines crash, hang, lose their disks or each other while they are at something. Once all is repaired, the ' +
-      'job ends soon, with the output of a sequential run (paper §3.3). A power failure then changes nothing.',
+      'The seed picks the job, its inputs, the number of workers and the network. Machines crash, hang, ' +
+      'lose their disks or are partitioned in the middle of their work. After the repair, the job must ' +
+      'finish soon, with the same output as a sequential run (paper §3.3). A power failure must not undo ' +
+      'committed outputs.',
     points,
     general: true,
     servers: 7,
@@ -249,7 +252,7 @@ function worldsTest(id: string, blows: number, points = 0): Test<Cluster> {
   });
 }
 
-/** Tests whose seeds draw the world as well as its faults. */
+/** Tests whose seeds pick the cluster as well as the faults. */
 export const drawnWorlds = [worldsTest('mapreduce/B/worlds', 5, 6)];
 
 /** See `Lab.searched`. */

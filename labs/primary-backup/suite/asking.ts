@@ -3,48 +3,48 @@ import { INSTRUCTIONS_PER_MS, MAX_WAITING_PACKETS } from '../src/numbers.ts';
 import { destinationOf, NoAnswer } from '../src/kv-clients.ts';
 import { broken } from '../src/words.ts';
 
-/** How long a client of the gauge waits for an answer before it repeats its packet, in ms. */
+/** How long a client of the gauge guest waits before it resends its packet, in ms. */
 const REPEAT_MS = 100;
 
-/** A request is answered within so long, in ms, whatever a round has broken. */
+/** The deadline for an answer in ms, whatever faults a round has injected. */
 const PATIENCE_MS = 12_000;
 
-/** The disk guest makes another pass each time that it is asked, so that a client must not ask often, in ms. */
+/** The retry interval for the disk guest, in ms. It is long because every retry starts another pass. */
 const PASS_MS = 3_000;
 
-/** After so many requests a client rests at least so long, in ms: passes and work take time to compute. */
+/** After this many requests, a client slows down to `REST_MS`, because running the guest takes real time. */
 const FREQUENT = 6;
 const REST_MS = { kv: 60, disk: 400, gauge: 400 } as const;
 
-/** Instructions of a piece of work in which much can happen: 50 ms. */
+/** The instructions in a long piece of work, which takes 50 ms. */
 const LONG_WORK = 1_000_000;
 
 /** See `ReplicaOptions.maxWaitingPackets`. */
 const WAITING = 'packets off the card that the guest did not have';
 
-/** Packets that come for the gauge one after the other now and then. */
+/** The number of packets in an occasional burst to the gauge. */
 const BURST = 100;
 
-/** It computes for up to so long meanwhile, in ms: that takes real time, too. */
+/** The longest time that the gauge computes during a burst, in ms. This takes real time too. */
 const COMPUTING_MS = 60;
 
-/** One request of a client; `number` counts those of all clients. */
+/** Makes one request. `number` is unique across all clients. */
 type Ask = (cluster: Cluster, client: number, number: number) => Promise<void>;
 
 export type GuestName = 'kv' | 'disk' | 'gauge';
 
-/** The requests to each guest. */
+/** The request that each guest gets. */
 const ASK: Readonly<Record<GuestName, Ask>> = {
   async kv({ kv, world }, client, number) {
     if (number % 2 === 0) return kv.mixed(client, 1);
-    // Long values under many keys: a machine that takes a while to copy.
+    // Long values under many keys make the machine slow to copy.
     const [key, value] = [`key ${number % 100}`, world.nonce().repeat(30)];
     await kv.request(client, { operation: 'put', key, value, ttlMs: world.draw.pick([300, 60_000]) });
   },
   disk: ({ disk }, client, number) => disk.pass(client, number),
   async gauge(cluster, _client, number) {
     const { gauge, world } = cluster;
-    // These are sent without waiting for answers, which may get lost.
+    // Don't wait for answers to these packets, because they may be lost.
     for (let i = 0; number % 5 === 3 && i < BURST; i++) {
       gauge.send(BURST * number + i, 100);
       await world.sleep(0.5);
@@ -54,7 +54,7 @@ const ASK: Readonly<Record<GuestName, Ask>> = {
   },
 };
 
-/** Sends the gauge a packet that asks for so many instructions, again and again until it is answered. */
+/** Asks the gauge to run `work` instructions, and resends the packet until it is answered. */
 export async function untilAnswered(
   { gauge, kv, network, world }: Cluster,
   number: number,
@@ -75,22 +75,25 @@ export async function untilAnswered(
   }
 }
 
-/** Who asks, and how. */
+/** The clients and their pace. */
 interface Load {
   readonly guest: GuestName;
   readonly clients: number;
   readonly restMs: number;
-  /** Each client asks at least so often. */
+  /** The minimum number of requests per client. */
   readonly least: number;
 }
 
-/** Clients that ask for one thing after the other, whatever the guest serves. */
+/** Clients that send one request after another to any of the guests. */
 export class Clients {
   readonly #cluster: Cluster;
   readonly #kind: Load;
   #asked = 0;
   #soundUntilMs = 0;
-  /** Packets that the live server had off its card when clients began, and its guest did not have. */
+  /**
+   * The packets that the live server had taken from its network card, but not given to its guest, when the load
+   * began.
+   */
   #waiting = { epoch: 0, packets: 0 };
   #isOver = true;
   #isLost = false;
@@ -106,18 +109,18 @@ export class Clients {
     cluster.disk.lookMs = 5;
   }
 
-  /** The number of another request that is not like any before. */
+  /** Returns a request number that hasn't been used. */
   nextNumber(): number {
     return ++this.#asked;
   }
 
-  /** Says whether the service may be gone: then an answer that does not come is no fault. */
+  /** Sets whether the service may be lost. If so, a missing answer isn't a failure. */
   mayBeLost(mayBeLost: boolean): void {
     this.#cluster.kv.mayBeLost = mayBeLost;
     this.#cluster.disk.mayBeLost = mayBeLost;
   }
 
-  /** @param soundUntilMs until then nothing has been wrong for a while. */
+  /** @param soundUntilMs the time until which the cluster was healthy. */
   begin(restMs = this.#kind.restMs, soundUntilMs = this.#cluster.world.now): void {
     this.#soundUntilMs = soundUntilMs;
     this.#waiting = { epoch: this.#cluster.storage.epoch, packets: this.#cluster.waitingPackets };
@@ -130,24 +133,24 @@ export class Clients {
     );
   }
 
-  /** For so long as many packets come for the guest as are said, which may have work to do all the time. */
+  /** Sends `packets` packets to the guest over `forMs`. The gauge guest is kept busy meanwhile. */
   async burst(packets: number, forMs: number): Promise<void> {
     const { world, gauge, network, storage } = this.#cluster;
     const { epoch, packets: before } = this.#waiting;
     const isComputing = packets > 0 && this.#kind.guest === 'gauge';
     if (isComputing) gauge.send(0, Math.min(forMs, COMPUTING_MS) * INSTRUCTIONS_PER_MS);
     for (let i = 0; i < packets; i++) {
-      // None of the guests has an answer to them.
+      // No guest answers these packets.
       network.fromClient(new Uint8Array(1 + (i % 4)), 0.1);
       await world.sleep(forMs / packets);
     }
     if (packets === 0) await world.sleep(forMs);
-    // A server that is live no more drops what it has taken.
+    // A server that is no longer live drops the packets that it has taken.
     if (storage.epoch !== epoch || !storage.isHeld) return;
     world.bound(WAITING, this.#cluster.waitingPackets - before, { atMost: MAX_WAITING_PACKETS });
   }
 
-  /** Ends the load when each client has asked a few times; false if the service is lost. */
+  /** Ends the load once each client has made a few requests. Returns false if the service is lost. */
   async end(): Promise<boolean> {
     this.#isOver = true;
     await Promise.all(this.#working);
@@ -163,7 +166,7 @@ export class Clients {
   async #work(client: number, restMs: number): Promise<void> {
     const { guest, least } = this.#kind;
     try {
-      // The last request begins when the load is over: it tells whether the service still is.
+      // The last request starts after the load has ended, to check that the service is still there.
       for (let n = 1, isLast = false; !isLast && !this.#isLost; n++) {
         isLast = this.#isOver && n >= least;
         await ASK[guest](this.#cluster, client, this.nextNumber());

@@ -8,32 +8,30 @@ import type { Clients, GuestName } from './asking.ts';
 import { greetBusyGuest, SLOW_MS } from './part-b-disk.ts';
 import { CONFIRMED_MS, copiedTo, failOver } from './redundancy.ts';
 
-/*
- * What the handout bounds, in any world.
- */
+/* The limits that the handout sets, checked in any world. */
 
-/** The bandwidth of a link while a machine is copied over it, and the time that a client may wait meanwhile. */
+/** The bandwidth of a link while a machine is copied, and the longest that a client may wait meanwhile. */
 const COPY_BYTES_PER_MS = 250;
 const MAX_GAP_MS = 250;
 
-/** Requests that are measured, and the time on the wire between the servers, each way, in ms. */
+/** The number of measured requests, and the one-way latency between the servers in ms. */
 const REQUESTS = 20;
 const WIRE_MS = 1;
 
-/** Bytes a second for heartbeats, between the live server and each other one. */
+/** The bytes per second allowed for heartbeats between the live server and each other server. */
 const HEARTBEAT_BYTES = 20_000;
 
-/** No client asks for anything for longer than a server may take to miss another one, in s. */
+/** The idle period in seconds. It is longer than a server may take to suspect a failure. */
 const IDLE_S = 2.5;
 
-/** How long a pass of the disk guest takes at the most, in ms: a failover included, and on a slow disk. */
+/** The deadline for a pass of the disk guest in ms: with a failover, and on a slow disk. */
 const PASS_MS = 4_000;
 const SLOW_PASS_MS = 10_000;
 
-/** How long a disk takes for a request that is not slow, in ms. */
+/** The duration of a request on a fast disk, in ms. */
 const QUICK_MS = [0.2, 2] as const;
 
-/** A small request, which the guest answers at once. */
+/** Makes a small request that the guest answers immediately. */
 async function ask(cluster: Cluster, clients: Clients, guest: GuestName): Promise<void> {
   if (guest === 'kv') await cluster.kv.get(1, 'x');
   else if (guest === 'gauge') await untilAnswered(cluster, clients.nextNumber(), 100);
@@ -41,8 +39,8 @@ async function ask(cluster: Cluster, clients: Clients, guest: GuestName): Promis
 }
 
 /**
- * The live server is left alone, another one joins it, and soon has to take over: with all that its guest has been told
- * since, or before it was copied.
+ * Leaves the live server alone, lets a new backup join, and then fails over to it. The backup must have all of the
+ * guest's state, from before and after the copy.
  */
 export async function succeed(
   cluster: Cluster,
@@ -67,26 +65,26 @@ export async function succeed(
   await untilExpired(cluster, 'soon gone');
 }
 
-/** All other servers fail, and clients still have their answers. */
+/** Crashes all other servers, and checks that clients still get answers. */
 async function leaveAlone({ world, live }: Cluster, clients: Clients): Promise<void> {
   for (const server of world.servers) if (server !== live) world.crash(server);
   clients.begin();
   await clients.end();
 }
 
-/** How long a server that is being copied to is there, and then is not, in ms. */
+/** How long a joining server is up before its copy is interrupted, and how long it is then away, in ms. */
 const JOINING_MS = [30, 400] as const;
 const ABSENT_MS = [1, 900] as const;
 const LATEST_MS = 1_500;
 
-/** A server is lost in the middle of its copy, or cut off; what was sent to it may come when it is there again. */
+/** Crashes or disconnects a server in the middle of its copy. Old pieces may arrive after it returns. */
 async function interruptCopy(cluster: Cluster, server: NodeId): Promise<void> {
   const { world } = cluster;
   const slow = limitedBandwidth(COPY_BYTES_PER_MS);
   world.network.use(compose(labrpc(), duplication(0.3, LATEST_MS), slow));
   world.restart(server);
   await world.sleep(world.draw.integer(...JOINING_MS));
-  // Who has the whole machine may go live with it as soon as it is alone.
+  // A server with a complete copy may go live as soon as it is disconnected.
   const isCut = world.draw.chance(0.5) && cluster.countOf(server) <= 0;
   if (isCut) world.network.disconnect(server);
   else world.crash(server);
@@ -95,8 +93,8 @@ async function interruptCopy(cluster: Cluster, server: NodeId): Promise<void> {
 }
 
 /**
- * Another server joins the live one, perhaps over a slow link: clients hardly notice. The guest looks at its clock just
- * before it is copied.
+ * Lets another server join, perhaps over a slow link, and checks that clients hardly notice. The guest reads its
+ * clock just before the copy.
  */
 async function rejoin(cluster: Cluster, clients: Clients, guest: GuestName): Promise<void> {
   const { world, live } = cluster;
@@ -126,7 +124,7 @@ async function rejoin(cluster: Cluster, clients: Clients, guest: GuestName): Pro
   world.bound('ms that a client waited during the copy', Math.round(longest), { atMost: MAX_GAP_MS });
 }
 
-/** All is well: the live server stays live, servers have little to say, and clients do not wait. */
+/** Checks a healthy cluster: no failover, few messages, and quick answers. */
 export async function checkCosts(cluster: Cluster, clients: Clients, guest: GuestName): Promise<void> {
   const { world, storage } = cluster;
   const { epoch } = storage;
@@ -149,7 +147,7 @@ async function checkIdle(cluster: Cluster): Promise<void> {
   world.bound('bytes of an idle second', bytes, { atMost: HEARTBEAT_BYTES * (world.servers.length - 1) });
 }
 
-/** Answers wait for one round trip between the servers, and what crosses the channel is the log. */
+/** Checks that an answer waits for only one round trip, and that the channel carries little more than the log. */
 async function checkAnswers(cluster: Cluster, request: () => Promise<void>): Promise<void> {
   const { world } = cluster;
   world.network.use(compose(labrpc(), uniformDelay(WIRE_MS, WIRE_MS)));
@@ -166,7 +164,7 @@ async function checkAnswers(cluster: Cluster, request: () => Promise<void>): Pro
   world.bound('bytes on the channel for one of the log', Math.round(100 * ratio) / 100, { atMost: 8 });
 }
 
-/** The guest runs on while its disk is busy, and is given what comes. */
+/** Checks that the guest keeps running and receiving packets while its disk is busy. */
 async function checkBusyDisk(cluster: Cluster, clients: Clients): Promise<void> {
   const { world, storage, disk } = cluster;
   const { times } = storage;
@@ -180,7 +178,7 @@ async function checkBusyDisk(cluster: Cluster, clients: Clients): Promise<void> 
   disk.patienceMs = patienceMs;
 }
 
-/** At rest the machine of another server is where the live one's is: that server is the backup. */
+/** Checks that some server has caught up with the idle live server. That server is the backup. */
 function checkCaughtUp(cluster: Cluster): void {
   const { world, live } = cluster;
   const primary = cluster.countOf(live);
@@ -189,13 +187,13 @@ function checkCaughtUp(cluster: Cluster): void {
   world.fail(broken('replay/behind', { primary, backup: Math.max(...others) }, { kind: 'liveness' }));
 }
 
-/** How long a key lives, in ms: longer than the service may be away, during which the guest's time may go on. */
+/** The lifetime of a key in ms. It is longer than a failover, during which the guest's time may advance. */
 export const TTL_MS = FAILOVER_MS + 1_000;
 
-/** By then it is gone, whatever the clocks say, in ms. */
+/** The key must have expired by this time, whatever the clock skew. */
 const GONE_MS = 9_000;
 
-/** Waits until a key has expired that lives for {@link TTL_MS}, and outlives its server. */
+/** Waits for the expiry of a key that lives for {@link TTL_MS} and outlives its server. */
 export async function untilExpired({ world, kv }: Cluster, key: string): Promise<void> {
   const deadline = world.now + GONE_MS;
   while (await kv.holds(1, key)) {
@@ -205,17 +203,17 @@ export async function untilExpired({ world, kv }: Cluster, key: string): Promise
   }
 }
 
-/** By then a pass has come to the disk, in ms. */
+/** A pass reaches the disk within this time, in ms. */
 const AT_DISK_MS = 100;
 
-/** Waits until the live server's guest waits for its disk. */
+/** Waits until the live server's guest has a disk request pending. */
 async function untilAtDisk({ world, live }: Cluster, operation: 'read' | 'write'): Promise<void> {
   const latest = world.now + AT_DISK_MS;
   const isThere = (): boolean => world.driver(live)?.machine.pendingOperations.includes(operation) === true;
   while (!isThere() && world.now < latest) await world.sleep(0.2);
 }
 
-/** The live server fails while a client waits for it: the client has its answer in time. */
+/** Crashes the live server during a request, and checks that the client still gets its answer in time. */
 async function failOverAtWork(cluster: Cluster, clients: Clients, guest: GuestName): Promise<void> {
   const { world, kv, disk, storage } = cluster;
   const patience = [kv.patienceMs, disk.patienceMs] as const;

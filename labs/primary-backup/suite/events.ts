@@ -5,7 +5,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../src/cluster.ts';
 import { Clients } from './asking.ts';
 import { failOver, recover } from './redundancy.ts';
-import { devices } from './rooms.ts';
+import { devices } from './devices.ts';
 
 const WORLD = {
   servers: [2, 3, 3],
@@ -15,12 +15,12 @@ const WORLD = {
   least: [2, 4],
   maxLag: [200_000, 2_000_000],
   clockOffMs: [900, -900],
-  /** The time on the wire between servers, each way. */
+  /** The one-way latency between servers. */
   wireMs: [0, 0, 1, 5],
   diskMs: [2, 50],
 } as const;
 
-/** How many strikes a run has. */
+/** The number of faults in a run. */
 const STRIKES = [1, 2, 3, 4, 6] as const;
 
 interface Plan {
@@ -28,13 +28,14 @@ interface Plan {
   readonly strikes: readonly Strike[];
 }
 
-/** Faults at single events of a pair, in runs that are as short as can be: see `Lab.searched`. */
+/** Injects faults at single events, and keeps runs short. See `Lab.searched`. */
 export const events = defineTest<Cluster, Plan>({
   id: 'primary-backup/search/events',
   title: 'Faults at single events',
   about:
-    'While clients ask, single messages are held back, lost or delivered twice, and servers crash, stop or are cut ' +
-    'off right after an event. Whatever happens, the world sees one machine (§2.2), and soon it has a backup again.',
+    'While clients send requests, single messages are delayed, lost or duplicated. Servers crash, pause ' +
+    'or are disconnected right after an event. Clients must still see a single machine (§2.2), and it ' +
+    'must soon have a backup again.',
   points: 0,
   general: true,
   servers: 3,
@@ -55,7 +56,7 @@ async function play(cluster: Cluster, { world: drawn, strikes }: Plan): Promise<
   const clients = new Clients(cluster, drawn);
   storage.tellsWrites = true;
   storage.times = [drawn.diskMs / 2, drawn.diskMs];
-  // The last server that has the machine may be struck, too.
+  // The last server that has the machine may fail too.
   clients.mayBeLost(true);
   clients.begin();
   await strikeEvents(world, world.servers, strikes);

@@ -8,17 +8,17 @@ import type { Cluster } from '../src/cluster.ts';
 import type { Cut } from '../src/storage.ts';
 import type { Unreachable } from '../src/switch.ts';
 
-/** What a server is without for a while. */
+/** The connections that a server loses for a while. */
 interface Loss {
-  /** What becomes of its messages to other servers, and of theirs to it. */
+  /** What happens to the messages that it sends to other servers, and to those that it receives. */
   readonly sends?: 'lost' | 'late';
   readonly hears?: 'lost' | 'late';
   readonly storage?: Cut;
-  /** What it cannot do at the clients' switch. */
+  /** What it can't do at the clients' switch. */
   readonly clients?: Unreachable;
 }
 
-/** One thing at a time, for the most part: a server that loses all of them does nothing that could be wrong. */
+/** Most entries break only one thing, because a fully isolated server can't do much wrong. */
 const LOSSES: readonly Loss[] = [
   {},
   { sends: 'lost' },
@@ -35,31 +35,36 @@ const LOSSES: readonly Loss[] = [
   { sends: 'lost', hears: 'lost', storage: 'calls', clients: 'all' },
 ];
 
-const BLOW = {
+const OUTAGE = {
   victim: ['live', 'live', 'other'],
   place: [0, 0, 1, 2],
   loses: LOSSES,
-  /** How late messages are that are late, in ms. */
+  /** The delay of late messages, in ms. */
   lateMs: [20, 70, 900],
 } as const;
 
-/** A server is without something for a while. */
-export interface Blow extends Drawn<typeof BLOW> {
+/** A server loses some of its connections for a while. */
+export interface Outage extends Drawn<typeof OUTAGE> {
   readonly lastsMs: number;
 }
 
-export function drawBlow(draw: Draw, lastsMs: readonly number[]): Blow {
-  return drawEach(draw, { ...BLOW, lastsMs });
+export function drawOutage(draw: Draw, lastsMs: readonly number[]): Outage {
+  return drawEach(draw, { ...OUTAGE, lastsMs });
 }
 
-/** The server that a blow hits at the moment. */
-export function victimOf({ world, live }: Cluster, { victim, place }: Blow): NodeId {
+/** Returns the server that an outage would hit right now. */
+export function victimOf({ world, live }: Cluster, { victim, place }: Outage): NodeId {
   const others = world.servers.filter((server) => server !== live);
   return victim === 'live' ? live : (others[place % others.length] ?? live);
 }
 
-/** Has a server lose what the blow says, until all is healed and the links are `links` again. */
-export function strike(cluster: Cluster, server: NodeId, { loses, lateMs }: Blow, links: NetworkModel): void {
+/** Starts an outage on a server. It lasts until the cluster is healed and the network is reset to `links`. */
+export function strike(
+  cluster: Cluster,
+  server: NodeId,
+  { loses, lateMs }: Outage,
+  links: NetworkModel,
+): void {
   const { world, storage, network } = cluster;
   const others = world.servers.filter((other) => other !== server);
   const late: NetworkModel[] = [];

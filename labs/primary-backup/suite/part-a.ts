@@ -8,8 +8,9 @@ const replay = defineTest<Cluster>({
   id: 'primary-backup/A/replay',
   title: 'Deterministic replay',
   about:
-    'A client works with the key/value guest, which reads the clock, draws random keys and sets timers. The ' +
-    'backup’s machine gets the same inputs at the same instruction counts, and soon is where the primary’s is (§2.1).',
+    'A client uses the key/value guest, which reads the clock, generates random keys and sets timers. ' +
+    'The backup must give its machine the same inputs at the same instruction counts, and soon catch up ' +
+    'with the primary (§2.1).',
   points: 5,
   servers: 2,
   network: () => labrpc(),
@@ -29,8 +30,8 @@ const disk = defineTest<Cluster>({
   id: 'primary-backup/A/disk',
   title: 'Replay of disk completions',
   about:
-    'The disk guest writes and reads its disk. Completions come when the storage pleases, and bring data: the ' +
-    'backup gets them from the log, and asks the storage for nothing (§2.1, §4.1).',
+    'The disk guest writes and reads its disk. Completions arrive at unpredictable times and carry data. ' +
+    'The backup must take them from the log, without accessing the storage itself (§2.1, §4.1).',
   points: 3,
   servers: 2,
   network: () => labrpc(),
@@ -45,10 +46,10 @@ const disk = defineTest<Cluster>({
 
 const interrupted = defineTest<Cluster>({
   id: 'primary-backup/A/interrupts',
-  title: 'Interrupts at their instruction',
+  title: 'Interrupts arrive at the same instruction',
   about:
-    'Packets arrive while the guest computes, and what it answers depends on the instruction at which it is ' +
-    'interrupted. The backup’s machine takes each interrupt where the primary’s took it (§2.1).',
+    'Packets arrive while the guest is computing, and its answers depend on where it is interrupted. The ' +
+    'backup must deliver each interrupt at the same instruction as the primary did (§2.1).',
   points: 3,
   servers: 2,
   network: () => labrpc(),
@@ -70,7 +71,7 @@ const interrupted = defineTest<Cluster>({
   },
 });
 
-/** Three clients append so many words each, and the backup has followed all of it. */
+/** Has three clients append `words` words each, and checks that the backup catches up. */
 async function followed(cluster: Cluster, words: number): Promise<void> {
   const { world, kv } = cluster;
   await Promise.all(
@@ -81,10 +82,10 @@ async function followed(cluster: Cluster, words: number): Promise<void> {
 
 const unreliable = defineTest<Cluster>({
   id: 'primary-backup/A/unreliable',
-  title: 'A channel that loses, repeats and reorders',
+  title: 'The channel loses, duplicates and reorders messages',
   about:
-    'Messages between the servers are lost without a word, come twice, and overtake each other. The log arrives ' +
-    'whole and in order all the same, and nobody takes the other for dead.',
+    'Messages between the servers are silently lost, duplicated and reordered. The backup must still get ' +
+    'the whole log in order, and neither server may declare the other dead.',
   points: 3,
   servers: 2,
   network: () => compose(silentLoss(0.05), duplication(0.2, 8), reordering(0.3, 8)),
@@ -96,11 +97,10 @@ const unreliable = defineTest<Cluster>({
 
 const reordered = defineTest<Cluster>({
   id: 'primary-backup/A/reordered',
-  title: 'A channel that reorders',
+  title: 'The channel reorders messages',
   about:
-    'Nothing is lost between the servers, but most messages are overtaken by others. What a message says of the ' +
-    'machine behind its own entries holds only for those who have all the entries before: the backup does not run on ' +
-    'past a gap in its log.',
+    'No messages are lost, but most arrive out of order. The progress that a message reports is valid ' +
+    'only once all earlier entries have arrived. The backup must not run past a gap in its log.',
   points: 1,
   servers: 2,
   network: () => reordering(0.6, 20),

@@ -3,16 +3,16 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../src/cluster.ts';
 import { checkCaughtUp } from './caught-up.ts';
 
-/** How long the backup's answers are on their way, in ms: many send an entry again by then. */
+/** The delay of the backup's replies in ms. Many implementations resend an entry in that time. */
 const ANSWER_MS = 70;
 
 const slowAnswers = defineTest<Cluster>({
   id: 'primary-backup/B/slow-answers',
   title: 'Slow acknowledgements',
   about:
-    'The backup’s answers take 70 ms, so that entries go again before the first answer is there, and are answered ' +
-    'twice. Then what the primary sends is lost, its guest answers a client, and the primary crashes. Late answers ' +
-    'tell how far the log had arrived when they left, and nothing of that packet (§2.2).',
+    "The backup's acknowledgements take 70 ms, so the primary may resend entries and get duplicate " +
+    "replies. Then the primary's messages are dropped, its guest answers a client, and it crashes. The " +
+    'late acknowledgements cover only earlier entries, so they must not release that answer (§2.2).',
   points: 1,
   servers: 2,
   network: () => compose(labrpc(), slowDirection('n2', 'n1', ANSWER_MS)),
@@ -38,22 +38,22 @@ const slowAnswers = defineTest<Cluster>({
   },
 });
 
-/** How long nothing arrives at the backup, in ms: much less than a server that has failed is silent. */
+/** How long nothing reaches the backup, in ms. This is much shorter than a failure timeout. */
 const BREAK_MS = 50;
 
-/** Packets that come for the guest meanwhile: more than most send in one message. */
+/** The number of packets that arrive meanwhile. Most implementations need several messages for them. */
 const BURST = 100;
 
-/** Instructions of the work in which they find it: 75 ms. */
+/** The instructions that the guest runs while they arrive, which take 75 ms. */
 const WORK = 1_500_000;
 
 const burst = defineTest<Cluster>({
   id: 'primary-backup/B/burst',
-  title: 'A log that has to go again',
+  title: 'The log has to be resent',
   about:
-    'For 50 ms all that the primary sends is lost, while its guest works and gets packet after packet. Then the ' +
-    'log goes again, in several messages. What a message says of the machine holds behind the entries that it ' +
-    'brings, not behind those that are yet to come (§2.1).',
+    "For 50 ms, all of the primary's messages are lost while its guest computes and receives many " +
+    'packets. The primary then has to resend the log in several messages. Each message may report ' +
+    'progress only up to its own entries, not past entries that are still to come (§2.1).',
   points: 1,
   servers: 2,
   network: () => labrpc(),
@@ -74,5 +74,5 @@ const burst = defineTest<Cluster>({
   },
 });
 
-/** Tests of what crosses the logging channel, and when. */
+/** Tests of what the logging channel carries, and when. */
 export const channel = [slowAnswers, burst];

@@ -4,22 +4,22 @@ import type { Cluster } from '../src/cluster.ts';
 import { broken } from '../src/words.ts';
 import { checkCaughtUp } from './caught-up.ts';
 
-/** How long the disk takes for a request, in ms: longer than most wait before they take a silent server for dead. */
+/** The duration of a disk request in ms. It is longer than most failure timeouts. */
 export const SLOW_MS = [300, 500] as const;
 
-/** Packets that come for the guest while its disk is busy. */
+/** The number of packets that arrive while the guest's disk is busy. */
 const GREETINGS = 8;
 
-/** Within so long they are with the guest, in ms: the disk is busy for longer. */
+/** The guest must receive them within this time, in ms. The disk stays busy for longer. */
 const GIVEN_MS = 100;
 
 export const slowDisk = defineTest<Cluster>({
   id: 'primary-backup/B/slow-disk',
-  title: 'A slow disk, which sometimes fails',
+  title: 'A slow disk that sometimes fails',
   about:
-    'Every request takes the shared disk some hundred milliseconds, and some fail, which the guest is told: it asks ' +
-    'again. Its machine runs on meanwhile, and is given what comes (§3.4). The backup gets the same completions, ' +
-    'and nobody takes a server for dead because its disk is slow.',
+    'Every request to the shared disk takes a few hundred milliseconds. Some fail, and the guest retries ' +
+    'them. Meanwhile the guest must keep running and receiving packets (§3.4). The backup must replay ' +
+    'the same completions, and a slow disk must not trigger a failover.',
   points: 2,
   servers: 2,
   network: () => labrpc(),
@@ -33,7 +33,7 @@ export const slowDisk = defineTest<Cluster>({
   async run(cluster) {
     const { world, disk, storage } = cluster;
     disk.patienceMs = 10_000;
-    // No server fails, so that nothing is lost.
+    // No server fails, so the client needs no retries.
     disk.repeatMs = Infinity;
     storage.times = SLOW_MS;
     storage.failsEvery = world.draw.integer(2, 4);
@@ -45,7 +45,7 @@ export const slowDisk = defineTest<Cluster>({
   },
 });
 
-/** Waits until the guest is at its disk, and sends it packets, which it has to be given meanwhile. */
+/** Waits until the guest has a disk request pending, and checks that it still receives packets. */
 export async function greetBusyGuest(cluster: Cluster): Promise<void> {
   const { world, disk, live } = cluster;
   await world.until(() => isBusy(cluster), {
@@ -62,7 +62,7 @@ export async function greetBusyGuest(cluster: Cluster): Promise<void> {
   });
 }
 
-/** The guest waits for its disk. */
+/** True if the guest has a disk request pending. */
 function isBusy({ world, live }: Cluster): boolean {
   return (world.driver(live)?.machine.pendingRequests ?? 0) > 0;
 }

@@ -10,8 +10,8 @@ const outputRule = defineTest<Cluster>({
   id: 'primary-backup/B/output-rule',
   title: 'The Output Rule',
   about:
-    'The primary is cut off from its backup while clients work, and crashes at a drawn moment. ' +
-    'What the clients were told, the backup must have when it goes live (§2.2).',
+    'While clients are working, the primary loses contact with its backup and crashes at a random ' +
+    'moment. When the backup goes live, its state must include everything that clients have seen (§2.2).',
   points: 3,
   servers: 2,
   network: () => labrpc({ unreliable: true }),
@@ -34,11 +34,11 @@ const outputRule = defineTest<Cluster>({
 
 const unheard = defineTest<Cluster>({
   id: 'primary-backup/B/unheard',
-  title: 'The backup has not heard of it',
+  title: "An answer that the backup doesn't know about",
   about:
-    'What the primary sends to its backup is lost, and it cannot reach the storage either. Its guest answers a ' +
-    'client, and the primary crashes. If that answer has left, the client knows of something that the backup’s ' +
-    'machine never did: no packet leaves before the backup has acknowledged what led to it (§2.2).',
+    'The primary can reach neither its backup nor the storage. Its guest answers a client, and then the ' +
+    'primary crashes. If that answer was sent, the client has seen something that the backup never did. ' +
+    'Hold every packet until the backup has acknowledged the inputs that led to it (§2.2).',
   points: 3,
   servers: 2,
   network: () => labrpc(),
@@ -68,8 +68,8 @@ const writes = defineTest<Cluster>({
   id: 'primary-backup/B/writes',
   title: 'Writes are outputs',
   about:
-    'As before, but what the guest does is write to the shared disk. A write that the backup’s machine never makes ' +
-    'must not have happened (§4.1).',
+    'Like primary-backup/B/unheard, but the guest writes to the shared disk. A write must not reach the ' +
+    "disk unless the backup's machine will make it too (§4.1).",
   points: 3,
   servers: 2,
   network: () => labrpc(),
@@ -94,20 +94,20 @@ const writes = defineTest<Cluster>({
   },
 });
 
-/** Instructions of the guest's work for its first packet: 50 ms. */
+/** The instructions that the guest runs for its first packet, which take 50 ms. */
 const WORK = 1_000_000;
 
-/** How many times as slow the backup's machine is: it has hardly begun when the primary's is done. */
+/** The backup's slowdown. It has barely started when the primary is done. */
 const SLOWNESS = 100;
 
 const ownEntry = defineTest<Cluster>({
   id: 'primary-backup/B/own-entry',
-  title: 'The output itself is in the log',
+  title: 'Outputs need their own log entry',
   about:
-    'The guest works for 50 ms and answers; all inputs that led to this have been acknowledged long before. The ' +
-    'backup’s machine is slower, and the primary crashes when the answer is out. If nothing in the log says how ' +
-    'far the backup has to come before it goes live, the next packet interrupts its guest earlier, and the answer ' +
-    'that the world has seen is never given (§2.2).',
+    'The guest computes for 50 ms and then answers, long after all its inputs were acknowledged. The ' +
+    'backup is slower, and the primary crashes once the answer is out. The log must record how far the ' +
+    'backup has to run before it goes live. Otherwise the next packet interrupts its guest too early, ' +
+    'and it never produces the answer that the client saw (§2.2).',
   points: 3,
   servers: 2,
   network: () => labrpc(),
@@ -137,15 +137,16 @@ const ownEntry = defineTest<Cluster>({
   },
 });
 
-/** Time on the wire between the servers, each way, in ms. */
+/** The one-way latency between the servers, in ms. */
 const WIRE_MS = 1;
 
 const delay = defineTest<Cluster>({
   id: 'primary-backup/B/delay',
-  title: 'How long outputs are held, and what the channel carries',
+  title: 'Output delay and channel traffic',
   about:
-    'Two servers a millisecond apart. An answer waits for one round trip between them and little else (§2.2): ' +
-    'entries leave at once, and so do acknowledgements. And what crosses the channel is the log, not the machine.',
+    'The two servers are one millisecond apart. An answer should wait for one round trip and little ' +
+    'more, so send entries and acknowledgements immediately (§2.2). The channel must carry the log, not ' +
+    "the machine's state.",
   points: 3,
   servers: 2,
   network: () => compose(labrpc(), uniformDelay(WIRE_MS, WIRE_MS)),
@@ -162,7 +163,7 @@ const delay = defineTest<Cluster>({
     world.bound('ms to answer a client', round(ms), { atMost: 8 });
     const events = ended.events - began.events;
     const recorded = ended.eventBytes - began.eventBytes + 16 * events;
-    // Heartbeats, while the guest waits for the next request.
+    // Allow for heartbeats while the guest waits for the next request.
     const heartbeats = ((ended.atMs - began.atMs) / 1000) * 20_000;
     const ratio = (ended.bytes - began.bytes - heartbeats) / recorded;
     world.bound('bytes on the channel for one of the log', round(ratio), { atMost: 8 });
@@ -173,16 +174,16 @@ function round(value: number): number {
   return Math.round(value * 100) / 100;
 }
 
-/** Packets that fit into the guest and its card. */
+/** A number of packets that fits into the guest and its network card. */
 const WORKING_PACKETS = 60;
 
 const lag = defineTest<Cluster>({
   id: 'primary-backup/B/lag',
   title: 'A slow backup',
   about:
-    'The backup’s machine is slower than the primary’s, whose guest computes. The primary is slowed down before ' +
-    'its backup is further behind than is allowed, and takes no more packets off its card than its guest can have ' +
-    '(§2.2, §3.2). The guest goes on at the backup’s pace, and nobody takes the slower server for dead.',
+    "The guest keeps computing, and the backup's machine is slower than the primary's. The primary must " +
+    'slow down before the backup falls too far behind, and must leave excess packets on its network card ' +
+    "(§2.2, §3.2). The guest must keep running at the backup's pace, without a failover.",
   points: 3,
   servers: 2,
   network: () => labrpc(),
@@ -200,7 +201,7 @@ const lag = defineTest<Cluster>({
       most = Math.max(most, network.takenBy('n1') - cluster.recordedBy('n1').packets);
       const isBehind = cluster.countOf('n1') - cluster.countOf('n2') > 150_000;
       if (isBehind) world.reached('the backup was far behind');
-      // More than can wait anywhere: some are lost, as on a real network.
+      // Send more than any queue holds. Some are lost, as on a real network.
       for (let i = 0; isBehind && flood < 1_000 && i < 20; i++) gauge.send(1_000 + ++flood, 0);
       return Array.from({ length: WORKING_PACKETS }).every((_, i) => gauge.answers.has(i + 1));
     };
@@ -216,10 +217,10 @@ const lag = defineTest<Cluster>({
 
 const quiet = defineTest<Cluster>({
   id: 'primary-backup/B/quiet',
-  title: 'A quiet guest',
+  title: 'An idle guest',
   about:
-    'Nobody asks the guest for anything for 5 seconds: heartbeats keep the backup where it is (§2.3), also when ' +
-    'their answers take a while. They take no more than a hundred messages a second and server.',
+    'The guest gets no requests for five seconds. Heartbeats must keep the backup from going live, even ' +
+    'though replies are slow (§2.3). Each server may send at most a hundred messages a second.',
   points: 3,
   servers: 2,
   network: () => compose(labrpc(), slowDirection('n2', 'n1', 10)),

@@ -5,15 +5,16 @@ import { BROKEN_MS } from '../src/numbers.ts';
 import { broken } from '../src/words.ts';
 import { TTL_MS, untilExpired } from './costs.ts';
 
-/** After so many passes the guest has written some sectors twice. */
+/** After this many passes, the guest has written some sectors twice. */
 const OVERLAPPING_PASSES = 9;
 
 export const disk = defineTest<Cluster>({
   id: 'primary-backup/C/disk',
   title: 'Failover with disk requests pending',
   about:
-    'The primary of the disk guest crashes while requests are under way. The survivor issues them again, none of ' +
-    'the loser’s comes later, and the guest goes on (§3.4, §4.1).',
+    'The primary crashes while the disk guest has requests in flight. The new primary must reissue them ' +
+    'so that the guest can continue. No request from the old primary may reach the disk after that ' +
+    '(§3.4, §4.1).',
   points: 4,
   servers: 2,
   network: () => labrpc(),
@@ -23,9 +24,9 @@ export const disk = defineTest<Cluster>({
   timeLimitMs: 30_000,
   async run(cluster) {
     const { world } = cluster;
-    // The first sectors are written for the second time by the ninth pass.
+    // The ninth pass overwrites the first sectors.
     for (let pass = 1; pass <= OVERLAPPING_PASSES; pass++) await cluster.disk.pass(1, pass);
-    // Slow, so that the crash finds requests under way.
+    // Slow down the disk, so that requests are still pending at the crash.
     const { times } = cluster.storage;
     cluster.storage.times = [20, 60];
     const working = world.spawn(() => cluster.disk.pass(1, OVERLAPPING_PASSES + 1));
@@ -52,8 +53,8 @@ export const clock = defineTest<Cluster>({
   id: 'primary-backup/C/clock',
   title: 'Time after a failover',
   about:
-    'The primary’s wall clock is fast and the backup’s is slow. The primary crashes, and when the guest looks at the ' +
-    'time on its successor, that has not gone back (§2.1).',
+    "The primary's clock is ahead and the backup's is behind. After the primary crashes, the guest must " +
+    'not see time go backwards (§2.1).',
   points: 2,
   servers: 2,
   network: () => labrpc(),
@@ -76,10 +77,10 @@ export const clock = defineTest<Cluster>({
 
 export const timer = defineTest<Cluster>({
   id: 'primary-backup/C/timer',
-  title: 'A timer that outlives its server',
+  title: 'A timer survives a failover',
   about:
-    'The guest has armed its timer, for a key that expires, when the primary crashes. It fires on the successor, ' +
-    'though the guest does not arm it again: the replica has to (§3.4).',
+    "The primary crashes after the guest has set its timer for an expiring key. The guest won't set it " +
+    'again, so the new primary must make it fire (§3.4).',
   points: 1,
   servers: 2,
   network: () => labrpc(),
@@ -101,10 +102,10 @@ export const timer = defineTest<Cluster>({
 
 export const pause = defineTest<Cluster>({
   id: 'primary-backup/C/pause',
-  title: 'A primary that was only asleep',
+  title: 'A paused primary wakes up',
   about:
-    'The primary does nothing for longer than its backup waits, and wakes up while the backup is live: it must not ' +
-    'say or write anything that the backup does not say, too (§2.3).',
+    'The primary pauses for so long that its backup goes live. When it wakes up, it must not send or ' +
+    "write anything that the new primary doesn't (§2.3).",
   points: 2,
   servers: 2,
   network: () => labrpc(),
@@ -128,10 +129,11 @@ export const pause = defineTest<Cluster>({
 
 export const unreachable = defineTest<Cluster>({
   id: 'primary-backup/C/unreachable',
-  title: 'Nothing can be reached at first',
+  title: "The backup can't reach the storage at first",
   about:
-    'The primary crashes while its backup can reach neither the storage nor the clients’ switch. For as long as ' +
-    'that lasts nobody may be live; then all is in order again, and the backup goes on (§2.3).',
+    "The primary crashes while its backup can reach neither the storage nor the clients' switch. No " +
+    'server may go live until that changes. Once the connections are back, the backup must take over ' +
+    '(§2.3).',
   points: 3,
   servers: 2,
   network: () => labrpc(),
@@ -152,7 +154,7 @@ export const unreachable = defineTest<Cluster>({
     if (lost === 'answers' || cluster.live === 'n1')
       world.reached('nobody was live while the storage was out of reach');
     cluster.storage.mend('n2');
-    // It has won by now, or does so soon, and has packets to send.
+    // The backup has won the test-and-set by now, or soon will, and has packets to send.
     await world.sleep(world.draw.integer(0, 400));
     cluster.network.mend('n2');
     await Promise.all(working);

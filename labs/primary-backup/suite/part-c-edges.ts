@@ -3,16 +3,15 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../src/cluster.ts';
 import { broken } from '../src/words.ts';
 
-/** How long the disk takes for a request, in ms: by the crash the backup’s machine has asked for the reads, too. */
+/** The duration of a disk request in ms. By the time of the crash, the backup's machine has issued the reads too. */
 const SLOW_MS = [250, 300] as const;
 
 export const readsPending = defineTest<Cluster>({
   id: 'primary-backup/C/reads-pending',
   title: 'Failover with reads pending',
   about:
-    'The disk guest has written all that it wanted, and waits for what it reads when its primary crashes. A read ' +
-    'changes nothing and leaves no trace, but the guest goes on only when it has the data: the survivor issues ' +
-    'the reads again (§3.4).',
+    "The primary crashes while the disk guest is waiting only for reads. Reads don't change the disk, " +
+    "but the guest can't continue without the data. The new primary must reissue them (§3.4).",
   points: 1,
   servers: 2,
   network: () => labrpc(),
@@ -45,11 +44,11 @@ export const readsPending = defineTest<Cluster>({
 
 export const zeros = defineTest<Cluster>({
   id: 'primary-backup/C/zeros',
-  title: 'Nothing is something',
+  title: 'Zeros and empty strings are valid inputs',
   about:
-    'The primary’s hardware draws the random word 0, a packet is a single byte, and that is 0, and clients store the ' +
-    'empty string, also under the empty key. All of them are inputs and values like others, on the primary, in the ' +
-    'log, and on the backup that goes live (§2.1).',
+    'The random number generator returns 0, one packet is a single zero byte, and clients use the empty ' +
+    'string as a key and a value. The primary, the log and the backup must treat these like any other ' +
+    'input (§2.1).',
   points: 0.5,
   servers: 2,
   network: () => labrpc(),
@@ -72,11 +71,11 @@ export const zeros = defineTest<Cluster>({
 
 export const firstPacket = defineTest<Cluster>({
   id: 'primary-backup/C/first-packet',
-  title: 'Failover before the first packet is out',
+  title: 'Failover before the first packet is sent',
   about:
-    'The primary is cut off from the clients when the first request has arrived. The guest answers, and the answer ' +
-    'cannot leave, though everything else goes on; then the primary crashes. That no packet at all is out is ' +
-    'something that the backup has to know: its first one is the guest’s first (§2.2).',
+    'The primary loses its connection to the clients right after the first request arrives. The guest ' +
+    "answers, the answer can't be sent, and the primary crashes. The backup must know that no packet has " +
+    "been sent yet, and start with the guest's first one (§2.2).",
   points: 0.5,
   servers: 2,
   network: () => labrpc(),

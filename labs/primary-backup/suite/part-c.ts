@@ -7,10 +7,10 @@ import { firstPacket, readsPending, zeros } from './part-c-edges.ts';
 
 const failover = defineTest<Cluster>({
   id: 'primary-backup/C/failover',
-  title: 'One of the two crashes',
+  title: 'One of the two servers crashes',
   about:
-    'Either server crashes at a drawn moment while clients work. The other one goes on, by test-and-set, and the ' +
-    'clients see one machine (§2.3).',
+    'Either server crashes at a random moment while clients are working. The other must win the ' +
+    'test-and-set and continue. Clients must see a single machine (§2.3).',
   points: 3,
   general: true,
   servers: 2,
@@ -37,9 +37,9 @@ const inDoubt = defineTest<Cluster>({
   id: 'primary-backup/C/in-doubt',
   title: 'Packets in doubt',
   about:
-    'The backup has what led to an answer, but its acknowledgement is lost, and the primary crashes with the ' +
-    'answer in hand. The successor cannot know whether it is out, and sends it (§2.2, end). What left long ' +
-    'ago is in doubt no more, and does not leave again.',
+    'The backup receives the inputs that led to an answer, but its acknowledgement is lost. The primary ' +
+    "crashes while it holds that answer. The backup can't know whether the answer was sent, so it must " +
+    'send it (§2.2, end). It must not resend packets that left long ago.',
   points: 4,
   servers: 2,
   network: () => labrpc(),
@@ -64,15 +64,16 @@ const inDoubt = defineTest<Cluster>({
   },
 });
 
-/** How many times as slow the backup's machine is, so that much of the log waits when its primary dies. */
+/** The backup's slowdown, which leaves much of the log unreplayed when the primary crashes. */
 const SLOWNESS = 4_000;
 
 const lagging = defineTest<Cluster>({
   id: 'primary-backup/C/lagging',
   title: 'The backup lags behind',
   about:
-    'The backup’s machine is slow, so that it has acknowledged, not replayed, much when the primary crashes. ' +
-    'All of it has to be replayed before the backup goes live: clients have been told what it led to (§2.3).',
+    'The backup is slow, so it has acknowledged much more than it has replayed when the primary crashes. ' +
+    'It must replay the whole log before it goes live, because clients have already seen the results ' +
+    '(§2.3).',
   points: 3,
   servers: 2,
   network: () => labrpc(),
@@ -94,11 +95,11 @@ const lagging = defineTest<Cluster>({
 
 const split = defineTest<Cluster>({
   id: 'primary-backup/C/split',
-  title: 'The servers lose each other',
+  title: 'The servers lose contact',
   about:
-    'The logging channel breaks while both servers run, in one direction or both. Exactly one goes on, whoever ' +
-    'wins the test-and-set, and none while the shared storage cannot be reached (§2.3). Nor can the clients’ switch ' +
-    'be reached by everybody at once.',
+    'The logging channel breaks in one or both directions while both servers are running. Only the ' +
+    'winner of the test-and-set may continue, and neither may while the storage is unreachable (§2.3). ' +
+    "One server may also lose its connection to the clients' switch.",
   points: 3,
   general: true,
   servers: 2,
@@ -134,8 +135,8 @@ const stormy = defineTest<Cluster>({
   id: 'primary-backup/C/storm',
   title: 'A crash on a bad channel',
   about:
-    'Messages between the servers are lost, repeated and reordered while clients share keys, and the primary ' +
-    'crashes in the middle of it. What the clients see is linearizable.',
+    'Clients share keys while messages between the servers are lost, duplicated and reordered. The ' +
+    'primary crashes in the middle of this. The history must be linearizable.',
   points: 3,
   general: true,
   servers: 2,

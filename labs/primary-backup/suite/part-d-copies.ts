@@ -6,11 +6,11 @@ import { CONFIRMED_MS, copiedTo, failOver, goOnAlone, REPAIR_MS } from './redund
 
 const justCopied = defineTest<Cluster>({
   id: 'primary-backup/D/just-copied',
-  title: 'A copy is no backup yet',
+  title: "A copy isn't a backup yet",
   about:
-    'The spare has the machine, and from that moment on hears nothing more from the primary, which serves clients ' +
-    'and then crashes. What the primary lets out without waiting for the copy, the copy must not contradict: it may ' +
-    'go live only if the primary counts on it.',
+    'The spare receives a copy of the machine and then loses contact with the primary. The primary keeps ' +
+    "serving clients and crashes. The spare's state may now contradict what clients have seen. So it may " +
+    'go live only if the primary was holding outputs for it.',
   points: 3,
   servers: 3,
   network: () => labrpc(),
@@ -31,18 +31,19 @@ const justCopied = defineTest<Cluster>({
     world.crash('n1');
     world.network.heal();
     await world.sleep(REPAIR_MS);
-    // Nobody has to go on: the primary may have been alone. Whoever does has the whole machine.
+    // No server has to take over, because the primary may have had no backup. A server that does must have the full
+    // state.
     if (cluster.live !== 'n1') await kv.appendWords(1, 'a', 1);
   },
 });
 
 const wholeState = defineTest<Cluster>({
   id: 'primary-backup/D/whole-state',
-  title: 'More than the machine',
+  title: 'A copy includes more than the machine',
   about:
-    'While the primary is alone, a packet of its guest cannot leave, because the clients’ switch is out of reach; ' +
-    'and its wall clock is fast. A spare boots, gets a copy and goes live. The packet is in doubt for it as for ' +
-    'its predecessor, and the guest’s time does not go back.',
+    "A primary without a backup has a fast clock, and holds a packet that it can't send because the " +
+    'switch is unreachable. A spare boots, receives a copy and goes live. The spare must send the ' +
+    "pending packet, and the guest's time must not go backwards.",
   points: 3,
   servers: 3,
   network: () => labrpc(),
@@ -51,7 +52,7 @@ const wholeState = defineTest<Cluster>({
   timeLimitMs: 60_000,
   async run(cluster) {
     const { world, kv } = cluster;
-    // From the cut on nobody answers until the copy is a backup, and has gone live.
+    // From the cut on, clients get no answers until the spare has become the backup and gone live.
     kv.patienceMs = 2 * REPAIR_MS;
     await kv.appendWords(1, 'a', world.draw.integer(1, 3));
     world.crash('n3');
@@ -80,10 +81,11 @@ const wholeState = defineTest<Cluster>({
 
 const last = defineTest<Cluster>({
   id: 'primary-backup/D/last',
-  title: 'Nobody is left who knows',
+  title: 'No server has the machine any more',
   about:
-    'The backup is lost, then the primary, before anybody has a copy. A server that boots again has a machine, but ' +
-    'not the service’s: it stays silent (as a view service must not make an empty server its primary).',
+    'The backup crashes, and then the primary crashes before it has made a new copy. A restarted server ' +
+    'has only an empty machine, so it must not go live. This is like a view service, which must not ' +
+    'promote an uninitialized server.',
   points: 1,
   servers: 2,
   network: () => labrpc(),
@@ -111,10 +113,10 @@ const last = defineTest<Cluster>({
 
 const unheard = defineTest<Cluster>({
   id: 'primary-backup/D/unheard',
-  title: 'The new backup has not heard of it',
+  title: "An answer that the new backup doesn't know about",
   about:
-    'The Output Rule (§2.2) holds for a backup that was a spare as for the first one: what the primary sends ' +
-    'to it is lost, the guest answers a client, and the primary crashes.',
+    "The Output Rule also applies to a spare that has become the backup (§2.2). The primary's messages " +
+    'to it are lost, the guest answers a client, and the primary crashes.',
   points: 2,
   servers: 3,
   network: () => labrpc(),
@@ -142,15 +144,15 @@ const unheard = defineTest<Cluster>({
   },
 });
 
-/** How long messages of the first primary are on their way: by then their receiver follows another, in ms. */
+/** The delay of the first primary's messages in ms. Their receiver follows another primary by then. */
 const LATE_MS = 2 * REPAIR_MS + 3_000;
 
 const oldLog = defineTest<Cluster>({
   id: 'primary-backup/D/old-log',
-  title: 'An old log arrives',
+  title: 'An old log arrives late',
   about:
-    'The last messages of a primary are long on their way. When they arrive it is out for two epochs, and their ' +
-    'receiver is the backup of another, with a new copy: it takes nothing from them.',
+    "A primary's last messages are delayed for a long time. When they arrive, two epochs have passed, " +
+    "and the receiver is another primary's backup with a new copy. It must ignore them.",
   points: 2,
   servers: 3,
   network: () => labrpc(),
@@ -175,7 +177,7 @@ const oldLog = defineTest<Cluster>({
     await kv.appendWords(1, 'a', 1);
     await world.sleep(REPAIR_MS);
     await world.sleep(sent + LATE_MS - world.now);
-    // The new log is as long as the old one was while the old one arrives.
+    // Let the new log grow to the old one's length while the old one arrives.
     while (world.now < sent + LATE_MS + 250) {
       await kv.get(4, 'a');
       await world.sleep(6);
@@ -188,5 +190,5 @@ const oldLog = defineTest<Cluster>({
   },
 });
 
-/** Tests of what a copy is, and what not. */
+/** Tests of when a copy may act as a backup. */
 export const copies = [justCopied, unheard, wholeState, oldLog, last];

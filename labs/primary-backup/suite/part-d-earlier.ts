@@ -6,17 +6,19 @@ import { broken } from '../src/words.ts';
 import { asking, copiedTo, failOver, goOnAlone, REPAIR_MS } from './redundancy.ts';
 
 /*
- * Stale state: duplicated messages, late replies of a former backup, and what a server keeps from the last time that it
- * was live.
+ * Tests of stale state: duplicated messages, late replies from a former backup, and leftovers from when a server was
+ * last live.
  */
 
 /**
- * When the two duplicates of each message arrive, in ms after it: while the next messages are on their way, and long
- * after the copy of the machine that it belongs to is complete.
+ * The delays of each message's two duplicates, in ms. One arrives among the next messages, and the other long after
+ * the copy is complete.
  */
 const AGAIN_MS = [5, 1_500] as const;
 
-/** The bandwidth of a link, in bytes per ms: so low that a piece arrives again while the next one is on its way. */
+/**
+ * The bandwidth of a link in bytes per ms. It is so low that a duplicate piece arrives while the next is in flight.
+ */
 const PIECE_BYTES_PER_MS = 1_000;
 
 /** The time between two requests of a client, in ms. */
@@ -24,11 +26,11 @@ const PAUSE_MS = 300;
 
 const repeating = defineTest<Cluster>({
   id: 'primary-backup/D/repeating',
-  title: 'A copy on a channel that repeats',
+  title: 'Copying over a channel that duplicates messages',
   about:
-    'Each message between the servers comes three times: again soon, and once more when what it was about is over. ' +
-    'Two failovers, each with a new backup before: pieces of a machine that come again change nothing, nor does the ' +
-    'log of a copy that is done (§3.1).',
+    'Every message between the servers arrives three times, with one duplicate soon and one much later. ' +
+    'There are two failovers, each to a freshly copied backup. Duplicate pieces of a machine must change ' +
+    'nothing, and neither may log entries from a finished copy (§3.1).',
   points: 1,
   servers: 3,
   network: () => compose(labrpc(), limitedBandwidth(PIECE_BYTES_PER_MS), ...AGAIN_MS.map(repetition)),
@@ -41,7 +43,7 @@ const repeating = defineTest<Cluster>({
     world.crash('n2');
     const seen = new Set([cluster.live]);
     for (let failovers = 0; failovers < 2; failovers++) {
-      // The guest has something to do all the time, so that the log goes on after the copy.
+      // Keep the guest busy, so that the log keeps growing after the copy.
       const until = world.now + REPAIR_MS;
       while (world.now < until) {
         await kv.get(3, 'a');
@@ -61,18 +63,18 @@ const repeating = defineTest<Cluster>({
 });
 
 /**
- * The delay of the former backup's replies, in ms: a little less than the default time-out of a call, so that the
- * caller still gets them, and long enough for most implementations to have another backup.
+ * The delay of the former backup's replies in ms. It is just under the default call timeout, so the caller still gets
+ * them. Most implementations have a new backup by then.
  */
 const LATE_MS = 900;
 
 const lateAnswers = defineTest<Cluster>({
   id: 'primary-backup/D/late-answers',
-  title: 'Answers of a former backup',
+  title: 'Acknowledgements from a former backup',
   about:
-    'The first backup’s last answers are long on their way. When they arrive another server is the backup, which ' +
-    'hears nothing of its primary: the guest answers a client, and the primary crashes. The old answers are of ' +
-    'another log, and no packet leaves for them (§2.2).',
+    "The first backup's last acknowledgements are delayed until another server is the backup. The " +
+    'primary loses contact with the new backup, its guest answers a client, and it crashes. The old ' +
+    'acknowledgements belong to another log, so they must not release any packet (§2.2).',
   points: 1,
   servers: 3,
   network: () => labrpc(),
@@ -86,7 +88,7 @@ const lateAnswers = defineTest<Cluster>({
     await kv.appendWords(1, 'a', 8);
     world.network.use(compose(labrpc(), slowDirection('n2', 'n1', LATE_MS)));
     await world.sleep(LATE_MS - 5);
-    // Some take longer to have a new backup. If there is none when the primary dies, the service may be lost.
+    // Some implementations take longer to get a new backup. Without one, the service may be lost in the crash.
     if (cluster.countOf('n3') <= 0) await world.sleep(REPAIR_MS);
     kv.mayBeLost = true;
     kv.patienceMs = REPAIR_MS;
@@ -103,17 +105,17 @@ const lateAnswers = defineTest<Cluster>({
   },
 });
 
-/** The guest's work, and how far it may be ahead of its backup, both in instructions. */
+/** The length of the guest's work, and how far it may run ahead of its backup, in instructions. */
 const WORK = 2_000_000;
 const MAX_LAG = 200_000;
 
 const liveAgain = defineTest<Cluster>({
   id: 'primary-backup/D/live-again',
-  title: 'Live for the second time',
+  title: 'A server goes live for the second time',
   about:
-    'The primary is cut off from the other server, and its guest has to stand still. As many packets as may wait for ' +
-    'it do, and then the server is live no more. Later it is the backup, and goes live again: nothing is left of the ' +
-    'first time, and the guest gets its packets (§3.5).',
+    'The primary loses contact with its backup, so its guest stalls and its packet queue fills up. Then ' +
+    'the backup takes over. Later the first server becomes the backup and goes live again. Leftovers ' +
+    'from its first turn must not keep packets from reaching the guest (§3.2).',
   points: 1,
   servers: 2,
   network: () => labrpc(),
@@ -141,7 +143,7 @@ const liveAgain = defineTest<Cluster>({
   },
 });
 
-/** A packet, sent again until the guest has answered it. */
+/** Resends a packet until the guest answers it. */
 async function answered({ world, gauge }: Cluster, number: number): Promise<void> {
   const deadline = world.now + REDUNDANT_MS;
   while (!gauge.answers.has(number)) {
@@ -153,16 +155,16 @@ async function answered({ world, gauge }: Cluster, number: number): Promise<void
   }
 }
 
-/** The bandwidth of a link, in bytes a ms: a whole machine takes half a second and more. */
+/** The bandwidth of a link in bytes per ms. Copying a machine takes at least half a second. */
 const LINK_BYTES_PER_MS = 250;
 
 const sentMeanwhile = defineTest<Cluster>({
   id: 'primary-backup/D/sent-while-copied',
-  title: 'Sent while the machine is copied',
+  title: 'The guest answers during a copy',
   about:
-    'The guest answers a client when its machine is half copied, and the answer cannot leave. The copy is of the ' +
-    'machine before the answer, and so is all that goes with it; the answer itself is in the log. The new backup ' +
-    'goes live, and sends it once (§3.1).',
+    "The guest answers a client while its machine is half copied, and the answer can't be sent. The copy " +
+    'and its metadata describe the machine before the answer, and the log covers the rest. The new ' +
+    'backup goes live and must send the answer once (§3.1).',
   points: 1,
   servers: 3,
   network: () => compose(labrpc(), limitedBandwidth(LINK_BYTES_PER_MS)),
@@ -172,7 +174,7 @@ const sentMeanwhile = defineTest<Cluster>({
   async run(cluster) {
     const { world, kv } = cluster;
     kv.patienceMs = 2 * REPAIR_MS;
-    // A machine that is copied in several pieces.
+    // Make the machine large enough to be copied in several pieces.
     for (let i = 0; i < 40; i++)
       await kv.request(1, { operation: 'put', key: `key ${i}`, value: world.nonce().repeat(30) });
     world.crash('n2');
@@ -201,5 +203,4 @@ const sentMeanwhile = defineTest<Cluster>({
   },
 });
 
-/** The tests of stale state. */
 export const earlier = [repeating, lateAnswers, liveAgain, sentMeanwhile];

@@ -12,8 +12,9 @@ const replacement = defineTest<Cluster>({
   id: 'primary-backup/D/replacement',
   title: 'A new backup',
   about:
-    'One of three servers is spare. When the primary or the backup has crashed, the spare becomes the backup, with ' +
-    'a copy of the live machine (§3.1). Then the primary crashes, and what was the spare goes on where it was.',
+    'One of three servers is a spare. When the primary or the backup crashes, the spare must get a copy ' +
+    'of the live machine and become the backup (§3.1). Then the primary crashes, and the former spare ' +
+    'must take over without losing anything.',
   points: 3,
   servers: 3,
   network: () => labrpc(),
@@ -36,7 +37,7 @@ const replacement = defineTest<Cluster>({
   },
 });
 
-/** The bandwidth of a link, in bytes a ms: a whole machine takes half a second and more. */
+/** The bandwidth of a link in bytes per ms. Copying a machine takes at least half a second. */
 const LINK_BYTES_PER_MS = 250;
 
 /** How long a client may wait while the machine is copied, in ms. */
@@ -44,10 +45,11 @@ const MAX_GAP_MS = 250;
 
 const serving = defineTest<Cluster>({
   id: 'primary-backup/D/serving',
-  title: 'Serving while it is copied',
+  title: 'The guest keeps serving during a copy',
   about:
-    'The channel between the servers is slow, and the guest’s memory full. The guest goes on serving while its ' +
-    'machine is copied to the spare, and no client waits for long; what happens to it meanwhile is not lost (§3.1).',
+    "The channel between the servers is slow, and the guest's memory is full. The guest must keep " +
+    'serving while its machine is copied to the spare, and no client may wait long. Changes made during ' +
+    'the copy must not be lost (§3.1).',
   points: 3,
   servers: 3,
   network: () => compose(labrpc(), limitedBandwidth(LINK_BYTES_PER_MS)),
@@ -81,8 +83,9 @@ const repeated = defineTest<Cluster>({
   id: 'primary-backup/D/repeated',
   title: 'Failover after failover',
   about:
-    'Five times a server crashes, mostly the live one, and boots again some time later with nothing. The service ' +
-    'loses nothing and stops nowhere, as long as there is time for a new backup in between.',
+    'In each of five rounds, a server crashes and later restarts with no state. It is usually the live ' +
+    'one. There is time to make a new backup between crashes, so the service must keep running and lose ' +
+    'nothing.',
   points: 4,
   replacedBy: 'primary-backup/D/worlds',
   general: true,
@@ -113,11 +116,11 @@ const repeated = defineTest<Cluster>({
 
 const ghost = defineTest<Cluster>({
   id: 'primary-backup/D/ghost',
-  title: 'Back from two epochs ago',
+  title: 'A primary from two epochs ago returns',
   about:
-    'The primary is cut off or asleep, and the service goes on without it, twice; the server that was its backup ' +
-    'is somebody else’s now. When it comes back it has nothing to say, nothing to write, and nobody follows ' +
-    'it; and it is as good a spare as any: in the end the service is with it.',
+    'The primary is disconnected or paused while the service goes through two failovers. When it ' +
+    'returns, it must not send or write anything, and no server may follow it. It must then work as a ' +
+    'spare, and in the end it takes over again.',
   points: 2,
   servers: 3,
   network: () => labrpc(),
@@ -144,7 +147,7 @@ const ghost = defineTest<Cluster>({
     if (isAsleep) world.resume('n1');
     else cluster.heal();
     await Promise.all(workingOn);
-    // Two servers are left, of which one is live; then n1 alone.
+    // Two servers are left, and after the failover only n1.
     world.crash('n2');
     await kv.appendWords(1, 'a', 2);
     await world.sleep(REPAIR_MS);
@@ -156,10 +159,11 @@ const ghost = defineTest<Cluster>({
 
 const half = defineTest<Cluster>({
   id: 'primary-backup/D/half-copied',
-  title: 'Half a copy',
+  title: 'A crash in the middle of a copy',
   about:
-    'One of the two servers of a copy crashes in the middle of it. If it is the new backup, the next one is made; if ' +
-    'it is the primary, the service is gone, and a server that has half a machine must not be live with it.',
+    'The primary or the new backup crashes in the middle of a copy. If the backup crashes, the primary ' +
+    'must make another one. If the primary crashes, the service is lost, and the server with half a ' +
+    'machine must not go live.',
   points: 3,
   servers: 3,
   network: () => compose(labrpc(), limitedBandwidth(LINK_BYTES_PER_MS)),
@@ -198,6 +202,6 @@ const half = defineTest<Cluster>({
 
 export const partD = definePart<Cluster>({
   id: 'D',
-  title: 'Redundancy restored',
+  title: 'Restoring redundancy',
   tests: [replacement, serving, repeated, ghost, half, ...copies, ...earlier, ...drawnWorlds],
 });

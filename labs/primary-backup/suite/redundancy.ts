@@ -4,20 +4,20 @@ import { NoAnswer } from '../src/kv-clients.ts';
 import { FAILOVER_MS, REDUNDANT_MS } from '../src/numbers.ts';
 import { broken } from '../src/words.ts';
 
-/** Long enough for a backup to be found missing, and for another to be there, in ms. */
+/** Long enough to detect a missing backup and make a new one, in ms. */
 export const REPAIR_MS = FAILOVER_MS + REDUNDANT_MS;
 
-/** A spare that has a copy is the backup after so long, in ms; servers' clocks may be further apart than that. */
+/** A spare with a copy must be the backup after this time, in ms. The clock skew may be larger than this. */
 export const CONFIRMED_MS = 1_000;
 
-/** The live server crashes, and its backup goes on. */
+/** Crashes the live server and waits for its backup to take over. */
 export async function failOver(cluster: Cluster): Promise<NodeId> {
   const before = cluster.live;
   cluster.world.crash(before);
   return cluster.nextLive(before);
 }
 
-/** Waits until the first primary, which has lost its backup, goes on without: until then it waits for it. */
+/** Waits until the first primary gives up on its lost backup and continues alone. */
 export async function goOnAlone(cluster: Cluster): Promise<void> {
   await cluster.world.until(() => cluster.storage.epoch === 2, {
     withinMs: FAILOVER_MS,
@@ -26,7 +26,7 @@ export async function goOnAlone(cluster: Cluster): Promise<void> {
   });
 }
 
-/** Gives the live server time to have a backup again: a server whose machine is where the live one's is. */
+/** Gives the live server time to make a new backup. A backup is a server whose machine has caught up. */
 export async function recover(cluster: Cluster): Promise<void> {
   const { world, storage } = cluster;
   await world.sleep(REPAIR_MS);
@@ -36,7 +36,7 @@ export async function recover(cluster: Cluster): Promise<void> {
   if (storage.epoch > 1 && storage.isHeld && backups.length > 0) storage.hasBackup(backups);
 }
 
-/** Waits until the machine of a server is a copy of the live one. */
+/** Waits until a server has a copy of the live machine. */
 export async function copiedTo(cluster: Cluster, server: NodeId): Promise<void> {
   await cluster.world.until(() => cluster.countOf(server) > 0, {
     withinMs: REDUNDANT_MS,
@@ -45,7 +45,7 @@ export async function copiedTo(cluster: Cluster, server: NodeId): Promise<void> 
   });
 }
 
-/** Lets clients ask, for as long as a server is left to answer. */
+/** Runs client requests, and tolerates missing answers if the service may be lost. */
 export async function asking({ network: clients }: Cluster, body: () => Promise<void>): Promise<void> {
   try {
     await body();

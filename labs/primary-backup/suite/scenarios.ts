@@ -6,18 +6,18 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../src/cluster.ts';
 import { FAILOVER_MS } from '../src/numbers.ts';
 import { asking, REPAIR_MS } from './redundancy.ts';
-import { devices } from './rooms.ts';
+import { devices } from './devices.ts';
 
 /*
- * Tiny tests for exploration: a client asks for a few things, and any server dies after any of its effects: messages
- * to another, packets, calls to the storage; it may boot again soon. Where a machine is left somebody goes on with it,
- * and where none is left, nobody does; the witness watches.
+ * Tiny tests for exploration. A client makes a few requests, and any server may crash after any message, packet or
+ * storage call, and perhaps restart. The service must continue if a server still has the machine, and must stop if
+ * none does. The witness judge does the checking.
  */
 
-/** Late enough for a retry to overtake, and late enough for the other server to be taken for dead. */
+/** The first delay lets a retry overtake. The second triggers a failure timeout. */
 const network = (): NetworkModel => deviations([30, 400]);
 
-/** Lets `body` run its course under a plan's faults, and then `after`, when nothing fails any more. */
+/** Runs `body` with the plan's faults, and then `after` without faults. */
 async function explored(
   cluster: Cluster,
   plan: ScenarioPlan,
@@ -29,7 +29,7 @@ async function explored(
   await underSchedule(world, plan, () => asking(cluster, body));
   world.network.use(labrpc());
   await asking(cluster, after);
-  // A packet that should not be has time to appear.
+  // Leave time for a stray packet to show up.
   await world.sleep(2 * FAILOVER_MS);
 }
 
@@ -37,8 +37,8 @@ const failover = defineTest<Cluster, ScenarioPlan>({
   id: 'primary-backup/scenario/failover',
   title: 'One failover',
   about:
-    'Two servers and a client with a few requests, while either of the two may die at any point, and ' +
-    'messages between them may be late or lost (§2.2, §2.3).',
+    'A client makes a few requests to two servers. Either server may crash at any point, and messages ' +
+    'between them may be late or lost (§2.2, §2.3).',
   points: 0,
   servers: 2,
   network,
@@ -48,7 +48,7 @@ const failover = defineTest<Cluster, ScenarioPlan>({
   async run(cluster, plan) {
     const { world, kv } = cluster;
     await explored(cluster, plan, {
-      // Two may die before either has a backup again.
+      // Both may crash before either has a new backup.
       mayBeLost: new Set(plan.crashes.map(({ node }) => node)).size > 1,
       body: async () => {
         await kv.appendWords(1, 'a', 2);
@@ -64,8 +64,9 @@ const restored = defineTest<Cluster, ScenarioPlan>({
   id: 'primary-backup/scenario/restored',
   title: 'One copy',
   about:
-    'Of three servers the backup is lost at the beginning, and the spare becomes one, while any of them may die at ' +
-    'any point and messages may be late or lost. In the end the primary crashes, and the copy goes on (§3.1).',
+    'The backup crashes at the start, and the spare replaces it. Any of the three servers may crash at ' +
+    'any point, and messages may be late or lost. At the end the primary crashes, and the copy must take ' +
+    'over (§3.1).',
   points: 0,
   servers: 3,
   network,
@@ -75,7 +76,7 @@ const restored = defineTest<Cluster, ScenarioPlan>({
   async run(cluster, plan) {
     const { world, kv } = cluster;
     await explored(cluster, plan, {
-      // For a while the primary is the only one.
+      // For a while, only the primary has the machine.
       mayBeLost: plan.crashes.some(({ node }) => node === 'n1'),
       body: async () => {
         await kv.appendWords(1, 'a', 1);

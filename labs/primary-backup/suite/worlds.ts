@@ -19,57 +19,56 @@ import { FAILOVER_MS, REDUNDANT_MS } from '../src/numbers.ts';
 import { Clients } from './asking.ts';
 import { checkCosts, succeed } from './costs.ts';
 import { events } from './events.ts';
-import { drawBlow, strike, victimOf } from './blows.ts';
-import type { Blow } from './blows.ts';
+import { drawOutage, strike, victimOf } from './outages.ts';
+import type { Outage } from './outages.ts';
 import { failOver, recover } from './redundancy.ts';
-import { devices } from './rooms.ts';
+import { devices } from './devices.ts';
 
-/** The world of a run. */
 const WORLD = {
   servers: [2, 2, 3, 3, 4],
   guest: ['kv', 'disk', 'gauge'],
   clients: [1, 1, 2],
-  /** A client's rest between two requests. */
+  /** A client's pause between two requests. */
   restMs: [0.1, 5, 40],
-  /** The same while servers succeed each other; 0: a guest that only looks at its clock now and then. */
+  /** The pause during the final failovers. With 0, the guest only reads its clock now and then. */
   quietMs: [0, 0, 5, 100],
-  /** Each client asks at least so often in a round. */
+  /** The minimum number of requests per client and round. */
   least: [4, 4, 9],
   maxLag: [200_000, 2_000_000],
-  /** The first server's wall clock is so far off, the next one's as far off the other way, and so on. */
+  /** The offset of the first server's wall clock. The sign alternates from server to server. */
   clockOffMs: [900, -900],
-  /** The first server draws this random word again and again. */
+  /** The value that the first server's random number generator keeps returning. */
   word: ['any', 'any', 0],
 } as const;
 
-/** What a round finds: the disk, and links between the servers. */
+/** The disk and the links between servers in one round. */
 const SURROUNDINGS = {
   diskMs: [2, 50, 250],
-  /** Each so many requests the disk fails; 0: never. */
+  /** Every nth disk request fails. 0 means never. */
   diskFails: [0, 0, 3],
   loses: [0, 0, 0.05],
   againMs: [0, 0, 8, 1_500],
   lateMs: [0, 0, 20],
-  /** Each way, whatever happens. */
+  /** The base one-way latency. */
   wireMs: [0, 5],
   bytesPerMs: [0, 0, 1_000, 250],
-  /** Answers of another server to the live one take so long. */
+  /** The delay of another server's replies to the live one. */
   answerMs: [0, 0, 1, 10, 70, 900],
 } as const;
 
-/** One round: servers are disturbed in the middle of their work, and then one fails. */
+/** In each round, servers lose connections in the middle of their work, and then one fails. */
 const ROUND = {
-  /** The machine of the others is so many times as slow until then. */
+  /** The slowdown of the other servers' machines until the failure. */
   slowness: [1, 20, 1_000],
-  /** It comes when clients have worked for so long, with this overlap at the victim. */
+  /** The long outage starts after clients have worked this long, at this overlap on the victim. */
   sinceMs: [5, 20, 100, 300],
   overlap: [1, 2, 3, 5, 9, 33],
-  /** Packets that come for the guest during each short disturbance before. */
+  /** The number of packets that the guest receives during each outage. */
   burst: [0, 400, 400],
-  /** The live server cannot send anything to clients for so long before. */
+  /** How long the live server can't send to clients before the long outage. */
   muteMs: [0, 0, 40],
   fault: ['crash', 'crash', 'pause', 'none'],
-  /** Which server fails: the one that has lost something, or the live one, so that another takes over in trouble. */
+  /** The server that fails: the victim of the outage, or the live one, so that the victim may have to take over. */
   failing: ['it', 'live'],
   effects: [0, 0, 1, 2, 3, 5, 9, 17],
   downMs: [0, 50, 400, 900],
@@ -79,45 +78,44 @@ type Surroundings = Drawn<typeof SURROUNDINGS>;
 
 interface Round extends Drawn<typeof ROUND> {
   readonly around: Surroundings;
-  /** Disturbances that are over soon. */
-  readonly short: readonly Blow[];
-  readonly long: Blow;
+  readonly short: readonly Outage[];
+  readonly long: Outage;
 }
 
 interface Plan {
   readonly world: Drawn<typeof WORLD>;
-  /** When all rounds are over. */
+  /** The surroundings after the last round. */
   readonly around: Surroundings;
   readonly rounds: readonly Round[];
-  /** What the live server loses before it crashes, each time when another one has just got its machine. */
+  /** The live server's outage before each crash. Each crash comes just after another server has received a copy. */
   readonly successions: readonly Succession[];
 }
 
-interface Succession extends Blow {
+interface Succession extends Outage {
   readonly aloneMs: number;
-  /** It is so before the machine is copied, too. */
+  /** If true, the outage starts before the machine is copied. */
   readonly isEarly?: boolean;
 }
 
-/** How long some machines are slow before anything else is wrong, in ms. */
+/** How long some machines run slowly before the first outage, in ms. */
 const SLOW_MS = 100;
 
-/** How long a server loses what it does, in ms: before most take it for dead, or until it may be. */
+/** The durations of outages in ms. The short ones end before most failure timeouts. */
 const SHORT_MS = [20, 60, 120];
-/** Between two of them, in ms. */
+/** The pause between two outages, in ms. */
 const APART_MS = 50;
-/** How long a server may have to replay its log, in ms: so far its machine may be behind. */
+/** The time that a server gets to replay its log, in ms. Its machine may be this far behind. */
 const REPLAY_MS = 200;
 const LONG_MS = [0, 5, 20, 60, 120, 900, 2_300];
 const SUCCESSION_MS = [20, 40, 120];
 
-/** The client that has each live server's guest look at its clock just before the machine is copied. */
+/** The client that makes the guest read its clock just before each copy. */
 const REMINDER = 9;
 
-/** How long the live server is alone before, in ms. */
+/** How long the live server runs without a backup before each copy, in ms. */
 const ALONE_MS = [0, 250, 250, 250];
 
-/** What is missed even when it is lost for a moment. */
+/** Outages that matter even when they are short. */
 const SHORT = [
   { sends: 'lost' },
   { sends: 'lost' },
@@ -126,7 +124,7 @@ const SHORT = [
   { clients: 'to send' },
 ] as const;
 
-/** What a server loses with which another one goes on, and before the last failure, when none may be able to. */
+/** Outages that another server can take over from. After those in `LAST`, that may be impossible. */
 const HARMLESS = [
   { victim: 'live', loses: {} },
   { victim: 'live', loses: {} },
@@ -144,7 +142,7 @@ function drawSuccession(
   draw: Draw,
   kinds: readonly Pick<Succession, 'victim' | 'loses' | 'isEarly'>[],
 ): Succession {
-  return { ...drawBlow(draw, SUCCESSION_MS), ...draw.pick(kinds), aloneMs: draw.pick(ALONE_MS) };
+  return { ...drawOutage(draw, SUCCESSION_MS), ...draw.pick(kinds), aloneMs: draw.pick(ALONE_MS) };
 }
 
 function drawPlan(draw: Draw, rounds: number): Plan {
@@ -154,10 +152,10 @@ function drawPlan(draw: Draw, rounds: number): Plan {
     rounds: Array.from({ length: rounds }, () => ({
       around: drawEach(draw, SURROUNDINGS),
       short: Array.from({ length: draw.integer(1, 3) }, () => ({
-        ...drawBlow(draw, SHORT_MS),
+        ...drawOutage(draw, SHORT_MS),
         loses: draw.pick(SHORT),
       })),
-      long: drawBlow(draw, LONG_MS),
+      long: drawOutage(draw, LONG_MS),
       ...drawEach(draw, ROUND),
     })),
     successions: [
@@ -167,7 +165,7 @@ function drawPlan(draw: Draw, rounds: number): Plan {
   };
 }
 
-/** Links on which everything arrives, and soon: a machine is copied over them in a second. */
+/** Links that lose nothing, and are fast enough to copy a machine in a second. */
 function calmLinks({ wireMs, againMs, bytesPerMs }: Surroundings): NetworkModel {
   return compose(
     labrpc(),
@@ -177,7 +175,7 @@ function calmLinks({ wireMs, againMs, bytesPerMs }: Surroundings): NetworkModel 
   );
 }
 
-/** @param servers the live one first. */
+/** @param servers the servers, with the live one first. */
 function linksOf(around: Surroundings, [live = '', other = '']: readonly NodeId[]): NetworkModel {
   const { loses, lateMs, answerMs } = around;
   return compose(
@@ -201,11 +199,11 @@ function worldOf({ world }: Plan): DrawnWorld {
   };
 }
 
-/** The servers of a run, and whether one of them may fail without the service being lost. */
+/** Tracks whether a server can fail without the service being lost. */
 class Pair {
   readonly #cluster: Cluster;
   readonly #clients: Clients;
-  /** The epoch in which the live server was last known to have a backup; undefined: it may have none. */
+  /** The last epoch in which the live server was known to have a backup. If undefined, it may have none. */
   #redundantIn: number | undefined = 1;
   #links: NetworkModel = labrpc();
 
@@ -214,25 +212,25 @@ class Pair {
     this.#clients = clients;
   }
 
-  /** Who wins an epoch and stays live, or has just gone live, is alone until there is time for a copy. */
+  /** The winner of a new epoch has no backup until it has had time to make a copy. */
   get isRedundant(): boolean {
     return this.#redundantIn === this.#cluster.storage.epoch;
   }
 
-  /** Crashes a server after so many of its effects. */
+  /** Crashes a server after `effects` more of its effects. */
   async crash(server: NodeId, effects: number): Promise<void> {
     const { world } = this.#cluster;
     if (!world.isUp(server)) return;
     if (this.#cluster.live === server && !this.isRedundant) await this.#letReplay(server);
     if (effects === 0) world.crash(server);
     else await crashAtWork(world, server, effects, 100);
-    // What it has sent to the storage before arrives there.
+    // Let its last calls reach the storage.
     await world.sleep(0.2);
     if (!this.isRedundant && this.#cluster.live === server) this.#clients.mayBeLost(true);
     this.#redundantIn = undefined;
   }
 
-  /** Has a server that may just have gone live replay its log: else there is no telling what it would have sent. */
+  /** Lets a server that may have just gone live replay its log. Otherwise we can't tell what it would have sent. */
   async #letReplay(server: NodeId): Promise<void> {
     const { world } = this.#cluster;
     const machine = world.driver(server)?.machine;
@@ -240,13 +238,13 @@ class Pair {
     await world.sleep(REPLAY_MS);
   }
 
-  /** What links are like when nothing is broken. */
+  /** Sets the network model for times without outages. */
   useLinks(links: NetworkModel): void {
     this.#links = links;
     this.#cluster.world.network.use(links);
   }
 
-  /** The machines of all but the live server are so many times as slow until all is healed. */
+  /** Slows down every machine except the live one until the next `heal`. */
   slowOthers(slowness: number): void {
     const { world, live } = this.#cluster;
     for (const server of world.servers) {
@@ -255,11 +253,11 @@ class Pair {
     }
   }
 
-  strike(server: NodeId, blow: Blow): void {
-    strike(this.#cluster, server, blow, this.#links);
+  strike(server: NodeId, outage: Outage): void {
+    strike(this.#cluster, server, outage, this.#links);
   }
 
-  /** Has everything work again. */
+  /** Ends all faults. */
   heal(): void {
     const { world } = this.#cluster;
     this.#cluster.heal();
@@ -272,7 +270,7 @@ class Pair {
     }
   }
 
-  /** Gives the live server time to have a backup again. */
+  /** Gives the live server time to make a new backup. */
   async recover(): Promise<void> {
     await recover(this.#cluster);
     this.#redundantIn = this.#cluster.storage.epoch;
@@ -281,7 +279,7 @@ class Pair {
 
 const OVERLAP = 'a server was disturbed in the middle of a step';
 
-/** Waits until a server that has just booted has a machine of the service, if there is one. */
+/** Waits until a restarted server, if there is one, has a copy of the machine. */
 async function untilCopied(cluster: Cluster): Promise<void> {
   const { world } = cluster;
   const spares = world.servers.filter((server) => cluster.countOf(server) <= 0);
@@ -290,7 +288,7 @@ async function untilCopied(cluster: Cluster): Promise<void> {
     await world.sleep(2);
 }
 
-/** Lets clients come to an end, and the live server have a backup again; false if the service is lost. */
+/** Stops the clients and waits for a new backup. Returns false if the service is lost. */
 async function calmDown(pair: Pair, clients: Clients, around: Surroundings): Promise<boolean> {
   pair.useLinks(calmLinks(around));
   const isServed = await clients.end();
@@ -311,9 +309,9 @@ async function disturb(cluster: Cluster, pair: Pair, clients: Clients, round: Ro
   begin();
   pair.slowOthers(round.slowness);
   await world.sleep(SLOW_MS);
-  for (const blow of round.short) {
-    pair.strike(victimOf(cluster, blow), blow);
-    await clients.burst(round.burst, blow.lastsMs);
+  for (const outage of round.short) {
+    pair.strike(victimOf(cluster, outage), outage);
+    await clients.burst(round.burst, outage.lastsMs);
     pair.heal();
     await world.sleep(APART_MS);
   }
@@ -348,7 +346,7 @@ async function play(cluster: Cluster, plan: Plan, isMeasured: boolean): Promise<
   for (const round of rounds) {
     await disturb(cluster, pair, clients, round);
     const isServed = await calmDown(pair, clients, round.around);
-    // No server is left that has the machine: none may go live with another.
+    // No server has the machine any more, and none may go live with an empty one.
     if (!isServed) return;
   }
   if (isMeasured) await checkCosts(cluster, clients, drawn.guest);
@@ -360,16 +358,16 @@ async function play(cluster: Cluster, plan: Plan, isMeasured: boolean): Promise<
   if (!isQuiet) clients.begin(drawn.quietMs, soundUntilMs);
   await world.sleep(20);
   await failOver(cluster);
-  for (const blow of successions) {
-    await world.sleep(blow.aloneMs);
+  for (const outage of successions) {
+    await world.sleep(outage.aloneMs);
     if (drawn.guest === 'kv') cluster.kv.remind(REMINDER);
     pair.heal();
-    if (blow.isEarly === true) pair.strike(cluster.live, blow);
+    if (outage.isEarly === true) pair.strike(cluster.live, outage);
     await untilCopied(cluster);
     const { epoch } = storage;
-    const victim = victimOf(cluster, blow);
-    pair.strike(victim, blow);
-    await world.sleep(blow.lastsMs);
+    const victim = victimOf(cluster, outage);
+    pair.strike(victim, outage);
+    await world.sleep(outage.lastsMs);
     await pair.crash(victim, 0);
     const latest = world.now + FAILOVER_MS;
     while (storage.epoch === epoch && world.now < latest) await world.sleep(2);
@@ -383,11 +381,12 @@ async function play(cluster: Cluster, plan: Plan, isMeasured: boolean): Promise<
 function worldsTest(id: string, rounds: number, isMeasured: boolean, points = 0): Test<Cluster> {
   return defineTest<Cluster, Plan>({
     id,
-    title: 'One machine in any world',
+    title: 'One machine under random faults',
     about:
-      'The seed draws the world: servers, guest, clients, clocks, disks and links. In each round a server loses some ' +
-      'of its connections while it is at something, and then perhaps fails; sometimes its successor does, too. What ' +
-      'clients and disk see is one machine (§2.2), and as long as a server is left that has it, it goes on.',
+      'The seed picks the servers, guest, clients, clocks, disks and links. In each round, a server loses ' +
+      'some connections in the middle of its work and may then fail, sometimes followed by its successor. ' +
+      'Clients and the disk must see a single machine (§2.2). It must keep running as long as any server ' +
+      'has a copy.',
     points,
     general: true,
     servers: 4,
@@ -402,7 +401,7 @@ function worldsTest(id: string, rounds: number, isMeasured: boolean, points = 0)
   });
 }
 
-/** Tests whose seeds draw the world as well as its faults. */
+/** Tests whose seeds pick the cluster as well as the faults. */
 export const drawnWorlds = [worldsTest('primary-backup/D/worlds', 2, true, 4)];
 
 /** See `Lab.searched`. */

@@ -6,20 +6,19 @@ import { say } from '../src/words.ts';
 import { lateReplies, losingLarge, reliable } from './networks.ts';
 
 /*
- * Commands that come all at once, and a follower that misses them. Each number here is that of the special test that is
- * named.
+ * Checks a burst of commands, and a follower that misses it. Each limit comes from the special test named beside it.
  */
 
-/** The work of clients, and the server that misses it. */
+/** A burst of commands, and the server that misses it. */
 export interface Burst {
   readonly commands: number;
   readonly characters: number;
-  /** A follower, by its place behind the leader, and what misses the commands: itself, its link, or its answers. */
+  /** The follower's position after the leader. `miss` selects how it misses the commands. */
   readonly place: number;
   readonly miss: 'none' | 'crash' | 'cut' | 'large' | 'answers';
 }
 
-/** The values that things of a burst can have. */
+/** The values that a burst is drawn from. */
 export const BURST = {
   commands: [1, 9, 33, 33],
   characters: [1, 1000],
@@ -27,25 +26,27 @@ export const BURST = {
   miss: ['none', 'crash', 'cut', 'large', 'answers'],
 } as const;
 
-/** `raft/E/idle-costs`, `raft/E/late-answers`: a second in which nothing happens, for each follower. */
+/** Limits per follower for one idle second. See `raft/E/idle-costs` and `raft/E/late-answers`. */
 export const IDLE = { calls: 30, bytes: 15_000 };
-/** `raft/E/busy-costs`: calls for each command and follower, besides those of a few heartbeats. */
+/** Calls per command and follower, not counting heartbeats. See `raft/E/busy-costs`. */
 const CALLS_PER_COMMAND = 0.5;
 const OTHER_CALLS = 30;
-/** `raft/E/catching-up`: the bytes are besides those of the commands, which go out twice at the most. */
+/** The byte limit excludes the commands, which may be sent twice. See `raft/E/catching-up`. */
 const TO_CATCH_UP = { ms: 3 * ELECTION_MS, calls: 60, diskWrites: 60, bytes: 20_000 };
 
 /** `raft/E/late-answers`. */
 const LATE_MS = 600;
-/** A heartbeat at least goes out in this time. */
+/** The leader sends at least one heartbeat in this time. */
 const WINDOW_MS = 150;
-/** `raft/E/last-entry`: less than any election time-out, so the follower does not stand meanwhile. */
+/** Shorter than any election timeout, so the follower doesn't start an election. See `raft/E/last-entry`. */
 const MISSED_MS = 40;
-/** `raft/E/sent-again`: larger requests have entries in them, and get lost for so long. */
+/** Requests above this size carry entries, and are dropped for `LOSING_MS`. See `raft/E/sent-again`. */
 const LARGE_BYTES = 300;
 const LOSING_MS = 250;
 
-/** Commands come at once, perhaps while a follower is away; that one is soon up to date, and all that costs little. */
+/**
+ * Starts a burst of commands, perhaps while a follower is away, and checks that it catches up quickly and cheaply.
+ */
 export async function checkBurst(cluster: Cluster, burst: Burst): Promise<void> {
   const { world, size } = cluster;
   const leader = await cluster.checkOneLeader();
@@ -63,10 +64,10 @@ export async function checkBurst(cluster: Cluster, burst: Burst): Promise<void> 
   const from = world.now;
   cluster.network.use(reliable());
   cluster.restart(follower);
-  // An election in between costs what it costs, and may replace what was started.
+  // An election in between adds its own cost, and may overwrite the commands.
   if ((await cluster.waitFor(index, size, term)) === undefined) return;
   boundCatchingUp(cluster, burst, leader, spentOnCatchingUp());
-  // A service that boots applies everything once more.
+  // After a restart the service applies every entry again.
   const { applyMs = 0 } = world.settings as ServiceSettings;
   if (world.now - from > TO_CATCH_UP.ms + applyMs * index)
     cluster.notLive('agreement', say('to apply', { node: follower, index }), from);
@@ -82,14 +83,14 @@ async function beginToMiss(
   if (miss === 'cut') cluster.disconnect(follower);
   if (miss === 'large') cluster.network.use(losingLarge(follower, LARGE_BYTES));
   if (miss !== 'answers') return;
-  // An answer to what comes before arrives when all is over, and says what has long been untrue.
+  // The reply to this command arrives after the burst, when it is out of date.
   cluster.network.use(lateReplies(LATE_MS, { by: follower }));
   await cluster.start(leader, 'answered late');
   await cluster.sleep(WINDOW_MS);
   cluster.network.use(reliable());
 }
 
-/** Has a leader take all commands of a burst; gives the last one's index. */
+/** Starts all commands of a burst on the leader and returns the index of the last one. */
 async function startAll(cluster: Cluster, leader: NodeId, { commands, characters }: Burst): Promise<number> {
   const one = (_: unknown, i: number): Promise<Start | undefined> =>
     cluster.start(leader, `${i % 10}`.repeat(characters));
@@ -97,7 +98,7 @@ async function startAll(cluster: Cluster, leader: NodeId, { commands, characters
   return Math.max(1, ...started.map((start) => start?.index ?? 0));
 }
 
-/** The expenses of all servers in a time, and what heartbeats may have had of them. */
+/** What all servers spent in an interval, and how much of that heartbeats may account for. */
 interface Spent {
   readonly calls: number;
   readonly bytes: number;
@@ -105,7 +106,7 @@ interface Spent {
   readonly idle: typeof IDLE;
 }
 
-/** Begins to count; gives what tells how much was spent since. */
+/** Returns a function that reports what has been spent since this call. */
 function stopwatch({ world, size }: Cluster): () => Spent {
   const [from, before] = [world.now, world.counters()];
   return () => {
@@ -121,7 +122,7 @@ function stopwatch({ world, size }: Cluster): () => Spent {
 }
 
 function boundBurst({ world, size }: Cluster, { commands, miss }: Burst, { calls, idle }: Spent): void {
-  // What gets lost is sent again and again.
+  // Lost requests are retried, so there is no bound on calls.
   if (miss === 'large') return;
   const each = Math.max(0, calls - OTHER_CALLS - idle.calls) / commands;
   world.bound('calls for each of many commands', Math.round(each * 100) / 100, {

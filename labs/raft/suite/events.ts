@@ -8,22 +8,22 @@ import { reliable } from './networks.ts';
 
 const WORLD = {
   servers: [3, 3, 3, 5],
-  /** A message takes so long: with 25 ms, two servers often stand at once. */
+  /** Message latency. At 25 ms, two servers often become candidates at the same time. */
   linkMs: [0, 0, 10, 25],
   diskMs: [0.1, 0.1, 5, 30],
-  /** How likely what a disk has not confirmed survives a crash. */
+  /** The probability that an unconfirmed write survives a crash. */
   survival: [0, 0, 0.5, 1],
   order: ['ordered', 'ordered', 'reordered'],
-  /** Each leader takes a command so often. */
+  /** The interval between commands. */
   everyMs: [30, 100, 300],
   snapshots: [false, false, true],
 } as const;
 
-/** How fast a server's clock runs: a hasty one stands first, a patient one is a candidate for long. */
+/** Clock rates. A server with a fast clock times out first; one with a slow clock stays a candidate for longer. */
 const RATES = [1, 1, 3, 0.2] as const;
 const MOST_SERVERS = Math.max(...WORLD.servers);
 
-/** How many strikes a run has. */
+/** The number of faults in a run. */
 const STRIKES = [2, 3, 4, 6] as const;
 
 interface Plan {
@@ -32,13 +32,13 @@ interface Plan {
   readonly strikes: readonly Strike[];
 }
 
-/** Faults at single events of a small cluster, in runs that are as short as can be: see `Lab.searched`. */
+/** Injects faults at single events in a small cluster, and keeps runs short. See `Lab.searched`. */
 export const events = defineTest<Cluster, Plan>({
   id: 'raft/search/events',
   title: 'Faults at single events',
   about:
-    'While leaders take commands, single messages are held back, lost or delivered twice, and servers crash, stop or ' +
-    'are cut off right after an event. Whatever happens, the logs stay one (Raft §5).',
+    'Leaders accept commands while single messages are delayed, lost or duplicated. Servers crash, pause ' +
+    'or are disconnected right after an event. The logs must never diverge (Raft §5).',
   points: 0,
   general: true,
   servers: 3,

@@ -5,7 +5,7 @@ import { ELECTION_MS } from '../src/numbers.ts';
 import { waitShortly } from '../src/wait-shortly.ts';
 import { reliable } from './networks.ts';
 
-/** Cuts the links between one server and each other one, both ways; single ones can then be mended. */
+/** Blocks every link to and from a server. Unlike `disconnect`, this lets a test unblock links one by one. */
 export function isolate(cluster: Cluster, node: NodeId): void {
   for (const other of cluster.servers) {
     if (other === node) continue;
@@ -14,7 +14,7 @@ export function isolate(cluster: Cluster, node: NodeId): void {
   }
 }
 
-/** Ends all faults: clocks, disks and the network are sound, and every server runs. */
+/** Ends all faults: resets clocks and disks, heals the network, and restarts every server. */
 export function recover(cluster: Cluster): void {
   const { world, network } = cluster;
   for (const node of cluster.servers) {
@@ -26,17 +26,17 @@ export function recover(cluster: Cluster): void {
   cluster.restart(...cluster.servers);
 }
 
-/** Clocks of a server that is to stand for election soon, and of those that are not to stand meanwhile. */
+/** Clock rates for a server that should start an election soon, and for servers that should not. */
 export const [HASTY, PATIENT] = [5, 0.1];
 
-/** Boots these servers again, with the clock that is given; a timer keeps the time that it was set for. */
+/** Restarts servers with a new clock rate. The restart is needed because running timers keep their deadlines. */
 export function reboot(cluster: Cluster, rate: number, ...nodes: NodeId[]): void {
   cluster.crash(...nodes);
   for (const node of nodes) cluster.world.bendClock(node, { rate });
   cluster.restart(...nodes);
 }
 
-/** Waits for one server to lead; the others have slow clocks, or can win no election. Says whether it does. */
+/** Waits for a server to become leader, and returns whether it did. The others must be too slow or unable to win. */
 export function awaitLead(cluster: Cluster, node: NodeId): Promise<boolean> {
   return waitShortly(cluster, () => cluster.claimants().includes(node), 2 * ELECTION_MS);
 }

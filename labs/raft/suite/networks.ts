@@ -3,33 +3,33 @@ import { compose, labrpc, uniformDelay } from '@lockstep/test-harness/faults';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 
 /*
- * All of the course's Raft tests run with long delays: a call to a server that is down or cut off fails only after
- * up to seven seconds, so whoever waits for one peer before talking to the next is caught.
+ * The course's Raft tests all use long delays: a call to an unreachable server takes up to seven seconds to fail.
+ * This catches code that waits for one peer before it calls the next.
  */
 
 /** Nothing is lost. */
 export const reliable = (): NetworkModel => labrpc({ longDelays: true });
 
-/** One request and one reply in ten are lost, the others delayed by up to 26 ms. */
+/** Drops 10% of requests and replies, and delays the rest by up to 26 ms. */
 export const unreliable = (): NetworkModel => labrpc({ unreliable: true, longDelays: true });
 
-/** Two replies in three come 200 to 2200 ms late besides. */
+/** Also delays two out of three replies by 200 to 2200 ms. */
 export const reordering = (): NetworkModel =>
   labrpc({ unreliable: true, longDelays: true, longReordering: true });
 
 /**
- * A message takes so long that servers time out before they hear of the first candidate, and far less than any election
- * timeout that leaves room for heartbeats.
+ * The latency is high enough for several servers to time out before the first vote request arrives. It is still far
+ * below any usable election timeout.
  */
 export const distant = (): NetworkModel => compose(reliable(), uniformDelay(25, 25));
 
-/** Which replies are late; those between any two servers unless told otherwise. */
+/** Selects the replies to delay. By default, all replies are delayed. */
 interface Late {
   readonly by?: NodeId;
   readonly to?: NodeId;
 }
 
-/** Requests are prompt; these replies take so long, in ms. */
+/** Delivers requests promptly, and delays the selected replies by `ms`. */
 export function lateReplies(ms: number, { by, to }: Late): NetworkModel {
   const prompt = reliable();
   return {
@@ -43,7 +43,7 @@ export function lateReplies(ms: number, { by, to }: Late): NetworkModel {
   };
 }
 
-/** Whatever is sent to `node` comes a second time, so many ms later. */
+/** Delivers every request to `node` a second time, `afterMs` later. */
 export function echoing(node: NodeId, afterMs: number): NetworkModel {
   const prompt = reliable();
   return {
@@ -56,7 +56,7 @@ export function echoing(node: NodeId, afterMs: number): NetworkModel {
   };
 }
 
-/** Requests to `node` that are larger get lost, and the caller learns of it so many ms later. */
+/** Drops requests to `node` that are larger than `bytes`. The call fails after `afterMs`. */
 export function losingLarge(node: NodeId, bytes: number, afterMs = 100): NetworkModel {
   const prompt = reliable();
   return {

@@ -9,13 +9,13 @@ import { recover } from './faults.ts';
 import { steppedDown } from './part-e-stale.ts';
 
 /**
- * How servers come back that a majority has left behind: an old leader reaches only followers of its successor, as in
- * `raft/E/later-term`; or all of them are heard and hear nothing, as in `raft/E/deaf-candidate` and
- * `raft/E/stale-leader`, or the other way round.
+ * How the servers outside the majority rejoin. An old leader may reach only its successor's followers, as in
+ * `raft/E/later-term`. Or the links work in one direction only, as in `raft/E/deaf-candidate` and
+ * `raft/E/stale-leader`.
  */
 export type ComesBack = 'to followers' | 'deaf' | 'mute';
 
-/** Has the servers come back that are not `present`: they lack an entry that the others have agreed on. */
+/** Reconnects the servers that are not in `present`. They lack an entry that the others have committed. */
 export async function comeBack(cluster: Cluster, present: readonly NodeId[], how: ComesBack): Promise<void> {
   if (how === 'to followers') return meetFollowers(cluster);
   const { network } = cluster;
@@ -48,7 +48,7 @@ function leaderOf(cluster: Cluster, nodes: readonly NodeId[]): NodeId | undefine
   return cluster.claimants().find((node) => nodes.includes(node));
 }
 
-/** Whatever the others say, these servers can reach each other: one of them leads, and what it takes is applied. */
+/** These servers can reach each other, so they must elect a leader and commit, whatever the others send. */
 async function agreeAmong(cluster: Cluster, nodes: readonly NodeId[]): Promise<void> {
   const { world } = cluster;
   const from = world.now;

@@ -8,9 +8,9 @@ const initialElection = defineTest<Cluster>({
   id: 'raft/A/initial-election',
   title: 'Initial election',
   about:
-    'Three servers start; one of them is elected, calls onLeader, and all agree on its term. As nothing fails, ' +
-    'its heartbeats keep every other server from standing for election: two seconds later it still leads the ' +
-    'same term (Raft §5.2).',
+    'Three servers start and elect a leader. The leader must call onLeader, and all servers must agree ' +
+    'on the term. Nothing fails, so the same server must still lead the same term two seconds later ' +
+    '(Raft §5.2).',
   points: 4,
   servers: 3,
   course: ['TestInitialElection2A', 'TestInitialElection3A'],
@@ -23,7 +23,7 @@ const initialElection = defineTest<Cluster>({
     if (term < 1) {
       cluster.world.fail(broken('term monotonicity/first', { term }));
     }
-    // Whoever led at the first look may have lost to a candidate of the same moment; by now it is settled.
+    // The first leader may have lost to a concurrent candidate. By now the election is settled.
     const leader = await cluster.checkOneLeader();
     const settled = await cluster.checkTerms();
     cluster.checkOnLeaderCalled(leader);
@@ -42,8 +42,9 @@ const reElection = defineTest<Cluster>({
   id: 'raft/A/re-election',
   title: 'Election after network failure',
   about:
-    'The leader is cut off and the others elect another one; when the old leader returns, it follows. With two ' +
-    'of three servers cut off nobody may be elected, and as soon as a majority is back somebody must (Raft §5.2).',
+    'The leader is disconnected and the others elect a new one. When the old leader returns, it must ' +
+    'step down. No server may be elected while two of the three are disconnected, but one must be ' +
+    'elected once a majority is back (Raft §5.2).',
   points: 5,
   servers: 3,
   course: ['TestReElection2A', 'TestReElection3A'],
@@ -60,7 +61,7 @@ const reElection = defineTest<Cluster>({
     cluster.checkOnLeaderCalled(second);
     if (cluster.termOf(second) > firstTerm) cluster.reached('an old leader returned to a newer one');
 
-    // Back again, the old leader learns of the later term and follows; that disturbs nobody for long.
+    // The old leader sees the higher term and steps down, so the cluster soon has one leader again.
     cluster.connect(first);
     const leader = await cluster.checkOneLeader();
     await cluster.checkTerms();
@@ -81,7 +82,7 @@ const reElection = defineTest<Cluster>({
 const ROUNDS = 9;
 
 interface Rounds {
-  /** For each round, which servers are cut off: places counted from the leader, some perhaps twice. */
+  /** The servers to disconnect in each round, as offsets from the leader. Offsets may repeat. */
   readonly cut: readonly (readonly number[])[];
 }
 
@@ -89,9 +90,9 @@ const manyElections = defineTest<Cluster, Rounds>({
   id: 'raft/A/many-elections',
   title: 'Many elections',
   about:
-    'Nine times, up to three of seven servers are cut off, in the first round the leader among them: the others ' +
-    'are a majority and must have a leader each time, whoever voted for whom before. Then all are connected ' +
-    'again (Raft §5.2; randomized timeouts keep split votes rare).',
+    'In each of nine rounds, up to three of seven servers are disconnected and later reconnected. The ' +
+    'first round includes the leader. The remaining servers are a majority and must have a leader every ' +
+    'time (Raft §5.2; randomized timeouts keep split votes rare).',
   points: 5,
   servers: 7,
   course: ['TestManyElections2A', 'TestManyElections3A'],
@@ -109,7 +110,7 @@ const manyElections = defineTest<Cluster, Rounds>({
       const successor = await cluster.checkOneLeader();
       if (victims.includes(leader)) cluster.reached('a leader was cut off and replaced');
       cluster.connect(...victims);
-      // The one just elected, or a server that returns with a later term and wins.
+      // A returning server with a higher term may still replace this leader.
       leader = successor;
     }
     await cluster.checkOneLeader();

@@ -8,15 +8,15 @@ const basicAgree = defineTest<Cluster>({
   id: 'raft/B/basic-agree',
   title: 'Basic agreement',
   about:
-    'Three commands, one after the other, are applied by all three servers, at the indexes 1, 2 and 3: a log ' +
-    'begins at index 1, and a leader adds no entries of its own (Raft §5.3).',
+    'All three servers must apply three commands, in order, at indexes 1, 2 and 3. The log starts at ' +
+    'index 1, and the leader must not add entries of its own (Raft §5.3).',
   points: 1,
   servers: 3,
   course: ['TestBasicAgree2B', 'TestBasicAgree3B'],
   network: reliable,
   situations: { 'three commands were agreed on': 'always' },
   async run(cluster) {
-    // That nothing is applied before it was proposed, the validity judge sees to.
+    // The validity judge checks that nothing is applied before it was proposed.
     for (let expected = 1; expected <= 3; expected++) {
       const index = await cluster.agree(`${expected * 100}`, cluster.size, { retry: false });
       if (index === expected) continue;
@@ -30,8 +30,8 @@ const failAgree = defineTest<Cluster>({
   id: 'raft/B/fail-agree',
   title: 'Agreement after a follower reconnects',
   about:
-    'One of three servers is cut off; the other two go on to agree. When it is back, all three agree on new ' +
-    'commands, which means that it has caught up on what it missed (Raft §5.3).',
+    'One of three servers is disconnected while the other two keep committing commands. After it ' +
+    'reconnects, it must catch up and apply new commands like the others (Raft §5.3).',
   points: 2,
   servers: 3,
   course: ['TestFailAgree2B', 'TestFailAgree3B'],
@@ -67,8 +67,8 @@ const concurrentStarts = defineTest<Cluster>({
   id: 'raft/B/concurrent-starts',
   title: 'Concurrent starts',
   about:
-    'A leader takes five commands at the same moment. Unless it is deposed meanwhile, each of them is applied by ' +
-    'all three servers at the index that start() answered (Raft §5.3).',
+    'The leader receives five commands at the same time. Unless it loses its leadership, all three ' +
+    'servers must apply each command at the index that start() returned (Raft §5.3).',
   points: 2,
   servers: 3,
   course: ['TestConcurrentStarts2B', 'TestConcurrentStarts3B'],
@@ -90,7 +90,7 @@ const concurrentStarts = defineTest<Cluster>({
   },
 });
 
-/** False when the term changed meanwhile: then commands may be lost. */
+/** Returns false if the term changed, in which case commands may be lost. */
 async function startSideBySide(cluster: Cluster): Promise<boolean> {
   const leader = await cluster.checkOneLeader();
   const first = await cluster.start(leader, '1');
@@ -105,7 +105,7 @@ async function startSideBySide(cluster: Cluster): Promise<boolean> {
   if (starts.length < CONCURRENT_STARTS) return false;
   for (const { index, command } of starts) {
     const applied = await cluster.waitFor(index, cluster.size, first.term);
-    // Only a leader of another term can have put another command there.
+    // Only a leader of another term can have replaced the command.
     if (applied !== command) return false;
   }
   return true;
@@ -113,11 +113,11 @@ async function startSideBySide(cluster: Cluster): Promise<boolean> {
 
 const backup = defineTest<Cluster>({
   id: 'raft/B/backup',
-  title: 'A leader backs up quickly over wrong logs',
+  title: 'The leader backs up quickly over incorrect logs',
   about:
-    'Twice, a leader with one follower takes fifty commands that can never be committed, while the rest of five ' +
-    'servers goes on, or stands still. Whoever leads in the end must find quickly where the logs part, for each ' +
-    'agreement has ten seconds: going back one entry at each heartbeat is too slow (Raft §5.3, end).',
+    'Twice, a leader that reaches only one of its four followers accepts fifty commands that can never ' +
+    'commit. The final leader has ten seconds per command, so it must find quickly where the logs ' +
+    'diverge. Backing up one entry per heartbeat is too slow (Raft §5.3, end).',
   points: 3,
   servers: 5,
   course: ['TestBackup2B', 'TestBackup3B'],
@@ -133,7 +133,7 @@ const backup = defineTest<Cluster>({
     const lost = await startMany(cluster, leader, 'never committed');
     await cluster.sleep(ELECTION_MS / 2);
 
-    // Now the other side: three servers that know nothing of those fifty commit fifty of their own.
+    // The other three servers never saw those fifty commands, and commit fifty of their own.
     cluster.disconnect(leader, cluster.after(leader, 1));
     cluster.connect(...trio);
     await agreeMany(cluster, 3);
@@ -144,7 +144,7 @@ const backup = defineTest<Cluster>({
     const lostToo = await startMany(cluster, second, 'never committed either');
     await cluster.sleep(ELECTION_MS / 2);
 
-    // The first leader and its follower, with fifty wrong entries, meet the one server that has the right ones.
+    // The first leader and its follower have fifty wrong entries. They join the one server that has the right ones.
     cluster.disconnect(...cluster.servers);
     cluster.connect(leader, cluster.after(leader, 1), spare);
     await agreeMany(cluster, 3);
@@ -159,7 +159,7 @@ const backup = defineTest<Cluster>({
 
 const WRONG_ENTRIES = 50;
 
-/** Starts fifty commands at a server; gives how many it accepted. */
+/** Starts fifty commands on a server and returns how many it accepted. */
 async function startMany(cluster: Cluster, leader: string, operation: string): Promise<number> {
   let accepted = 0;
   for (let i = 0; i < WRONG_ENTRIES; i++) {

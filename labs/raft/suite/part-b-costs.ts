@@ -9,18 +9,17 @@ const LARGE_CHARACTERS = 5000;
 const OTHER_BYTES = 50_000;
 
 /*
- * The course allows 3 times the commands' bytes (once for each server, though only the two followers need them) and
- * 50,000 bytes for all the rest, measured in Go's encoding. Ours differs by little: a string of 5000 characters
- * takes 5003 bytes here and about as much there; an AppendEntries with its names takes some 100 bytes here and, as
- * Go describes the type anew in each message, rather 200 there. So the same formula leaves the same room: the
- * commands go out twice, 100 kB of 150, and the test's two seconds of heartbeats and answers are below 5 kB of 50.
+ * The course allows three times the size of the commands, plus 50,000 bytes for everything else, in Go's encoding.
+ * Our encoding is close. A string of 5000 characters takes 5003 bytes here and about the same there. An AppendEntries
+ * takes about 100 bytes here and 200 there, because Go describes the type in every message. So the same formula
+ * leaves the same headroom: the commands take 100 kB of 150, and two seconds of heartbeats take under 5 kB of 50.
  */
 const rpcBytes = defineTest<Cluster>({
   id: 'raft/B/rpc-bytes',
   title: 'Each command is sent to each peer once',
   about:
-    'Ten commands of 5000 characters are agreed on. A leader that sends a command to a follower more than once, ' +
-    'though nothing is lost, exceeds the bound on bytes (Raft §5.3).',
+    'The cluster commits ten commands of 5000 characters each. No messages are lost, so a leader that ' +
+    'sends a command to a follower more than once exceeds the byte limit (Raft §5.3).',
   points: 1,
   servers: 3,
   course: ['TestRPCBytes2B', 'TestRPCBytes3B'],
@@ -50,11 +49,11 @@ const BETWEEN_TRIES_MS = 3000;
 
 const rpcCounts = defineTest<Cluster>({
   id: 'raft/B/count',
-  title: 'Few calls: to elect, to agree, and when idle',
+  title: 'RPC counts for elections, commands and idle time',
   about:
-    'Counts all calls of three servers: at most 30 until the first leader is seen, at most 42 for a dozen commands ' +
-    'in a row, at most 60 in an idle second. Entries that wait go out together, and heartbeats come at most ten ' +
-    'times a second (Raft §5.2, §5.3).',
+    'Three servers may make at most 30 RPCs to elect the first leader, 42 to commit twelve commands, and ' +
+    '60 in an idle second. Send pending entries together, and send at most ten heartbeats a second (Raft ' +
+    '§5.2, §5.3).',
   points: 1,
   servers: 3,
   course: ['TestCount2B', 'TestCount3B'],
@@ -90,7 +89,7 @@ const rpcCounts = defineTest<Cluster>({
   },
 });
 
-/** Calls until the first ten of twelve commands are applied; `undefined` when the term changed meanwhile. */
+/** Counts the calls until ten of twelve commands are applied. Returns `undefined` if the term changed. */
 async function callsForManyStarts(cluster: Cluster): Promise<number | undefined> {
   const leader = await cluster.checkOneLeader();
   const before = cluster.calls;
@@ -100,7 +99,7 @@ async function callsForManyStarts(cluster: Cluster): Promise<number | undefined>
   for (let i = 0; i <= STARTS; i++) {
     const accepted = await cluster.start(leader, `${i}`);
     if (accepted?.term !== first.term) return undefined;
-    // That their indexes follow one upon the other, the judge of leader completeness sees to.
+    // The leader completeness judge checks that the indexes are consecutive.
     starts.push(accepted);
   }
   for (const { index, command } of [first, ...starts].slice(0, STARTS)) {

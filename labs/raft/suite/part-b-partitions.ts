@@ -8,8 +8,9 @@ const followerFailure = defineTest<Cluster>({
   id: 'raft/B/follower-failure',
   title: 'Progressive failure of followers',
   about:
-    'With one of two followers cut off, a leader still commits; with both cut off, it accepts a command and must ' +
-    'not commit it, for an entry is committed once a majority has stored it (Raft §5.3).',
+    'The leader must still commit when one of its two followers is disconnected. When both are ' +
+    'disconnected, it accepts a command but must not commit it, because no majority has stored it (Raft ' +
+    '§5.3).',
   points: 2,
   servers: 3,
   course: ['TestFollowerFailure2B', 'TestFollowerFailure3B'],
@@ -44,8 +45,8 @@ const leaderFailure = defineTest<Cluster>({
   id: 'raft/B/leader-failure',
   title: 'Failure of leaders',
   about:
-    'The leader is cut off and the two others go on; then the second leader is cut off too, and whatever start() ' +
-    'says on any of the three, nothing may be committed any more (Raft §5.3, §5.4).',
+    'The leader is disconnected, and the other two servers continue. Then the second leader is ' +
+    'disconnected too. From then on nothing may be committed, whatever start() returns (Raft §5.3, §5.4).',
   points: 2,
   servers: 3,
   course: ['TestLeaderFailure2B', 'TestLeaderFailure3B'],
@@ -71,8 +72,9 @@ const failNoAgree = defineTest<Cluster>({
   id: 'raft/B/fail-no-agree',
   title: 'No agreement without a majority',
   about:
-    'Three of four followers are cut off: what the leader accepts now must not be committed. When they are back, ' +
-    'the next command goes right behind it or in its place, and all five agree again (Raft §5.3).',
+    'Three of four followers are disconnected, so the leader must not commit the command that it ' +
+    'accepts. After they reconnect, the next command either follows that entry or replaces it. All five ' +
+    'servers must then agree again (Raft §5.3).',
   points: 2,
   servers: 5,
   course: ['TestFailNoAgree2B', 'TestFailNoAgree3B'],
@@ -96,7 +98,7 @@ const failNoAgree = defineTest<Cluster>({
     await cluster.sleep(2 * ELECTION_MS);
     cluster.checkNotCommitted(stuck.index);
 
-    // A leader from among the returned three does not know the stuck entry and takes its place.
+    // If one of the three becomes leader, it lacks the uncommitted entry and overwrites it.
     cluster.connect(...followers);
     const next = await cluster.startAtLeader('30');
     cluster.checkNextIndex(next, stuck.index, stuck.index + 1);
@@ -106,10 +108,11 @@ const failNoAgree = defineTest<Cluster>({
 
 const rejoin = defineTest<Cluster>({
   id: 'raft/B/rejoin',
-  title: 'Return of a partitioned leader',
+  title: 'A partitioned leader rejoins',
   about:
-    'A leader that is cut off takes three commands that nobody else sees, while the others elect another one and ' +
-    'commit. When it returns, its entries conflict with the log of the new leader and have to go (Raft §5.3).',
+    'A disconnected leader accepts three commands while the others elect a new leader and commit. When ' +
+    "the old leader rejoins, its entries conflict with the new leader's log and must be discarded (Raft " +
+    '§5.3).',
   points: 3,
   servers: 3,
   course: ['TestRejoin2B', 'TestRejoin3B'],
@@ -127,7 +130,7 @@ const rejoin = defineTest<Cluster>({
     const second = await cluster.checkOneLeader();
     cluster.disconnect(second);
 
-    // The old leader and the server that follows the second one: only the latter can win, for its log is newer.
+    // Of the two connected servers, only the second leader's follower can win, because its log is more up to date.
     cluster.connect(first);
     await cluster.agree('104', 2, { retry: true });
     if (lost.some((start) => start?.index === committed)) {
@@ -138,18 +141,18 @@ const rejoin = defineTest<Cluster>({
   },
 });
 
-/** Its election timeouts are so much shorter than those of the others. */
+/** The outdated server's clock runs this many times faster than the others. */
 const HASTE = 4;
 const LOOKS = 2;
 
 const outdatedCandidate = defineTest<Cluster>({
   id: 'raft/B/outdated-candidate',
-  title: 'A candidate that nobody may elect',
+  title: 'An outdated candidate must not block elections',
   about:
-    'A server that has missed an entry hears nothing, can be heard, and asks for votes four times as often as ' +
-    'others would. It ends each leadership with its later term, but puts off no election: a timeout starts anew ' +
-    'when a vote is given, and not when one is refused. So the others must have leaders again and again (Raft §5.2, ' +
-    '§5.4.1; Figure 2, followers).',
+    'A server with an outdated log can send but not receive, and it times out four times as often as the ' +
+    'others. Its higher terms keep deposing the leader, but the others must keep electing new ones. ' +
+    'Reset the election timer when you grant a vote, not when you reject one (Raft §5.2, §5.4.1; Figure ' +
+    '2, followers).',
   points: 1,
   servers: 5,
   network: reliable,

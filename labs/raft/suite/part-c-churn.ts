@@ -8,14 +8,14 @@ const CLIENTS = 3;
 const STEPS = 20;
 const STEP_MS = 700;
 /**
- * A client rests so long at most before its next command. The course's clients never do; on a network that answers
- * in a fraction of a millisecond they would submit thousands of commands between two faults, all under way alone.
+ * The longest pause between two commands of a client. The course's clients never pause, but on this fast network they
+ * would submit thousands of commands between two faults.
  */
 const REST_MAX_MS = 100;
-/** A client looks so long for its command, in ever longer steps, before it gives up on it. */
+/** A client waits for its command with these growing pauses, and then gives up. */
 const CLIENT_PAUSES_MS = [10, 20, 50, 100, 200];
 
-/** In each step: which server is cut off, revived, or crashed, if any. */
+/** The servers that one step disconnects, revives or crashes. */
 interface Step {
   readonly disconnect?: number;
   readonly revive?: number;
@@ -50,7 +50,7 @@ async function run(cluster: Cluster, steps: readonly Step[]): Promise<void> {
   }
   if (committed > 0) cluster.reached('commands were committed during the churn');
 
-  // Whatever a client has seen applied must be in the log of all five; the judges compare every entry.
+  // Every entry that a client saw applied must be in all five logs. The judges compare them.
   await cluster.sleep(ELECTION_MS);
   cluster.network.use(reliable());
   cluster.restart(...cluster.servers);
@@ -60,7 +60,7 @@ async function run(cluster: Cluster, steps: readonly Step[]): Promise<void> {
   await cluster.agree('last', cluster.size, { retry: true });
 }
 
-/** One command of one client; true when it was seen applied. */
+/** Submits one command, and returns true if the client saw it applied. */
 async function submit(cluster: Cluster, id: number): Promise<boolean> {
   const accepted = await cluster.startEverywhere(`client ${id}`);
   if (accepted === undefined) {
@@ -77,9 +77,9 @@ async function submit(cluster: Cluster, id: number): Promise<boolean> {
 }
 
 const about =
-  'Three clients keep submitting commands to whoever accepts them, while servers are cut off, crash and return at ' +
-  'random every 700 ms. In the end all are revived, agree once more, and hold every command that a client has ever ' +
-  'seen applied, at its index (Raft §5.4; Figure 3, state machine safety).';
+  'Three clients keep submitting commands while servers are disconnected, crashed and restarted at ' +
+  'random every 700 ms. At the end, all servers come back and commit one more command. Every command ' +
+  'that a client saw applied must still be at its index (Raft §5.4; Figure 3, state machine safety).';
 
 const reliableChurn = defineTest<Cluster, Step[]>({
   id: 'raft/C/reliable-churn',
@@ -98,14 +98,14 @@ const reliableChurn = defineTest<Cluster, Step[]>({
 const unreliableChurn = defineTest<Cluster, Step[]>({
   id: 'raft/C/unreliable-churn',
   title: 'Churn, unreliable',
-  about: `${about} The network loses a tenth of the requests and of the replies besides.`,
+  about: `${about} The network also drops 10% of requests and replies.`,
   points: 2,
   general: true,
   servers: 5,
   course: ['TestUnreliableChurn2C', 'TestUnreliableChurn3C'],
   network: unreliable,
   situations: { 'commands were committed during the churn': { atLeast: 3, of: 5 } },
-  // One millisecond per entry makes apply return a promise: the next entry has to wait for it.
+  // With a delay, apply returns a promise, and Raft has to wait for it before the next entry.
   settings: { applyMs: 1 },
   plan: drawSteps,
   run,

@@ -7,16 +7,16 @@ import { reliable, reordering, unreliable } from './networks.ts';
 const ITERATIONS = 1000;
 const LONG_PAUSE_MAX_MS = 499;
 const SHORT_PAUSE_MAX_MS = 12;
-/** Fewer servers than this may not stay up or connected for long. */
+/** The test revives a server whenever fewer than this many are up or connected. */
 const MAJORITY = 3;
 
 interface Iteration {
   readonly pauseMs: number;
-  /** The server that is to be revived if too few are left. */
+  /** The server to revive if too few are left. */
   readonly revive: number;
 }
 
-/** One pause in ten lets an election or an agreement pass; the others are little more than a round trip. */
+/** One pause in ten is long enough for an election or a commit. The others last about one round trip. */
 function drawIteration(draw: Draw): Iteration {
   return {
     pauseMs: draw.integer(0, draw.chance(0.1) ? LONG_PAUSE_MAX_MS : SHORT_PAUSE_MAX_MS),
@@ -28,9 +28,9 @@ function drawIteration(draw: Draw): Iteration {
 const LED_AGAIN = 'a leader led again whose entry another leader had replaced';
 
 /**
- * How a leader ends. The course's leaders crash after the pause: on a network as fast as this one, all others have the
- * entry by then. So others are cut off first, and have the entry on their own disk alone; and others
- * die after so many messages and disk writes, when only some have heard of it.
+ * How a leader fails. The course crashes it after a pause, but on this fast network every follower has the entry by
+ * then. So some leaders are disconnected first and keep the entry to themselves. Others crash after a few messages
+ * and writes, when only some followers have it.
  */
 type Fate = 'crash' | 'alone' | { readonly afterEffects: number };
 
@@ -48,7 +48,7 @@ function drawFate(draw: Draw): Fate {
   return kind <= 4 ? 'alone' : { afterEffects: draw.integer(1, MAX_EFFECTS) };
 }
 
-/** The fault of the leader, if there is one, before it is offered the command. */
+/** Sets up the leader's fault before it is offered the command. */
 function prepare(cluster: Cluster, fate: Fate): void {
   const [leader] = cluster.claimants();
   if (leader === undefined || fate === 'crash') return;
@@ -60,9 +60,10 @@ const figure8Crashes = defineTest<Cluster, Crash[]>({
   id: 'raft/C/figure-8',
   title: 'Figure 8',
   about:
-    'A thousand times, every server is offered a command, and soon after the leader crashes, often before it could ' +
-    'commit it; restarted servers bring such entries back into later terms. An entry of an earlier term must not be ' +
-    'counted as committed because a majority stores it (Raft §5.4.2, Figure 8). At the end all five must agree.',
+    'In each of a thousand rounds, the leader receives a command and crashes soon after, often before it ' +
+    'can commit. Restarted servers carry these entries into later terms. A leader must not commit an ' +
+    'entry from an earlier term just because a majority stores it (Raft §5.4.2, Figure 8). At the end, ' +
+    'all five servers must agree.',
   points: 3,
   servers: 5,
   course: ['TestFigure82C', 'TestFigure83C'],
@@ -91,7 +92,7 @@ const figure8Crashes = defineTest<Cluster, Crash[]>({
 const REORDERING_FROM = 200;
 
 interface Fall extends Iteration {
-  /** True if a leader, if there is one, is cut off. */
+  /** Whether to disconnect the leader. */
   readonly fall: boolean;
 }
 
@@ -99,9 +100,10 @@ const figure8Unreliable = defineTest<Cluster, Fall[]>({
   id: 'raft/C/figure-8-unreliable',
   title: 'Figure 8, unreliable',
   about:
-    'As before, but leaders are cut off instead of crashing, messages are lost, and from the 200th round on two ' +
-    'replies in three come late by up to two seconds: replies of earlier terms and earlier rounds must not be taken ' +
-    'for answers to the last question (Raft §5.3, §5.4). At the end, on that same network, all five must agree.',
+    'Like raft/C/figure-8, but leaders are disconnected instead of crashed, and messages are lost. From ' +
+    "round 200 on, two out of three replies are up to two seconds late. Don't mistake an old reply for " +
+    'the reply to your latest request (Raft §5.3, §5.4). At the end, all five servers must agree on this ' +
+    'same network.',
   points: 2,
   servers: 5,
   course: ['TestFigure8Unreliable2C', 'TestFigure8Unreliable3C'],

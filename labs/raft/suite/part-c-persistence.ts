@@ -8,9 +8,9 @@ const persist1 = defineTest<Cluster>({
   id: 'raft/C/persist-1',
   title: 'Basic persistence',
   about:
-    'All servers crash and restart, then the leader, then a follower; between the crashes commands are agreed on. ' +
-    'What was committed must come back from disk each time, and the servers go on behind it (Raft §5.2, Figure 2: ' +
-    'persistent state).',
+    'First all servers crash and restart, then the leader, then a follower. The cluster commits commands ' +
+    'between the crashes. Committed entries must survive every restart, and new entries must follow them ' +
+    '(Raft §5.2, Figure 2: persistent state).',
   points: 2,
   servers: 3,
   course: ['TestPersist12C', 'TestPersist13C'],
@@ -48,9 +48,9 @@ const persist2 = defineTest<Cluster>({
   id: 'raft/C/persist-2',
   title: 'More persistence',
   about:
-    'Five times, two of five servers crash, the other three commit and crash too; then the first two restart, and ' +
-    'one of the three. Their logs differ, and the majority that meets must go on from the committed one: only ' +
-    'the server that has it may win (Raft §5.4.1).',
+    'In each of five rounds, two of five servers crash. The other three commit a command and crash too. ' +
+    'Then the first two restart, along with one of the three. Only that server has the committed entry, ' +
+    'so only it may win the election (Raft §5.4.1).',
   points: 2,
   servers: 5,
   course: ['TestPersist22C', 'TestPersist23C'],
@@ -82,11 +82,11 @@ const persist2 = defineTest<Cluster>({
 
 const persist3 = defineTest<Cluster>({
   id: 'raft/C/persist-3',
-  title: 'Leader and follower crash while the third is cut off',
+  title: 'The leader and a follower crash while the third server is disconnected',
   about:
-    'A command is committed by the leader and one follower while the third server is cut off; both crash, and the ' +
-    'leader restarts together with the third. That majority must keep the command, which only the leader’s disk ' +
-    'holds (Raft §5.4).',
+    'The leader and one follower commit a command while the third server is disconnected. Both crash, ' +
+    "and the leader restarts and joins the third server. The command is now only on the leader's disk, " +
+    'and it must survive (Raft §5.4).',
   points: 2,
   servers: 3,
   course: ['TestPersist32C', 'TestPersist33C'],
@@ -114,11 +114,11 @@ const persist3 = defineTest<Cluster>({
 
 const persistVote = defineTest<Cluster, number[]>({
   id: 'raft/C/persist-vote',
-  title: 'A vote outlives a crash',
+  title: 'A vote survives a crash',
   about:
-    'All servers restart, and two of the three cannot hear each other. The third votes for one of them, crashes at ' +
-    'once and restarts; the other one, which knows of nothing, stands for election in the same term and asks for ' +
-    'that vote too. If it gets it, the term has two leaders (Raft §5.2; Figure 2: votedFor is persistent state).',
+    "All three servers restart, and two of them can't reach each other. The third votes for one of the " +
+    'two, then crashes and restarts. The other candidate now asks for its vote in the same term. If it ' +
+    'votes again, the term has two leaders (Raft §5.2; Figure 2: votedFor is persistent state).',
   points: 3,
   servers: 3,
   network: reliable,
@@ -136,9 +136,9 @@ const unreliableAgree = defineTest<Cluster>({
   id: 'raft/C/unreliable-agree',
   title: 'Agreement over an unreliable network',
   about:
-    'A tenth of all requests and of all replies is lost, the rest comes late and out of order. Nearly 250 commands, ' +
-    'up to five at a time, are agreed on all the same; at the end all five servers agree on the last one (Raft §5.3, ' +
-    '§5.5: requests are repeated, and must bear it).',
+    'The network drops 10% of requests and replies, and delays and reorders the rest. The cluster must ' +
+    'still commit nearly 250 commands, up to five at a time. At the end, all five servers must apply the ' +
+    'last one (Raft §5.3; §5.5: RPCs are retried and must be idempotent).',
   points: 2,
   servers: 5,
   course: ['TestUnreliableAgree2C', 'TestUnreliableAgree3C'],

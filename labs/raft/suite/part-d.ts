@@ -13,8 +13,9 @@ const snapshotBasic = defineTest<Cluster, Round[]>({
   id: 'raft/D/snapshot-basic',
   title: 'Snapshots keep the log short',
   about:
-    'The service of each server hands Raft a snapshot every ten entries. Raft must drop what the snapshot covers: ' +
-    'its own bytes on disk stay below 2000, though some 300 entries are agreed on (Raft §7).',
+    'Each service gives Raft a snapshot every ten entries. Raft must discard the entries that the ' +
+    'snapshot covers. Its own state on disk must stay under 2000 bytes while the cluster commits about ' +
+    '300 entries (Raft §7).',
   points: 2,
   servers: 3,
   course: ['TestSnapshotBasic2D', 'TestSnapshotBasic3D'],
@@ -56,11 +57,11 @@ function installTest({ name, title, about, points, course, network, fault }: Ins
 
 const snapshotInstall = installTest({
   name: 'snapshot-install',
-  title: 'Snapshots for a server that was cut off',
+  title: 'Install snapshots after a disconnect',
   about:
-    'Each round, a follower or the leader is cut off while the others agree on entries and compact them away. When ' +
-    'it returns, the leader has to send it the snapshot in place of entries that are gone, and all three agree ' +
-    'again (Raft §7, InstallSnapshot).',
+    'In each round, a follower or the leader is disconnected while the others commit entries and compact ' +
+    'their logs. When it returns, the leader must send it a snapshot, because the entries are gone. All ' +
+    'three servers must then agree again (Raft §7, InstallSnapshot).',
   points: 3,
   course: 'Install',
   network: reliable,
@@ -69,10 +70,11 @@ const snapshotInstall = installTest({
 
 const snapshotInstallUnreliable = installTest({
   name: 'snapshot-install-unreliable',
-  title: 'Snapshots for a server that was cut off, unreliable',
+  title: 'Install snapshots after a disconnect, unreliable',
   about:
-    'The same on a network that loses a tenth of the requests and of the replies and delays the rest: snapshots ' +
-    'arrive late, more than once, or after newer entries, and must never take a server back (Raft §7).',
+    'Like raft/D/snapshot-install, but the network drops 10% of requests and replies and delays the ' +
+    'rest. Snapshots may arrive late, twice, or after newer entries. They must never roll a server back ' +
+    '(Raft §7).',
   points: 2,
   course: 'InstallUnreliable',
   network: unreliable,
@@ -81,10 +83,11 @@ const snapshotInstallUnreliable = installTest({
 
 const snapshotInstallCrash = installTest({
   name: 'snapshot-install-crash',
-  title: 'Snapshots for a server that crashed',
+  title: 'Install snapshots after a crash',
   about:
-    'As when servers are cut off, but they crash: on boot a server has to give its service the stored snapshot, go ' +
-    'on with the entries behind it, and take the leader’s snapshot when those do not reach far enough (Raft §7).',
+    'Like raft/D/snapshot-install, but servers crash. After a restart, a server must give its service ' +
+    'the stored snapshot and then apply the entries that follow it. If it is too far behind, it must ' +
+    "install the leader's snapshot (Raft §7).",
   points: 3,
   course: 'InstallCrash',
   network: reliable,
@@ -93,9 +96,9 @@ const snapshotInstallCrash = installTest({
 
 const snapshotInstallUnCrash = installTest({
   name: 'snapshot-install-unreliable-crash',
-  title: 'Snapshots for a server that crashed, unreliable',
+  title: 'Install snapshots after a crash, unreliable',
   about:
-    'Crashes and restarts as before, on a network that loses a tenth of the requests and of the replies and delays ' +
+    'Like raft/D/snapshot-install-crash, but the network drops 10% of requests and replies and delays ' +
     'the rest (Raft §7).',
   points: 2,
   course: 'InstallUnCrash',
@@ -109,9 +112,9 @@ const snapshotAllCrash = defineTest<Cluster, number[]>({
   id: 'raft/D/snapshot-all-crash',
   title: 'Snapshots survive a crash of all servers',
   about:
-    'Five times, after 5 to 14 more entries, all three servers crash in the same instant and restart. Snapshot and ' +
-    'log come back from disk and fit together, and the next command goes behind everything agreed on before ' +
-    '(Raft §7).',
+    'In each of five rounds, the cluster commits 5 to 14 entries, and then all three servers crash and ' +
+    'restart. The snapshot and the log on disk must be consistent. The next command must come after ' +
+    'every committed entry (Raft §7).',
   points: 2,
   servers: 3,
   course: ['TestSnapshotAllCrash2D', 'TestSnapshotAllCrash3D'],
@@ -123,7 +126,7 @@ const snapshotAllCrash = defineTest<Cluster, number[]>({
     await cluster.agree('first', cluster.size, { retry: true });
     for (const entries of rounds) {
       for (let i = 0; i < entries; i++) await cluster.agree(`${i}`, cluster.size, { retry: true });
-      // That the next command lands behind this one, the judge of leader completeness sees to.
+      // The leader completeness judge checks that the next command gets a higher index.
       await cluster.agree('before', cluster.size, { retry: true });
       cluster.crash(...cluster.servers);
       cluster.restart(...cluster.servers);
@@ -137,11 +140,11 @@ const snapshotAllCrash = defineTest<Cluster, number[]>({
 
 const snapshotInit = defineTest<Cluster>({
   id: 'raft/D/snapshot-init',
-  title: 'A snapshot is not forgotten by the next write',
+  title: "The next write doesn't erase the snapshot",
   about:
-    'All servers restart from a snapshot, agree on one entry, which makes Raft write to its disk, and restart ' +
-    'again. An implementation that read its snapshot only half, or writes its state without it, has lost it now ' +
-    '(Raft §7).',
+    'All servers restart from a snapshot, commit one entry, and restart again. Committing the entry ' +
+    'makes Raft write to disk. The snapshot is lost if Raft restored only part of it, or saved its state ' +
+    'without it (Raft §7).',
   points: 2,
   servers: 3,
   course: ['TestSnapshotInit2D', 'TestSnapshotInit3D'],

@@ -8,27 +8,27 @@ import { awaitLead, HASTY, PATIENT, reboot, recover } from './faults.ts';
 import { losingLarge, reliable } from './networks.ts';
 
 const PADDING = 60;
-/** Less than any election timeout: the follower must not stand for election meanwhile. */
+/** Shorter than any election timeout, so the follower doesn't start an election. */
 const AWAY_MS = 40;
 const TRYING_MS = 700;
-/** So long a lost message is under way for who has sent it: it is of another leadership by then. */
+/** A lost call takes this long to fail. By then its sender leads a later term. */
 const HANGING_MS = 1500;
-/** By then the leader knows what the follower lacks, and has sent it. */
+/** By this time the leader has found out what the follower lacks, and has sent it. */
 const SENT_MS = 250;
-/** A heartbeat of the next leader comes while the old one writes. */
+/** Slow enough for the next leader's heartbeat to arrive during the write. */
 const WRITE_MS = 300;
 
 interface Absence {
-  /** The commands that the follower misses. */
+  /** The number of commands that the follower misses. */
   readonly missed: number;
-  /** Requests of more bytes get lost for a while: those with entries, or those with a snapshot. */
+  /** Requests above this size are dropped for a while. They carry entries or a snapshot. */
   readonly bytes: number;
-  /** Commands that are started meanwhile, one after the other. */
+  /** The number of commands started while requests are dropped. */
   readonly meanwhile: number;
 }
 
 const ABSENCES: readonly Absence[] = [
-  // So few that no snapshot comes to the rescue.
+  // Too few entries for a snapshot.
   { missed: 3, bytes: 300, meanwhile: 3 },
   { missed: 4 * SNAPSHOT_INTERVAL, bytes: 1500, meanwhile: SNAPSHOT_INTERVAL + 5 },
 ];
@@ -37,15 +37,14 @@ const LED_AGAIN = 'a server led again, and what it had sent in its earlier term 
 
 const sentAgain = defineTest<Cluster>({
   id: 'raft/E/sent-again',
-  title: 'What is sent again is what was meant',
+  title: 'Retries are consistent',
   about:
-    'A follower misses commands, so few that it is sent entries, or so many that it is sent a snapshot. Each such ' +
-    'message gets lost for 700 ms, while the leader takes more commands, and newer snapshots. Whatever it sends ' +
-    'again bears the index and the term of what is in it: of the first attempt, or of now, and never some of both ' +
-    '(Raft §5.3, §7). Then a leader that was cut off writes a command, and hears of its successor before that is ' +
-    'done: it leads no other term than the one in which it was elected (§5.1, §5.2). At last a leader is replaced ' +
-    'while such a message is under way, and leads again: what it waited for in its earlier term keeps nothing from ' +
-    'the follower in this one.',
+    'A follower misses commands, and the entries or snapshots sent to it are lost for 700 ms. Meanwhile ' +
+    'the leader accepts more commands and takes new snapshots. In every retry, the index and term must ' +
+    'match the contents (Raft §5.3, §7). Next, a disconnected leader learns of a higher term during a ' +
+    'disk write, and must not act as leader in that term (§5.1, §5.2). Finally, a leader is deposed ' +
+    'while a message is in flight, and is then re-elected. The old call must not block replication in ' +
+    'the new term.',
   points: 0.5,
   servers: 3,
   network: reliable,
@@ -89,7 +88,7 @@ async function missAndTry(cluster: Cluster, { missed, bytes, meanwhile }: Absenc
   cluster.reached('the log had grown when a lost message was sent again');
 }
 
-/** The one that was behind is needed in the end: there are two servers left. */
+/** In the end only two servers are left, so the leader needs the follower that was behind. */
 async function leadAgainWhileSending(cluster: Cluster, { missed, bytes }: Absence): Promise<void> {
   const { world, network } = cluster;
   const leader = await cluster.checkOneLeader();

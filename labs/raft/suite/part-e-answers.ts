@@ -5,28 +5,26 @@ import { recover } from './faults.ts';
 import { ELECTION_MS } from '../src/numbers.ts';
 import { lateReplies, reliable } from './networks.ts';
 
-/*
- * Votes and acknowledgements are of servers: whoever counts answers takes one server for several.
- */
+/* A majority is made of servers. Code that counts replies instead may count one server several times. */
 
 /**
- * How long each answer takes, in ms: longer than it takes an implementation to ask again, and less than an election
- * timeout. Most ask again every 50 to 150 ms.
+ * Reply delays in ms. They are longer than the usual retry interval of 50 to 150 ms, and shorter than an election
+ * timeout.
  */
 const ANSWERS_MS = [130, 260, 400];
-/** Several terms of a candidate, each with another chance to miscount. */
+/** Long enough for several terms, each of which is another chance to miscount. */
 const CAMPAIGN_MS = 2 * ELECTION_MS;
-/** So slow a clock that a server does not stand for election meanwhile. */
+/** A clock this slow keeps a server from starting an election. */
 const PATIENT = 0.1;
 
 const oneVoter = defineTest<Cluster>({
   id: 'raft/E/one-voter',
-  title: 'One server that answers often is one server',
+  title: 'Repeated replies from one server count once',
   about:
-    'Of five servers a candidate reaches one, whose answers take longer than it takes to ask again: so that one ' +
-    'votes again and again, and is still one of the three that are needed; and so is another one that takes its ' +
-    'place in later terms (Raft §5.2). Then a leader has one follower in reach, which acknowledges the same entry ' +
-    'again and again: that is no majority, either (§5.3).',
+    'In a cluster of five, a candidate reaches only one voter. The replies are slow, so the candidate ' +
+    'retries and receives the same vote several times. That is still one vote, and a vote from another ' +
+    "term doesn't add to it (Raft §5.2). Then a leader reaches only one follower, which acknowledges the " +
+    "same entry several times. That isn't a majority either (§5.3).",
   points: 0.5,
   servers: 5,
   network: reliable,
@@ -49,7 +47,7 @@ const oneVoter = defineTest<Cluster>({
   },
 });
 
-/** The candidate has one voter, and in later terms another one: never two in the same. */
+/** The candidate has one voter at first and a different one in later terms, but never two in one term. */
 async function campaignWithOne(cluster: Cluster, round: number, delayMs: number): Promise<void> {
   const [candidate, voter, later] = [0, 1, 2].map((place) => cluster.at(place + round)) as [
     NodeId,

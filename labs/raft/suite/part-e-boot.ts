@@ -9,17 +9,17 @@ import { HASTY, reboot } from './faults.ts';
 import { committedAt, goOnWithout, leaderWithOneFollower } from './part-e-durability.ts';
 import { reliable } from './networks.ts';
 
-/** Reads take so long that others ask a server for something while it does not know its own state. */
+/** Reads are slow enough for requests to arrive before the server has loaded its state. */
 const unhurried = (): DiskModel => disk({ readMs: [300, 300] });
 
 const slowBoot = defineTest<Cluster, number[]>({
   id: 'raft/E/slow-boot',
-  title: 'A server that does not know its state yet',
+  title: 'Requests arrive before the state is loaded',
   about:
-    'Two of three servers cannot hear each other; the third votes for one of them, crashes, and takes its time to ' +
-    'read its disk, while the other one asks for its vote in the same term. Then a follower is sent a command while ' +
-    'it boots so slowly, and the leader that has committed it with its help is cut off. Until its state is there, a ' +
-    'server can neither vote nor acknowledge anything (Raft §5.2, §5.3; Figure 2: persistent state).',
+    "Two of three servers can't reach each other. The third votes for one, crashes, and reads its disk " +
+    'slowly while the other asks for its vote in the same term. Later, a follower receives an entry ' +
+    'during a slow restart, and the leader fails after committing it. A server must not vote or ' +
+    'acknowledge entries until it has loaded its state (Raft §5.2, §5.3; Figure 2: persistent state).',
   points: 0.5,
   servers: 3,
   network: reliable,
@@ -43,30 +43,30 @@ const slowBoot = defineTest<Cluster, number[]>({
     await committedAt(cluster, leader);
     cluster.reached('a follower was sent an entry while it read its disk');
     await cluster.sleep(ELECTION_MS);
-    // The other one knows nothing of all this, and asks for a vote while the follower reads its disk once more.
+    // The third server lacks the entry. It asks for a vote while the follower is reading its disk again.
     cluster.crash(leader, near);
     cluster.restart(near);
     reboot(cluster, HASTY, far);
     await cluster.sleep(ELECTION_MS / 2);
-    // One that leads without the command gives its place to another.
+    // If it won without the entry, this command overwrites it.
     await cluster.start(far, 'in its place');
     reboot(cluster, 1, far);
     await goOnWithout(cluster, leader, [near, far]);
   },
 });
 
-/** Commands that a careless test takes for none; each is started once. */
+/** Commands that a careless check mistakes for no command. */
 export const PLAIN: readonly unknown[] = ['', 0, false, null, [], {}];
 const RESTARTS = 2;
 
 const plainCommands = defineTest<Cluster>({
   id: 'raft/E/plain-commands',
-  title: 'Empty commands are commands',
+  title: 'Empty and falsy commands',
   about:
-    'An empty string, 0, false, null, an empty array and an empty object are agreed on; then all servers restart, ' +
-    'first with these commands in their logs, then with nothing but a snapshot, which ends where the log does. Raft ' +
-    'does not look into commands: the service gets each of them back, and a log that is empty behind its snapshot ' +
-    'has a last index and a last term (Raft §5.3, §7).',
+    'The cluster commits an empty string, 0, false, null, an empty array and an empty object. Raft must ' +
+    'deliver each of them unchanged. All servers then restart, first with these commands in the log, and ' +
+    'later with a snapshot and an empty log. Even an empty log has a last index and a last term (Raft ' +
+    '§5.3, §7).',
   points: 0.5,
   servers: 3,
   network: reliable,

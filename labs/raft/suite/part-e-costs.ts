@@ -11,24 +11,23 @@ import { idleSecond } from './repaired.ts';
 
 const TERMS = 15;
 const leisurely = (): DiskModel => disk({ writeMs: [30, 50] });
-/** So slow that a server hears of a leader while its own candidacy is still being written. */
+/** Slow enough that a leader is elected while this server is still persisting its candidacy. */
 const slow = (): DiskModel => disk({ writeMs: [400, 500] });
-/** As in part B, where it is 60 for two followers. */
+/** The same rate as in part B, which allows 60 for two followers. */
 const IDLE_CALLS_PER_SECOND = 120;
-/** Beyond those of an idle second before anybody else has led: a timer that is left behind makes more. */
+/** The allowed increase over the first idle second. A leaked timer exceeds it. */
 const MORE_IDLE_CALLS = 10;
-/** Nothing changes, so nothing need be written; one write for each server is spared. */
+/** An idle cluster has nothing to write, but each server is allowed one write. */
 const IDLE_WRITES = 5;
 
 const idleCosts = defineTest<Cluster>({
   id: 'raft/E/idle-costs',
-  title: 'Former leaders are quiet',
+  title: 'Former leaders stay quiet',
   about:
-    'Fifteen times, on slow disks, the leader is cut off and another elected, so that servers lead again; one of ' +
-    'the five is so slow that others are elected before its own candidacy is on disk. Then nothing happens for a ' +
-    'second, in which they may make 120 calls (30 for each follower, as in part B), at most ten more than in one ' +
-    'before all that, and write next to nothing to their disks. A leadership or a candidacy that is over leaves no ' +
-    'timer behind (Raft §5.2).',
+    'The leader is disconnected and replaced fifteen times, so some servers lead more than once. All ' +
+    'five disks are slow, and one is slower than an election. Then the cluster is idle for a second. It ' +
+    'may make 120 RPCs (30 per follower, as in part B), at most ten more than at the start, and hardly ' +
+    'any disk writes. Cancel your timers when a leader or candidate steps down (Raft §5.2).',
   points: 0.5,
   servers: 5,
   network: reliable,
@@ -61,16 +60,16 @@ const idleCosts = defineTest<Cluster>({
 });
 
 const PROMPT_COMMANDS = 50;
-/** The course asks for 33 ms of a key/value service on Raft, its disk writes not counted. */
+/** The course allows a key/value service on Raft 33 ms per operation, not counting disk writes. */
 const PROMPT_MS = 33;
 
 const prompt = defineTest<Cluster>({
   id: 'raft/E/prompt',
-  title: 'A command waits for no heartbeat',
+  title: "Commands don't wait for a heartbeat",
   about:
-    'Fifty commands, each started when the leader has applied the one before, take 33 ms each on average at the ' +
-    'most. A leader sends an entry when it has it, and goes on when it is answered; one that leaves that to its ' +
-    'heartbeats takes a hundred and more (Raft §5.3).',
+    'The test starts fifty commands, each as soon as the leader has applied the previous one. They may ' +
+    'take 33 ms each on average. Send new entries right away: waiting for the next heartbeat takes 100 ' +
+    'ms or more (Raft §5.3).',
   points: 0.5,
   servers: 3,
   network: reliable,
@@ -92,15 +91,15 @@ const prompt = defineTest<Cluster>({
 });
 
 const AGREEMENTS = 20;
-/** One is needed on each server; whoever writes term, entries and commit index apart takes three. */
+/** Each server needs one write. Writing the term, the entries and the commit index separately takes three. */
 const WRITES_PER_AGREEMENT = 4;
 
 const writeCosts = defineTest<Cluster>({
   id: 'raft/E/write-costs',
-  title: 'Few disk writes for a command',
+  title: 'Disk writes per command',
   about:
-    'Twenty commands are agreed on, one after the other, on three servers. Each command has to be written once on ' +
-    'each of them; a server may take four writes for it (Raft §5.3, Figure 2).',
+    'Three servers commit twenty commands, one at a time. Each server needs one disk write per command, ' +
+    'and may use up to four (Raft §5.3, Figure 2).',
   points: 0.5,
   servers: 3,
   network: reliable,
@@ -124,11 +123,11 @@ const CAUGHT_UP_MS = 3 * ELECTION_MS;
 
 const catchingUp = defineTest<Cluster>({
   id: 'raft/E/catching-up',
-  title: 'A server that was away is soon up to date',
+  title: 'A restarted server catches up quickly',
   about:
-    'A follower restarts without the last two hundred commands. It must have applied them within three seconds, ' +
-    'with at most 60 calls and 60 disk writes of the whole cluster, and each command is sent to it twice at the ' +
-    'most: entries that are missing go out together (Raft §5.3).',
+    'A follower restarts after missing two hundred commands, and must apply them within three seconds. ' +
+    'The whole cluster may use 60 RPCs and 60 disk writes for this, and may send each command at most ' +
+    'twice. Send missing entries in batches (Raft §5.3).',
   points: 0.5,
   servers: 3,
   network: reliable,
@@ -161,17 +160,17 @@ const catchingUp = defineTest<Cluster>({
 
 const TOGETHER = 64;
 const WAVES = 5;
-/** As the key/value lab asks of the Raft below it, in `kv/B/messages`. */
+/** The key/value lab sets the same limit in `kv/B/messages`. */
 const CALLS_PER_COMMAND = 1;
 
 const busyCosts = defineTest<Cluster>({
   id: 'raft/E/busy-costs',
-  title: 'Commands that come at once travel together',
+  title: 'Concurrent commands are batched',
   about:
-    'Five times 64 commands are started within a fraction of a millisecond, by as many clients, say. A leader that ' +
-    'sends each of them at once, to each follower, makes two calls for a command. At most one is allowed, as in the ' +
-    'key/value lab: what is started while calls are under way waits for an answer, and goes out with all the rest ' +
-    '(Raft §5.3; dissertation §10.2.2, batching).',
+    'The test starts five bursts of 64 commands, each within a fraction of a millisecond. Sending every ' +
+    'command separately takes two RPCs per command, but the limit is one, as in the key/value lab. While ' +
+    'an RPC is in flight, collect new commands and send them together after the reply (Raft §5.3; ' +
+    'dissertation §10.2.2, batching).',
   points: 0.5,
   servers: 3,
   network: reliable,

@@ -9,14 +9,14 @@ import { drawVoters, voteRounds } from '../src/vote-rounds.ts';
 import { reliable } from './networks.ts';
 
 /*
- * Answers that come before their writes are durable. A disk that takes ten milliseconds leaves a gap between an answer
- * and its sync through which a crash fits on every seed; nothing that was not synced survives.
+ * These tests catch replies that are sent before their writes are durable. A write takes 10 ms, which leaves room for
+ * a crash on every seed. Unconfirmed writes never survive.
  */
 
 const WRITE_MS = 10;
 export const slow = (): DiskModel => disk({ writeMs: [WRITE_MS, WRITE_MS], survival: 0 });
 
-/** An answer is looked for so often: far more often than the disk syncs. */
+/** The polling interval, which is much shorter than a write. */
 const WATCH_MS = 0.2;
 const COMMIT_MS = 2_000;
 
@@ -26,7 +26,7 @@ interface Pair {
   readonly far: NodeId;
 }
 
-/** A leader with one follower in reach; the other one is cut off. */
+/** Sets up a leader that reaches only one of its two followers. */
 export async function leaderWithOneFollower(cluster: Cluster): Promise<Pair> {
   await cluster.agree('first', cluster.size, { retry: true });
   const leader = await cluster.checkOneLeader();
@@ -37,8 +37,8 @@ export async function leaderWithOneFollower(cluster: Cluster): Promise<Pair> {
 }
 
 /**
- * Has the leader take a command and waits for the moment in which somebody has applied it; `undefined` if it leads no
- * more.
+ * Starts a command on the leader and waits until some server applies it. Returns `undefined` if the leader has
+ * stepped down.
  */
 export async function committedAt(cluster: Cluster, leader: NodeId): Promise<number | undefined> {
   const started = await cluster.start(leader, 'precious');
@@ -52,7 +52,7 @@ export async function committedAt(cluster: Cluster, leader: NodeId): Promise<num
   return started.index;
 }
 
-/** The two that are left elect one of them and agree on something; then the third comes back. */
+/** The two remaining servers elect a leader and commit a command. Then the third rejoins. */
 export async function goOnWithout(
   cluster: Cluster,
   absent: NodeId,
@@ -70,12 +70,12 @@ export async function goOnWithout(
 
 const followerAck = defineTest<Cluster>({
   id: 'raft/E/follower-ack',
-  title: 'An acknowledgement is durable',
+  title: 'A follower persists entries before it acknowledges them',
   about:
-    'A leader and one follower, whose disk is slow, commit a command; in that moment the follower crashes, and it ' +
-    'and a server that knows nothing of the command are left. The command was committed, so the follower must ' +
-    'have had it on disk when it acknowledged it (Raft §5.5; Figure 2: updated on stable storage before ' +
-    'responding to RPCs).',
+    'The leader and one follower commit a command, and the follower, whose disk is slow, crashes at that ' +
+    'moment. It then forms a majority with a server that never saw the command. The command survives ' +
+    'only if the follower persisted it before replying (Raft §5.5; Figure 2: updated on stable storage ' +
+    'before responding to RPCs).',
   points: 1,
   servers: 3,
   network: reliable,
@@ -95,13 +95,12 @@ const followerAck = defineTest<Cluster>({
 
 const ownEntry = defineTest<Cluster>({
   id: 'raft/E/own-entry',
-  title: "A leader's own copy counts when it is durable",
+  title: 'The leader counts its own copy only once it is durable',
   about:
-    'A leader, whose disk is slow, and one follower commit a command; in that moment the leader crashes, the ' +
-    'follower is cut off, and the leader and a server that knows nothing of the command are left. The leader may ' +
-    'have counted itself only once the entry was on its own disk (Raft §5.3; dissertation §10.2.1). The same again ' +
-    'with a command that is started while another one is being written, after which a snapshot is taken; and with ' +
-    'one that is being written while another one is started.',
+    'A leader with a slow disk commits a command with one follower, and crashes at that moment. It then ' +
+    'forms a majority with a server that never saw the command. So the leader may count itself only ' +
+    'after the entry is on its own disk (Raft §5.3; dissertation §10.2.1). Two more rounds repeat this ' +
+    'with a second command whose write overlaps the first, and one of them takes a snapshot.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -123,7 +122,7 @@ const ownEntry = defineTest<Cluster>({
   },
 });
 
-/** Commits commands until the service takes a snapshot with the next one. */
+/** Commits commands until the next one triggers a snapshot. */
 async function upToSnapshot(cluster: Cluster, leader: NodeId): Promise<void> {
   for (let i = 0; i < SNAPSHOT_INTERVAL; i++) {
     const index = await committedAt(cluster, leader);
@@ -132,8 +131,8 @@ async function upToSnapshot(cluster: Cluster, leader: NodeId): Promise<void> {
 }
 
 /**
- * {@link committedAt}, with another command beside it: one whose write ends before the follower's answer about this one
- * is there, or one that is started while this one is being written.
+ * Like {@link committedAt}, with a second command. Either its write finishes just before the follower's reply
+ * arrives, or it starts during the main command's write.
  */
 async function committedBeside(
   cluster: Cluster,
@@ -159,11 +158,11 @@ async function committedBeside(
 
 const voteReply = defineTest<Cluster, number[]>({
   id: 'raft/E/vote-reply',
-  title: 'A vote is durable before it is given',
+  title: 'A voter persists its vote before it replies',
   about:
-    'Two of three servers cannot hear each other. The third, whose disk is slow, votes for one of them, and ' +
-    'crashes in the moment in which that one leads. When it is back the other one asks for its vote in the same ' +
-    'term: the vote that was given must be on its disk, or the term has two leaders (Raft §5.2, §5.5).',
+    "Two of three servers can't reach each other. The third, whose disk is slow, votes for one of them " +
+    'and crashes as soon as that server wins. After the restart, the other candidate asks for its vote ' +
+    "in the same term. If the first vote wasn't on disk, the term gets two leaders (Raft §5.2, §5.5).",
   points: 1,
   servers: 3,
   network: reliable,
@@ -182,12 +181,12 @@ const TRUNCATION_ROUNDS = 3;
 
 const truncation = defineTest<Cluster>({
   id: 'raft/E/truncation',
-  title: 'What was overwritten stays overwritten',
+  title: 'Truncated entries stay truncated',
   about:
-    'A leader and one follower are cut off with three entries; the leader returns to a successor, which replaces ' +
-    'them by one that is committed with its help, and crashes. If its disk gives the replaced entries back, it ' +
-    'takes the follower, which never learned of any of this, for a good leader, and the committed entry is lost ' +
-    '(Raft §5.3, §5.4.1).',
+    'A leader and one follower are partitioned with three uncommitted entries. The leader rejoins, ' +
+    "replaces them with a new leader's entry, helps to commit it, and crashes. If the old entries " +
+    'reappear from its disk, it votes for the outdated follower, and the committed entry is lost (Raft ' +
+    '§5.3, §5.4.1).',
   points: 1,
   servers: 5,
   network: reliable,
@@ -209,14 +208,14 @@ async function truncationRound(cluster: Cluster, round: number): Promise<void> {
   cluster.network.partition([old, partner], others);
   for (const operation of ['x', 'y', 'z']) await cluster.start(old, `${operation} ${round}`);
   await cluster.sleep(150);
-  // The partner keeps what it has; nobody hears of it until the end.
+  // The partner keeps the old entries and stays down until the end.
   cluster.crash(partner);
   await cluster.sleep(2 * ELECTION_MS);
   const successor = others.find((node) => cluster.world.driver(node)?.status.isLeader === true);
   const idle = others.find((node) => node !== successor);
   if (successor === undefined || idle === undefined) return healAll(cluster);
 
-  // The successor, one of the others, and the overwritten server commit one entry.
+  // The successor, one of its followers and the old leader commit one entry.
   cluster.network.heal();
   cluster.disconnect(idle);
   await cluster.agree(`replaces x ${round}`, 3, { retry: true });
@@ -234,13 +233,13 @@ function healAll(cluster: Cluster): void {
   cluster.restart(...cluster.servers);
 }
 
-/** Slow, and no respecter of order: of what was not confirmed in time, any part may be lost. */
+/** A slow disk that may lose any subset of the unconfirmed writes in a crash. */
 const disorderly = (): DiskModel => disk({ writeMs: [5, 15], survival: 0.5, order: 'reordered' });
 
 interface Outage {
-  /** Pauses between commands, in ms: shorter than a write takes. */
+  /** Pauses between commands in ms. They are shorter than a write. */
   readonly pausesMs: readonly number[];
-  /** Which servers crash, in the same instant. */
+  /** The servers that crash together. */
   readonly places: readonly number[];
 }
 
@@ -248,11 +247,11 @@ const OUTAGES = 12;
 
 const lostWrites = defineTest<Cluster, Outage[]>({
   id: 'raft/E/lost-writes',
-  title: 'What a crash leaves of writes under way',
+  title: 'A crash loses some unconfirmed writes',
   about:
-    'Commands come faster than the disks write, and snapshots are taken in between; then some servers, or all, lose ' +
-    'power. Each write that was not confirmed is there or not, a later one perhaps without an earlier one: a ' +
-    'log without a hole, and a snapshot with the log that belongs to it, must come out of that (Raft §5.5, §7).',
+    'Commands and snapshots arrive faster than the disks can write, and then some or all servers lose ' +
+    'power. Each unconfirmed write may or may not survive, even a later one without an earlier one. ' +
+    'After the restart, the log must have no gaps and must match the snapshot (Raft §5.5, §7).',
   points: 0.5,
   servers: 3,
   network: reliable,

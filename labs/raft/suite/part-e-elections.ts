@@ -4,7 +4,7 @@ import type { Cluster } from '../src/cluster.ts';
 import { ELECTION_MS } from '../src/numbers.ts';
 import { reliable } from './networks.ts';
 
-/** Long enough for an entry to reach a follower and its disk, on a network without faults. */
+/** Long enough for an entry to reach a follower's disk on a reliable network. */
 const REPLICATED_MS = 150;
 const TRIES = 5;
 
@@ -12,10 +12,11 @@ const figure8 = defineTest<Cluster>({
   id: 'raft/E/figure-8-exact',
   title: 'Figure 8, step by step',
   about:
-    'The case of the paper, constructed: an entry of an old term reaches one follower; another leader takes an ' +
-    'entry alone and crashes; the first one leads again and brings its old entry to a majority, with no entry of ' +
-    'its new term; then the other one is elected and overwrites it. So the old entry must not have been committed ' +
-    'by counting its replicas (Raft §5.4.2, Figure 8).',
+    'This test builds the exact scenario from the paper. A leader replicates an entry to one follower, ' +
+    'and the next leader accepts a different entry and crashes. The first leader is re-elected and ' +
+    'copies its old entry to a majority, without adding one from its new term. Then the second leader ' +
+    'returns and overwrites it. Counting replicas must not have committed the old entry (Raft §5.4.2, ' +
+    'Figure 8).',
   points: 1,
   servers: 5,
   network: reliable,
@@ -29,16 +30,16 @@ const figure8 = defineTest<Cluster>({
   },
 });
 
-/** One attempt; false when a server lost its leadership at the wrong moment. */
+/** Makes one attempt. Returns false if a server lost its leadership at the wrong moment. */
 async function figure8Once(cluster: Cluster): Promise<boolean> {
-  // (a) S1 leads, and replicates an entry to S2 alone.
+  // (a) S1 is the leader and replicates an entry to S2 only.
   const s1 = await cluster.checkOneLeader();
   const s2 = cluster.after(s1, 1);
   const others = [2, 3, 4].map((steps) => cluster.after(s1, steps));
   cluster.network.partition([s1, s2], others);
   if ((await cluster.start(s1, 'old term')) === undefined) return false;
   await cluster.sleep(REPLICATED_MS);
-  // (b) S1 crashes; S5 is elected by S3 and S4, and takes another entry alone.
+  // (b) S1 crashes. S3 and S4 elect S5, which accepts another entry but can't replicate it.
   cluster.crash(s1, s2);
   const s5 = await cluster.waitForLeader();
   const [s3, s4] = others.filter((node) => node !== s5);
@@ -48,12 +49,12 @@ async function figure8Once(cluster: Cluster): Promise<boolean> {
   await cluster.sleep(REPLICATED_MS);
   cluster.crash(s5, s4);
   if (alone === undefined) return false;
-  // (c) S1 or S2, which are as good as each other, leads again, and brings the old entry to S3: a majority has it.
+  // (c) S1 or S2 becomes leader and replicates the old entry to S3. A majority now has it.
   cluster.network.heal();
   cluster.restart(s1, s2);
   await cluster.waitForLeader();
   await cluster.sleep(ELECTION_MS);
-  // (d) They crash, and S5 is elected by S3 and S4: its last term is the later one. Its entry replaces the old one.
+  // (d) Both crash. S3 and S4 elect S5, whose last term is higher. Its entry replaces the old one.
   cluster.crash(s1, s2);
   cluster.restart(s4, s5);
   await cluster.agree('new term', 3, { retry: true });
@@ -68,11 +69,11 @@ function restartAll(cluster: Cluster): void {
 
 const cutBroadcast = defineTest<Cluster>({
   id: 'raft/E/cut-broadcast',
-  title: 'A leader that dies in the middle of a broadcast',
+  title: 'The leader crashes in the middle of a broadcast',
   about:
-    'The leader takes a command and dies after the first, the second, … of its effects: some followers have the ' +
-    'entry, some have not, the leader itself may have it on disk or not. Whatever the others then agree on, no ' +
-    'two servers may differ (Raft §5.3, §5.4).',
+    'The leader accepts a command and crashes after its first message or write. In the next round it ' +
+    'crashes after the second, and so on. Only some servers have the entry at that point. Whether or not ' +
+    'the entry survives, the logs must not diverge (Raft §5.3, §5.4).',
   points: 0.5,
   servers: 5,
   network: reliable,
@@ -95,11 +96,11 @@ const cutBroadcast = defineTest<Cluster>({
 
 const pausedLeader = defineTest<Cluster>({
   id: 'raft/E/paused-leader',
-  title: 'A leader that was asleep',
+  title: 'A paused leader wakes up',
   about:
-    'The leader stops for two seconds, as a machine does that swaps or is migrated, with commands under way, and ' +
-    'wakes up to a world that has elected another one, with everything that was sent to it waiting. It still ' +
-    'believes that it leads; nothing that it does may show (Raft §5.1, §5.4).',
+    'The leader pauses for two seconds with commands in flight, like a machine that is swapping or being ' +
+    'migrated. It wakes up to a backlog of messages, after the others have elected a new leader. It ' +
+    'still thinks that it is the leader, but it must do no harm (Raft §5.1, §5.4).',
   points: 1,
   servers: 5,
   network: reliable,
@@ -121,7 +122,7 @@ const pausedLeader = defineTest<Cluster>({
   },
 });
 
-/** The servers that are awake agree on a command; whoever sleeps is not even asked. */
+/** Commits a command on the running servers, without calling the paused one. */
 async function agreeAmong(cluster: Cluster, asleep: NodeId, round: number): Promise<void> {
   const from = cluster.world.now;
   while (cluster.world.now - from < 10 * ELECTION_MS) {

@@ -7,7 +7,7 @@ import { ELECTION_MS } from '../src/numbers.ts';
 import type { ServiceSettings } from '../src/service.ts';
 import { reliable, unreliable } from './networks.ts';
 
-/** Three messages of ten come a second time, some long after what followed them; one of five is overtaken. */
+/** Duplicates 30% of the messages, some much later, and reorders 20%. */
 const duplicating = (): NetworkModel =>
   compose(labrpc({ longDelays: true }), duplication(0.3, 1500), reordering(0.2, 40));
 
@@ -15,11 +15,12 @@ const DUPLICATE_ROUNDS = 12;
 
 const duplicates = defineTest<Cluster, number[]>({
   id: 'raft/E/duplicates',
-  title: 'Messages that come twice, and late',
+  title: 'Duplicated and late messages',
   about:
-    'Requests and replies are delivered a second time up to one and a half seconds later, by which time another ' +
-    'leader may lead and the log may have grown: a stale AppendEntries cuts nothing off, a stale reply takes ' +
-    'nothing back, and the commit index never falls (Raft §5.3; §5.5: RPCs are idempotent).',
+    'Requests and replies are delivered again up to 1.5 seconds later. By then the leader may have ' +
+    'changed and the log may have grown. A stale AppendEntries must not truncate the log, a stale reply ' +
+    'must not undo progress, and the commit index must never decrease (Raft §5.3; §5.5: RPCs are ' +
+    'idempotent).',
   points: 0.5,
   replacedBy: 'raft/E/worlds',
   general: true,
@@ -47,7 +48,7 @@ const duplicates = defineTest<Cluster, number[]>({
   },
 });
 
-/** One act of the swarm, at a server that is drawn with it. */
+/** The actions that the swarm test applies to a random server. */
 const ACTS = [
   'crash',
   'restart',
@@ -68,7 +69,7 @@ interface Act {
 
 interface Swarm {
   readonly acts: readonly Act[];
-  /** Servers that stay as the last acts have left them, apart from being awake. */
+  /** The servers that stay unavailable while the majority is healed. */
   readonly absent: readonly number[];
   readonly absence: 'dead' | 'mute' | 'flapping';
 }
@@ -119,9 +120,9 @@ function swarmTest({ name, title, twist, points, network, settings, ...rest }: S
     id: `raft/E/${name}`,
     title,
     about:
-      'Forty faults of kinds that the seed chooses: crashes in the middle of an event, cuts, one-way cuts, pauses, ' +
-      `slow disks${twist}. Then a majority is healed for good, while the others stay dead, can hear but not speak, ` +
-      'or come and go: a leader must be found, fresh commands must be agreed on, and nothing may be lost (Raft §5.4; ' +
+      'The seed picks forty faults: crashes in the middle of an event, partitions, one-way links, pauses ' +
+      `and slow disks${twist}. Then a majority is healed, while the other servers stay down, can't send, ` +
+      'or come and go. The majority must elect a leader, commit new commands and lose nothing (Raft §5.4; ' +
       '§5.6: availability needs a majority).',
     points,
     ...rest,
@@ -137,7 +138,7 @@ function swarmTest({ name, title, twist, points, network, settings, ...rest }: S
 
 async function runSwarm(cluster: Cluster, { acts, absent, absence }: Swarm): Promise<void> {
   await cluster.agree('first', cluster.size, { retry: true });
-  // Not awaited one by one: a paused server answers when it wakes up.
+  // These are awaited later, because a paused server doesn't answer until it resumes.
   const started: Promise<unknown>[] = [];
   for (const act of acts) {
     perform(cluster, act);
@@ -165,7 +166,7 @@ function heal(cluster: Cluster): void {
   cluster.restart(...cluster.servers);
 }
 
-/** Heals everything, and takes away those that are to be away; waits until the others have a leader. */
+/** Heals everything except the absent servers, and waits until the rest have a leader. */
 async function healMajority(
   cluster: Cluster,
   absent: readonly number[],
@@ -192,7 +193,7 @@ async function healMajority(
 
 const swarm = swarmTest({
   name: 'swarm',
-  title: 'Everything at once, and then a majority',
+  title: 'All faults at once, then a healthy majority',
   twist: '',
   points: 0.5,
   network: unreliable,
@@ -201,9 +202,8 @@ const swarm = swarmTest({
 
 const swarmWithSnapshots = swarmTest({
   name: 'swarm-snapshots',
-  title: 'Everything at once, with snapshots',
-  twist:
-    ', while messages come twice and overtake each other, and each server takes a snapshot every ten entries',
+  title: 'All faults at once, with snapshots',
+  twist: '. Messages are also duplicated and reordered, and each server takes a snapshot every ten entries',
   points: 0.5,
   replacedBy: 'raft/E/snapshot-worlds',
   network: duplicating,

@@ -5,16 +5,16 @@ import { ELECTION_MS } from '../src/numbers.ts';
 import { awaitLead, HASTY, PATIENT, reboot, recover } from './faults.ts';
 import { lateReplies, reliable } from './networks.ts';
 
-/** Commands that one follower stores, and then loses. */
+/** The number of commands that one follower stores and that are later overwritten. */
 const LOST = 8;
 const STORED_MS = 30;
-/** When late acknowledgements come: before a call has waited for a second, which is how long it waits by itself. */
+/** The delay of late acknowledgements. It is just under the default call timeout of one second. */
 const LATE_MS = 900;
-/** So long before that moment the leader gets a command that only two servers can store. */
+/** The leader gets its next command this long before the late acknowledgements arrive. */
 const AHEAD_MS = 40;
 const COMMIT_MS = 150;
 
-/** Heartbeats come meanwhile, behind the last entry of the log. */
+/** Long enough for heartbeats that refer to the last entry. */
 const HEARTBEATS_MS = 250;
 
 const SITUATION = 'a server led again, and entries were gone that it had had acknowledged';
@@ -22,15 +22,14 @@ const REPLACED = 'a server led again, and a follower had another entry in place 
 
 const earlierLeadership = defineTest<Cluster>({
   id: 'raft/E/earlier-leadership',
-  title: 'What was acknowledged to an earlier leadership',
+  title: "Acknowledgements from an earlier term don't count",
   about:
-    'A leader and one follower are cut off with eight commands; the follower has them on disk, and crashes. The ' +
-    'others replace them by one. Then the same server leads again, and takes a command that only one other can ' +
-    'store. What the follower acknowledged in the earlier term is lost: counted now, it makes two copies of five ' +
-    'pass for three. The same again with acknowledgements that come when the later term has begun (Raft §5.3; ' +
-    'Figure 2: nextIndex and matchIndex are reinitialized after election). At last a follower has an entry of that ' +
-    'server, and gets another one in its place, from a leader that crashes: what matched before does so no more ' +
-    '(AppendEntries rules 2 and 3).',
+    'A leader replicates eight entries to one follower, which then crashes. The other three servers ' +
+    'overwrite them. The first leader is re-elected, and its next command reaches only one other server. ' +
+    'If it still counts the old acknowledgements, two copies out of five look like three. The test ' +
+    'repeats this with acknowledgements that arrive in the later term (Raft §5.3; Figure 2: nextIndex ' +
+    "and matchIndex are reinitialized after election). Finally, another leader replaces a follower's " +
+    'entry, so a log that once matched no longer does (AppendEntries rules 2 and 3).',
   points: 0.5,
   servers: 5,
   network: reliable,
@@ -97,14 +96,14 @@ async function replaceAndLeadAgain(cluster: Cluster): Promise<void> {
   reboot(cluster, HASTY, successor);
   await awaitLead(cluster, successor);
 
-  // Two of five have what replaces the entry, and only the follower is left of them, which must not restart.
+  // Two servers get the new entry. Only the follower survives, and it must not restart.
   network.partition([successor, follower], [leader, near, far]);
   world.bendClock(follower, { rate: PATIENT });
   await cluster.start(successor, 'replaces it');
   await cluster.sleep(HEARTBEATS_MS);
   cluster.crash(successor);
   network.heal();
-  // They may have heard the leader that has just died, and PreVote keeps them to it for a while of their slow clocks.
+  // With PreVote they would stay loyal to the crashed leader for a long time, because their clocks are slow.
   reboot(cluster, PATIENT, near, far);
   reboot(cluster, HASTY, leader);
   if (!(await awaitLead(cluster, leader))) return;

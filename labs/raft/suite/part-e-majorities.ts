@@ -9,11 +9,11 @@ const WRITTEN_MS = 200;
 
 const evenCluster = defineTest<Cluster>({
   id: 'raft/E/even-cluster',
-  title: 'Two of four are no majority',
+  title: 'Two out of four is not a majority',
   about:
-    'Four servers fall into two halves. The half with the leader may accept commands, and commit none; the other ' +
-    'half may stand for election, and elect nobody; for three of four are a majority. Then one server changes sides, ' +
-    'and three agree (Raft §5.2, §5.4).',
+    'Four servers are split into two halves, and a majority needs three. The half with the leader may ' +
+    'accept commands but must not commit them. The other half must not elect a leader. Then one server ' +
+    'changes sides, and the three must commit a command (Raft §5.2, §5.4).',
   points: 1,
   servers: 4,
   network: reliable,
@@ -44,11 +44,11 @@ const evenCluster = defineTest<Cluster>({
 
 const firstEntry = defineTest<Cluster>({
   id: 'raft/E/first-entry',
-  title: 'What comes back from disk is not committed yet',
+  title: "An entry on disk isn't necessarily committed",
   about:
-    'A leader is cut off, accepts the first command of all, and restarts, still alone. The entry is in its log, and ' +
-    'nobody has said that it is committed, so it must not be applied: the others know nothing of it, and agree on ' +
-    'another one at the same index (Raft §5.3, Figure 2: commitIndex is volatile).',
+    'A disconnected leader accepts the very first command and restarts, still disconnected. The entry is ' +
+    'in its log but was never committed, so it must not be applied. The other servers commit a different ' +
+    'command at the same index (Raft §5.3, Figure 2: commitIndex is volatile).',
   points: 1,
   servers: 3,
   network: reliable,

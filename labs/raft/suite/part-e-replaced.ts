@@ -7,24 +7,22 @@ import { awaitLead, PATIENT, reboot, recover } from './faults.ts';
 import { reliable } from './networks.ts';
 import { committedAt, goOnWithout, slow } from './part-e-durability.ts';
 
-/*
- * Logs whose end was replaced: what a server remembers of the old end, and what it keeps of it, must go with it.
- */
+/* When the end of a log is replaced, the server must drop everything that it derived from the old entries. */
 
-/** More than the bound on Raft's state lets a server keep for those that are away. */
+/** More entries than a server can keep within the bound on Raft's state. */
 const MISSED = 40;
 const PADDING = 60;
-/** How far the old leader's own entries reach beyond the snapshot that it is sent. */
+/** How far the old leader's log extends past the snapshot that it receives. */
 const BEYOND = [0, 3];
 
 const conflictingSnapshot = defineTest<Cluster>({
   id: 'raft/E/conflicting-snapshot',
-  title: 'A snapshot that ends at an entry of another term',
+  title: 'A snapshot ends at a conflicting entry',
   about:
-    'A leader is cut off and takes commands alone, while the others agree on forty others and drop them behind a ' +
-    'snapshot. Its last index is one at which the old leader has an entry of its own, of another term: what counts ' +
-    'from then on is the term of the snapshot, or everything that follows is refused (Raft §7; Figure 13, receiver ' +
-    'rules 6 and 7).',
+    'A disconnected leader accepts commands while the others commit forty different ones and take a ' +
+    "snapshot. At the snapshot's last index, the old leader has an entry from another term. It must use " +
+    "the snapshot's term from then on, or it will reject every later AppendEntries (Raft §7; Figure 13, " +
+    'receiver rules 6 and 7).',
   points: 0.5,
   servers: 3,
   network: reliable,
@@ -47,7 +45,7 @@ const conflictingSnapshot = defineTest<Cluster>({
   },
 });
 
-/** The first index from `index` on behind which the service takes a snapshot. */
+/** The first index, from `index` on, at which the service takes a snapshot. */
 function lastBeforeSnapshot(index: number): number {
   return Math.ceil((index + 1) / SNAPSHOT_INTERVAL) * SNAPSHOT_INTERVAL - 1;
 }
@@ -56,7 +54,7 @@ function installedAt(cluster: Cluster, node: NodeId): number {
   return cluster.world.driver(node)?.service.installed ?? 0;
 }
 
-/** Has a leader take commands, one behind the other, until one is at `index`. */
+/** Starts commands on a leader until one gets `index`. */
 async function startUpTo(cluster: Cluster, leader: NodeId, index: number): Promise<void> {
   for (;;) {
     const started = await cluster.start(leader, 'x'.repeat(PADDING));
@@ -64,7 +62,7 @@ async function startUpTo(cluster: Cluster, leader: NodeId, index: number): Promi
   }
 }
 
-/** Two servers agree on commands up to `index`, and perhaps on a few more. */
+/** Commits commands on two servers up to at least `index`. */
 async function agreeUpTo(cluster: Cluster, index: number): Promise<void> {
   await cluster.agree('the others', 2, { retry: true });
   await startUpTo(cluster, await cluster.checkOneLeader(), index - 1);
@@ -72,19 +70,20 @@ async function agreeUpTo(cluster: Cluster, index: number): Promise<void> {
 }
 
 const ALONE = 10;
-/** Commands that a server misses, fewer than those that it has lost before. */
+/** The number of commands that the server misses. It is smaller than the number that it lost before. */
 const BEHIND = 3;
-/** Long enough for an entry to reach others and their disks, and less than any election timeout. */
+/** Long enough for an entry to reach the other disks, and shorter than any election timeout. */
 const STORED_MS = 30;
 
 const replacedEnd = defineTest<Cluster>({
   id: 'raft/E/replaced-end',
-  title: 'Nothing remembers the end of a log that was replaced',
+  title: 'A truncated log leaves no stale state',
   about:
-    'A leader takes ten commands alone, and has them replaced by two. Then it misses three that the others agree ' +
-    'on, and asks for votes: its log is as long as it is now, not as it was once (Raft §5.4.1). The same again, and ' +
-    'it leads, on a slow disk, with one follower: its own copy of a new command counts once that one is on disk, ' +
-    'though it has had another entry there (§5.3). In that moment it crashes, and the follower is cut off.',
+    'A disconnected leader accepts ten commands, which are later replaced by two. It then misses three ' +
+    'more and asks for votes. It must report the current length of its log, not the old one (Raft ' +
+    '§5.4.1). In a second round it is elected, commits a command on a slow disk with one follower, and ' +
+    'crashes. It may count its own copy only once the new entry is on disk, even though it once stored ' +
+    'another entry at that index (§5.3).',
   points: 0.5,
   servers: 3,
   network: reliable,
@@ -97,7 +96,7 @@ const replacedEnd = defineTest<Cluster>({
   },
 });
 
-/** Has a leader take commands alone, and the others replace them; gives that server, which has not restarted. */
+/** Gives a disconnected leader entries that the others then replace. Returns that server, which has not restarted. */
 async function replaceEnd(cluster: Cluster, what: string): Promise<NodeId> {
   await cluster.agree(`before it ${what}`, cluster.size, { retry: true });
   const server = await cluster.checkOneLeader();
@@ -119,7 +118,7 @@ async function askWithShorterLog(cluster: Cluster, server: NodeId): Promise<void
   reboot(cluster, PATIENT, ...others);
   cluster.connect(server);
   await cluster.sleep(ELECTION_MS);
-  // One that leads without those commands gives their places to others.
+  // If it won without the missed commands, this one overwrites them.
   await cluster.start(server, 'in their place');
   reboot(cluster, 1, ...others);
 }

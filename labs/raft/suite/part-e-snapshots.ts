@@ -12,11 +12,12 @@ const settings = { snapshots: true };
 
 const lateSnapshots = defineTest<Cluster, ReturnType<typeof drawRounds>>({
   id: 'raft/E/late-snapshots',
-  title: 'Snapshots that come twice, and late',
+  title: 'Duplicated and late snapshots',
   about:
-    'Servers are cut off, fall behind and are sent snapshots, on a network that delivers half of the messages ' +
-    'again up to three seconds later. A snapshot older than what the service has seen must not take it back, and ' +
-    'one that comes twice changes nothing, be it from a leader or from the service itself (Raft §7, Figure 13).',
+    'Disconnected servers fall behind and receive snapshots. The network delivers half of all messages ' +
+    'again, up to three seconds later. An old snapshot must not roll the service back. A repeated ' +
+    'snapshot must change nothing, whether it comes from the leader or from the service (Raft §7, Figure ' +
+    '13).',
   points: 0.5,
   servers: 3,
   network: () => compose(labrpc({ longDelays: true }), duplication(0.5, 3000)),
@@ -31,11 +32,11 @@ const lateSnapshots = defineTest<Cluster, ReturnType<typeof drawRounds>>({
   },
 });
 
-/** More than the bound on Raft's state lets a server keep for those that are away. */
+/** More entries than a server can keep within the bound on Raft's state. */
 const MISSED = 40;
 const PADDING = 60;
 const ECHO_MS = 2000;
-/** Not enough for a snapshot of one's own. */
+/** Too few entries for the server to take its own snapshot. */
 const FEW = 3;
 const INSTALLED_MS = 5 * ELECTION_MS;
 
@@ -44,12 +45,12 @@ const LONGER = 'a snapshot came again when the server had none later, and a log 
 
 const oldSnapshot = defineTest<Cluster>({
   id: 'raft/E/old-snapshot',
-  title: 'A snapshot that comes again when it is old',
+  title: 'An old snapshot arrives again',
   about:
-    'A server that has missed forty entries is sent a snapshot. Then more entries are agreed on, a few, or so many ' +
-    'that it takes snapshots of its own, before the very same message comes a second time, two seconds late. What it ' +
-    'says is long part of the state, and must change nothing, least of all what only the leader has beside it ' +
-    '(Raft §7; Figure 13, receiver rules 5 to 8).',
+    'A server misses forty entries and receives a snapshot. The cluster then commits more entries, ' +
+    'sometimes enough for new snapshots. Two seconds later, the same InstallSnapshot arrives again. It ' +
+    'must change nothing, and above all it must not erase entries that only this server and the leader ' +
+    'have (Raft §7; Figure 13, receiver rules 5 to 8).',
   points: 1,
   servers: 3,
   network: reliable,
@@ -71,7 +72,7 @@ async function echoRound(cluster: Cluster, round: number): Promise<void> {
   const installed = snapshot();
   const leader = await cluster.checkOneLeader();
   const third = cluster.servers.find((server) => server !== leader && server !== behind) ?? '';
-  // Every other time, what is agreed on is with the leader and with the one that was behind, and with nobody else.
+  // In every other round, only the leader and the lagging server get the new entries.
   const isNeeded = round % 2 === 1;
   if (isNeeded) cluster.crash(third);
   const present = isNeeded ? cluster.size - 1 : cluster.size;
@@ -88,8 +89,8 @@ async function echoRound(cluster: Cluster, round: number): Promise<void> {
 }
 
 /**
- * Has a server fall behind, and be sent a snapshot, which comes a second time so many ms later. Gives the time from
- * which on the first one may have been sent.
+ * Makes a server fall behind and receive a snapshot, which is delivered again `echoMs` later. Returns the earliest
+ * time at which the snapshot can have been sent.
  */
 async function sendSnapshot(cluster: Cluster, behind: NodeId, echoMs: number): Promise<number> {
   const { world, network } = cluster;
@@ -106,7 +107,7 @@ async function sendSnapshot(cluster: Cluster, behind: NodeId, echoMs: number): P
   return from;
 }
 
-/** Starts commands one behind the other, and waits until `expected` servers have applied them. */
+/** Starts a series of commands and waits until `expected` servers have applied them. */
 async function agreeOnMany(cluster: Cluster, commands: number, expected: number): Promise<void> {
   for (let i = 0; i < commands - 1; i++) {
     const [leader = cluster.at(0)] = cluster.claimants();
@@ -120,12 +121,12 @@ const LATER_MS = 4000;
 
 const undisturbed = defineTest<Cluster>({
   id: 'raft/E/snapshot-and-leader',
-  title: 'A snapshot disturbs no leader',
+  title: "Snapshots don't disrupt the leader",
   about:
-    'A server that has missed forty entries is sent a snapshot by a leader that goes on leading its term, for a ' +
-    'server that is brought up to date has no reason to stand. Then that leader crashes, another one is elected, ' +
-    'perhaps the very server that got the snapshot, and the message comes a second time. It is of an earlier term, ' +
-    'and nobody may follow its sender (Raft §7; Figure 13, receiver rule 1).',
+    'A server misses forty entries and receives a snapshot, which must not make it start an election. ' +
+    'Then the leader crashes, a new one is elected, and the old InstallSnapshot arrives again. Its term ' +
+    'is out of date, so the receiver must reject it, even if the receiver is now the leader (Raft §7; ' +
+    'Figure 13, receiver rule 1).',
   points: 1,
   servers: 3,
   network: reliable,
@@ -149,7 +150,7 @@ async function successorRound(cluster: Cluster, round: number): Promise<void> {
   checkTerm(cluster, term, 'a server that was sent a snapshot is no reason for an election');
 
   cluster.crash(...cluster.servers.filter((node) => node !== behind));
-  // It is awake already, and so likely to stand first.
+  // The lagging server is still running, so it will probably time out first.
   await cluster.sleep(200);
   cluster.restart(...cluster.servers.filter((node) => node !== behind && node !== old));
   const leader = await cluster.waitForLeader();
@@ -164,7 +165,7 @@ async function successorRound(cluster: Cluster, round: number): Promise<void> {
   await cluster.agree(`after ${round}`, cluster.size, { retry: true });
 }
 
-/** Nothing has failed, so the term must still be the same. */
+/** Nothing has failed, so the term must not have changed. */
 function checkTerm(cluster: Cluster, term: number, why: string): void {
   const ahead = cluster.servers.find((node) => cluster.termOf(node) > term);
   if (ahead === undefined) return;
@@ -173,7 +174,7 @@ function checkTerm(cluster: Cluster, term: number, why: string): void {
 }
 
 interface Outage {
-  /** After so many ms from its next snapshot on, each server loses power. */
+  /** How long after its next snapshot each server loses power. */
   readonly afterMs: readonly number[];
 }
 
@@ -182,11 +183,11 @@ const LONGEST_MS = 25;
 
 const snapshotCrash = defineTest<Cluster, Outage[]>({
   id: 'raft/E/snapshot-crash',
-  title: 'Power fails while a snapshot is written',
+  title: 'A crash while a snapshot is being written',
   about:
-    'Eight times each server crashes within 25 ms of taking a snapshot, while its disk takes 5 to 10 ms for a write. ' +
-    'The snapshot and the log behind it change together: whatever a crash leaves of the writes under way, they must ' +
-    'fit together, and nothing that was committed may be missing (Raft §7).',
+    'In each of eight rounds, every server crashes within 25 ms of taking a snapshot. A disk write takes ' +
+    '5 to 10 ms. Whichever writes survive, the snapshot and the log must be consistent, and no committed ' +
+    'entry may be lost (Raft §7).',
   points: 0.5,
   replacedBy: 'raft/E/worlds',
   servers: 3,
@@ -214,7 +215,7 @@ const snapshotCrash = defineTest<Cluster, Outage[]>({
   },
 });
 
-/** For the thread that commands and those that crash; by then the servers have taken a snapshot. */
+/** The time limit for both kinds of threads. Every server takes a snapshot before it ends. */
 const COMMANDING_MS = 3 * ELECTION_MS;
 
 async function crashAfterSnapshot(cluster: Cluster, node: NodeId, afterMs: number): Promise<boolean> {

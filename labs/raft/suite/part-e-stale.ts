@@ -5,12 +5,12 @@ import { ELECTION_MS } from '../src/numbers.ts';
 import { say } from '../src/words.ts';
 import { lateReplies, reliable } from './networks.ts';
 
-/** Others can't reach `node`, which can reach them. */
+/** Blocks all messages to `node`. It can still send. */
 function deafen(cluster: Cluster, node: NodeId): void {
   for (const other of cluster.servers) if (other !== node) cluster.network.block(other, node);
 }
 
-/** Waits until one of `nodes` leads a later term than `term`. */
+/** Waits until one of `nodes` is the leader of a term higher than `term`. */
 function waitForSuccessor(cluster: Cluster, nodes: readonly NodeId[], term: number): Promise<NodeId> {
   const from = cluster.world.now;
   return cluster.world.until(
@@ -24,11 +24,11 @@ function waitForSuccessor(cluster: Cluster, nodes: readonly NodeId[], term: numb
 
 const deafCandidate = defineTest<Cluster>({
   id: 'raft/E/deaf-candidate',
-  title: 'A candidate that nobody can elect',
+  title: 'A candidate that can never win',
   about:
-    'A server that has missed entries can be heard, but hears nothing, and asks for votes again and again. Nobody ' +
-    'may give it one; and as only a vote that is given puts off an election, the four others must still elect a ' +
-    'leader when theirs is gone, and agree (Raft §5.2, §5.4.1).',
+    'A server with an outdated log can send but not receive, so it keeps asking for votes. No server may ' +
+    'vote for it. Only a granted vote resets the election timer, so the other four must still replace a ' +
+    'failed leader and commit commands (Raft §5.2, §5.4.1).',
   points: 1,
   servers: 5,
   network: reliable,
@@ -38,7 +38,7 @@ const deafCandidate = defineTest<Cluster>({
     const deaf = cluster.after(await cluster.checkOneLeader(), 1);
     cluster.disconnect(deaf);
     await cluster.agree('missed', cluster.size - 1, { retry: true });
-    // It boots without knowing of any leader, and campaigns as soon as it may.
+    // After the restart it knows no leader, so it starts an election at its first timeout.
     cluster.crash(...cluster.servers);
     deafen(cluster, deaf);
     cluster.restart(...cluster.servers);
@@ -62,11 +62,11 @@ function electedAmong(cluster: Cluster, deaf: NodeId): Promise<NodeId> {
 
 const staleLeader = defineTest<Cluster>({
   id: 'raft/E/stale-leader',
-  title: 'A deposed leader that goes on talking',
+  title: 'A deposed leader keeps sending heartbeats',
   about:
-    'A leader is cut off, the others elect another one; then the old one can be heard again, but hears nothing. Its ' +
-    'heartbeats are of an earlier term, and must not keep the others from electing a leader when theirs crashes ' +
-    '(Raft §5.1, §5.2).',
+    "The leader is disconnected and replaced. Then it can send again, but still can't receive. Its " +
+    'heartbeats carry an old term, so they must not stop the others from electing a new leader when ' +
+    'theirs crashes (Raft §5.1, §5.2).',
   points: 1,
   servers: 5,
   network: reliable,
@@ -95,11 +95,11 @@ const staleLeader = defineTest<Cluster>({
 
 const laterTerm = defineTest<Cluster>({
   id: 'raft/E/later-term',
-  title: 'A leader that learns of its successor from an answer',
+  title: 'A leader sees a higher term in a reply',
   about:
-    'A leader is cut off, and another one is elected. When it is back, the two cannot reach each other; but the ' +
-    'followers refuse its heartbeats with their later term. From such an answer alone it has to see that it leads no ' +
-    'more (Raft §5.1; Figure 2, all servers: RPC request or response).',
+    'The leader is disconnected and replaced. When it returns, it can reach the followers but not the ' +
+    'new leader. The followers reject its heartbeats with a higher term, and that reply alone must make ' +
+    'it step down (Raft §5.1; Figure 2, all servers: RPC request or response).',
   points: 1,
   servers: 3,
   network: reliable,
@@ -124,7 +124,7 @@ const laterTerm = defineTest<Cluster>({
   },
 });
 
-/** Waits for a leader to give up this term; in vain when it leads it on. */
+/** Waits for a leader to step down from this term, and fails the run if it doesn't. */
 export function steppedDown(cluster: Cluster, old: NodeId, term: number): Promise<boolean> {
   const from = cluster.world.now;
   const awaited = say('to give up', { node: old, term });
@@ -136,19 +136,19 @@ export function steppedDown(cluster: Cluster, old: NodeId, term: number): Promis
 
 const LARGE_COMMANDS = 30;
 const LARGE_CHARACTERS = 1000;
-/** An answer that is as late as this comes long after everything has been replicated. */
+/** A reply with this delay arrives long after everything has been replicated. */
 const LATE_MS = 600;
-/** A heartbeat at least goes out in this time. */
+/** The leader sends at least one heartbeat in this time. */
 const WINDOW_MS = 150;
 
 const lateAnswers = defineTest<Cluster>({
   id: 'raft/E/late-answers',
-  title: 'Answers that were overtaken',
+  title: 'Replies arrive out of order',
   about:
-    'A follower is without the last thirty commands. A new leader hears its first refusals 600 ms late; the later ' +
-    'ones are prompt, and bring it up to date meanwhile. Then the late ones come, and say what is no longer true. ' +
-    'The same again with late acknowledgements. A leader that believes them sends everything a second time (Raft ' +
-    '§5.3; Figure 2: matchIndex increases monotonically).',
+    'A follower is missing thirty commands. Its first rejections reach the new leader 600 ms late, after ' +
+    'later replies have already brought it up to date. The test then does the same with ' +
+    'acknowledgements. A leader that trusts these stale replies sends everything again (Raft §5.3; ' +
+    'Figure 2: matchIndex increases monotonically).',
   points: 1,
   servers: 3,
   network: reliable,
@@ -186,7 +186,7 @@ async function overtakenAcknowledgements(cluster: Cluster): Promise<void> {
   await listen(cluster, 'bytes after thirty commands were acknowledged, while late acknowledgements come in');
 }
 
-/** Has thirty large commands agreed on. */
+/** Commits thirty large commands. */
 async function agreeOnLarge(cluster: Cluster, expected: number): Promise<void> {
   const leader = await cluster.checkOneLeader();
   let last: Start | undefined;
@@ -206,7 +206,7 @@ async function agreeOnLarge(cluster: Cluster, expected: number): Promise<void> {
   });
 }
 
-/** Nothing is left to send but heartbeats: less by far than half of what the commands take. */
+/** Only heartbeats are left to send, and they take far less than half the size of the commands. */
 async function listen(cluster: Cluster, name: string): Promise<void> {
   const before = cluster.world.counters().bytes;
   await cluster.sleep(2 * LATE_MS);
@@ -214,16 +214,16 @@ async function listen(cluster: Cluster, name: string): Promise<void> {
   cluster.world.bound(name, used, { atMost: (LARGE_COMMANDS * LARGE_CHARACTERS) / 2 });
 }
 
-/** Less than any election time-out: the follower must not stand for election meanwhile. */
+/** Shorter than any election timeout, so the follower doesn't start an election. */
 const MISSED_MS = 40;
 const BROUGHT_MS = 3 * ELECTION_MS;
 
 const lastEntry = defineTest<Cluster>({
   id: 'raft/E/last-entry',
-  title: 'A follower that lacks nothing but the last entry',
+  title: 'A follower misses only the last entry',
   about:
-    'A follower is cut off for 40 ms, in which one command is agreed on. Nothing else is started: the leader has to ' +
-    'find out by itself that this one entry did not arrive, and send it again until it does (Raft §5.3: the leader ' +
+    'A follower is disconnected for 40 ms, and misses one command. No further commands follow. The ' +
+    "leader must notice that the entry didn't arrive and keep resending it (Raft §5.3: the leader " +
     'retries AppendEntries indefinitely).',
   points: 1,
   servers: 3,

@@ -14,12 +14,11 @@ const OWN_VOTE_ROUNDS = 3;
 
 const ownVote = defineTest<Cluster>({
   id: 'raft/E/own-vote',
-  title: "A candidate's own vote is durable before it asks for others",
+  title: 'A candidate persists its own vote before it asks for others',
   about:
-    'One server has an entry that the others lack, so it alone can be elected; its disk is slow, and it crashes in ' +
-    'the moment in which it leads. When it is back, it has forgotten nothing of the term that it has led: its ' +
-    'candidacy, and its vote for itself, were on disk before anybody heard of them (Raft §5.2, Figure 2: persistent ' +
-    'state).',
+    'Only one server has the latest entry, so only it can be elected. Its disk is slow, and it crashes ' +
+    'as soon as it wins. After the restart it must remember that term and its own vote. Persist both ' +
+    'before you send any RequestVote (Raft §5.2, Figure 2: persistent state).',
   points: 1,
   servers: 3,
   network: reliable,
@@ -36,7 +35,7 @@ const ownVote = defineTest<Cluster>({
   },
 });
 
-/** A leader that has taken a command alone, and was cut off until all servers have crashed. */
+/** Gives a disconnected leader an extra entry, crashes all servers, and returns that leader. */
 async function withLongestLog(cluster: Cluster, operation: string): Promise<NodeId | undefined> {
   const leader = await cluster.checkOneLeader();
   cluster.disconnect(leader);
@@ -49,7 +48,7 @@ async function withLongestLog(cluster: Cluster, operation: string): Promise<Node
 async function electAndCrash(cluster: Cluster, candidate: NodeId): Promise<void> {
   const { world, network } = cluster;
   const [one, other] = [cluster.after(candidate, 1), cluster.after(candidate, 2)];
-  // These two would elect each other.
+  // Otherwise these two could elect each other.
   network.block(one, other);
   network.block(other, one);
   world.useDisk(candidate, disk({ writeMs: [10, 10], survival: 0 }));
@@ -63,23 +62,23 @@ async function electAndCrash(cluster: Cluster, candidate: NodeId): Promise<void>
 }
 
 /**
- * How late votes come, in ms: later than a candidate's first election timeout, and before its second is over. Most
- * implementations draw timeouts from 150 to 600 ms; some take twice as long, and wait a second for an answer.
+ * Vote delays in ms, chosen to fall between a candidate's first and second election timeout. Most implementations use
+ * timeouts of 150 to 600 ms. Some use twice that, and wait a second for a reply.
  */
 const LATE_MS: readonly (readonly [least: number, most: number])[] = [
   ...Array.from({ length: 8 }, () => [350, 590] as const),
   ...Array.from({ length: 4 }, () => [590, 950] as const),
 ];
-/** A candidate that is alone is to begin its term, and to be answered, within this time. */
+/** An isolated candidate should start its term, and get replies, within this time. */
 const VOTED_MS = 2 * ELECTION_MS;
 
 const lateVotes = defineTest<Cluster, number[]>({
   id: 'raft/E/late-votes',
-  title: 'Votes of an earlier term elect nobody',
+  title: "Votes from an earlier term don't count",
   about:
-    'A candidate is given the votes of both others, but hears of them so late that it has often begun another term. ' +
-    'Meanwhile it cannot be heard, and the others elect one of themselves, often in that very term. A vote is for ' +
-    'the term in which it was asked for; counted in a later one, it makes two leaders (Raft §5.2).',
+    'Both other servers vote for a candidate, but their replies arrive late, often in its next term. ' +
+    'Meanwhile its own messages are blocked, and the others elect a leader, often in that same term. ' +
+    'Counting the old votes now produces two leaders (Raft §5.2).',
   points: 1,
   servers: 3,
   network: reliable,
@@ -103,7 +102,7 @@ async function electBesideLateVotes(cluster: Cluster, candidate: NodeId, delayMs
   cluster.network.use(lateReplies(delayMs, { to: candidate }));
   cluster.restart(candidate);
   const hasBegun = (): boolean => cluster.termOf(candidate) > before;
-  // One that asks before it enters a term begins none while it is alone; it then has voters a little later.
+  // With PreVote, an isolated server doesn't start a term. It then gets its voters a little later.
   await waitShortly(cluster, hasBegun, VOTED_MS);
   cluster.restart(...voters);
   await waitShortly(
@@ -126,16 +125,16 @@ function isInTermOf(cluster: Cluster, node: NodeId, other: NodeId): boolean {
 }
 
 const RIVAL_ROUNDS = 12;
-/** A rival that has lost and does not give up begins another term within its election timeout. */
+/** A losing candidate that doesn't step down starts another term within this time. */
 const STABLE_MS = ELECTION_MS;
 
 const rivals = defineTest<Cluster>({
   id: 'raft/E/rival-candidates',
-  title: 'A candidate that has lost follows',
+  title: 'A candidate that loses steps down',
   about:
-    'Twelve times all servers restart on a network on which a message takes 25 ms, so that often two stand in the ' +
-    'same term. Whoever loses hears from the leader of its own term, and has to follow it; a candidate that goes on ' +
-    'brings the leader down (Raft §5.2). Voters, too, leave the new leader its time (Figure 2, followers).',
+    'All servers restart twelve times. Messages take 25 ms, so two servers often become candidates in ' +
+    'the same term. The loser must follow the winner as soon as a heartbeat arrives, or it will depose ' +
+    'the new leader (Raft §5.2). Voters must also reset their election timers (Figure 2, followers).',
   points: 1,
   servers: 5,
   network: distant,
@@ -161,16 +160,17 @@ const rivals = defineTest<Cluster>({
 
 const COPY_MS = 60;
 const COPY_ROUNDS = 5;
-/** Clocks of the one that is to stand, and of the one that is to vote. */
+/** Clock rates of the candidate and the voter. */
 const [HASTY, PATIENT] = [1.6, 0.2];
 
 const copiedRequests = defineTest<Cluster>({
   id: 'raft/E/copied-requests',
-  title: 'A request for a vote comes twice, and its first answer is lost',
+  title: 'A vote request arrives twice, and the first reply is lost',
   about:
-    'Of three servers one is down. The second asks the third for its vote; the answer is lost, and then a copy of ' +
-    'the request comes. Whoever has voted for a candidate in this term gives it the same answer again (Raft §5.2, ' +
-    'Figure 2: votedFor is null or candidateId); one such answer in five rounds is enough here.',
+    'One of three servers is down. The second asks the third for its vote, the reply is lost, and a ' +
+    'duplicate of the request arrives. The voter must grant the same candidate its vote again (Raft ' +
+    '§5.2, Figure 2: votedFor is null or candidateId). The test passes if this works in one of five ' +
+    'rounds.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -193,7 +193,7 @@ const copiedRequests = defineTest<Cluster>({
   },
 });
 
-/** True if the candidate comes to lead the term in which its voter's first answer was lost. */
+/** Returns true if the candidate wins the term in which the first reply was lost. */
 async function wonByItsCopy(cluster: Cluster, candidate: NodeId, voter: NodeId): Promise<boolean> {
   const before = cluster.termOf(candidate);
   cluster.crash(...cluster.servers);
@@ -204,9 +204,9 @@ async function wonByItsCopy(cluster: Cluster, candidate: NodeId, voter: NodeId):
   cluster.restart(candidate, voter);
   const hasBegun = (): boolean => cluster.termOf(candidate) > before;
   await waitShortly(cluster, () => hasBegun() && isInTermOf(cluster, voter, candidate), VOTED_MS);
-  // By now, or in a moment, the first answer has come to nothing.
+  // Give the first reply time to be dropped.
   await cluster.sleep(2);
-  // Whoever asks whether it would be elected before it begins a term has begun none yet.
+  // With PreVote, the candidate hasn't started a term yet.
   const term = Math.max(cluster.termOf(candidate), before + 1);
   cluster.network.unblock(voter, candidate);
   const leads = (): boolean => cluster.claimants().includes(candidate);

@@ -10,34 +10,32 @@ import { waitShortly } from '../src/wait-shortly.ts';
 import { reliable } from './networks.ts';
 
 /*
- * Two writes where there must be one. Each server that counts crashes right after the first thing that it does, the
- * second, …; what it has written by then is on its disk, and nothing else is. So there is a crash between any two
- * writes, in whatever order they come.
+ * These tests catch two writes that should have been one. A server crashes after its first effect, then after its
+ * second, and so on. Every write submitted before the crash survives, so some crash falls between any two writes.
  */
 
 /** A write that was submitted before a crash survives it. */
 const retentive = (): DiskModel => disk({ survival: 1 });
 
-/** After how many of its effects a voter crashes, and what makes it leave its term. */
+/** When a voter crashes, counted in effects, and what makes it leave its term. */
 const DEPARTURES = [
   { effects: 1, by: 'message' },
   { effects: 2, by: 'message' },
   { effects: 1, by: 'timeout' },
 ] as const;
 type Departure = (typeof DEPARTURES)[number];
-/** The rival's requests take so long: the others elect a leader and restart meanwhile. */
+/** The delay of the rival's requests. The others elect a leader and restart in the meantime. */
 const LATE_MS = 2 * ELECTION_MS;
 const SETTLED_MS = 5;
 
 const voteAndTerm = defineTest<Cluster>({
   id: 'raft/E/vote-and-term',
-  title: 'Term and vote are one thing on disk',
+  title: 'Term and vote are written atomically',
   about:
-    'Two of five servers have elected a leader together with it, and then hear of a later term from a candidate ' +
-    'that cannot have their votes, or begin one themselves. They crash between any two things that they do about ' +
-    'it. A rival of that leader, whose requests were long under way, then asks for their votes in the term in which ' +
-    'they have voted: if the vote is gone from disk, and the new term not there yet, that term gets two leaders ' +
-    '(Raft §5.2, Figure 2: persistent state).',
+    'Two of five servers vote for a leader and then move on to a higher term. They crash partway through ' +
+    'that change. A delayed vote request from the old term then arrives from a rival. If a voter has ' +
+    'cleared its vote on disk but not yet saved the new term, it votes twice and the old term gets two ' +
+    'leaders (Raft §5.2, Figure 2: persistent state).',
   points: 0.5,
   servers: 5,
   network: reliable,
@@ -57,7 +55,7 @@ async function rivalRound(cluster: Cluster, round: number, { effects, by }: Depa
   const [outdated, rival, favourite, ...voters] = [0, 1, 2, 3, 4].map((place) =>
     cluster.at(place + round),
   ) as [NodeId, NodeId, NodeId, ...NodeId[]];
-  // Alone, it goes from term to term, and falls behind.
+  // The isolated server keeps raising its term while its log falls behind.
   isolate(cluster, outdated);
   world.bendClock(outdated, { rate: 2 });
   await cluster.agree(`missed ${round}`, cluster.size - 1, { retry: true });
@@ -67,7 +65,7 @@ async function rivalRound(cluster: Cluster, round: number, { effects, by }: Depa
 
   if (by === 'timeout') cluster.crash(outdated);
 
-  // The rival stands once, in the very next term, and hears nothing but late answers.
+  // The rival becomes a candidate once, in the next term, and its requests are delayed.
   cluster.crash(...cluster.servers.filter((node) => node !== outdated));
   isolate(cluster, rival);
   for (const voter of voters) {
@@ -85,17 +83,17 @@ async function rivalRound(cluster: Cluster, round: number, { effects, by }: Depa
   for (const voter of voters) world.bendClock(voter, { rate: PATIENT });
   world.bendClock(favourite, { rate: HASTY });
   cluster.restart(favourite, ...voters);
-  // With their votes they begin new timeouts, which are short if they are to stand themselves.
+  // Voting resets their timers. Use short timeouts if they should become candidates themselves.
   if (by === 'timeout') {
     await cluster.sleep(1);
     for (const voter of voters) world.bendClock(voter, { rate: 1 });
   }
   await waitShortly(cluster, () => cluster.claimants().includes(favourite), ELECTION_MS);
   cluster.crash(favourite);
-  // What it has sent is answered before anything else counts.
+  // Let the messages that it has already sent be answered first.
   await cluster.sleep(SETTLED_MS);
 
-  // The outdated server tells the voters of its term, or they begin one of their own; they crash over it.
+  // The voters see the outdated server's term, or start their own, and crash while they handle that.
   if (by === 'message')
     await waitShortly(cluster, () => cluster.termOf(outdated) > cluster.termOf(rival), ELECTION_MS);
   for (const voter of voters) {
@@ -114,20 +112,20 @@ async function rivalRound(cluster: Cluster, round: number, { effects, by }: Depa
   await cluster.sleep(from + LATE_MS + ELECTION_MS - world.now);
 }
 
-/** A follower that crashes while its log is replaced has answered and written all there is to do by then. */
+/** A follower needs no more effects than these to replace its entries and reply. */
 const REPLACING_EFFECTS = [1, 2, 3, 4, 5];
-/** In this time a follower hears from its leader. */
+/** A follower receives a message from its leader within this time. */
 const HEARD_MS = 150;
 const STORED_MS = 30;
 
 const logInPieces = defineTest<Cluster>({
   id: 'raft/E/log-in-pieces',
-  title: 'The end of a log is replaced in one piece',
+  title: 'Conflicting entries are replaced atomically',
   about:
-    'A leader and one follower are cut off with three entries. The others replace them by one, which needs the help ' +
-    'of the old leader: that one crashes after the first thing that it does, after the second, …, and then ' +
-    'acknowledges it. If its disk still has a part of what was replaced, behind what has replaced it, it takes the ' +
-    'follower for a good leader, and the committed entry is lost (Raft §5.3, §5.4.1).',
+    'A leader and one follower are partitioned with three uncommitted entries. A new leader replaces ' +
+    'them with one entry, and needs the old leader to commit it. The old leader crashes after each step ' +
+    'of that update in turn. If old entries remain on its disk after the new one, it votes for the ' +
+    'outdated follower, and the committed entry is lost (Raft §5.3, §5.4.1).',
   points: 0.5,
   servers: 5,
   network: reliable,
@@ -167,7 +165,7 @@ const logInPieces = defineTest<Cluster>({
     if (replacing !== undefined)
       await cluster.untilApplied(old, replacing.index, { withinMs: 2 * ELECTION_MS });
 
-    // The partner stands first: it has x, y and z, and knows of nothing else.
+    // The partner times out first. It has x, y and z, and nothing newer.
     cluster.crash(old, successor, other);
     cluster.connect(idle);
     reboot(cluster, HASTY, partner);
@@ -181,20 +179,19 @@ const logInPieces = defineTest<Cluster>({
   },
 });
 
-/** The time of a follower from the entry on behind which it takes a snapshot, and a little more. */
+/** Enough effects to cover a follower's work on the entry that triggers a snapshot. */
 const SNAPSHOT_EFFECTS = [1, 2, 3, 4, 5, 6];
-/** More than the bound on Raft's state lets a server keep for those that are away. */
+/** More entries than a server can keep within the bound on Raft's state. */
 const MISSED = 40;
 const PADDING = 60;
 
 const snapshotInPieces = defineTest<Cluster>({
   id: 'raft/E/snapshot-in-pieces',
-  title: 'A snapshot takes the place of the log in one piece',
+  title: 'A snapshot replaces the log atomically',
   about:
-    'A follower crashes after the first thing that it does from an entry on behind which its service takes a ' +
-    'snapshot; the next time after the second, …. Then it misses forty entries, and crashes in the same way while ' +
-    'it is sent a snapshot. Wherever the crash comes, its disk has the log or the snapshot, and no part of both ' +
-    '(Raft §7).',
+    'A follower crashes after each step of taking a snapshot in turn. Then it misses forty entries, and ' +
+    "crashes after each step of installing the leader's snapshot. After every crash, its disk must hold " +
+    'either the old log or the new snapshot, not a mix of both (Raft §7).',
   points: 0.5,
   servers: 3,
   network: reliable,
@@ -235,7 +232,7 @@ const snapshotInPieces = defineTest<Cluster>({
   },
 });
 
-/** Commits commands until the service takes a snapshot with the next one, and lets the servers come to rest. */
+/** Commits commands until the next one triggers a snapshot, and waits for the servers to go idle. */
 async function commitUpToSnapshot(cluster: Cluster, follower: NodeId): Promise<void> {
   for (;;) {
     const leader = await cluster.waitForLeader();

@@ -18,7 +18,7 @@ import { writes } from './part-e-writes.ts';
 
 export const partE = definePart<Cluster>({
   id: 'E',
-  title: 'What wall clocks cannot test',
+  title: "Cases that real-time tests can't reach",
   tests: [
     ...durability,
     ...writes,

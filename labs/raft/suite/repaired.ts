@@ -7,27 +7,27 @@ import type { Burst } from './bursts.ts';
 import { distant, reliable } from './networks.ts';
 
 /*
- * All is well again: what special tests ask of a quiet cluster holds after any fault. Each number here is that of the
- * special test that is named.
+ * After all faults are repaired, the cluster must meet the same limits as in the special tests. Each limit comes from
+ * the test named beside it.
  */
 
-/** `raft/E/idle-costs`: beyond those of the first idle second; a timer that is left behind makes more. */
+/** The allowed increase over the first idle second. A leaked timer exceeds it. See `raft/E/idle-costs`. */
 const MORE_IDLE_CALLS = 10;
 const IDLE_WRITES = 5;
-/** `raft/E/prompt`, `raft/E/write-costs`: for each of some commands, and on each server. */
+/** Limits per command and server. See `raft/E/prompt` and `raft/E/write-costs`. */
 const IN_A_ROW = 6;
 const PROMPT_MS = 33;
 const WRITES_PER_COMMAND = 4;
-/** `raft/B/rpc-bytes`: besides those of the commands, which go to each server once at the most. */
+/** Bytes on top of the commands, which may go to each server once. See `raft/B/rpc-bytes`. */
 const OTHER_BYTES = 50_000;
 const LARGE_CHARACTERS = 10_000;
-/** As in `raft/E/rival-candidates`, but fewer. */
+/** Like `raft/E/rival-candidates`, with fewer rounds. */
 const BOOTS = 2;
 
-/** By then all has arrived that came late, and late again, while links were bad. */
+/** By this time, every delayed or duplicated message has arrived. */
 const LATEST_MS = 3 * ELECTION_MS;
 
-/** The traffic of all servers in an idle second, once the last election is over. */
+/** Measures the traffic of all servers in an idle second, after the last election has ended. */
 export async function idleSecond(cluster: Cluster): Promise<{ calls: number; diskWrites: number }> {
   await cluster.sleep(ELECTION_MS);
   const before = cluster.world.counters();
@@ -39,11 +39,11 @@ export async function idleSecond(cluster: Cluster): Promise<{ calls: number; dis
 interface Repaired {
   readonly snapshots: boolean;
   readonly bursts: readonly Burst[];
-  /** How long an agreement of servers that have booted may take. */
+  /** How long a commit may take after servers have restarted. */
   readonly patience: Parameters<Cluster['agree']>[2];
 }
 
-/** Holds a cluster that is whole again to what was promised for quiet times. */
+/** Checks a repaired cluster against the limits for a healthy one. */
 export async function checkRepaired(
   cluster: Cluster,
   { snapshots, bursts, patience }: Repaired,
@@ -51,7 +51,7 @@ export async function checkRepaired(
 ): Promise<void> {
   const { world, size } = cluster;
   const { isRaft = true } = world.settings as ServiceSettings;
-  // In Paxos a late question is answered with all that was accepted since, which is large from here on.
+  // Paxos answers a late request with everything accepted since, and the commands below are large.
   if (!isRaft) await cluster.sleep(LATEST_MS);
   for (const burst of bursts) await checkBurst(cluster, snapshots ? { ...burst, characters: 1 } : burst);
   await cluster.agree('quiet', size, patience);
@@ -63,7 +63,7 @@ export async function checkRepaired(
     world.bound('bytes of Raft state on disk', cluster.stateBytes(node), { atMost: STATE_BYTES });
 }
 
-/** Commands that come one after the other: none waits for a heartbeat, and each is sent and written about once. */
+/** Checks that sequential commands don't wait for heartbeats, and that each is sent and written about once. */
 async function checkInARow(cluster: Cluster, characters: number): Promise<void> {
   const { world, size } = cluster;
   const { applyMs = 0 } = world.settings as ServiceSettings;
@@ -85,7 +85,7 @@ async function checkInARow(cluster: Cluster, characters: number): Promise<void> 
   });
 }
 
-/** Nothing happens: the leader goes on leading, and says little. */
+/** Checks that an idle leader keeps its term and sends little. */
 async function checkIdle(cluster: Cluster, idleAtFirst: number): Promise<void> {
   const { world } = cluster;
   const leader = await cluster.waitForLeader();
@@ -102,7 +102,7 @@ async function checkIdle(cluster: Cluster, idleAtFirst: number): Promise<void> {
   checkUndisturbed(cluster, term, from);
 }
 
-/** All servers boot at once, where messages take so long that often two stand; the winner is left in peace. */
+/** Restarts all servers on a slow network, where split votes are common. The winner must keep its term. */
 async function checkBoots(cluster: Cluster, patience: Repaired['patience']): Promise<void> {
   cluster.network.use(distant());
   for (let boots = 0; boots < BOOTS; boots++) {
@@ -117,7 +117,7 @@ async function checkBoots(cluster: Cluster, patience: Repaired['patience']): Pro
   await cluster.agree('all are back', cluster.size, patience);
 }
 
-/** Nothing has failed since `from`, so no server has gone on to a later term (`raft/E/rival-candidates`). */
+/** Nothing has failed since `from`, so no server may be in a higher term. See `raft/E/rival-candidates`. */
 function checkUndisturbed(cluster: Cluster, term: number, from: number): void {
   const { isRaft = true } = cluster.world.settings as ServiceSettings;
   const ahead = cluster.servers.find((node) => cluster.termOf(node) > term);

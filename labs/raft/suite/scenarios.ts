@@ -5,21 +5,21 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../src/cluster.ts';
 
 /*
- * Tiny tests for exploration: three servers do one thing once, on a network in which each message is prompt, or
- * late, or lost, and in which any server may die after any of its effects. They assert next to nothing; the judges
- * watch, and in the end, with everything healed, the servers must agree once more.
+ * Tiny tests for exploration. Three servers do one thing once. Each message may be prompt, late or lost, and any
+ * server may crash after any effect. The judges do the checking; the script only requires a commit after everything
+ * has healed.
  */
 
-/** Late enough for a few other messages to overtake, and late enough for an election in between. */
+/** The first delay lets a few messages overtake. The second leaves time for an election. */
 const network = (): NetworkModel => deviations([20, 800]);
 
-/** By then an undisturbed election is over. */
+/** An election without faults is over by this time. */
 const ELECTED_MS = 700;
 
-/** How often the script looks whether a server is down that is to boot again. */
+/** How often the script checks for a crashed server to restart. */
 const WATCH_MS = 2;
 
-/** Arms the plan's crashes, and lets `body` run its course; then nothing fails any more, and all agree once more. */
+/** Runs `body` with the plan's crashes, then heals everything and commits one more command. */
 async function explored(
   cluster: Cluster,
   { crashes }: ScenarioPlan,
@@ -52,7 +52,7 @@ const election = defineTest<Cluster, ScenarioPlan>({
   id: 'raft/scenario/election',
   title: 'One election',
   about:
-    'Three servers elect a leader, while one of them may die at any point and messages may be late or lost.',
+    'Three servers elect a leader. One of them may crash at any point, and messages may be late or lost.',
   points: 0,
   servers: 3,
   network,
@@ -66,8 +66,8 @@ const agreement = defineTest<Cluster, ScenarioPlan>({
   id: 'raft/scenario/agreement',
   title: 'One agreement',
   about:
-    'Three servers elect a leader and agree on three commands, while one of them may die at any point and messages ' +
-    'may be late or lost. Whoever led may be replaced in between.',
+    'Three servers elect a leader and commit three commands. One of them may crash at any point, and ' +
+    'messages may be late or lost. The leader may change along the way.',
   points: 0,
   servers: 3,
   network,
@@ -87,8 +87,8 @@ const installation = defineTest<Cluster, ScenarioPlan>({
   id: 'raft/scenario/snapshot-installation',
   title: 'One snapshot installation',
   about:
-    'One of three servers misses more entries than the others keep, and is sent a snapshot, while one of them may ' +
-    'die at any point and messages may be late or lost (Raft §7).',
+    'One of three servers falls so far behind that it needs a snapshot. One server may crash at any ' +
+    'point, and messages may be late or lost (Raft §7).',
   points: 0,
   servers: 3,
   network,

@@ -23,7 +23,7 @@ import { BURST } from './bursts.ts';
 import type { Burst } from './bursts.ts';
 import { checkRepaired, idleSecond } from './repaired.ts';
 
-/** The habits of the service above: see `ServiceSettings`. */
+/** How the service above Raft behaves. See `ServiceSettings`. */
 const SERVICE = {
   applyMs: [0, 0, 0, 1, 30],
   changesData: [false, true],
@@ -32,23 +32,22 @@ const SERVICE = {
   snapshotLag: [0, 0, 1, 6],
 };
 
-/** The world of a run. */
 const WORLD = { ...LINKS, ...SERVICE, servers: [3, 3, 3, 4, 5] };
 
-/** The work of clients in a round, and its end. */
+/** The client load in a round, and how the round ends. */
 const LOAD = {
-  /** Commands at its beginning, all at once; 0: all have the same log. */
+  /** The burst of commands that starts the round. With 0, all servers start with the same log. */
   commands: [1, 1, 2, 9, 33],
-  /** From then on, a leader takes one so often; 0: none. */
+  /** The interval between further commands, or 0 for none. */
   everyMs: [0, 1, 10, 70, 300],
-  /** How those come back that were not in the majority, if all is repaired. */
+  /** How the servers outside the majority rejoin when the round heals. */
   comesBack: ['to followers', 'to followers', 'deaf', 'mute'] as readonly ComesBack[],
 };
 
-/** Time for a heartbeat between two commands. */
+/** Leaves time for a heartbeat between two commands. */
 const SPARSE_LOAD = { ...LOAD, commands: [1, 1, 1, 9], everyMs: [0, 0, 300] };
 
-/** A world whose network and service are never in the way. */
+/** A world with a reliable network and a fast service. */
 const SOUND_WORLD = {
   ...SERVICE,
   loses: [false],
@@ -60,10 +59,10 @@ const SOUND_WORLD = {
   applyMs: [0],
 };
 
-/** A world in which answers often come when their leader has fallen, and leads again. */
+/** A world where replies often arrive after their leader has been deposed and re-elected. */
 const LATE_WORLD = { ...WORLD, reorders: [false, true, true] };
 
-/** Rounds in which nothing is drawn but what decides whether only that counts which is on a disk. */
+/** Rounds that test only whether servers wait for their disk writes. */
 const SLOW_DISKS: Partial<MajorityRounds> = {
   diskMs: [400, 400, 1200],
   readMs: [0.1],
@@ -80,7 +79,7 @@ const SLOW_DISKS: Partial<MajorityRounds> = {
   heals: [true],
 };
 
-/** Rounds in which snapshots are taken all the time, and servers crash at them. */
+/** Rounds in which servers take many snapshots and crash while doing so. */
 const SNAPSHOTS: Partial<MajorityRounds> = {
   diskMs: [2, 15, 15, 60, 400],
   when: ['overlap', 'next write', 'next write', 'effect'],
@@ -89,8 +88,8 @@ const SNAPSHOTS: Partial<MajorityRounds> = {
 const STEADY_LOAD = { ...LOAD, commands: [9, 33, 33], everyMs: [1, 10, 10, 70] };
 
 /**
- * Rounds about nothing but votes: no log is better than another, and those who were away stand in the very terms in
- * which the majority has voted.
+ * Rounds that test only voting. All logs are equal, and the absent servers become candidates in terms in which the
+ * majority has already voted.
  */
 const VOTES: Partial<MajorityRounds> = {
   diskMs: [2, 15, 60],
@@ -113,7 +112,7 @@ interface Plan {
   readonly snapshots: boolean;
   readonly world: Drawn<typeof WORLD>;
   readonly rounds: readonly (MajorityRound & Successions & Drawn<typeof LOAD>)[];
-  /** True if all is measured when it is well again, and what clients do then. */
+  /** Whether to measure costs after the repair, using `bursts` as the load. */
   readonly isMeasured: boolean;
   readonly bursts: readonly Burst[];
 }
@@ -122,7 +121,7 @@ function drawPlan(
   draw: Draw,
   { id, rounds, snapshots, slowDisks, successions, isSearched }: WorldsTest,
 ): Plan {
-  // What a seed draws first differs from test to test, so all that follows does.
+  // Skip some draws, so that the same seed gives each test a different world.
   for (let i = 0; i < id.length; i++) draw.integer(0, 0);
   const narrower = slowDisks === true ? SLOW_DISKS : snapshots === true ? SNAPSHOTS : {};
   const drawRound = (): Plan['rounds'][number] => {
@@ -153,7 +152,7 @@ function worldOf({ world, snapshots }: Plan): DrawnWorld {
   return { servers, network: () => drawnNetwork(world), settings };
 }
 
-/** Has leaders take commands until `end`; more slowly after the first fifty. */
+/** Gives commands to leaders until `end`, at a lower rate after the first fifty. */
 async function load(cluster: Cluster, end: Promise<unknown>, everyMs: number): Promise<void> {
   if (everyMs === 0) return void (await end);
   let isOver = false;
@@ -164,12 +163,12 @@ async function load(cluster: Cluster, end: Promise<unknown>, everyMs: number): P
   }
 }
 
-/** Not awaited: a server that is paused answers when it wakes up. */
+/** Doesn't wait for the results, because a paused server doesn't answer until it resumes. */
 function startMany(cluster: Cluster, commands: number): void {
   for (const node of cluster.claimants()) for (let i = 0; i < commands; i++) void cluster.start(node, `${i}`);
 }
 
-/** Logs of a run have fewer entries than these; a server that has booted applies all of them again. */
+/** An upper bound on the length of the log. A restarted server applies all of it again. */
 const ENTRIES = 1_000;
 
 function patienceFor({ world }: Plan): { readonly retry: true; readonly withinMs: number } {
@@ -205,7 +204,7 @@ async function play(cluster: Cluster, plan: Plan): Promise<void> {
       recover(cluster);
     }
     network.use(drawnNetwork(plan.world));
-    // Those that were away are brought up to date on such links, too.
+    // The absent servers also have to catch up over the faulty links.
     if (round.heals) await waitShortly(cluster, () => cluster.claimants().length > 0, ELECTION_MS);
   }
   recover(cluster);
@@ -225,26 +224,26 @@ interface WorldsTest {
   readonly rounds: number;
   readonly points?: number;
   readonly snapshots?: true;
-  /** True if all disks are slower than heartbeats, and lose what they have not confirmed. */
+  /** Makes disk writes slower than heartbeats, and loses unconfirmed writes in a crash. */
   readonly slowDisks?: true;
-  /** True if leaders fall one after the other in each round. */
+  /** Makes several leaders fail in a row in each round. */
   readonly successions?: true;
-  /** True if runs have to be short, and few need measure anything. */
+  /** Keeps runs short, and measures costs in only a few of them. */
   readonly isSearched?: true;
 }
 
 function aboutOf({ slowDisks, snapshots, successions }: WorldsTest): string {
-  const slow = slowDisks === true ? ', in which disks are slower than heartbeats' : '';
+  const slow = slowDisks === true ? 'Disk writes are slower than heartbeats. ' : '';
   const falls =
     successions === true
-      ? 'Leaders fall one after the other, each with commands that few others have, and come back later. '
+      ? 'Leaders fail one after another with entries that few followers have, and return later. '
       : '';
   return (
-    `The seed draws the world${slow}: how many servers, and what their disks and links are like. ${falls}In each ` +
-    'round a bare majority agrees on commands, and one of its servers crashes, stops or is cut off while it is at ' +
-    'something. It alone then joins the servers that were away: what the majority had agreed on, and whom it had ' +
-    'elected, must have been on its disk. When all is whole again, costs are as low as ever ' +
-    `(Raft §5.4${snapshots === true ? ', §7' : ''}).`
+    `The seed picks the number of servers and the behavior of disks and links. ${slow}${falls}In each ` +
+    'round, a bare majority commits commands, and one of its servers crashes, pauses or is disconnected ' +
+    'in the middle of a step. That server then forms a majority with the ones that were away, so it must ' +
+    'have persisted its votes and entries. After the repair, the usual cost limits apply (Raft ' +
+    `§5.4${snapshots === true ? ', §7' : ''}).`
   );
 }
 
@@ -267,11 +266,11 @@ function worldsTest(options: WorldsTest): Test<Cluster> {
   });
 }
 
-const TITLES = ['One server remembers for all', 'One server remembers for all, with snapshots'] as const;
-const FALLS = 'Leaders that fall one after the other';
-const SLOW = 'One server remembers for all, on slow disks';
+const TITLES = ['Random faults', 'Random faults, with snapshots'] as const;
+const FALLS = 'Random faults, with one leader failing after another';
+const SLOW = 'Random faults on slow disks';
 
-/** Tests whose seeds draw the world as well as its faults. */
+/** Tests whose seeds pick the cluster as well as the faults. */
 export const drawnWorlds = [
   worldsTest({ id: 'raft/E/worlds', title: TITLES[0], rounds: 6, points: 0.5 }),
   worldsTest({ id: 'raft/E/snapshot-worlds', title: TITLES[1], rounds: 7, points: 0.5, snapshots: true }),

@@ -9,10 +9,10 @@ import { reliable, unreliable } from './networks.ts';
 
 const sameOnAll = defineTest<Cluster>({
   id: 'shardkv/A/same-on-all-servers',
-  title: 'Every server knows the same configurations',
+  title: 'Every server has the same configurations',
   about:
-    'One server after the other is all that an administrator can reach while it leads the two that are left; what it ' +
-    'says of all configurations is what the others said.',
+    "The controller's leader crashes twice, and then all of its servers restart. Each new leader must " +
+    'return the same configurations as the earlier ones.',
   points: 2,
   servers: 3,
   course: ['TestMulti'],
@@ -43,11 +43,11 @@ const sameOnAll = defineTest<Cluster>({
 
 const partitioned = defineTest<Cluster>({
   id: 'shardkv/A/partitioned',
-  title: 'The controller’s leader is cut off',
+  title: "The controller's leader is partitioned",
   about:
-    'The leader hears one administrator and no other server, and takes a change that it can never make; the others ' +
-    'go on. It may not say what the latest configuration is, and its change is made once when all hear each other ' +
-    'again.',
+    "The leader is partitioned with one administrator and accepts a change that it can't commit, while " +
+    'the other servers continue. It must not answer queries for the latest configuration. After the ' +
+    'partition heals, its change must be applied exactly once.',
   points: 2,
   servers: 3,
   network: reliable,
@@ -85,10 +85,10 @@ const partitioned = defineTest<Cluster>({
 
 const crashes = defineTest<Cluster, number[]>({
   id: 'shardkv/A/crashes',
-  title: 'The controller’s servers crash in the middle of changes',
+  title: "The controller's servers crash in the middle of changes",
   about:
-    'While two administrators make changes, whoever leads the controller dies after some effect of its work, and ' +
-    'boots again; messages come twice, or late. Each change is made once.',
+    "Two administrators make changes while the controller's leader repeatedly crashes and restarts. " +
+    'Messages are duplicated and delayed. Each change must be applied exactly once.',
   points: 1,
   replacedBy: 'shardkv/A/worlds',
   servers: 3,
@@ -131,10 +131,11 @@ const ROUNDS = 8;
 
 const lookAhead = defineTest<Cluster>({
   id: 'shardkv/A/look-ahead',
-  title: 'Configurations are asked for while they are made',
+  title: 'Queries race with the changes that they ask for',
   about:
-    'Many groups join, one by one and all at the same time, and others ask for the configurations that come of it by ' +
-    'their numbers. Each is told that one, or an earlier one if that is the latest so far; never a later one.',
+    'Many groups join at the same time, while other administrators query the resulting configurations by ' +
+    "number. A query must return the requested configuration, or the latest one if it doesn't exist yet. " +
+    'It must never return a later one.',
   points: 1,
   servers: 3,
   network: unreliable,
@@ -161,5 +162,5 @@ async function all<Item>(items: readonly Item[], work: (item: Item) => Promise<u
   await Promise.all(items.map(work));
 }
 
-/** Tests of a controller whose servers fail. */
+/** Tests of server failures in the controller. */
 export const failures = [sameOnAll, partitioned, crashes, lookAhead];

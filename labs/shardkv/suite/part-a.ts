@@ -7,15 +7,15 @@ import { failures } from './part-a-failures.ts';
 import { reliable, unreliable } from './networks.ts';
 import { changingWorlds } from './worlds.ts';
 
-/** A controller alone, and groups that are only names. */
+/** Runs only the controller. Groups are just names. */
 const ALONE = { groups: 0 };
 
 const basic = defineTest<Cluster>({
   id: 'shardkv/A/basic',
   title: 'Groups join and leave',
   about:
-    'Groups join and leave, one at a time, to the last one. Shards are balanced after each change, no more of them ' +
-    'move than has to, and without groups they are assigned to none.',
+    'Groups join and leave one at a time until none is left. After each change, the shards must be ' +
+    'balanced, with as few moves as possible. Without any groups, shards must be unassigned.',
   points: 1,
   servers: 3,
   course: ['TestBasic'],
@@ -36,10 +36,11 @@ const basic = defineTest<Cluster>({
 
 const historical = defineTest<Cluster>({
   id: 'shardkv/A/historical',
-  title: 'Old configurations stay as they were',
+  title: 'Old configurations never change',
   about:
-    'Configurations are asked for by their numbers while others are made, with one server after the other away: each ' +
-    'is for ever what it was, and a number that is none yet means the latest.',
+    'An administrator makes changes and queries old configurations by number, while the servers take ' +
+    "turns being down. A configuration must never change. A number that doesn't exist yet means the " +
+    'latest one.',
   points: 2,
   servers: 3,
   course: ['TestBasic'],
@@ -66,10 +67,10 @@ const historical = defineTest<Cluster>({
 
 const moves = defineTest<Cluster>({
   id: 'shardkv/A/move',
-  title: 'Shards are moved by hand',
+  title: 'Moving shards manually',
   about:
-    'Each shard is moved to a group of choice, and no other moves with it. Where many have been moved to one group, ' +
-    'the next join, or leave, balances all of them again, with as few transfers as that takes.',
+    'Moving a shard to a chosen group must not move any other shard. After many shards have been moved ' +
+    'to one group, the next join or leave must rebalance them with as few moves as possible.',
   points: 2,
   servers: 3,
   course: ['TestBasic'],
@@ -90,10 +91,10 @@ const moves = defineTest<Cluster>({
 
 const transfers = defineTest<Cluster>({
   id: 'shardkv/A/minimal-transfers',
-  title: 'No shard moves without need',
+  title: 'No shard moves needlessly',
   about:
-    'Many groups join, more than there are shards, and leave again, one or several in a call. None moves between ' +
-    'groups that were there before and stay.',
+    'More groups join than there are shards, and leave again, one or several per call. No shard may move ' +
+    'between two groups that are members both before and after a change.',
   points: 2,
   servers: 3,
   course: ['TestMulti', 'TestMinimalAgain'],
@@ -119,10 +120,10 @@ const transfers = defineTest<Cluster>({
 
 const concurrent = defineTest<Cluster>({
   id: 'shardkv/A/concurrent',
-  title: 'Ten administrators at the same time',
+  title: 'Ten concurrent administrators',
   about:
-    'Ten administrators make changes at the same time, of one group or of several, while messages are lost. Each ' +
-    'change makes one configuration, however often it was asked for.',
+    'Ten administrators add and remove groups at the same time, while messages are lost. Each change ' +
+    'must create exactly one configuration, however often it is retried.',
   points: 2,
   servers: 3,
   course: ['TestBasic', 'TestMulti'],
@@ -148,8 +149,8 @@ const empty = defineTest<Cluster>({
   id: 'shardkv/A/no-groups',
   title: 'All groups leave at once',
   about:
-    'All groups leave in one call, and with them the owners of all shards; the next ones to join get all of them. ' +
-    `Shards that nobody has are assigned to group ${NO_GROUP}.`,
+    'All groups leave in a single call, and the next groups to join must get all the shards. In between, ' +
+    `every shard must be assigned to group ${NO_GROUP}.`,
   points: 1,
   servers: 3,
   network: reliable,
@@ -166,7 +167,7 @@ const empty = defineTest<Cluster>({
   },
 });
 
-/** The controller. */
+/** Part A: the shard controller. */
 export const partA = definePart<Cluster>({
   id: 'A',
   title: 'The shard controller',

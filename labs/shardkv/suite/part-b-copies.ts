@@ -7,21 +7,22 @@ import { restartGroup } from '../src/restart.ts';
 import { shardsOf } from '../src/served.ts';
 import { appendToAll, readAll } from '../src/tasks.ts';
 
-/** Copies come within this time: some before the shards are back, and the rest when they are. */
+/** Duplicates arrive within this time, some before the shards are back and some after. */
 const COPY_MS = 3000;
 const APPENDS = 6;
 /** Enough for a snapshot. */
 const PUTS = 12;
 
-/** Copies of what was done, answered, and known to be answered before the shards were there for the second time. */
+/** Tests duplicates of requests that were finished before the shards left and came back. */
 export const lateCopies = defineTest<Cluster>({
   id: 'shardkv/B/late-copies',
-  title: 'Copies of requests that are older than the shard’s stay',
+  title: 'Duplicates arrive after a shard has left and returned',
   about:
-    'A client appends, one at a time, and hears each answer; it also puts on a condition that does not hold, and is ' +
-    'refused. The shards go to another group and come back, or the group restarts from its snapshots, or they are to ' +
-    'go once more, and their owner is down; then copies of all that was sent come, up to three seconds late. That ' +
-    'the client has had its answers must have come along, and a shard that was there before is not the awaited one.',
+    'A client makes appends and a rejected conditional put, and receives every reply. Then the shards ' +
+    'leave and return, or the group restarts from its snapshots, or the shards are reassigned while ' +
+    'their owner is down. Duplicates of every message arrive up to three seconds late. The record of ' +
+    'finished requests must move with each shard, and an old transfer must not be mistaken for the ' +
+    'current one.',
   points: 1,
   servers: 3,
   network: () => compose(labrpc(), duplication(1, COPY_MS)),

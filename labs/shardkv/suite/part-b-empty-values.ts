@@ -6,14 +6,14 @@ import { shardsOf } from '../src/served.ts';
 import { readAll } from '../src/tasks.ts';
 import { reliable } from './networks.ts';
 
-/** Values that are easily taken for none, at the next owner and after a restart. */
+/** Tests that values which look like missing ones survive a move and a restart. */
 export const emptyValues = defineTest<Cluster>({
   id: 'shardkv/B/empty-values',
-  title: 'Empty values move, too',
+  title: 'Empty values move with their shard',
   about:
-    'Of two shards, one holds nothing but the empty string, and of the other a key was only read. They go to another ' +
-    'group, which restarts from its snapshots. Every key is at the version that it had, and version 0 is a condition ' +
-    'like others.',
+    'One shard holds only an empty string, and in another a key was only read. Both move to another ' +
+    'group, which then restarts from its snapshots. Each key must keep its version, and a conditional ' +
+    'put on version 0 must work like any other.',
   points: 1,
   servers: 3,
   network: reliable,

@@ -8,10 +8,10 @@ import { duplicating, reliable } from './networks.ts';
 
 const uninformed = defineTest<Cluster, number[]>({
   id: 'shardkv/B/uninformed-owner',
-  title: 'The old owner does not hear the controller',
+  title: "The old owner can't reach the controller",
   about:
-    'A group that cannot reach the controller goes on serving; shards are taken from it meanwhile. Clients write at ' +
-    'the old owner and at the new one, and nothing that was answered is lost.',
+    "A group that can't reach the controller keeps serving while its shards are reassigned. Clients " +
+    'write to the old owner and to the new one. No acknowledged write may be lost.',
   points: 2,
   servers: 3,
   network: reliable,
@@ -53,10 +53,11 @@ function returned(cluster: Cluster): number {
 
 const deposedOwner = defineTest<Cluster>({
   id: 'shardkv/B/deposed-owner',
-  title: 'The old owner’s leader was cut off before it gave the shards away',
+  title: "The old owner's leader is partitioned during a handover",
   about:
-    'A group’s leader hears a client and nobody else, while the rest of its group hands the shards over and others ' +
-    'write there. It still believes that it has them, and may not say what is in them.',
+    "A group's leader is partitioned with one client. The rest of the group hands its shards over, and " +
+    'other clients write to the new owner. The old leader still thinks that it owns the shards, but it ' +
+    'must not serve reads from them.',
   points: 2,
   servers: 3,
   network: reliable,
@@ -92,11 +93,11 @@ const ROUNDS = 6;
 
 const thereAndBack = defineTest<Cluster, number[]>({
   id: 'shardkv/B/there-and-back',
-  title: 'Shards go there and back while messages come twice, and late',
+  title: 'Shards move back and forth while messages are duplicated',
   about:
-    'A few shards go from group to group and back, again and again, while clients append to them. A third of all ' +
-    'messages come a second time, up to two seconds later: what one group has sent another may come when the shard ' +
-    'is there for the second time, or elsewhere.',
+    'A few shards keep moving between groups while clients append to them. A third of all messages are ' +
+    'delivered again up to two seconds later. A duplicate transfer may arrive when the shard has already ' +
+    'moved on or come back, and must do no harm.',
   points: 1,
   servers: 3,
   network: duplicating,
@@ -120,10 +121,10 @@ const thereAndBack = defineTest<Cluster, number[]>({
 
 const quickReturn = defineTest<Cluster, number[]>({
   id: 'shardkv/B/quick-return',
-  title: 'A shard comes back before it has gone',
+  title: 'A shard is moved back before it has left',
   about:
-    'Shards are moved to another group and back within moments, so that groups learn of both changes at once, while ' +
-    'clients append; some servers lag behind, and one boots again in between.',
+    'Shards are moved to another group and back so quickly that the groups learn of both changes at ' +
+    'once. Clients keep appending, while single servers crash and restart.',
   points: 2,
   servers: 3,
   network: reliable,
@@ -150,5 +151,5 @@ const quickReturn = defineTest<Cluster, number[]>({
   },
 });
 
-/** Tests of who owns a shard, and when. */
+/** Tests of who owns a shard at what time. */
 export const handovers = [uninformed, deposedOwner, thereAndBack, quickReturn];

@@ -6,7 +6,7 @@ import { shardsOf } from '../src/served.ts';
 import { Kept, readAll, readAndAppend } from '../src/tasks.ts';
 import { reliable } from './networks.ts';
 
-/** Operations on two keys of each shard, of which some are carried out and none is heard. */
+/** Starts appends and conditional puts on two keys of each shard. */
 function unheard(cluster: Cluster, kept: Kept, shards: readonly number[]): Task {
   return async (machine) => {
     const clerk = kept.of(machine);
@@ -20,7 +20,7 @@ function unheard(cluster: Cluster, kept: Kept, shards: readonly number[]): Task 
   };
 }
 
-/** Begins operations of a client that these servers hear, and that does not hear them; they are carried out. */
+/** Starts a client's operations while the replies from these servers are blocked. */
 async function askUnheard(
   cluster: Cluster,
   servers: readonly string[],
@@ -38,8 +38,9 @@ const retried = defineTest<Cluster>({
   id: 'shardkv/B/retries',
   title: 'Retries at the next owner',
   about:
-    'A client’s writes are carried out, but it cannot hear so; before it asks again, the shards have moved, to one ' +
-    'group or through two, and everybody has restarted. The new owner must know what was done by the old one.',
+    "A client's writes are applied, but the replies are lost. Before its retries get through, the shards " +
+    'move once or twice and all servers restart. The new owner must know which writes the old owner ' +
+    'applied.',
   points: 2,
   servers: 3,
   network: reliable,
@@ -82,10 +83,11 @@ const retried = defineTest<Cluster>({
 
 const bothGroups = defineTest<Cluster>({
   id: 'shardkv/B/retries-in-both-groups',
-  title: 'Retries of a client that both groups know',
+  title: 'Retries from a client that both groups know',
   about:
-    'A client has had writes carried out by two groups, and has not heard of the last ones at either; then shards of ' +
-    'the one go to the other, which knows the client better, or worse. What both knew is still known.',
+    'Two groups have applied writes from the same client, and their last replies are lost. Then shards ' +
+    'move from one group to the other, whose record of the client may be newer or older. The merged ' +
+    'record must keep what both groups knew.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -100,7 +102,7 @@ const bothGroups = defineTest<Cluster>({
     ] as const) {
       const kept = new Kept();
       const open: Begun[] = [];
-      // The client's numbers grow from one group to the next, and back.
+      // The client's sequence numbers alternate between the two groups.
       const [a = 0, b = 0] = from;
       const [c = 0] = to;
       for (const shards of [[a], [c], [b], [c]]) {
@@ -123,5 +125,5 @@ const bothGroups = defineTest<Cluster>({
   },
 });
 
-/** Tests of operations that are repeated elsewhere. */
+/** Tests of operations that are retried at another group. */
 export const retries = [retried, bothGroups];

@@ -8,13 +8,13 @@ import { LOG_BYTES, SETTLE_MS } from '../src/numbers.ts';
 import { beginLoads, drawSeeds, readAll } from '../src/tasks.ts';
 import { duplicating, reliable, unreliable } from './networks.ts';
 
-/** Which groups take part, one set after the other; the first one has joined before clients begin. */
+/** The groups that are members at each stage. The first stage is set up before the clients start. */
 const STAGES: readonly (readonly number[])[] = [[1], [1, 2, 3], [2, 3], [1, 2], [3]];
 
 interface StormPlan {
   readonly seeds: readonly number[];
   readonly pauses: readonly number[];
-  /** Which group loses its power at each stage, and after how many effects of its leader. */
+  /** The group that loses power at each stage, and after how many effects of its leader. */
   readonly failures: readonly { readonly group: number; readonly effects: number }[];
 }
 
@@ -26,7 +26,7 @@ function drawStorm(draw: Draw, clients: number, maxPauseMs: number): StormPlan {
   };
 }
 
-/** A storm, as one line of a table. */
+/** The definition of one storm test. */
 interface Row {
   readonly id: string;
   readonly title: string;
@@ -36,13 +36,13 @@ interface Row {
   readonly clients: number;
   readonly network: () => NetworkModel;
   readonly lost?: string;
-  /** Groups lose their power in the middle of their work. */
+  /** If true, groups lose power in the middle of their work. */
   readonly isCrashing?: boolean;
   readonly isCompacted?: boolean;
   readonly maxPauseMs: number;
 }
 
-/** Clients work on keys of all shards while groups join and leave. */
+/** Creates a test in which clients use all shards while groups join and leave. */
 function stormTest({
   clients,
   isCrashing = false,
@@ -53,15 +53,15 @@ function stormTest({
   const { lost, ...rest } = row;
   const faults = [
     ...(lost === undefined ? [] : [lost]),
-    ...(isCrashing ? ['the power fails on whole groups in the middle of their work'] : []),
-    ...(isCompacted ? ['logs are bounded by snapshots'] : []),
+    ...(isCrashing ? ['Whole groups lose power in the middle of their work. '] : []),
+    ...(isCompacted ? ['Snapshots keep the logs short. '] : []),
   ];
   return defineTest<Cluster, StormPlan>({
     ...rest,
     about:
-      `${clients === 1 ? 'One client works' : `${clients} clients work`} on keys of all shards while groups join and ` +
-      `leave${faults.length === 0 ? '' : `, ${faults.join(', and ')}`}. The history of all keys is linearizable, ` +
-      'each append is found once, and every operation ends.',
+      `${clients === 1 ? 'One client uses' : `${clients} clients use`} keys in all shards while groups ` +
+      `join and leave. ${faults.join('')}The history must be linearizable, each append must appear once, ` +
+      'and every operation must complete.',
     servers: 3,
     ...(isCrashing ? { disk: slowDisk } : {}),
     settings: { clients, ...(isCompacted ? { maxLogBytes: LOG_BYTES } : {}) },
@@ -90,7 +90,7 @@ async function change(cluster: Cluster, before: readonly number[], after: readon
   if (going.length > 0) await cluster.leave(...going);
 }
 
-/** In the middle of its leader's work all servers of a group stop dead; they boot a moment later. */
+/** Crashes a whole group in the middle of its leader's work, and restarts it after `downMs`. */
 async function powerFailure(
   cluster: Cluster,
   { group, effects }: { readonly group: number; readonly effects: number },
@@ -103,7 +103,7 @@ async function powerFailure(
   cluster.restart(...servers);
 }
 
-/** Tests of loads while everything happens. */
+/** Tests of client loads while shards move and faults happen. */
 export const storms = [
   stormTest({
     id: 'shardkv/B/one-client',
@@ -112,7 +112,7 @@ export const storms = [
     course: ['TestOneConcurrentClerkReliable5A', 'TestOneConcurrentClerkUnreliable5A', 'TestUnreliable1'],
     clients: 1,
     network: unreliable,
-    lost: 'messages are lost',
+    lost: 'Messages are lost. ',
     maxPauseMs: 300,
   }),
   stormTest({
@@ -132,13 +132,13 @@ export const storms = [
     course: ['TestUnreliable2', 'TestUnreliable3', 'TestManyConcurrentClerkUnreliable5A'],
     clients: 5,
     network: unreliable,
-    lost: 'messages are lost',
+    lost: 'Messages are lost. ',
     isCompacted: true,
     maxPauseMs: 500,
   }),
   stormTest({
     id: 'shardkv/B/power-failures',
-    title: 'Groups lose their power while shards move',
+    title: 'Groups lose power while shards move',
     points: 2,
     course: ['TestConcurrent3', 'TestShutdown5A', 'TestConcurrent1', 'TestConcurrent2'],
     clients: 4,
@@ -149,13 +149,13 @@ export const storms = [
   }),
   stormTest({
     id: 'shardkv/B/everything',
-    title: 'Everything at once while shards move',
+    title: 'All faults at once while shards move',
     points: 2,
     replacedBy: 'shardkv/B/worlds',
     course: [],
     clients: 5,
     network: duplicating,
-    lost: 'messages are lost, late, or come twice',
+    lost: 'Messages are lost, delayed and duplicated. ',
     isCrashing: true,
     isCompacted: true,
     maxPauseMs: 600,

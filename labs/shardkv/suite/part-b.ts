@@ -14,10 +14,10 @@ import { movingWorlds } from './worlds.ts';
 
 const still = defineTest<Cluster>({
   id: 'shardkv/B/static',
-  title: 'Two groups, and no change',
+  title: 'Two groups with a fixed configuration',
   about:
-    'Each of two groups serves its half of the shards. When all servers of one are down, its half is not served and ' +
-    'the other is; when only its leader is down, everything is.',
+    'Each of two groups serves half of the shards. If a whole group is down, only its half may be ' +
+    'unavailable. If only its leader is down, all shards must be served.',
   points: 1,
   servers: 3,
   course: ['TestStaticShards', 'TestStaticOneShardGroup5A', 'TestJoinBasic5A'],
@@ -42,10 +42,10 @@ const still = defineTest<Cluster>({
 
 const joinLeave = defineTest<Cluster>({
   id: 'shardkv/B/join-leave',
-  title: 'One group takes over from another, and back',
+  title: 'Two groups take over from each other',
   about:
-    'A group joins, the first one leaves and is shut down for good: all shards are with the other, with all that was ' +
-    'written. Then the first one is back, and takes them all over again.',
+    'A second group joins, and the first leaves and is shut down. The second must now have every shard ' +
+    'with all its data. Then the first group rejoins and takes them all back.',
   points: 2,
   servers: 3,
   course: ['TestJoinLeave', 'TestJoinLeaveBasic5A', 'TestDeleteBasic5A'],
@@ -77,10 +77,10 @@ const joinLeave = defineTest<Cluster>({
 
 const snapshots = defineTest<Cluster>({
   id: 'shardkv/B/snapshots',
-  title: 'Shards move, and logs are compacted',
+  title: 'Shards move while logs are compacted',
   about:
-    'Shards move between three groups whose logs are bounded by snapshots; then all servers restart from what they ' +
-    'have on disk.',
+    'Shards move between three groups that use snapshots to keep their logs short. Then all servers ' +
+    'restart from their disks.',
   points: 2,
   servers: 3,
   course: ['TestSnapshot'],
@@ -115,8 +115,8 @@ const missed = defineTest<Cluster>({
   id: 'shardkv/B/missed-changes',
   title: 'Servers miss changes',
   about:
-    'One server of each group is down while shards move several times and logs are compacted; then another one is. ' +
-    'Those that come back are needed at once.',
+    'One server in each group is down while shards move several times and logs are compacted. It ' +
+    'restarts just as another server crashes, so its group needs it immediately.',
   points: 2,
   servers: 3,
   course: ['TestMissChange'],
@@ -152,8 +152,8 @@ const missedByAll = defineTest<Cluster>({
   id: 'shardkv/B/missed-by-a-group',
   title: 'A whole group misses changes',
   about:
-    'A shard is moved to a group that is down, and on from there before it is back. It ends up where it was sent ' +
-    'last, with all that it held, though one of the groups on its way has never known that it was there.',
+    'A shard is assigned to a group that is down, and reassigned before that group comes back. It must ' +
+    'end up at its final owner with all its data, even though one group along the way missed the change.',
   points: 2,
   servers: 3,
   network: reliable,
@@ -185,10 +185,11 @@ const missedByAll = defineTest<Cluster>({
 
 const rejection = defineTest<Cluster>({
   id: 'shardkv/B/rejection',
-  title: 'Clients that are told something else',
+  title: 'Clients have the wrong configuration',
   about:
-    'A second controller assigns all shards to group 1, and some clients ask that one. Groups go by their own ' +
-    'controller: group 1 serves these clients what it owns, and refuses the rest.',
+    'A second controller assigns all shards to group 1, and some clients use that controller. Groups ' +
+    'must follow their own controller. Group 1 must serve the shards that it owns and reject requests ' +
+    'for the rest.',
   points: 2,
   servers: 3,
   course: ['TestRejection5A'],
@@ -212,8 +213,8 @@ const many = defineTest<Cluster>({
   id: 'shardkv/B/many-groups',
   title: 'Many groups join and leave',
   about:
-    'Seven groups join one after the other without a pause, and leave again, until one has all shards; messages are ' +
-    'lost. Each shard has come through several hands.',
+    'Seven groups join in quick succession and then leave, until one has all the shards. Messages are ' +
+    'lost throughout. Each shard must keep its data as it passes through several groups.',
   points: 1,
   servers: 3,
   course: ['TestManyJoinLeaveReliable5A', 'TestManyJoinLeaveUnreliable5A'],
@@ -234,7 +235,7 @@ const many = defineTest<Cluster>({
   },
 });
 
-/** Shards that move. */
+/** Part B: moving shards. */
 export const partB = definePart<Cluster>({
   id: 'B',
   title: 'Moving shards',

@@ -5,16 +5,16 @@ import { ALL_SHARDS, keyOf } from '../src/keys.ts';
 import { AT_ONCE } from '../src/numbers.ts';
 import { reliable } from './networks.ts';
 
-/** Of both groups. */
+/** Keys in both groups. */
 const KEYS = ALL_SHARDS.slice(0, 6).map((shard) => keyOf(shard));
 
-/** The memory of requests that have been answered. */
+/** Tests that groups forget finished requests. */
 export const forgottenRequests = defineTest<Cluster>({
   id: 'shardkv/C/forgotten-requests',
-  title: 'What has been answered is forgotten',
+  title: 'Finished requests are forgotten',
   about:
-    'One clerk writes the same keys again and again, values of the same length, while shards stay where they are. ' +
-    'What the groups keep does not grow with that.',
+    'One clerk keeps overwriting the same keys with values of the same length, and no shards move. The ' +
+    "groups' state must not grow.",
   points: 1,
   servers: 3,
   network: reliable,

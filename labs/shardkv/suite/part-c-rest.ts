@@ -6,17 +6,17 @@ import { shardsOf } from '../src/served.ts';
 import { appendToAll, readAll } from '../src/tasks.ts';
 import { reliable } from './networks.ts';
 
-/** How long the servers are watched while no client asks for anything, in ms. */
+/** How long the idle servers are observed, in ms. */
 const WATCHED_MS = 4 * QUIET_MS;
 
-/** Servers that have nothing to do. */
+/** Tests the traffic of idle servers. */
 export const atRest = defineTest<Cluster>({
   id: 'shardkv/C/at-rest',
-  title: 'Few calls when nobody asks',
+  title: 'Idle servers make few calls',
   about:
-    `Nobody asks for anything. Groups ask the controller whether there is news, and with Raft’s calls left out no ` +
-    `server makes more than ${CALLS_AT_REST} calls a second: when everything is where it belongs, and while a group ` +
-    'is down that has a shard which is to leave, and should get another.',
+    'No clients are active, so groups only have to poll the controller. Apart from Raft, no server may ' +
+    `make more than ${CALLS_AT_REST} calls a second. This also applies while a group that should send ` +
+    'and receive shards is down.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -39,7 +39,7 @@ export const atRest = defineTest<Cluster>({
   },
 });
 
-/** Bounds what the busiest server asks of others for itself, once it has had time to finish what it was at. */
+/** Lets the servers finish their work, and then bounds the calls of the busiest one, excluding Raft's. */
 async function boundCalls(cluster: Cluster, what: string): Promise<void> {
   const servers = [...cluster.controllers, ...cluster.groups.flatMap((group) => group.servers)];
   const calls = (): number[] => servers.map((server) => cluster.world.counters(server, STORE_SCOPE).calls);

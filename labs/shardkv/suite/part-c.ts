@@ -9,20 +9,20 @@ import { reliable, unreliable } from './networks.ts';
 import { forgottenRequests } from './part-c-memory.ts';
 import { atRest } from './part-c-rest.ts';
 
-/** Keys of these tests, and what each holds, in bytes. */
+/** The keys of these tests, and the size of each value in bytes. */
 const LARGE_KEYS: readonly string[] = ONE_OF_EACH;
 const LARGE = 600;
-/** The limit for the disks of nine servers beside the data: Raft's state, sessions, configurations. */
+/** The disk space that nine servers may use on top of the data, for Raft's state, sessions and configurations. */
 const BESIDE_DATA = 9 * 1500;
-/** The limit for the disk of a server without shards, when it once had twelve, with 7,200 bytes in them. */
+/** The disk limit for a server that once had twelve shards with 7,200 bytes, and now has none. */
 const OF_THE_PAST = 3000;
 
 const deletion = defineTest<Cluster>({
   id: 'shardkv/C/deletion',
-  title: 'What has been handed over is deleted',
+  title: 'The old owner deletes shards after a handover',
   about:
-    'Shards of 7,200 bytes in all go from group to group. Some time after each has arrived it is on the disks of its ' +
-    'owner’s servers, and on no others.',
+    'Shards with a total of 7,200 bytes move from group to group. Soon after each move, only the new ' +
+    "owner's servers may have a shard on disk.",
   points: 2,
   servers: 3,
   course: ['TestChallenge1Delete', 'TestDeleteBasic5A'],
@@ -59,8 +59,8 @@ const nothingLeft = defineTest<Cluster>({
   id: 'shardkv/C/nothing-left',
   title: 'A group without shards keeps nothing',
   about:
-    'A group has had all shards, and then leaves, while the next owner’s servers boot again, or while one of its own ' +
-    'is down. What its servers keep does not depend on what the shards held, or on how many clients there were.',
+    'A group that owns all shards leaves while one of its servers is down and the next owner restarts. ' +
+    'Afterwards, its disk usage must not depend on what the shards held or on how many clients it had.',
   points: 2,
   servers: 3,
   network: unreliable,
@@ -98,10 +98,11 @@ const nothingLeft = defineTest<Cluster>({
 
 const unaffected = defineTest<Cluster>({
   id: 'shardkv/C/unaffected',
-  title: 'What does not move is served',
+  title: "Shards that don't move stay available",
   about:
-    'A group dies, and then leaves: its shards can never arrive. Another group, which should get some of them, goes ' +
-    'on serving what it had, also after it has restarted; and when the dead are back, everything arrives.',
+    "A group crashes and then leaves, so its shards can't be transferred. The group that is waiting for " +
+    'them must keep serving its own shards, even after a restart. Once the first group is back, the ' +
+    'transfers must complete.',
   points: 3,
   servers: 3,
   course: ['TestChallenge2Unaffected', 'TestJoinLeave5B', 'TestProgressShutdown5A'],
@@ -131,17 +132,17 @@ const unaffected = defineTest<Cluster>({
 
 const partial = defineTest<Cluster>({
   id: 'shardkv/C/partial',
-  title: 'What has arrived is served',
+  title: 'Shards are served as soon as they arrive',
   about:
-    'Two groups leave at once, and one of them is dead. The shards of the other arrive and are served, read and ' +
-    'written, though those of the dead one do not come; and so they are after a restart.',
+    "Two groups leave at once, and one of them is down. The other's shards must be readable and writable " +
+    "at their new owner, even though the rest can't arrive. This must still hold after a restart.",
   points: 2,
   servers: 3,
   course: ['TestChallenge2Partial'],
   network: unreliable,
   settings: { clients: 2, maxLogBytes: 100 },
   async run(cluster) {
-    const [client, dead, heir] = [cluster.client(0), cluster.group(1).servers, cluster.group(2).servers];
+    const [client, dead, newOwner] = [cluster.client(0), cluster.group(1).servers, cluster.group(2).servers];
     await cluster.join(1, 2, 3);
     await cluster.run(client, 'an append to each shard', appendToAll(cluster));
     const lost = await shardsOf(cluster, 1);
@@ -152,8 +153,8 @@ const partial = defineTest<Cluster>({
     const keys = served.map((shard) => keyOf(shard));
     const open = await expectServed(cluster, served, { why });
     await cluster.run(client, 'looks and appends to what has arrived', readAndAppend(cluster, keys));
-    cluster.crash(...heir);
-    cluster.restart(...heir);
+    cluster.crash(...newOwner);
+    cluster.restart(...newOwner);
     await cluster.run(client, 'looks and appends to what has arrived', readAndAppend(cluster, keys));
     cluster.restart(...dead);
     await cluster.ended(open, 'group 1 is back');
@@ -161,13 +162,13 @@ const partial = defineTest<Cluster>({
   },
 });
 
-const deadHeir = defineTest<Cluster>({
+const deadNewOwner = defineTest<Cluster>({
   id: 'shardkv/C/dead-heir',
-  title: 'A new owner that is dead',
+  title: 'A new owner is down',
   about:
-    'Two groups join at once, and one of them is down. What it should get is served by nobody until it boots; ' +
-    'everything else is, also what goes from the same old owner to the group that is up. Meanwhile the old owner ' +
-    'compacts its log and restarts, and still has what it is to hand over.',
+    "Two groups join at once, and one of them is down. Only that group's shards may be unavailable; " +
+    'those that move to the other group must be served. Meanwhile the old owner compacts its log and ' +
+    'restarts. It must keep the shards that it still has to hand over.',
   points: 2,
   servers: 3,
   course: ['TestJoinLeave5B'],
@@ -196,10 +197,10 @@ const deadHeir = defineTest<Cluster>({
 
 const noPause = defineTest<Cluster, number[]>({
   id: 'shardkv/C/no-pause',
-  title: 'Service goes on while shards move',
+  title: 'Service continues while shards move',
   about:
-    'The network between two groups is cut, so that nothing can be handed over, and mended again, round after round. ' +
-    `All the time each operation on a shard that does not move takes ${PROMPT_MS} ms at most.`,
+    'The link between two groups is repeatedly cut and restored, which stalls their handovers. ' +
+    `Operations on shards that don't move must never take more than ${PROMPT_MS} ms.`,
   points: 2,
   servers: 3,
   course: ['TestProgressJoin5A'],
@@ -237,9 +238,9 @@ const noPause = defineTest<Cluster, number[]>({
   },
 });
 
-/** The two challenges of the course. */
+/** Part C: the course's two challenge exercises. */
 export const partC = definePart<Cluster>({
   id: 'C',
-  title: 'Deletion, and service during changes',
-  tests: [deletion, nothingLeft, unaffected, partial, deadHeir, noPause, forgottenRequests, atRest],
+  title: 'Deletion and availability during changes',
+  tests: [deletion, nothingLeft, unaffected, partial, deadNewOwner, noPause, forgottenRequests, atRest],
 });

@@ -6,7 +6,7 @@ import { BACKLOG_MS, LOG_BYTES, QUIET_MS } from '../src/numbers.ts';
 import { appendToAll, beginLoads, drawSeeds, readAll, readAndAppend } from '../src/tasks.ts';
 import { reliable, unreliable } from './networks.ts';
 
-/** Has a group join and leave, again and again, until the machine is to stop; in the end it is in. */
+/** Makes a group join and leave until the machine is told to stop. The group ends up as a member. */
 function comeAndGo(cluster: Cluster, group: number, restMs: number): Task {
   return async (machine) => {
     const one = machine.makeAdministrator();
@@ -22,10 +22,10 @@ function comeAndGo(cluster: Cluster, group: number, restMs: number): Task {
 
 const concurrent = defineTest<Cluster, number[]>({
   id: 'shardkv/D/concurrent-administrators',
-  title: 'Four administrators at the same time',
+  title: 'Four concurrent administrators',
   about:
-    'Four administrators each have a group of their own join and leave, again and again, while clients work and ' +
-    'messages are lost: shards are sent on before they have arrived, and come back before they have gone.',
+    'Four administrators each make one group join and leave repeatedly, while clients work and messages ' +
+    'are lost. Shards are reassigned before they have arrived, and sent back before they have left.',
   points: 2,
   replacedBy: 'shardkv/D/worlds',
   servers: 3,
@@ -55,11 +55,11 @@ const concurrent = defineTest<Cluster, number[]>({
 
 const recovery = defineTest<Cluster>({
   id: 'shardkv/D/administrator-cut-off',
-  title: 'An administrator is cut off in the middle of its changes',
+  title: 'An administrator is disconnected in the middle of its changes',
   about:
-    'An administrator has a group join and leave. Another group goes down, so that hand-overs cannot end; then the ' +
-    'administrator is cut off from everybody. A second one finds all that the first has done, and goes on; what was ' +
-    'pending is carried out; and the first, when it is back, disturbs nothing.',
+    'An administrator makes a group join and leave while another group is down, so handovers stall. Then ' +
+    'the administrator is disconnected. A second administrator must see all of its changes and be able ' +
+    'to continue, and the pending handovers must finish. The first must do no harm when it returns.',
   points: 2,
   servers: 3,
   course: [
@@ -110,11 +110,12 @@ const COMPACTED = 'the controller had taken snapshots when it restarted';
 
 const late = defineTest<Cluster>({
   id: 'shardkv/D/late-administrators',
-  title: 'An administrator that repeats what was done long ago',
+  title: 'An administrator retries a very old change',
   about:
-    'An administrator’s changes are made, but it cannot hear so; another undoes them, and makes so many of its own ' +
-    'that the controller has to compact its log. When the first hears again and repeats its changes, nothing may ' +
-    'change, though the controller has restarted from its snapshots. One that boots again is another administrator.',
+    "An administrator's changes are applied, but the replies are lost. Another administrator undoes " +
+    'them, and makes enough changes for the controller to compact its log. The retries must then have no ' +
+    'effect, even after the controller has restarted from its snapshots. A restarted administrator ' +
+    'counts as a new one.',
   points: 2,
   servers: 3,
   network: reliable,
@@ -159,5 +160,5 @@ const late = defineTest<Cluster>({
   },
 });
 
-/** Tests of administrators that fail, or are not alone. */
+/** Tests of failing and concurrent administrators. */
 export const administrators = [concurrent, recovery, late];

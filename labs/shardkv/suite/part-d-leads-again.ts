@@ -10,16 +10,15 @@ const LED_AGAIN = 'the leader that had begun to hand shards over was replaced, a
 
 const ANSWERED = 'a leader handed a shard over when it could not tell its group, and led again';
 
-/** What a leader has begun, and does not go on with by itself. */
+/** Tests that a re-elected leader restarts the work of its earlier term. */
 export const secondLeadership = defineTest<Cluster>({
   id: 'shardkv/D/leads-again',
-  title: 'A leader is replaced, and leads again',
+  title: 'A leader is replaced and re-elected',
   about:
-    'A group’s leader has begun to hand shards over to a group that does not hear it. It is replaced, and later ' +
-    'leads again, without a restart. Now the shards can go, and there is another change of the configuration: it has ' +
-    'to begin anew what ended with its first leadership. At last a leader is told that a shard has arrived, and ' +
-    'cannot tell its group; when it leads again the shard has come back, and is to go once more: the answer was of ' +
-    'another time.',
+    "A group's leader starts a handover to a group that it can't reach. It is replaced and later " +
+    're-elected, without a restart. It must then resume the handover and handle the next configuration ' +
+    "change. Finally, a leader learns that a shard has arrived but can't tell its own group. By the time " +
+    'it is re-elected, the shard has come back and has to move again, so the old reply must not count.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -35,7 +34,7 @@ export const secondLeadership = defineTest<Cluster>({
     const leader = await cluster.waitForLeader(mine);
     cluster.cut(mine, others);
     await cluster.move(first, 2);
-    // The group has learnt of it: its leader has begun.
+    // Wait until the group knows about the move and its leader has started the handover.
     await cluster.run(client, 'a look at what stays', readAll(staying.map((shard) => keyOf(shard))));
     await cluster.sleep(200);
     if (!(await leadsAgain(cluster, mine, leader))) return;
@@ -54,14 +53,14 @@ export const secondLeadership = defineTest<Cluster>({
   },
 });
 
-/** By then the group knows that the shard is to go. */
+/** By this time the group knows that the shard has to move. */
 const KNOWN_MS = 300;
-/** By then the next owner has the shard, and the old leader, which is alone and still leads, knows so. */
+/** By this time the next owner has the shard, and the partitioned old leader has received the reply. */
 const TOLD_MS = 900;
 
 /**
- * A leader hands a shard over, is told that it has arrived, and cannot tell its group. Its successor does, and the
- * shard comes back. Then the old leader leads again, and has to hand it over once more.
+ * A leader hands a shard over and gets the reply, but can't replicate that fact. Its successor finishes the handover,
+ * and the shard comes back. Then the old leader is re-elected and has to hand it over again.
  */
 async function loseAnswer(cluster: Cluster, shard: number): Promise<void> {
   const client = cluster.client(0);

@@ -6,14 +6,14 @@ import { shardsOf } from '../src/served.ts';
 import { Kept, readAll } from '../src/tasks.ts';
 import { reliable } from './networks.ts';
 
-/** A leader that nobody follows any more. */
+/** Tests a leader that has lost its followers. */
 export const lonelyLeader = defineTest<Cluster>({
   id: 'shardkv/D/lonely-leader',
-  title: 'A leader that has lost its group goes on answering',
+  title: 'A partitioned leader keeps answering',
   about:
-    'A group’s leader is cut off from the others of its group, and from nobody else; then the group gets shards, of ' +
-    'which the old leader never hears. A clerk that has always asked it, and is told that it does not serve them, ' +
-    'comes to the new leader all the same.',
+    "A group's leader is partitioned from its own group only. The group then gains shards that the old " +
+    'leader never learns about, so it rejects requests for them. A clerk that has always used this ' +
+    'server must still find the new leader.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -42,7 +42,7 @@ export const lonelyLeader = defineTest<Cluster>({
       for (const shard of moving) await cluster.move(shard, target);
       await cluster.waitForLeader(others);
       await cluster.sleep(QUIET_MS / 2);
-      // These come first: that the old leader carries nothing out any more would send the clerk elsewhere, too.
+      // Ask for these first. A timeout at the old leader would also make the clerk move on.
       await append(`what has come to group ${target}, of which ${lonely} has not heard`, moved);
       await append('what has not moved', kept);
       cluster.network.heal();

@@ -13,20 +13,20 @@ import { reliable, unreliable } from './networks.ts';
 import { secondLeadership } from './part-d-leads-again.ts';
 import { longWorlds } from './worlds.ts';
 
-/** Whose leader fails in the middle of a hand-over. */
+/** The group whose leader fails in the middle of a handover. */
 type Driver = 'old owner' | 'new owner' | 'controller';
 
-interface Blow {
+interface Fault {
   readonly driver: Driver;
-  /** It comes after so many effects of the driver, counted from when the change is made. */
+  /** The fault happens after this many effects of the leader, counted from the change. */
   readonly effects: number;
-  /** Or it comes after so long. */
+  /** Some tests use this delay instead. */
   readonly ms: number;
 }
 
 interface DriverPlan {
   readonly seeds: readonly number[];
-  readonly blows: readonly Blow[];
+  readonly blows: readonly Fault[];
 }
 
 const CLIENTS = 2;
@@ -43,19 +43,19 @@ function drawDriver(draw: Draw, rounds: number, maxEffects: number, maxMs: numbe
   };
 }
 
-/** The servers that drive a hand-over between groups 1 and 2. */
+/** The servers that play this role in a handover between groups 1 and 2. */
 function serversOf(cluster: Cluster, driver: Driver, target: number): readonly NodeId[] {
   if (driver === 'controller') return cluster.controllers;
   return cluster.group(driver === 'new owner' ? target : 3 - target).servers;
 }
 
-/** Half of the shards go from group 1 to group 2 and back while clients work; each time somebody fails. */
-async function underBlows(
+/** Moves three shards between groups 1 and 2 while clients work, with one fault in each handover. */
+async function underFaults(
   cluster: Cluster,
   { seeds, blows }: DriverPlan,
   suffer: (
     leader: NodeId,
-    blow: Blow,
+    fault: Fault,
     servers: readonly NodeId[],
     change: () => Promise<void>,
   ) => Promise<void>,
@@ -65,11 +65,11 @@ async function underBlows(
   await cluster.run(cluster.client(0), 'an append to each shard', appendToAll(cluster));
   const keys = moving.flatMap((shard) => [keyOf(shard), keyOf(shard, 1)]);
   const begun = await beginLoads(cluster, seeds, { keys, restMs: 30 });
-  for (const [round, blow] of blows.entries()) {
+  for (const [round, fault] of blows.entries()) {
     const target = 2 - (round % 2);
-    const servers = serversOf(cluster, blow.driver, target);
+    const servers = serversOf(cluster, fault.driver, target);
     const leader = await cluster.waitForLeader(servers);
-    await suffer(leader, blow, servers, async () => {
+    await suffer(leader, fault, servers, async () => {
       for (const shard of moving) await cluster.move(shard, target);
     });
     await cluster.run(
@@ -86,10 +86,10 @@ async function underBlows(
 
 const crashes = defineTest<Cluster, DriverPlan>({
   id: 'shardkv/D/crashes',
-  title: 'Whoever drives a hand-over crashes in the middle of it',
+  title: 'A leader crashes in the middle of a handover',
   about:
-    'The leader of the old owner, of the new one, or of the controller dies after some effect of its work during a ' +
-    'hand-over, and does not come back before the shards have arrived: the others of its group do what it has left.',
+    'The leader of the old owner, the new owner or the controller crashes during a handover. It stays ' +
+    'down until the shards have arrived, so the rest of its group must finish the job.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -97,7 +97,7 @@ const crashes = defineTest<Cluster, DriverPlan>({
   settings: { groups: 2, clients: CLIENTS },
   plan: (draw) => drawDriver(draw, 5, 40, 0),
   run: (cluster, plan) =>
-    underBlows(cluster, plan, async (leader, { effects }, servers, change) => {
+    underFaults(cluster, plan, async (leader, { effects }, servers, change) => {
       cluster.restart(...servers);
       cluster.world.crashAfterEffects(leader, effects);
       await change();
@@ -110,10 +110,10 @@ const crashes = defineTest<Cluster, DriverPlan>({
 
 const powerFailures = defineTest<Cluster, DriverPlan>({
   id: 'shardkv/D/power-failures',
-  title: 'A whole group, or the controller, crashes in the middle of a hand-over',
+  title: 'A whole group or the controller crashes in the middle of a handover',
   about:
-    'All servers of the old owner, of the new one, or of the controller die at once after some effect of their ' +
-    'leader during a hand-over, and boot again from what is on their disks.',
+    'All servers of the old owner, the new owner or the controller crash at once during a handover. They ' +
+    'restart from their disks, and the handover must complete.',
   points: 1,
   replacedBy: 'shardkv/D/worlds',
   servers: 3,
@@ -122,7 +122,7 @@ const powerFailures = defineTest<Cluster, DriverPlan>({
   settings: { groups: 2, clients: CLIENTS, maxLogBytes: LOG_BYTES },
   plan: (draw) => drawDriver(draw, 6, 60, 0),
   run: (cluster, plan) =>
-    underBlows(cluster, plan, async (leader, { effects }, servers, change) => {
+    underFaults(cluster, plan, async (leader, { effects }, servers, change) => {
       const changing = cluster.world.spawn(change);
       await cluster.crashAtWork(leader, effects);
       cluster.crash(...servers);
@@ -134,11 +134,10 @@ const powerFailures = defineTest<Cluster, DriverPlan>({
 
 const pauses = defineTest<Cluster, DriverPlan>({
   id: 'shardkv/D/deposed-drivers',
-  title: 'Whoever drives a hand-over falls asleep, and wakes up too late',
+  title: 'A leader is paused in the middle of a handover',
   about:
-    'The leader that drives a hand-over is paused in the middle of it. The others finish it, and the shards go back ' +
-    'where they came from. Then the sleeper wakes up, believes that no time has passed, and goes on; it disturbs ' +
-    'nothing.',
+    'The leader that drives a handover is paused, and the other servers finish it. Then the old leader ' +
+    'wakes up and carries on as if no time had passed. It must do no harm.',
   points: 1,
   replacedBy: 'shardkv/D/worlds',
   servers: 3,
@@ -146,7 +145,7 @@ const pauses = defineTest<Cluster, DriverPlan>({
   settings: { groups: 2, clients: CLIENTS },
   plan: (draw) => drawDriver(draw, 5, 1, 140),
   run: (cluster, plan) =>
-    underBlows(cluster, plan, async (leader, { ms }, servers, change) => {
+    underFaults(cluster, plan, async (leader, { ms }, servers, change) => {
       const others = servers.filter((server) => server !== leader);
       const changing = cluster.world.spawn(change);
       await cluster.sleep(ms);
@@ -166,10 +165,10 @@ const pauses = defineTest<Cluster, DriverPlan>({
 
 const cutOff = defineTest<Cluster, DriverPlan>({
   id: 'shardkv/D/cut-off-drivers',
-  title: 'Whoever drives a hand-over is cut off from its group',
+  title: 'A leader is partitioned from its group during a handover',
   about:
-    'The leader that drives a hand-over cannot reach its own group, and still reaches all others. It can commit ' +
-    'nothing; what it has told others, or got from them, must not count for more than it is.',
+    "The leader that drives a handover can reach every server except those in its own group. It can't " +
+    'commit anything, so nothing that it sends or receives may be treated as committed.',
   points: 2,
   replacedBy: 'shardkv/D/worlds',
   servers: 3,
@@ -177,7 +176,7 @@ const cutOff = defineTest<Cluster, DriverPlan>({
   settings: { groups: 2, clients: CLIENTS },
   plan: (draw) => drawDriver(draw, 6, 1, 140),
   run: (cluster, plan) =>
-    underBlows(cluster, plan, async (leader, { ms }, servers, change) => {
+    underFaults(cluster, plan, async (leader, { ms }, servers, change) => {
       const others = servers.filter((server) => server !== leader);
       const changing = cluster.world.spawn(change);
       await cluster.sleep(ms);
@@ -195,13 +194,13 @@ const cutOff = defineTest<Cluster, DriverPlan>({
     }),
 });
 
-const cutOffHeir = defineTest<Cluster>({
+const cutOffNewOwner = defineTest<Cluster>({
   id: 'shardkv/D/cut-off-heir',
-  title: 'The new owner’s leader is cut off from its group when shards come',
+  title: "The new owner's leader is partitioned when the shards arrive",
   about:
-    'A group has to take shards over from one that has not heard of it. Before that one does, the leader of the new ' +
-    'owner loses its followers, and is the only one whom the old owner reaches. It can commit nothing of what it is ' +
-    'given; then it dies. The others of its group get everything from the old owner, who still has it.',
+    "The new owner's leader loses its followers, and is the only server of its group that the old owner " +
+    "can reach. It receives the shards, can't commit them, and crashes. The old owner must still have " +
+    'the shards, and the rest of the new group must get them from there.',
   points: 2,
   servers: 3,
   network: reliable,
@@ -211,13 +210,13 @@ const cutOffHeir = defineTest<Cluster>({
     const moving = (await shardsOf(cluster, 1)).slice(0, 3);
     const keys = moving.map((shard) => keyOf(shard));
     for (const target of [2, 1]) {
-      const [owners, heirs] = [cluster.group(3 - target).servers, cluster.group(target).servers];
+      const [owners, newOwners] = [cluster.group(3 - target).servers, cluster.group(target).servers];
       await cluster.run(cluster.client(0), 'appends', appendToAll(cluster));
       cluster.cut(owners, cluster.controllers);
       for (const shard of moving) await cluster.move(shard, target);
       await cluster.sleep(QUIET_MS / 2);
-      const leader = await cluster.waitForLeader(heirs);
-      const followers = heirs.filter((server) => server !== leader);
+      const leader = await cluster.waitForLeader(newOwners);
+      const followers = newOwners.filter((server) => server !== leader);
       cluster.cut(followers, [leader, ...owners]);
       cluster.mend(owners, cluster.controllers);
       await cluster.sleep(QUIET_MS / 2);
@@ -233,10 +232,10 @@ const cutOffHeir = defineTest<Cluster>({
 
 const controllerAway = defineTest<Cluster>({
   id: 'shardkv/D/no-controller',
-  title: 'Without a controller',
+  title: 'The controller is down',
   about:
-    'All servers of the controller are down. Groups serve what they have all the same, to clients that know them, ' +
-    'also when their leaders die. When the controller is back it has forgotten nothing.',
+    "All of the controller's servers are down. Groups must keep serving clients that already know them, " +
+    'even if their leaders crash. When the controller restarts, it must have lost nothing.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -264,16 +263,16 @@ const controllerAway = defineTest<Cluster>({
   },
 });
 
-/** Tests of whoever drives a change. */
+/** Part D: failures of the servers that drive a change. */
 export const partD = definePart<Cluster>({
   id: 'D',
-  title: 'Drivers that fail',
+  title: 'Failures during changes',
   tests: [
     crashes,
     powerFailures,
     pauses,
     cutOff,
-    cutOffHeir,
+    cutOffNewOwner,
     lonelyLeader,
     secondLeadership,
     controllerAway,

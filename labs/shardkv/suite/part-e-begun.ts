@@ -7,17 +7,17 @@ import { restartGroup } from '../src/restart.ts';
 import { shardsOf } from '../src/served.ts';
 
 const ROUNDS = 4;
-/** Copies come within this time: at a server that has booted, and leads, and does what it finds in its log. */
+/** Duplicates arrive within this time, when a restarted leader is resuming the transactions in its log. */
 const COPY_MS = 700;
 
-/** Transactions that have begun, and that the leader which finds them in its log is asked for once more. */
+/** Tests duplicates of transactions that a new leader finds unfinished in its log. */
 export const begunAlready = defineTest<Cluster, number[]>({
   id: 'shardkv/E/begun-already',
-  title: 'A leader that has booted is asked for transactions that have begun already',
+  title: 'A restarted leader gets duplicates of unfinished transactions',
   about:
-    'Each of many transactions looks at a key of one group and writes a key of another. The first group loses its ' +
-    'power in the middle of them, and copies of the requests come when it leads again: it finds some under way, and ' +
-    'has to bring these to their end instead of beginning others. Each transaction happens once.',
+    'Many transactions each read a key in one group and write a key in another. The first group loses ' +
+    'power in the middle of them, and duplicate requests arrive after it restarts. It must finish the ' +
+    'transactions in its log instead of starting them again. Each must take effect exactly once.',
   points: 1,
   servers: 3,
   network: () => compose(labrpc({ unreliable: true }), duplication(1, COPY_MS)),
@@ -53,7 +53,7 @@ interface Pair {
   readonly written: string;
 }
 
-/** One transaction for each pair, each of a clerk of its own. */
+/** Runs one transaction per pair, each with its own clerk. */
 function transactions(cluster: Cluster, pairs: readonly Pair[]): Task {
   return async (machine) => {
     await Promise.all(

@@ -8,25 +8,25 @@ import { readAll } from '../src/tasks.ts';
 import { reliable } from './networks.ts';
 
 interface Round {
-  /** Which shard of each group has a key in the transaction: that may decide who coordinates. */
+  /** The shard of each group that the transaction uses. This may decide which group coordinates. */
   readonly places: readonly number[];
-  /** The groups lose each other so long after the transaction has begun, in ms. */
+  /** The time from the start of the transaction to the partition, in ms. */
   readonly cutMs: number;
 }
 
 const ROUNDS = 10;
-/** A transaction over two groups takes about so long with disks like these, in ms. */
+/** The approximate duration of a two-group transaction on these disks, in ms. */
 const COURSE_MS = 60;
 
-/** A server that lags behind is asked for the fate of a transaction. */
+/** Tests asking a lagging server for the outcome of a transaction. */
 export const behind = defineTest<Cluster, readonly Round[]>({
   id: 'shardkv/E/behind',
-  title: 'Of the other group, only a server that lags behind can be reached',
+  title: 'Only a lagging server of the other group is reachable',
   about:
-    'In each of two groups one server is cut off from its own group. Then, in the middle of a transaction, the ' +
-    'groups lose each other: all that either can reach of the other is the one that lags behind. It has never heard ' +
-    'of the transaction, which does not mean that there was none; what was decided is found out when all hear each ' +
-    'other.',
+    'In each of two groups, one server is partitioned from its peers. In the middle of a transaction, ' +
+    'each group loses contact with all but that lagging server of the other group. The lagging server ' +
+    "has never seen the transaction, but that doesn't mean that it was aborted. The real outcome must be " +
+    'applied after the partition heals.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -58,7 +58,7 @@ export const behind = defineTest<Cluster, readonly Round[]>({
   },
 });
 
-/** Cuts a follower off from the others of its group, who stay a majority. */
+/** Partitions one follower from the rest of its group, which remains a majority. */
 async function parted(cluster: Cluster, group: number): Promise<{ readonly majority: readonly string[] }> {
   const { servers } = cluster.group(group);
   const leader = await cluster.waitForLeader(servers);

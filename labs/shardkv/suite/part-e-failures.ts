@@ -9,7 +9,7 @@ import { audit, bankLoad, beginTransactions, openAccounts } from '../src/transac
 import { promises } from './part-e-promises.ts';
 import { duplicating, reliable, unreliable } from './networks.ts';
 
-/** Keys of these tests, of different groups. */
+/** The keys of these tests, which belong to different groups. */
 const FEW: readonly string[] = [0, 1, 2, 3].map((shard) => keyOf(shard));
 
 interface FailurePlan {
@@ -34,7 +34,7 @@ function drawFailures(draw: Draw, clients: number, count: number, maxEffects: nu
   };
 }
 
-/** Clients work on the few keys while one failure after the other comes and goes. */
+/** Runs transactions on a few keys through a sequence of failures. */
 async function underFailures(
   cluster: Cluster,
   { seeds, failures }: FailurePlan,
@@ -51,10 +51,10 @@ async function underFailures(
 
 const clientCrashes = defineTest<Cluster, readonly { readonly effects: number; readonly order: number }[]>({
   id: 'shardkv/E/client-crashes',
-  title: 'A client dies in the middle of a transaction',
+  title: 'A client crashes in the middle of a transaction',
   about:
-    'A client’s machine stops dead after some message of a transaction, for good. The transaction has happened or ' +
-    'has not, as a whole; nobody has to wait for the dead.',
+    'A client crashes for good after a random message of a transaction. The transaction must take effect ' +
+    'completely or not at all. Other clients must not be blocked.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -67,7 +67,7 @@ const clientCrashes = defineTest<Cluster, readonly { readonly effects: number; r
     await cluster.run(witness, 'a first look', readAll());
     for (const { effects, order } of deaths) {
       const keys = [...FEW.slice(order), ...FEW.slice(0, order)];
-      // It knows where everything is when it begins.
+      // The first transaction lets the clerk find all the groups.
       await cluster.begin(mortal, 'a transaction', async (machine) => {
         const clerk = machine.makeClerk();
         await clerk.transact(keys, []);
@@ -103,10 +103,10 @@ function lookAndWrite(cluster: Cluster, keys: readonly string[]): Task {
 
 const leaderCrashes = defineTest<Cluster, FailurePlan>({
   id: 'shardkv/E/leader-crashes',
-  title: 'Leaders die in the middle of transactions',
+  title: 'Leaders crash in the middle of transactions',
   about:
-    'The leader of one of the groups dies after some effect of its work, again and again, and boots a moment later, ' +
-    'while clients work: whoever coordinates transactions, or takes part in them, is replaced in the middle.',
+    'While clients work, group leaders repeatedly crash and restart. Coordinators and participants are ' +
+    'replaced in the middle of their transactions.',
   points: 1,
   replacedBy: 'shardkv/E/worlds',
   servers: 3,
@@ -126,10 +126,10 @@ const leaderCrashes = defineTest<Cluster, FailurePlan>({
 
 const powerFailures = defineTest<Cluster, FailurePlan>({
   id: 'shardkv/E/power-failures',
-  title: 'Groups lose their power in the middle of transactions',
+  title: 'Groups lose power in the middle of transactions',
   about:
-    'All servers of a group die after some effect of their leader, and boot from their disks; logs are bounded by ' +
-    'snapshots. What a group has promised, it has promised for good.',
+    'All servers of a group crash at once, and restart from their logs and snapshots. A group that has ' +
+    'voted for a transaction must keep that promise.',
   points: 1,
   replacedBy: 'shardkv/E/worlds',
   servers: 3,
@@ -149,10 +149,10 @@ const powerFailures = defineTest<Cluster, FailurePlan>({
 
 const pauses = defineTest<Cluster, FailurePlan>({
   id: 'shardkv/E/paused-leaders',
-  title: 'Leaders fall asleep in the middle of transactions',
+  title: 'Leaders are paused in the middle of transactions',
   about:
-    'The leader of a group is paused in the middle of transactions, and others decide them; then it wakes up, with ' +
-    'everything that has come for it meanwhile, and goes on with what it was at.',
+    "A group's leader is paused in the middle of transactions, and other servers decide them. Then it " +
+    'wakes up to a backlog of messages and resumes its old work.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -172,8 +172,8 @@ const moves = defineTest<Cluster, FailurePlan>({
   id: 'shardkv/E/moves',
   title: 'Shards move in the middle of transactions',
   about:
-    'The shards of a few keys go from group to group without a pause while clients read and write these keys in ' +
-    'transactions. A shard that leaves takes along what has been decided, and what has not.',
+    'A few shards keep moving between groups while clients use their keys in transactions. Both decided ' +
+    'and undecided transactions must survive each move.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -188,10 +188,10 @@ const moves = defineTest<Cluster, FailurePlan>({
 
 const everything = defineTest<Cluster, FailurePlan>({
   id: 'shardkv/E/everything',
-  title: 'Money is moved while everything fails',
+  title: 'Bank transfers under all faults',
   about:
-    'Clients move money between all shards while shards move, groups lose their power, and messages are lost, late, ' +
-    'or come twice. None is lost, and none is made.',
+    'Clients transfer money between all shards while shards move and groups lose power. Messages are ' +
+    'lost, delayed and duplicated. No money may be lost or created.',
   points: 1,
   replacedBy: 'shardkv/E/worlds',
   servers: 3,
@@ -224,7 +224,7 @@ const everything = defineTest<Cluster, FailurePlan>({
   },
 });
 
-/** Tests of transactions while something fails. */
+/** Tests of transactions during failures. */
 export const transactionFailures = [
   clientCrashes,
   leaderCrashes,

@@ -6,13 +6,13 @@ import { AT_ONCE } from '../src/numbers.ts';
 import { shardsOf } from '../src/served.ts';
 import { reliable } from './networks.ts';
 
-/** The memory of transactions that are over. */
+/** Tests that groups forget finished transactions. */
 export const forgottenTransactions = defineTest<Cluster>({
   id: 'shardkv/E/forgotten-transactions',
-  title: 'What is over is forgotten',
+  title: 'Finished transactions are forgotten',
   about:
-    'One clerk writes the same keys of three groups again and again, two of them in each transaction. Once everybody ' +
-    'knows of a decision nobody needs it any more: what the groups keep does not grow.',
+    'One clerk keeps writing the same keys in three groups, two keys per transaction. A decision can be ' +
+    "discarded once every participant knows it. The groups' state must not grow.",
   points: 1,
   servers: 3,
   network: reliable,
@@ -20,7 +20,7 @@ export const forgottenTransactions = defineTest<Cluster>({
   async run(cluster) {
     await cluster.join(1, 2, 3);
     const owned = await Promise.all([1, 2, 3].map((group) => shardsOf(cluster, group)));
-    // Each pair has keys of its own: the next transaction need not wait until all have heard of the one before.
+    // Each pair has its own keys, so a transaction doesn't wait for the previous one to be cleaned up.
     const pairs = owned.map((shards, place) => {
       const others = owned[(place + 1) % owned.length] ?? [];
       return [keyOf(shards[0] ?? 0), keyOf(others[1] ?? 0)];

@@ -7,11 +7,11 @@ import { Kept, readAll } from '../src/tasks.ts';
 import { reliable } from './networks.ts';
 
 interface PromisePlan {
-  /** The coordinator’s group dies after so many effects of its leader. */
+  /** The coordinator's group crashes after this many effects of its leader. */
   readonly effects: readonly number[];
 }
 
-/** A shard has promised a transaction whose coordinator is down. */
+/** Creates a test in which a shard has voted for a transaction whose coordinator is down. */
 function promiseTest({
   maxLogBytes,
   ...rest
@@ -60,23 +60,23 @@ function promiseTest({
   });
 }
 
-/** Tests of what shards have promised, with and without a log to boot from. */
+/** Tests that votes survive, with and without a log to restart from. */
 export const promises = [
   promiseTest({
     id: 'shardkv/E/promises',
-    title: 'A shard moves that has promised a transaction, and its coordinator is down',
+    title: 'A shard moves after voting, while the coordinator is down',
     about:
-      'Whichever group decides on a transaction loses its power at some moment of it, and one of the other shards ' +
-      'moves on before it is back. If the transaction was decided, its writes happen in all shards, wherever they ' +
-      'are by then; and until that is known nobody sees any of its keys without them.',
+      'The group that coordinates a transaction loses power partway through. Another shard in the ' +
+      'transaction moves before that group is back. If the transaction committed, its writes must appear ' +
+      'in every shard, wherever it is by then. No client may see only some of them.',
     points: 1,
   }),
   promiseTest({
     id: 'shardkv/E/promises-in-snapshots',
-    title: 'The same, and all that is left of it is in snapshots',
+    title: 'A shard moves after voting, and only snapshots are left',
     about:
-      'As in E/promises, but Raft is to get a snapshot after each entry: who boots again, or is sent a shard, ' +
-      'finds no log that would tell it what was promised and decided.',
+      'Like shardkv/E/promises, but servers take a snapshot after every entry. A server that restarts or ' +
+      'receives a shard has no log from which to recover votes and decisions.',
     points: 1,
     maxLogBytes: 1,
   }),

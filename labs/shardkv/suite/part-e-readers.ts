@@ -11,14 +11,14 @@ const LOAD_MS = 1500;
 const WRITER_RESTS_MS = 5;
 const READER_RESTS_MS = 20;
 
-/** Readers share what they lock, and the writer has to wait for the last of them. */
+/** Tests that readers share their locks, and that a writer waits for the last of them. */
 export const readers = defineTest<Cluster, number[]>({
   id: 'shardkv/E/readers',
-  title: 'Many read the same keys, and one writes them',
+  title: 'Many readers and one writer share keys',
   about:
-    'Four clients look at one key of each of three groups, at all of them or at some, again and again; a fifth ' +
-    'writes all three at once. Requests overtake each other, so that a transaction may have read in one group and ' +
-    'not yet in another when somebody else who has read it is done. Nobody sees some of what was written together.',
+    'Four clients keep reading up to three keys in three groups, while a fifth writes all three at once. ' +
+    'Requests are reordered, so one reader may finish while another has read only some of its keys. No ' +
+    'reader may see only part of a write.',
   points: 1,
   servers: 3,
   network: () => compose(labrpc(), reordering(0.1, 60)),
@@ -53,7 +53,7 @@ function writer(cluster: Cluster, keys: readonly string[]): Task {
   };
 }
 
-/** Looks at one key, at two, or at all. */
+/** Keeps reading one, two or all of the keys. */
 function reader(keys: readonly string[], random: Lcg): Task {
   return async (machine) => {
     const clerk = machine.makeClerk();

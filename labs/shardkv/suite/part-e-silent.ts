@@ -9,18 +9,18 @@ import { reliable } from './networks.ts';
 
 const ROUNDS = 4;
 
-/** How long the groups do not hear each other, in ms: long enough to ask again, and shorter than clients wait. */
+/** The length of the partition in ms. It is long enough for retries, and shorter than a client's timeout. */
 const SILENT_MS = [250, 450] as const;
 
-/** One group votes, and is asked again; the other one does not answer. */
+/** Tests that repeated votes from one group don't make up for a silent group. */
 export const silentGroup = defineTest<Cluster, number[]>({
   id: 'shardkv/E/silent-group',
-  title: 'One group votes again and again, and the other not at all',
+  title: 'One group votes repeatedly and the other never',
   about:
-    'Transactions write a key of each of two groups that do not hear each other for a while. The group that ' +
-    'coordinates is asked for its own vote as often as it likes: that is one vote. What it decides holds for both ' +
-    'keys, or for none. Then transactions write a key of each of three groups, and one is cut off when it has voted, ' +
-    'and not heard of the decision. That another one is told of it again and again makes one that knows.',
+    "Transactions write one key in each of two groups that can't reach each other for a while. The " +
+    "coordinator's own vote counts once, however often it asks, and its decision must apply to both " +
+    'keys. Then transactions span three groups, and one is partitioned after it has voted. Repeated ' +
+    "acknowledgements from another group don't mean that this one knows the decision.",
   points: 0.5,
   servers: 3,
   network: reliable,
@@ -49,14 +49,14 @@ export const silentGroup = defineTest<Cluster, number[]>({
   },
 });
 
-/** The time of a write with its sync, in ms. */
+/** The duration of a disk write, in ms. */
 const WRITE_MS = 60;
-/** The groups have voted, and the decision is on its way to the disk: each of these steps is a write. */
+/** By this time the groups have voted and the decision is being written. Each step takes one write. */
 const VOTED_MS = 2.6 * WRITE_MS;
-/** Long enough for those in reach to be told several times. */
+/** Long enough for the reachable groups to receive the decision several times. */
 const TOLD_MS = 3500;
 
-/** Cuts a group off between its vote and the decision. */
+/** Partitions a group between its vote and the decision. */
 async function tellTwoOfThree(cluster: Cluster, away: number): Promise<void> {
   const { world } = cluster;
   const [writer, reader] = [cluster.client(0), cluster.client(1)];
@@ -81,18 +81,17 @@ async function tellTwoOfThree(cluster: Cluster, away: number): Promise<void> {
   await cluster.run(reader, 'a look at all three keys', readAll(keys));
 }
 
-/** By then the transaction is done, and no other server has heard so. */
+/** By this time the transaction has committed, but the client hasn't received the reply. */
 const DONE_MS = 200;
 
-/** A shard that holds no key, and knows something all the same. */
+/** Tests that a shard without keys still carries its transaction records. */
 export const emptyCoordinator = defineTest<Cluster>({
   id: 'shardkv/E/empty-coordinator',
-  title: 'A shard that holds nothing has coordinated, and moves',
+  title: 'An empty shard coordinates a transaction and then moves',
   about:
-    'A transaction reads a key that was never written, and writes one of another group; its client does not hear ' +
-    'that it is done. Then the shard that was only read moves on, and somebody else writes the other key. What a ' +
-    'shard knows of its transactions goes with it, though it holds no keys: when the client asks again, nothing is ' +
-    'done again.',
+    'A transaction reads a missing key and writes a key in another group, and the reply is lost. Then ' +
+    "the empty shard moves, and another client overwrites the written key. The shard's transaction " +
+    "records must move with it, even though it has no keys. The client's retry must not be applied again.",
   points: 0.5,
   servers: 3,
   network: reliable,
@@ -102,7 +101,7 @@ export const emptyCoordinator = defineTest<Cluster>({
     await cluster.join(1, 2, 3);
     const [mine, others] = [await shardsOf(cluster, 1), await shardsOf(cluster, 2)];
     const clerk = new Kept();
-    // Most have the first shard coordinate, or the last one: the one that is read is each of them once.
+    // Most implementations let the first or the last shard coordinate, so try both for the one that is read.
     for (const place of [0, -1]) {
       const read = mine.at(place) ?? 0;
       const keys = [keyOf(read), keyOf(others.at(-1 - place) ?? 0)] as const;

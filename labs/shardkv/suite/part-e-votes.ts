@@ -9,10 +9,13 @@ import { readAll } from '../src/tasks.ts';
 import { reliable } from './networks.ts';
 
 const GROUPS = [1, 2, 3];
-/** Of a shard; the second transaction of a round counts down from here, the first one up from 0. */
+/**
+ * The highest key number in a shard. A round's second transaction counts down from here, and its first counts up from
+ * 0.
+ */
 const LAST_KEY = 7;
 
-/** A key of each group, other ones in each round, so that rounds can be judged by themselves. */
+/** Picks one key per group. Each round gets its own keys, so that rounds can be checked separately. */
 async function keysOf(
   cluster: Cluster,
   groups: readonly number[],
@@ -23,7 +26,7 @@ async function keysOf(
   return owned.map((shards) => keyOf(shards[round % shards.length] ?? 0, which));
 }
 
-/** Writes these keys, each by itself, again and again. */
+/** Keeps writing each of these keys separately. */
 function writeEach(cluster: Cluster, keys: readonly string[], restMs: number): Task {
   return async (machine) => {
     const clerk = machine.makeClerk();
@@ -49,30 +52,29 @@ function all(cluster: Cluster, groups: readonly number[]): string[] {
   return groups.flatMap((group) => [...cluster.group(group).servers]);
 }
 
-interface Blow {
-  /** The group that is cut off. */
+interface Cut {
+  /** The group that is partitioned. */
   readonly away: number;
-  /** So long after the transaction has begun, in ms. */
+  /** The time from the start of the transaction to the partition, in ms. */
   readonly cutMs: number;
 }
 
-/** All copies come so late: the group that has lost its power leads again, and others have written the same keys. */
+/** The delay of all duplicates. By then the restarted group has a leader, and others have written the same keys. */
 const COPY_MS = 1300;
-/** Copies have come by then, and whoever they have confused has asked what was decided. */
+/** By this time the duplicates have arrived, and any group that they confused has asked for the decision. */
 const AWAY_MS = 1400;
-/** By then the decision is not only in the log, but in a snapshot. */
+/** By this time the decision is in a snapshot as well as in the log. */
 const SNAPSHOT_MS = 300;
-/** A transaction over three groups takes about so long with disks like these, in ms. */
+/** The approximate duration of a three-group transaction on these disks, in ms. */
 const COURSE_MS = 60;
 
-const copies = defineTest<Cluster, readonly Blow[]>({
+const copies = defineTest<Cluster, readonly Cut[]>({
   id: 'shardkv/E/copied-votes',
-  title: 'Every message comes again while a group cannot be told of the decision',
+  title: "Duplicates arrive while one group hasn't received the decision",
   about:
-    'One of three groups is cut off in the middle of two transactions; if they were decided by then, that group has ' +
-    'yet to hear so. Meanwhile all that was sent comes a second time, to groups that have heard of the decisions, ' +
-    'and whose keys others have written since; one of the groups has lost its power, too. What is over does not ' +
-    'begin again.',
+    'One of three groups is partitioned in the middle of two transactions, and may miss their decisions. ' +
+    'Meanwhile every message is delivered again to the other groups, whose keys have been overwritten ' +
+    'since. One of those groups also loses power. A finished transaction must not start again.',
   points: 1,
   servers: 3,
   network: () => compose(labrpc(), repetition(COPY_MS)),
@@ -80,11 +82,11 @@ const copies = defineTest<Cluster, readonly Blow[]>({
   settings: { clients: 2, maxLogBytes: LOG_BYTES / 4 },
   plan: (draw) =>
     [...GROUPS, ...GROUPS].map((away) => ({ away, cutMs: draw.integer(COURSE_MS / 3, COURSE_MS) })),
-  async run(cluster, blows) {
+  async run(cluster, cuts) {
     const [one, other] = [cluster.client(0), cluster.client(1)];
     await cluster.join(...GROUPS);
-    for (const [round, { away, cutMs }] of blows.entries()) {
-      // Two transactions of the same shards are under way: whoever is asked to vote on one hears of the other.
+    for (const [round, { away, cutMs }] of cuts.entries()) {
+      // Two transactions use the same shards, so each participant sees both.
       const pair = [
         await keysOf(cluster, GROUPS, round),
         await keysOf(cluster, GROUPS, round, LAST_KEY - round),
@@ -110,16 +112,16 @@ const copies = defineTest<Cluster, readonly Blow[]>({
 });
 
 const ROUNDS = 8;
-/** Long enough for others to write both keys, and short enough for the transaction to be still wanted. */
+/** Long enough for another client to write both keys, and short enough that the transaction doesn't time out. */
 const LATE_MS = [40, 140] as const;
 
 const late = defineTest<Cluster, number[]>({
   id: 'shardkv/E/late-votes',
   title: 'One group votes later than the other',
   about:
-    'Transactions read a key of each of two groups that hear each other only now and then, so that one votes long ' +
-    'before the other. Meanwhile a client writes the first key and then the second: nobody sees the second of its ' +
-    'writes without the first.',
+    'Transactions read one key in each of two groups that are often partitioned, so one group votes long ' +
+    'before the other. Meanwhile a client writes the first key and then the second. No transaction may ' +
+    'see the second write without the first.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -160,5 +162,5 @@ const late = defineTest<Cluster, number[]>({
   },
 });
 
-/** Tests of votes that come late, or again. */
+/** Tests of late and duplicated votes. */
 export const votes = [copies, late];

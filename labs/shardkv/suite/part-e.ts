@@ -20,10 +20,10 @@ import { transactionWorlds } from './worlds.ts';
 
 const basic = defineTest<Cluster>({
   id: 'shardkv/E/basic',
-  title: 'One client and its transactions',
+  title: 'One client runs transactions',
   about:
-    'Transactions read and write keys of one shard, of one group, and of all groups: with conditions that hold, that ' +
-    'do not, or that hold for some keys only; without reads, without writes, and without anything.',
+    'Transactions read and write keys in one shard, one group, or all groups. Their conditions hold for ' +
+    'all, some or none of the keys. Some transactions have no reads, no writes, or neither.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -72,7 +72,7 @@ interface LoadTest {
   readonly keys: number;
 }
 
-/** A few keys of different groups, and clients who do everything to them. */
+/** Creates a test in which clients run mixed operations on a few keys in different groups. */
 function loadTest({ keys, ...rest }: LoadTest): Test<Cluster> {
   return defineTest<Cluster, number[]>({
     ...rest,
@@ -93,10 +93,11 @@ function loadTest({ keys, ...rest }: LoadTest): Test<Cluster> {
 
 const bank = defineTest<Cluster, number[]>({
   id: 'shardkv/E/bank',
-  title: 'Money is moved, and none is lost',
+  title: 'Bank transfers lose no money',
   about:
-    'Five clients move money between twelve accounts of three groups, each transfer a look at two accounts and ' +
-    'writes on the condition that nobody came between. Whoever looks at all accounts at once finds the same sum.',
+    'Five clients transfer money between twelve accounts in three groups. Each transfer reads two ' +
+    "accounts and writes them back if their versions haven't changed. A transaction that reads all " +
+    'accounts must always find the same total.',
   points: 1,
   servers: 3,
   network: unreliable,
@@ -120,25 +121,25 @@ const CROWD = 6;
 
 const crowd = defineTest<Cluster>({
   id: 'shardkv/E/no-deadlock',
-  title: 'Nobody waits for ever, or gives way for ever',
+  title: 'No deadlock and no livelock',
   about:
-    'Six clients begin transactions over all shards, or over many, at the same moment, each naming the keys in an ' +
-    'order of its own, and others on one key each come between. Messages are lost, so that an attempt may take long. ' +
-    'All of them end, round after round.',
+    'Six clients start transactions over many shards at the same moment, and list the keys in different ' +
+    'orders. Single-key reads are mixed in, and messages are lost. Every transaction must complete, in ' +
+    'every round.',
   points: 1,
   servers: 3,
   network: unreliable,
   settings: { clients: CROWD },
   async run(cluster) {
     await cluster.join(1, 2, 3);
-    // Side by side, so that each group has shards before and behind those of the others.
+    // Interleave the shards, so that the groups alternate in shard order.
     for (const shard of ALL_SHARDS) await cluster.move(shard, 1 + (shard % 3));
     await cluster.run(cluster.client(0), 'money comes in', openAccounts);
     for (let round = 0; round < 4; round++) {
       const begun: Begun[] = [];
       for (const [place, client] of cluster.clients.entries()) {
         const order = place % 2 === 0 ? ACCOUNTS : ACCOUNTS.toReversed();
-        // Parts that all meet in the middle, and of which each begins with another shard; then everything.
+        // Even rounds use overlapping ranges that start at different shards. Odd rounds use all accounts.
         const wanted = round % 2 === 0 ? order.slice(place, place + order.length - CROWD + 1) : order;
         const writes = wanted.map((key) => ({ key, value: '100' }));
         begun.push(
@@ -159,8 +160,9 @@ const deadParticipant = defineTest<Cluster>({
   id: 'shardkv/E/dead-group',
   title: 'Transactions with a group that is down',
   about:
-    'Transactions want something of a group that is down, and of others. What the other groups have beside is served ' +
-    'meanwhile, alone and in transactions; when the group is back, the transactions end.',
+    'Some transactions involve a group that is down. Meanwhile the other groups must keep serving their ' +
+    'other shards, including in transactions. Once the group is back, the waiting transactions must ' +
+    'complete.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -201,39 +203,41 @@ const loads = [
     id: 'shardkv/E/concurrent',
     title: 'Four clients and four keys',
     about:
-      'Four clients read and write the same four keys, alone and in transactions. The whole history is strictly ' +
-      'serializable: as if each transaction were one operation, at one moment between its call and its end.',
+      'Four clients read and write the same four keys, with single operations and with transactions. The ' +
+      'history must be strictly serializable: each transaction appears to happen at one instant between ' +
+      'its call and its return.',
     points: 1,
     network: reliable,
     keys: 4,
   }),
   loadTest({
     id: 'shardkv/E/unreliable',
-    title: 'Four clients and three keys, messages are lost',
+    title: 'Four clients and three keys, with message loss',
     about:
-      'Four clients read and write the same three keys, alone and in transactions, while messages are lost: what is ' +
-      'asked for again happens once, and the whole history is strictly serializable.',
+      'Four clients read and write the same three keys, with single operations and with transactions, ' +
+      'while messages are lost. A retried request must take effect once, and the history must be strictly ' +
+      'serializable.',
     points: 1,
     network: unreliable,
     keys: 3,
   }),
   loadTest({
     id: 'shardkv/E/duplicates',
-    title: 'Four clients and five keys, messages come twice, and late',
+    title: 'Four clients and five keys, with duplicated and late messages',
     about:
-      'Four clients read and write the same five keys, alone and in transactions, while messages come a second time, ' +
-      'up to two seconds later: when the transaction that they belong to is over, or has begun again. The whole ' +
-      'history is strictly serializable.',
+      'Four clients read and write the same five keys, with single operations and with transactions. ' +
+      'Messages are delivered again up to two seconds later, when their transaction has finished or ' +
+      'restarted. The history must be strictly serializable.',
     points: 1,
     network: duplicating,
     keys: 5,
   }),
 ];
 
-/** Transactions. */
+/** Part E: transactions. */
 export const partE = definePart<Cluster>({
   id: 'E',
-  title: 'Transactions over several groups',
+  title: 'Transactions across groups',
   tests: [
     basic,
     ...loads,

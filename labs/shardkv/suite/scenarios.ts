@@ -9,15 +9,15 @@ import { keyOf } from '../src/keys.ts';
 import { ELECTION_MS, SETTLE_MS } from '../src/numbers.ts';
 
 /*
- * Tiny tests for exploration: one shard is handed over, or one transaction spans two groups, on a network in which each
- * message is prompt, or late, or lost, and in which any machine may die after any of its effects. They assert next to
- * nothing; the judges watch, and in the end, with everything healed, everything is served once more.
+ * Tiny tests for exploration: one shard is handed over, or one transaction spans two groups. Each message may be
+ * prompt, late or lost, and any machine may crash after any effect. The judges do the checking; the script only
+ * requires service after everything has healed.
  */
 
-/** Late enough for a few other messages to overtake, and late enough for an election in between. */
+/** The first delay lets a few messages overtake. The second leaves time for an election. */
 const network = (): NetworkModel => deviations([20, 800]);
 
-/** Operations that were under way have come to an end by then, or wait for something that failed. */
+/** By this time, pending operations have either finished or are blocked by a failure. */
 const COURSE_MS = 400;
 
 const POLL_MS = 10;
@@ -26,7 +26,7 @@ const POLL_MS = 10;
 const [MOVING, STAYING] = [0, 1];
 const KEYS: readonly string[] = [keyOf(MOVING), keyOf(MOVING, 1), keyOf(STAYING)];
 
-/** Has a machine begin something, if it is up. */
+/** Starts a task on a machine, if it is up. */
 async function attempt(cluster: Cluster, machine: NodeId, what: string, task: Task): Promise<Begun[]> {
   try {
     return [await cluster.begin(machine, what, task)];
@@ -36,7 +36,7 @@ async function attempt(cluster: Cluster, machine: NodeId, what: string, task: Ta
   }
 }
 
-/** Waits until these have ended, or cannot for a while: who is dead may stay so while the schedule lasts. */
+/** Waits a limited time for tasks to finish, because a crashed machine may stay down until the schedule ends. */
 async function settled(cluster: Cluster, begun: readonly Begun[]): Promise<void> {
   const isOver = (): boolean => begun.every((task) => cluster.isOver(task));
   for (let waitedMs = 0; waitedMs < SETTLE_MS && !isOver(); waitedMs += POLL_MS) await cluster.sleep(POLL_MS);
@@ -48,7 +48,7 @@ const arrange: (cluster: Cluster) => Task = (cluster) => async (machine) => {
   if (number === 0) await one.join(cluster.serversOf([1, 2]));
 };
 
-/** Lets a scenario run its course under a plan's faults; then nothing fails any more, and everything is served. */
+/** Runs a scenario with the plan's faults, then heals everything and checks that all keys are served. */
 async function explored(cluster: Cluster, plan: ScenarioPlan, body: () => Promise<void>): Promise<void> {
   await underSchedule(cluster.world, plan, async () => {
     await settled(cluster, await attempt(cluster, cluster.administrator(), 'groups join', arrange(cluster)));
@@ -59,7 +59,7 @@ async function explored(cluster: Cluster, plan: ScenarioPlan, body: () => Promis
   });
   cluster.network.use(labrpc());
   cluster.restart(...cluster.servers, ...cluster.clients, ...cluster.machines.administrators);
-  // What the dead had sent has come by then.
+  // Let the last messages of crashed machines arrive.
   await cluster.sleep(ELECTION_MS);
   await cluster.run(cluster.administrator(1), 'groups join at the latest now', arrange(cluster));
   await cluster.run(cluster.client(1), 'a last look', lookAndAppend(cluster), 2 * SETTLE_MS);
@@ -81,7 +81,7 @@ function lookAndAppend(cluster: Cluster): Task {
   };
 }
 
-/** The shard is moved to the group that it is not with, while a client works on it. */
+/** Moves the shard to the other group while a client uses it. */
 async function handOver(cluster: Cluster): Promise<void> {
   await attempt(cluster, cluster.administrator(), 'the shard moves', async (machine) => {
     const one = machine.makeAdministrator();
@@ -95,10 +95,10 @@ const machines = { groups: 2, clients: 2, administrators: 2 };
 
 const small = defineTest<Cluster, ScenarioPlan>({
   id: 'shardkv/scenario/hand-over',
-  title: 'One hand-over between groups of one server',
+  title: 'One handover between single-server groups',
   about:
-    'One shard is handed over while a client works on it. Any of the four servers and clients may die at any point, ' +
-    'and boot again or not; messages may be late or lost.',
+    'One shard is handed over while a client uses it. Any server or client may crash at any point, and ' +
+    'may or may not restart. Messages may be late or lost.',
   points: 0,
   servers: 1,
   network,
@@ -109,8 +109,10 @@ const small = defineTest<Cluster, ScenarioPlan>({
 
 const replicated = defineTest<Cluster, ScenarioPlan>({
   id: 'shardkv/scenario/replicated-hand-over',
-  title: 'One hand-over between groups of three servers',
-  about: 'The same with groups of three servers, of which the others go on when one dies.',
+  title: 'One handover between groups of three servers',
+  about:
+    'One shard is handed over between groups of three servers. If one server crashes, the others ' +
+    'continue.',
   points: 0,
   servers: 1,
   network,
@@ -121,10 +123,10 @@ const replicated = defineTest<Cluster, ScenarioPlan>({
 
 const transaction = defineTest<Cluster, ScenarioPlan>({
   id: 'shardkv/scenario/transaction',
-  title: 'Two transactions over two groups',
+  title: 'Two transactions across two groups',
   about:
-    'Two clients write keys of two groups in one transaction each, in opposite orders, while any machine may die at ' +
-    'any point and messages may be late or lost.',
+    'Two clients each write keys in two groups in one transaction, listing them in opposite orders. Any ' +
+    'machine may crash at any point, and messages may be late or lost.',
   points: 0,
   servers: 1,
   network,

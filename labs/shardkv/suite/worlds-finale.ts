@@ -9,19 +9,19 @@ import { reliable } from './networks.ts';
 import type { Finale } from './worlds-plan.ts';
 import { OVERLAP } from './worlds-troubles.ts';
 
-/** Enough for servers to elect another leader, most times. */
+/** Usually long enough to elect a new leader. */
 const SUCCESSION_MS = 600;
-/** Enough for the groups that are asked to vote. */
+/** Long enough for the participants to vote. */
 const VOTED_MS = 50;
-/** Enough for a write, and for groups to hear of a configuration. */
+/** Long enough for a write, and for groups to learn of a new configuration. */
 const DONE_MS = 250;
-/** One for each group, and one more: a clerk that asks in vain asks often. */
+/** One key per group plus one. More would be costly, because blocked clerks retry often. */
 const KEYS = 4;
-/** Clocks of servers that are to lead again, and of the others. */
+/** Clock rates for servers that should be re-elected, and for the others. */
 const FAST = 1.6;
 const SLOW = 0.6;
 
-/** Plays a finale while nothing else is done, then heals all links and looks at what was written. */
+/** Runs a finale on an otherwise idle cluster, then heals all links and reads what was written. */
 export async function playFinale(
   cluster: Cluster,
   finale: Finale,
@@ -41,7 +41,7 @@ export async function playFinale(
   const able = groups.map((servers) => servers.filter((one) => one !== lonelyOf(cluster, servers, behind)));
   for (const [i, servers] of groups.entries()) cluster.cut(without(servers, able[i]), able[i] ?? []);
   if (behind === 'leader') await cluster.sleep(SUCCESSION_MS);
-  // What they are told last is not on their disks yet when the power fails.
+  // Slow disks make sure that the last messages aren't persisted when the power fails.
   if (boots) for (const server of able.flat()) world.useDisk(server, disk({ writeMs: [10, 20] }));
   if (from === 'question') part(cluster, able, finale);
   const write = isTransacting ? transact(cluster, keys, isShared) : appendTwice(cluster, keys);
@@ -58,7 +58,7 @@ export async function playFinale(
     if (i > 0) await cluster.sleep(DONE_MS);
     await move(cluster, keys, 1);
   }
-  // It hears those alone that know nothing.
+  // The reader can reach only the outdated leaders.
   if (behind === 'leader') cluster.cut([reader], able.flat());
   const meddling = await cluster.begin(reader, 'reads and writes', meddle(cluster, keys));
   await cluster.sleep(ms);
@@ -69,7 +69,7 @@ export async function playFinale(
   await cluster.run(writer, 'a look at what was written', readAll(keys), N.TRANSACTIONS_MS);
 }
 
-/** The server of a group that is to be cut off from the others. */
+/** Picks the server to partition from the rest of its group. */
 function lonelyOf(
   cluster: Cluster,
   servers: readonly NodeId[],
@@ -80,7 +80,7 @@ function lonelyOf(
   return behind === 'none' ? undefined : servers.find((one) => one !== leader);
 }
 
-/** Has groups not hear each other any more, or one of them. */
+/** Partitions all groups from each other, or one group from the rest. */
 function part(
   { network }: Cluster,
   groups: readonly (readonly NodeId[])[],
@@ -93,7 +93,7 @@ function part(
         for (const one of some) for (const other of others) network.block(one, other);
 }
 
-/** The power of these servers fails; those who have led are the first to stand for election. */
+/** Crashes and restarts these servers. The former leaders time out first. */
 function reboot(cluster: Cluster, groups: readonly (readonly NodeId[])[]): void {
   for (const servers of groups) {
     const leader = cluster.leader(servers);
@@ -106,7 +106,7 @@ function reboot(cluster: Cluster, groups: readonly (readonly NodeId[])[]): void 
   cluster.restart(...groups.flat());
 }
 
-/** Each shard of these keys goes to the group so many places further. */
+/** Moves the shard of each key `step` groups further. */
 function move(cluster: Cluster, keys: readonly string[], step: number): Promise<void> {
   const { length } = cluster.groups;
   return cluster.administer('shards move', async (one) => {
@@ -116,7 +116,7 @@ function move(cluster: Cluster, keys: readonly string[], step: number): Promise<
   });
 }
 
-/** One clerk appends to all keys, and again: what it asked for first is over when a copy comes. */
+/** Appends to all keys twice with one clerk, so that the first requests are finished when their duplicates arrive. */
 function appendTwice(cluster: Cluster, keys: readonly string[]): Task {
   return async (machine) => {
     const clerk = machine.makeClerk();
@@ -124,7 +124,7 @@ function appendTwice(cluster: Cluster, keys: readonly string[]): Task {
   };
 }
 
-/** One transaction that writes all keys; or several that read the first one, and write one each of the others. */
+/** Runs one transaction that writes all keys, or several that each read the first key and write another. */
 function transact(cluster: Cluster, keys: readonly string[], isShared: boolean): Task {
   const [shared = '', ...others] = keys;
   const write = (key: string): ShardWrite => ({ key, value: cluster.token() });
@@ -134,7 +134,7 @@ function transact(cluster: Cluster, keys: readonly string[], isShared: boolean):
   };
 }
 
-/** Writes the first key, and then reads the others; some of these are written, too, and the next one read. */
+/** Writes the first key and then reads the others. Also writes some of the others, and reads the next one. */
 function meddle(cluster: Cluster, keys: readonly string[]): Task {
   return async (machine) => {
     await Promise.all(

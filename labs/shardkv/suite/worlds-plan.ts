@@ -7,41 +7,40 @@ import * as N from '../src/numbers.ts';
 import { drawSeeds } from '../src/tasks.ts';
 import { reliable } from './networks.ts';
 
-/** The world of a run. */
 const WORLD = {
   ...LINKS,
   againMs: [0, 40, 1500, 5000],
-  /** True if links are as good as after the repair, copies apart: then much more is done in the same time. */
+  /** If true, links are reliable apart from duplicates, so much more work gets done in the same time. */
   isSound: [false, true],
   groups: [2, 3, 3],
   groupSize: [3, 3, 3, 3, 5],
   clients: [2, 2, 4],
   restMs: [25, 50, 150],
-  /** Operations that one clerk has under way at the same time. */
+  /** The number of operations that one clerk has in flight. */
   width: [1, 1, 3],
   keys: [4, 12, 36],
-  /** Administrators share the groups, and rest up to so long between two changes. */
+  /** Administrators divide the groups among them, and pause for up to `changesMs` between changes. */
   administrators: [1, 2, 3],
   changesMs: [40, 300, 1500],
-  /** True if one group is there all the time; otherwise there may be none. */
+  /** If true, one group is always a member. Otherwise there may be none. */
   isLasting: [true, true, false],
-  /** True if the configuration stays as it is in the last round: no later change hides what was left undone. */
+  /** If true, the configuration doesn't change in the last round, so no later change hides unfinished work. */
   endsCalmly: [false, true],
-  /** When servers hand Raft snapshots. */
+  /** When servers take snapshots. */
   snapshots: ['never', 'at once', 'at once', 'at times'],
-  /** Every other client may only read: none of its operations waits where no write can be done. */
+  /** If true, every second client only reads, so it never blocks where writes are impossible. */
   hasReaders: [false, true],
-  /** After so many operations another clerk takes the place of one; 0: never. */
+  /** A clerk is replaced by a new one after this many operations. 0 means never. */
   visits: [0, 1, 5],
-  /** What is tried when all is repaired. */
+  /** The checks that run after the repair. */
   losesGroup: [true, true, false],
   countsBytes: [true, true, false],
   losesAll: [true, false],
-  /** Servers that others do without first answer nothing, and later what they know; or the other way round. */
+  /** Whether isolated servers are silent first and give stale answers later, or the other way around. */
   isSilent: [true, false],
 } as const;
 
-/** The faults of the servers of one group, or of the controller, while the configuration changes. */
+/** The faults of one group, or of the controller, while the configuration changes. */
 const TROUBLE = {
   /** 0 is the controller. */
   replicas: [0, 1, 1, 2, 2, 3],
@@ -60,25 +59,28 @@ const TROUBLE = {
     'unheard',
     'uninformed',
   ],
-  /** That comes in the middle of a step, or when a client has an answer of which others have yet to hear. */
+  /**
+   * The fault happens in the middle of a step, or just after a client gets an answer that other servers don't know
+   * about.
+   */
   moment: ['overlap', 'overlap', 'answer'],
-  /** True if all groups lose their power when they do not hear each other. */
+  /** If true, all groups lose power while they are partitioned from each other. */
   isWide: [false, true],
-  /** How long a leader is cut off, or all of them are; those that are down may stay so for longer. */
+  /** How long the partition lasts. Crashed servers may stay down for longer. */
   ms: [30, 400, 900, 1800],
-  /** True if the server that leads is the first to stand for election when it is back. */
+  /** If true, the old leader times out first when it returns. */
   isEager: [false, true],
-  /** So long before, a client or an administrator hears no server, which hear it: it has to ask again. */
+  /** For this long before the fault, replies to one client or administrator are dropped, so it has to retry. */
   deafMs: [0, 0, 60, 400],
   deaf: [0, 1, 2, 3],
   diskMs: [0.1, 15, 60],
-  /** True if many clerks ask for something just before. */
+  /** If true, many clerks send requests just before the fault. */
   isCrowded: [false, true],
-  /** True if their machine stops dead before they have their answers. */
+  /** If true, their machine crashes before they get their answers. */
   isLeft: [false, false, true],
 } as const;
 
-/** Transactions are at something with several groups when they fail. */
+/** Faults that hit transactions while they span several groups. */
 const TRANSACTIONS = {
   ...TROUBLE,
   moment: ['overlap', 'answer', 'answer'],
@@ -97,7 +99,7 @@ const TRANSACTIONS = {
   ],
 } as const;
 
-/** There are no groups that could be apart. */
+/** Faults for a controller without real groups. */
 const CHANGES = {
   ...TROUBLE,
   kind: [
@@ -115,30 +117,30 @@ const CHANGES = {
 
 const TROUBLES = { changes: CHANGES, operations: TROUBLE, transactions: TRANSACTIONS } as const;
 
-/** One write that some groups have no way to hear of, and what others do meanwhile. */
+/** A write that some groups can't learn about, and what happens meanwhile. */
 const UNTOLD = {
-  /** True if the shards have been to where they go, and have come back. */
+  /** If true, the shards have already moved to their destination and back. */
   returns: [false],
-  /** All messages come again up to so much later, also where nothing is heard any more. */
+  /** The longest delay of duplicate messages. */
   againMs: [0, 1200],
-  /** The server of each group that was cut off from the others of it before, and is all that other groups reach. */
+  /** The server of each group that is partitioned from its peers. Other groups can reach only that server. */
   behind: ['none', 'follower', 'leader'],
-  /** Groups do not hear each other from here on: when the client has its answer, or when it begins to ask. */
+  /** When the groups are partitioned: once the client has its answer, or as soon as it asks. */
   from: ['answer', 'question'],
-  /** The group that no other hears; -1: none hears any other. */
+  /** The group whose messages are dropped. -1 means all groups. */
   away: [-1, 0, 1, 2],
-  /** True if it hears the others all the same: what is asked of it is done, and no other server hears of it. */
+  /** If true, that group still receives requests and applies them, but its replies are lost. */
   hears: [false, true],
-  /** True if the power of all groups fails then; those who have led lead again. */
+  /** If true, all groups then lose power, and the same leaders are re-elected. */
   boots: [false, true],
-  /** How often the shards move on then. */
+  /** How many times the shards move after that. */
   moves: [0, 1, 2],
-  /** True if several transactions read one key, and each writes another one, which may be out of reach for it alone. */
+  /** If true, several transactions read one shared key, and each writes another key that may be unreachable. */
   isShared: [false, true, true],
   ms: [150, 1500],
 } as const;
 
-/** Shards are where they have been before, or should be, and what was sent to them then comes again. */
+/** Shards return to an earlier owner, and duplicates of the earlier transfers arrive. */
 const RETURNED = {
   ...UNTOLD,
   returns: [true],
@@ -150,7 +152,7 @@ const RETURNED = {
   ms: [1200],
 } as const;
 
-/** One group has yet to hear of a transaction, and another one, which has, is asked to vote again. */
+/** One group hasn't received a decision, while another that has is asked to vote again. */
 const COPIED = {
   ...UNTOLD,
   againMs: [1200],
@@ -165,16 +167,16 @@ const COPIED = {
 /** See {@link UNTOLD}. */
 export type Finale = Drawn<typeof UNTOLD> | Drawn<typeof RETURNED> | Drawn<typeof COPIED>;
 
-/** Draws one; with transactions there is more that a group may not have heard of. */
+/** Draws a finale. With transactions, there is more that a group can miss. */
 function drawFinale(draw: Draw, isTransacting: boolean): Finale {
   const tables = isTransacting ? [UNTOLD, UNTOLD, COPIED, RETURNED] : [UNTOLD, RETURNED];
   return drawEach(draw, draw.pick<typeof UNTOLD | typeof RETURNED | typeof COPIED>(tables));
 }
 
-/** One disturbance. */
+/** One round of faults. */
 export type Round = MajorityRound & Drawn<typeof TROUBLE>;
 
-/** All that a seed has drawn. */
+/** Everything that a seed draws. */
 export interface Plan {
   readonly world: Drawn<typeof WORLD>;
   readonly rounds: readonly Round[];
@@ -182,19 +184,19 @@ export interface Plan {
   readonly seeds: readonly number[];
 }
 
-/** Which part of the lab a test is for. */
+/** The workload of a test, which depends on the part of the lab. */
 export type Load = 'changes' | 'operations' | 'transactions';
 
-/** How long a test is, and what it is for. */
+/** The length and workload of a test. */
 export interface Length {
   readonly load: Load;
   readonly rounds: number;
   readonly finales?: number;
-  /** Draws that are made for nothing, so that tests with the same seed have different worlds. */
+  /** The number of draws to skip, so that the same seed gives each test a different world. */
   readonly skipped?: number;
 }
 
-/** Draws a world, and all that happens in it. */
+/** Draws a world and everything that happens in it. */
 export function drawPlan(draw: Draw, { rounds, finales = 0, load, skipped = 0 }: Length): Plan {
   for (let i = 0; i < skipped; i++) draw.uniform();
   return {
@@ -208,26 +210,26 @@ export function drawPlan(draw: Draw, { rounds, finales = 0, load, skipped = 0 }:
   };
 }
 
-/** The data on a controller's disk is small. */
+/** The log limit for snapshots. It is lower for a controller on its own, whose state is small. */
 export function maxLogBytesOf({ snapshots }: Plan['world'], load: Load): number | undefined {
   if (snapshots === 'never') return undefined;
   if (snapshots === 'at once') return N.AT_ONCE;
   return load === 'changes' ? N.LOG_BYTES / 4 : N.LOG_BYTES;
 }
 
-/** The network while servers fail. */
+/** The network during the faults. */
 export function networkOf(world: Plan['world']): NetworkModel {
   const { isSound, againMs } = world;
   if (!isSound) return drawnNetwork(world);
   return againMs === 0 ? reliable() : compose(reliable(), duplication(0.5, againMs));
 }
 
-/** An administrator that rests hears only then that the test is over, which waits 20 s for it. */
+/** An administrator notices the end of the test only after its pause, and the test waits 20 s for that. */
 const LONGEST_REST_MS = 2_000;
 
 /**
- * How long clients and administrators rest: longer where everything is quick, or has to be said to many, so that no
- * world takes many times what another one does.
+ * The pauses of clients and administrators. They are longer in fast or large worlds, so that all worlds cost about
+ * the same to simulate.
  */
 export function restsOf({ isSound, groupSize, width, administrators, restMs, changesMs }: Plan['world']): {
   readonly restMs: number;

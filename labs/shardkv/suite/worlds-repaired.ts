@@ -14,10 +14,10 @@ import type { Load, Plan } from './worlds-plan.ts';
 import { playFinale } from './worlds-finale.ts';
 
 /**
- * What the handout promises of a time in which all is well, or nothing fails but one group: each change is made once,
- * and servers have little to say, keep little, and wait only for what they need.
+ * Checks what the handout promises when everything is healthy, or only one group is down. Each change is applied
+ * once, and servers send little, store little, and wait only for what they need.
  *
- * @param kept a clerk that has been there from the beginning.
+ * @param kept a clerk that has existed since the start of the run.
  */
 export async function checkRepaired(cluster: Cluster, plan: Plan, load: Load, kept: Kept): Promise<void> {
   const { world, rounds } = plan;
@@ -44,7 +44,7 @@ interface Repaired {
   readonly load: Exclude<Load, 'changes'>;
 }
 
-/** Reads keys with a clerk that has been there before. */
+/** Reads keys with an existing clerk. */
 function look(kept: Kept, keys: readonly string[]): Task {
   return async (machine) => {
     const clerk = kept.of(machine);
@@ -52,12 +52,12 @@ function look(kept: Kept, keys: readonly string[]): Task {
   };
 }
 
-/** Reads each key with a clerk that has asked for no other one: nothing else sends it to another server. */
+/** Reads each key with a new clerk, so that no other request can lead it to the right server. */
 const lookAnew: Task = async (machine) => {
   await Promise.all(ONE_OF_EACH.map((key) => machine.makeClerk().get(key)));
 };
 
-/** The controller has all configurations, also after a power failure. */
+/** Checks that the controller has every configuration, also after a power failure. */
 async function checkController(cluster: Cluster, { world }: Plan): Promise<void> {
   await checkRest(cluster);
   await cluster.administer('a look at all configurations', history);
@@ -71,8 +71,7 @@ async function checkController(cluster: Cluster, { world }: Plan): Promise<void>
 }
 
 /**
- * A group that is down holds up its own shards, and no others that move, or stay; nor do the others forget what they
- * are to do when it is back.
+ * Checks that a group that is down blocks only its own shards, and that the pending handovers finish once it is back.
  */
 async function checkWithoutOne({ cluster, client, kept, load }: Repaired): Promise<void> {
   const [away, back, other, ...staying] = [0, 1, 2, 3, 4] as const;
@@ -81,7 +80,7 @@ async function checkWithoutOne({ cluster, client, kept, load }: Repaired): Promi
   );
   const keys = [away, back, other, ...staying].map((shard) => keyOf(shard));
   await cluster.run(client, 'a look at them', look(kept, keys));
-  // The former owner may have answered.
+  // The answer may have come from the former owner.
   await cluster.sleep(N.DELETION_MS / 2);
   await checkRest(cluster);
   const watch = new Watch();
@@ -91,7 +90,7 @@ async function checkWithoutOne({ cluster, client, kept, load }: Repaired): Promi
   cluster.crash(...down);
   await cluster.administer('shards move, some from or to group 3, which is down', async (one) => {
     await Promise.all([one.move(away, 3), one.move(other, 2)]);
-    // Last: a group may have to get all that one configuration gives it before it takes the next.
+    // Do this last, because a group may have to receive all shards of one configuration before it starts on the next.
     await one.move(back, 1);
   });
   await cluster.sleep(WATCHED_MS);
@@ -141,11 +140,11 @@ async function checkWithoutOne({ cluster, client, kept, load }: Repaired): Promi
   );
 }
 
-/** The rest between two operations on shards that do not move, and how long these are watched. */
+/** The pause between operations on shards that don't move, and how long they are observed. */
 const WATCH_REST_MS = 30;
 const WATCHED_MS = 500;
 
-/** A clerk that has found a shard needs no controller, nor the server that has answered it last. */
+/** Checks that a clerk that has found a shard needs neither the controller nor the server that last answered it. */
 async function checkWithoutController(
   { cluster, client, kept, load }: Repaired,
   world: Plan['world'],
@@ -173,8 +172,8 @@ async function checkWithoutController(
 }
 
 /**
- * Has the others go on without one server of each group, and of the controller: the leader, if there is any. It is
- * silent, or says what it knows, and never hears any news.
+ * Isolates one server of each group and of the controller, preferably the leader. It is either unreachable, or
+ * answers from its stale state.
  */
 function isolate(cluster: Cluster, isSilent: boolean): void {
   for (const servers of [cluster.controllers, ...cluster.groups.map((group) => group.servers)]) {
@@ -187,13 +186,13 @@ function isolate(cluster: Cluster, isSilent: boolean): void {
   }
 }
 
-/** Requests before the first look at the disks, and between that and the second. */
+/** The number of requests before the first measurement of the disks, and before the second. */
 const FIRST = 12;
 const FURTHER = { operations: 42, transactions: 24 };
-/** By how much numbers, such as versions and indexes, may have become longer, on all disks together. */
+/** The total growth allowed on all disks, because versions and indexes get longer. */
 const LONGER_NUMBERS = 600;
 
-/** What is kept does not grow with requests that are over, whatever became of them, or with configurations. */
+/** Checks that the state doesn't grow with finished requests, whatever their outcome, or with configurations. */
 async function checkForgotten({ cluster, client, kept, load }: Repaired): Promise<void> {
   const after = async (requests: number): Promise<number> => {
     const task: Task = async (machine) => {
@@ -224,12 +223,12 @@ function anyTransaction(cluster: Cluster, clerk: ShardClerk, number: number): Pr
   return clerk.transact([], number % 4 === 3 ? writes.map((write) => ({ ...write, version: 0 })) : writes);
 }
 
-/** A value that would show on the disk of a server that has nothing else. */
+/** A value large enough to stand out on an otherwise empty disk. */
 const LARGE = 3000;
-/** The limit for the disk of a server without any shards, when it once had all of them. */
+/** The disk limit for a server that once had all shards and now has none. */
 const EMPTY_BYTES = 3000;
 
-/** All groups but one leave; then the power fails everywhere, and there may be none for a while. */
+/** Makes all groups but one leave, and then cuts the power everywhere. The last group may leave for a while too. */
 async function checkLastGroup({ cluster, client, kept }: Repaired, world: Plan['world']): Promise<void> {
   const [last = 1, ...others] = cluster.groups.map(({ id }) => id);
   const gone = cluster.groups.slice(1).flatMap((group) => group.servers);
@@ -239,7 +238,7 @@ async function checkLastGroup({ cluster, client, kept }: Repaired, world: Plan['
   await cluster.leave(...others);
   await cluster.run(client, 'looks at the last group', lookAnew, 2 * N.SETTLE_MS);
   cluster.network.heal();
-  // The former owners may have answered.
+  // The answers may have come from the former owners.
   await cluster.sleep(N.DELETION_MS);
   await cluster.run(client, 'another look at the last group', readAll());
   if (hasBytes) {
@@ -257,7 +256,7 @@ async function checkLastGroup({ cluster, client, kept }: Repaired, world: Plan['
   await cluster.run(client, 'a look after a power failure', readAll());
   if (!world.losesAll) return;
   await cluster.leave(last);
-  // Groups are not told; they have to ask.
+  // Groups have to poll for the change.
   await cluster.sleep(N.QUIET_MS);
   const open = await expectServed(cluster, [], { why: 'no group is there', client });
   await cluster.join(...others);
@@ -265,7 +264,7 @@ async function checkLastGroup({ cluster, client, kept }: Repaired, world: Plan['
   await cluster.administer('a look at all configurations', history);
 }
 
-/** Bounds what servers say for themselves when no client asks, once they have gone through all that they missed. */
+/** Bounds the calls of idle servers, excluding Raft's, once they have worked through their backlog. */
 async function checkRest(cluster: Cluster): Promise<void> {
   const latest = cluster.world.now + N.BACKLOG_MS;
   let most = await callsOfASecond(cluster);

@@ -7,18 +7,18 @@ import { crowdKeys, oneForAll } from '../src/crowd.ts';
 import { reliable } from './networks.ts';
 import type { Load, Round } from './worlds-plan.ts';
 
-/** A situation that all of these tests are about. */
+/** The situation that all of these tests aim for. */
 export const OVERLAP = 'a server was disturbed in the middle of a step';
 
-/** Clocks of a server that is to lead again, and of the others. */
+/** Clock rates for a server that should be re-elected, and for the others. */
 const FAST = 1.6;
 const SLOW = 0.4;
 
-/** So long the script waits for the moment of a disturbance. */
+/** How long the script waits for the right moment for a fault. */
 const MOMENT_MS = 400;
-/** Enough for servers to elect another leader, most times. */
+/** Usually long enough to elect a new leader. */
 const SUCCESSION_MS = 600;
-/** Enough for a write where nothing fails. */
+/** Long enough for a write in a healthy group. */
 const WRITTEN_MS = 150;
 
 /** Ends all faults. */
@@ -32,7 +32,7 @@ export function repair(cluster: Cluster): void {
   cluster.restart(...cluster.servers);
 }
 
-/** Disturbs the servers of one group, or the controller's. Gives what clients have begun to do in the meantime. */
+/** Injects a fault into one group or the controller. Returns the client tasks that were started meanwhile. */
 export async function trouble(
   cluster: Cluster,
   round: Round,
@@ -48,7 +48,7 @@ export async function trouble(
   return [];
 }
 
-/** What a client or an administrator asks for is done, and it does not learn so. */
+/** Drops the replies to one client or administrator, whose requests are still applied. */
 async function deafen(cluster: Cluster, { deaf, deafMs }: Round): Promise<void> {
   const { clients, administrators } = cluster.machines;
   const all = [...clients, ...administrators];
@@ -56,7 +56,7 @@ async function deafen(cluster: Cluster, { deaf, deafMs }: Round): Promise<void> 
   await cluster.sleep(deafMs);
 }
 
-/** Has a client write something, and waits until it has its answer, of which servers have yet to hear. */
+/** Starts a write and waits until the client has its answer, which some servers don't know about yet. */
 async function answer(cluster: Cluster, place: number, load: Load): Promise<Begun> {
   const begun = await cluster.begin(
     cluster.client(0),
@@ -68,7 +68,7 @@ async function answer(cluster: Cluster, place: number, load: Load): Promise<Begu
   return begun;
 }
 
-/** Waits for a moment at which these servers are at something, and disturbs them then. */
+/** Waits until these servers are in the middle of a step, and then injects the fault. */
 async function strike(
   cluster: Cluster,
   servers: readonly NodeId[],
@@ -94,7 +94,7 @@ async function strike(
   return begun;
 }
 
-/** Plays the fault itself, until it is to be healed. */
+/** Injects the fault and waits until it should be healed. */
 async function inflict(
   cluster: Cluster,
   servers: readonly NodeId[],
@@ -126,7 +126,7 @@ async function inflict(
     case 'groups apart':
       for (const group of cluster.groups) cluster.cut(group.servers, others(group.servers));
       await cluster.sleep(ms / 2);
-      // What a group had begun with others it finds out from its disks.
+      // After a restart, a group has to recover its unfinished work with other groups from disk.
       for (const server of isWide ? all : servers) {
         cluster.crash(server);
         cluster.restart(server);
@@ -152,10 +152,10 @@ function without(servers: readonly NodeId[], ...some: readonly NodeId[]): NodeId
   return servers.filter((server) => !some.includes(server));
 }
 
-/** How often the script looks at the configuration. */
+/** How often the script queries the configuration. */
 const LOOK_MS = 60;
 
-/** Asks for the latest configuration again and again. */
+/** Keeps querying the latest configuration. */
 const watchConfigurations: Task = async (machine) => {
   const one = machine.makeAdministrator();
   for (let looks = 0; looks < 8; looks++) {
@@ -165,8 +165,8 @@ const watchConfigurations: Task = async (machine) => {
 };
 
 /**
- * Some machines reach no server but the leader, which reaches no other; the others have a new one, and write. What the
- * former then read may not be old.
+ * Partitions the leader with some of the clients, while the other clients write through a new leader. The old
+ * leader's clients must not get stale reads.
  */
 async function depose(
   cluster: Cluster,

@@ -15,10 +15,13 @@ import type { Length, Load, Plan, Round } from './worlds-plan.ts';
 import { checkRepaired } from './worlds-repaired.ts';
 import { OVERLAP, repair, trouble } from './worlds-troubles.ts';
 
-/** Each snapshot of a controller has all configurations: their number decides what a run costs. */
+/**
+ * The pause between changes. Each controller snapshot holds every configuration, so their number sets the cost of a
+ * run.
+ */
 const PAPER_MS = 100;
 
-/** Groups that are only names, where there are no others: more than there are shards. */
+/** Group ids for tests without real groups. There are more of them than shards. */
 const ON_PAPER = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 20, 100, 1000];
 
 async function beginChanges(cluster: Cluster, { world, seeds }: Plan): Promise<Begun[]> {
@@ -39,7 +42,7 @@ async function beginChanges(cluster: Cluster, { world, seeds }: Plan): Promise<B
   return begun;
 }
 
-/** Keys that a plain object, or a test for truth, takes for something else. */
+/** Keys that a plain object or a truthiness check mishandles. */
 const ODD_KEYS = ['', '__proto__', 'ключ/鍵'];
 
 function keysOf({ keys }: Plan['world']): string[] {
@@ -59,9 +62,9 @@ async function beginLoad(cluster: Cluster, { world, seeds }: Plan, load: Load): 
     : beginDrawnTransactions(cluster, seeds, { keys, restMs });
 }
 
-/** Many clerks ask for something at once; their machine may stop dead before they have their answers. */
+/** Has many clerks send requests at once. Their machine may crash before they get their answers. */
 async function beginCrowd(cluster: Cluster, round: Round, place: number, load: Load): Promise<Begun> {
-  // The first client goes on in any case.
+  // The first client always survives.
   const isLeft = round.isLeft && cluster.clients.length > 1;
   const client = cluster.client(isLeft ? cluster.clients.length - 1 : place);
   const begun = await cluster.begin(client, 'many at once', crowd(cluster, place, load === 'transactions'));
@@ -85,7 +88,7 @@ async function play(cluster: Cluster, plan: Plan, load: Load): Promise<void> {
     );
   for (const [place, round] of rounds.entries()) {
     if (world.endsCalmly && place === rounds.length - 1) await cluster.stopAdministrators();
-    // Who reaches one server alone asks it again and again: a crowd would do nothing else.
+    // A clerk that reaches only one server retries constantly, and a crowd of them would swamp the run.
     const isCrowded = round.isCrowded && round.kind !== 'deposed leader' && load !== 'changes';
     if (isCrowded) begun.push(await beginCrowd(cluster, round, place, load));
     begun.push(...(await trouble(cluster, round, place, load)));
@@ -110,18 +113,18 @@ interface WorldsTest extends Length {
 function worldsTest({ id, title, points = 0, course = [], ...length }: WorldsTest): Test<Cluster> {
   const { load } = length;
   const clients = {
-    changes: 'groups that are only names join and leave',
+    changes: 'groups without real servers join and leave',
     operations: 'clients work while shards move',
-    transactions: 'clients carry out transactions while shards move',
+    transactions: 'clients run transactions while shards move',
   };
   return defineTest<Cluster, Plan>({
     id,
     title,
     about:
-      'The seed draws the world: how many groups, servers, clients and administrators, and what disks and links are ' +
-      `like. All the time ${clients[load]}. In each round servers of one group, or of the controller, are disturbed ` +
-      'while they are at something: the power fails, a leader is cut off, or one server alone remembers what a bare ' +
-      'majority has done. Nothing is lost or done twice, and once all is repaired, everything comes to its end.',
+      'The seed picks the number of groups, servers, clients and administrators, and the behavior of disks ' +
+      `and links. Throughout the run, ${clients[load]}. In each round, one group or the controller fails ` +
+      'in the middle of its work, for example by losing power or its leader. Nothing may be lost or ' +
+      'applied twice, and after the repair every operation must complete.',
     points,
     course,
     general: true,
@@ -135,19 +138,19 @@ function worldsTest({ id, title, points = 0, course = [], ...length }: WorldsTes
   });
 }
 
-/** Configurations change in drawn worlds. */
+/** Tests configuration changes under random faults. */
 export const changingWorlds = worldsTest({
   id: 'shardkv/A/worlds',
-  title: 'Any change in any world',
+  title: 'Configuration changes under random faults',
   rounds: 4,
   load: 'changes',
   points: 1,
 });
 
-const MOVED = 'One server remembers what has moved';
-const AGREED = 'One server remembers what was agreed';
+const MOVED = 'Shards move under random faults';
+const AGREED = 'Transactions under random faults';
 
-/** Shards move in drawn worlds. */
+/** Tests moving shards under random faults. */
 export const movingWorlds = worldsTest({
   id: 'shardkv/B/worlds',
   title: MOVED,
@@ -158,10 +161,10 @@ export const movingWorlds = worldsTest({
   course: ['TestConcurrent1', 'TestConcurrent2', 'TestManyConcurrentClerkReliable5A'],
 });
 
-/** The same for longer. */
+/** Like {@link movingWorlds}, with more rounds. */
 export const longWorlds = worldsTest({
   id: 'shardkv/D/worlds',
-  title: `${MOVED}, again and again`,
+  title: `${MOVED}, for longer`,
   rounds: 2,
   finales: 1,
   load: 'operations',
@@ -170,7 +173,7 @@ export const longWorlds = worldsTest({
   course: ['TestConcurrentReliable5C', 'TestAcquireLockConcurrentUnreliable5C'],
 });
 
-/** Transactions in drawn worlds. */
+/** Tests transactions under random faults. */
 export const transactionWorlds = worldsTest({
   id: 'shardkv/E/worlds',
   title: AGREED,

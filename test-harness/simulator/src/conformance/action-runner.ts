@@ -1,14 +1,14 @@
 import type { Host } from '@lockstep/api';
 import type { Actions, ConformanceService } from './check.ts';
 
-/** How an action has ended. Plain data, so that it can leave the node. */
+/** The outcome of an action, as plain data that can leave the node. */
 export type ActionOutcome =
   | { readonly ok: true; readonly value: unknown }
   | { readonly ok: false; readonly reason: string };
 
 /**
- * One boot of a node of a check, for those who write a world: starts actions and keeps their outcomes until they are
- * fetched. A world that can't await a promise of a node asks for the outcome again and again.
+ * Runs the actions of one boot of a node, and keeps their outcomes until they are fetched. A world that can't await a
+ * node's promise polls for the outcome instead.
  */
 export class ActionRunner {
   readonly #actions: Actions;
@@ -19,21 +19,21 @@ export class ActionRunner {
     this.#actions = service(host);
   }
 
-  /** Starts an action, and answers a ticket for its outcome. */
+  /** Starts an action and returns a ticket for its outcome. */
   begin(action: string, argument: unknown): number {
     const ticket = this.#tickets++;
     void this.perform(action, argument).then((outcome) => this.#outcomes.set(ticket, outcome));
     return ticket;
   }
 
-  /** The outcome of an action, once; undefined while it is not there. */
+  /** Returns an action's outcome once, or `undefined` if it isn't ready. */
   take(ticket: number): ActionOutcome | undefined {
     const outcome = this.#outcomes.get(ticket);
     this.#outcomes.delete(ticket);
     return outcome;
   }
 
-  /** Does an action. Never rejects. */
+  /** Runs an action. Never rejects. */
   async perform(action: string, argument: unknown): Promise<ActionOutcome> {
     try {
       const run = this.#actions[action];

@@ -1,15 +1,15 @@
 import type { CallContext, Host } from '@lockstep/api';
 import type { Actions } from './check.ts';
 
-/** A request that waits to be answered, by the name that came as its argument. */
+/** A request that is waiting for its reply, named by its argument. */
 interface Held {
   readonly name: unknown;
   readonly answer: (value: unknown) => void;
 }
 
 /**
- * A node that serves:
- * `echo` answers its argument; `whoCalls` the caller's id; `note` keeps its argument; `hold` answers when it is let go.
+ * A node with four handlers. `echo` returns its argument, `whoCalls` returns the caller's id, `note` stores its
+ * argument, and `hold` replies once it is released.
  */
 export function callee(host: Host): Actions {
   const notes: unknown[] = [];
@@ -23,7 +23,7 @@ export function callee(host: Host): Actions {
   return {
     notes: () => notes,
     held: () => held.map(({ name }) => name),
-    /** Answers the request that was held under this name, with the name. */
+    /** Releases the held request with this name, and replies with the name. */
     letGo: (name: unknown) => {
       const index = held.findIndex((request) => request.name === name);
       for (const { answer } of held.splice(index, 1)) answer(name);

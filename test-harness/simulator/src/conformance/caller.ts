@@ -2,26 +2,26 @@ import { RpcError } from '@lockstep/api';
 import type { CallOptions, Host, NodeId } from '@lockstep/api';
 import type { Actions } from './check.ts';
 
-/** How long calls may take that are expected to end by themselves, however busy the machine is. */
+/** A timeout that a successful call never reaches, even on a busy machine. */
 export const PATIENTLY: CallOptions = { timeoutMs: 20_000 };
 
-/** A call that a node is to make. */
+/** A call for a node to make. */
 export interface Ask {
   readonly to: NodeId;
-  /** A path of scope names; none for the node itself. */
+  /** The path of scope names. Leave it out for the node's root scope. */
   readonly scope?: readonly string[];
   readonly method: string;
   readonly args?: unknown;
   readonly timeoutMs?: number;
 }
 
-/** How a call ended: with a value, or with the code of an `RpcError`. */
+/** The result of a call: a value, or the code of an `RpcError`. */
 export type Answer = { readonly value: unknown } | { readonly code: string };
 
-/** Any service, to callers that don't care for types. */
+/** An untyped service. */
 export type Anything = Record<string, (args: unknown) => unknown>;
 
-/** Makes a call. Rejects only when the call fails with anything but an `RpcError`. */
+/** Makes a call. Rejects only if the call fails with something other than an `RpcError`. */
 export function ask(host: Host, { to, scope = [], method, args, timeoutMs }: Ask): Promise<Answer> {
   const layer = scope.reduce((outer, name) => outer.scope(name), host);
   const call = layer.peer<Anything>(to)[method];
@@ -29,7 +29,7 @@ export function ask(host: Host, { to, scope = [], method, args, timeoutMs }: Ask
   return answerOf(call(args, timeoutMs === undefined ? PATIENTLY : { timeoutMs }));
 }
 
-/** The outcome of a call's promise. */
+/** Converts a call's promise to an {@link Answer}. */
 export async function answerOf(call: Promise<unknown>): Promise<Answer> {
   try {
     return { value: await call };
@@ -43,16 +43,16 @@ export async function answerOf(call: Promise<unknown>): Promise<Answer> {
 export function callerActions(host: Host): Actions {
   const ended: [name: string, answer: Answer][] = [];
   return {
-    /** Makes a call, and gives the answer. */
+    /** Makes a call and returns the answer. */
     call: (wanted: Ask) => ask(host, wanted),
-    /** Makes a call under a name, and waits for nothing. */
+    /** Starts a named call without waiting for it. */
     begin: ({ name, ...wanted }: Ask & { readonly name: string }) => {
       void ask(host, wanted).then((answer) => ended.push([name, answer]));
     },
-    /** The calls begun that have ended, in the order in which they did. */
+    /** Returns the calls that have ended, in the order in which they ended. */
     ended: () => ended,
   };
 }
 
-/** A node that does nothing but call others. */
+/** A node that only calls others. */
 export const caller = callerActions;

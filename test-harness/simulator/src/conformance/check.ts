@@ -1,48 +1,49 @@
 import type { Host, NodeId } from '@lockstep/api';
 
 /**
- * The requests that a node of a check takes from outside: actions by name. Each takes and gives plain data, and may
- * be asynchronous. An action that throws fails the check.
+ * The actions that a check can ask a node to run, by name. Each takes and returns plain data, and may be
+ * asynchronous. An action that throws fails the check.
  */
 export type Actions = Readonly<Record<string, (argument: never) => unknown>>;
 
-/** The program of a node of a check: called once per boot with the node's Host. It keeps what it needs in closures. */
+/** The program of a node in a check. It is called once per boot, and keeps its state in closures. */
 export type ConformanceService = (host: Host) => Actions;
 
 /**
- * A world as the checks see it. Its nodes share a network that loses nothing; each has a disk that outlives its
- * crashes. Time passes by itself in the real world, and by events in a simulated one: checks wait for what is to
- * happen, and never look at how long it took.
+ * The world that checks run in. Its network loses nothing, and each node has a disk that survives crashes. Time may
+ * be real or simulated, so checks wait for things to happen and never measure how long they took.
  */
 export interface ConformanceWorld {
   /**
-   * Lets a node do an action of its service, and resolves with a copy of the result. Rejects when the action throws,
-   * and when the node is down or crashes before the result is there.
+   * Runs an action on a node and resolves with a copy of the result. Rejects if the action throws, or if the node is
+   * down or crashes first.
    */
   run<T = unknown>(node: NodeId, action: string, argument?: unknown): Promise<T>;
-  /** The node loses power. When it resolves, nothing of that boot happens any more. */
+  /** Cuts a node's power. Once this resolves, that boot has no further effects. */
   crash(node: NodeId): Promise<void>;
-  /** Boots a node that has crashed, with the same service and what is left of its disk. */
+  /** Restarts a crashed node with the same service and whatever is left on its disk. */
   restart(node: NodeId): Promise<void>;
-  /** Lets so many milliseconds pass. */
+  /** Lets `ms` milliseconds pass. */
   sleep(ms: number): Promise<void>;
 }
 
 /**
- * One promise of the node API, as a thing to try. The nodes of a check are booted before it runs and know each other as
- * peers. A world must also fail a check when a node of it crashes by itself, for instance because of an unhandled
- * rejection, before the check has ended or soon after.
+ * A check of one guarantee of the node API. Its nodes are booted before it runs, and know each other as peers. A
+ * world must also fail the check if a node crashes by itself during the check or soon after, for example on an
+ * unhandled rejection.
  */
 export interface ConformanceCheck {
-  /** A sentence about the node API. */
+  /** The guarantee, as a sentence. */
   readonly name: string;
-  /** True when nodes crash in it, or would if a promise were not kept: worth a process of the operating system each. */
+  /**
+   * True if nodes crash in the check, or would if the guarantee were broken. Each node then deserves its own process.
+   */
   readonly isAboutCrashes: boolean;
   readonly nodes: Readonly<Record<NodeId, ConformanceService>>;
   run(world: ConformanceWorld): Promise<void>;
 }
 
-/** A promise of the node API that a Host does not keep. */
+/** Thrown when a Host breaks a guarantee of the node API. */
 export class ConformanceFailure extends Error {
   override readonly name = 'ConformanceFailure';
 }

@@ -6,12 +6,12 @@ import type { Actions, ConformanceCheck, ConformanceWorld } from './check.ts';
 import { eventually, expectSame, expectTrue } from './expectations.ts';
 
 /**
- * The actions of code since its check began, whether its Host still lives or not. Boots of one process share it, so it
- * shows code of a dead boot at work even though its Host no longer lets it have any effect.
+ * Records what code has done since its check began. All boots in one process share it, so it exposes a dead boot that
+ * keeps running even though its Host blocks every effect.
  */
 const traces: string[] = [];
 
-/** Never stops by itself: ticks tell the node n2, and count on disk. */
+/** Ticks forever. Each tick calls n2 and writes a count to disk. */
 function restless(host: Host): Actions {
   let boot = 'not started';
   const tick = (count: number): void => {
@@ -31,7 +31,7 @@ function restless(host: Host): Actions {
   };
 }
 
-/** Waits for another node, and cleans up behind itself as it would after an error. */
+/** Waits for another node, and cleans up in a `finally` block. */
 function tidyCaller(host: Host): Actions {
   const note = (args: string): Promise<Answer> => ask(host, { to: 'n2', method: 'note', args });
   const wait = async (): Promise<void> => {
@@ -53,7 +53,7 @@ function tidyCaller(host: Host): Actions {
   };
 }
 
-/** Remembers how often it was asked, in memory only. */
+/** Counts its calls, in memory only. */
 function forgetful(host: Host): Actions {
   let count = 0;
   host.serve({ count: () => ++count });
@@ -67,7 +67,7 @@ async function untilHeld(world: ConformanceWorld, names: readonly string[]): Pro
   });
 }
 
-/** Waits until what a node has noted stays the same for a while, and gives it. */
+/** Waits until a node's notes stop changing, and returns them. */
 async function settledNotes(world: ConformanceWorld, node: string): Promise<unknown[]> {
   let notes: unknown[] = [];
   await eventually(world, `${node} hears nothing any more`, async () => {
@@ -132,7 +132,7 @@ export const CRASHES: readonly ConformanceCheck[] = [
         attempts++;
         const answer = await world.run<Answer>('n1', 'call', { to: 'n2', method: 'count' });
         if (!('value' in answer)) return false;
-        // An attempt that failed may have been counted all the same.
+        // A failed attempt may still have been counted.
         const isFresh = Number(answer.value) >= 2 && Number(answer.value) <= 1 + attempts;
         expectTrue(
           isFresh,
@@ -164,7 +164,7 @@ export const CRASHES: readonly ConformanceCheck[] = [
     isAboutCrashes: true,
     nodes: { n1: caller, n2: callee },
     async run(world) {
-      // Whatever a Host counts its calls by, both boots count the same.
+      // Both boots make the same calls, so any call counter in the Host has the same value.
       await world.run('n1', 'begin', { name: 'old', to: 'n2', method: 'hold', args: 'old' });
       await untilHeld(world, ['old']);
       await world.crash('n1');

@@ -2,10 +2,10 @@ import type { Host } from '@lockstep/api';
 import type { Actions, ConformanceCheck } from './check.ts';
 import { expectSame, expectTrue } from './expectations.ts';
 
-/** Large enough for a batch to take more than one block of a device. */
+/** Large enough for a batch to span more than one disk block. */
 const PADDING = 'x'.repeat(6_000);
 
-/** Writes, and waits for it or not. */
+/** Writes to its disk, with or without waiting. */
 function writer(host: Host): Actions {
   const { disk } = host;
   return {
@@ -16,7 +16,9 @@ function writer(host: Host): Actions {
       await Promise.all([disk.write({ a: 0 }), host.scope('s').disk.write({ a: 1 })]);
     },
     readScopes: async () => [await disk.entries(), await host.scope('s').disk.entries()],
-    /** Batches from `first` on; waits for the first few of them. Every batch sets all names to its own number. */
+    /**
+     * Writes numbered batches from `first` on, and waits for the first few. Each batch sets all names to its number.
+     */
     writeMany: async ({ first, confirmed }: { first: number; confirmed: number }) => {
       const writes = Array.from({ length: confirmed + 8 }, (_, index) => {
         const number = first + index;
@@ -33,7 +35,7 @@ function writer(host: Host): Actions {
   };
 }
 
-/** The promises of a disk about crashes. */
+/** The guarantees of a disk across crashes. */
 export const DISK_CRASHES: readonly ConformanceCheck[] = [
   {
     name: 'what a write has confirmed is there after a crash, and so is what it deleted gone',

@@ -4,15 +4,15 @@ import type { Actions, ConformanceCheck } from './check.ts';
 import { expectSame, isSame } from './expectations.ts';
 import { makePlain, makeUnplain } from './values.ts';
 
-/** Names in the order of their UTF-16 code units, which is neither that of the alphabet nor of the code points. */
+/** Names in UTF-16 code unit order, which differs from both alphabetical and code point order. */
 const NAMES = ['', '0', 'B', 'a', 'a/1', 'a/10', 'a/2', 'aB', 'é', '\ud83d\ude00', '～'];
 
-/** Bytes that an entry counts: its name and its value in the canonical encoding. */
+/** The size of an entry: its name and value in the canonical encoding. */
 function entryBytes(name: string, value: unknown): number {
   return encode(name).length + encode(value).length;
 }
 
-/** Uses its disk, one action a promise of it. */
+/** Has one action for each guarantee of the disk. */
 function user(host: Host): Actions {
   const { disk } = host;
   return {
@@ -83,7 +83,7 @@ async function countBytes(disk: Disk): Promise<unknown[]> {
   return counts;
 }
 
-/** Kinds of data that were not refused as they should be. */
+/** Returns the kinds of data that should have been rejected and weren't. */
 async function refuseUnplain(disk: Disk): Promise<unknown> {
   const accepted: string[] = [];
   for (const [kind, value] of Object.entries(makeUnplain())) {
@@ -109,7 +109,7 @@ function layered(host: Host): Actions {
   };
 }
 
-/** The promises of a disk while its node is up. */
+/** The guarantees of a disk while its node is up. */
 export const DISK: readonly ConformanceCheck[] = [
   {
     name: 'a node sees its own writes at once, whole batches in the order of the calls',

@@ -2,7 +2,7 @@ import { encode } from '@lockstep/api';
 import { ConformanceFailure } from './check.ts';
 import type { ConformanceWorld } from './check.ts';
 
-/** True if two values of plain data are the same, to the last bit: -0 is not 0, and NaN is NaN. */
+/** True if two plain values are identical bit for bit: -0 differs from 0, and NaN equals NaN. */
 export function isSame(a: unknown, b: unknown): boolean {
   const [one, other] = [encode(a), encode(b)];
   return one.length === other.length && one.every((byte, index) => byte === other[index]);
@@ -14,16 +14,16 @@ export function expectSame(actual: unknown, expected: unknown, what: string): vo
     throw new ConformanceFailure(`${what}: expected ${show(expected)}, got ${show(actual)}`);
 }
 
-/** Fails the check unless it is true. */
+/** Fails the check unless the condition holds. */
 export function expectTrue(condition: boolean, what: string): void {
   if (!condition) throw new ConformanceFailure(what);
 }
 
-/** Waits between two looks, in ms, and how many there are at most. */
+/** The polling interval in ms, and the maximum number of polls. */
 const LOOK_EVERY_MS = 5;
 const LOOKS = 2_000;
 
-/** Looks again and again until it is so. */
+/** Polls until the condition holds. */
 export async function eventually(
   world: ConformanceWorld,
   what: string,

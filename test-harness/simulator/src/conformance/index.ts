@@ -1,5 +1,5 @@
 /**
- * The promises of the node API as checks that run in any world: on real Hosts and on simulated ones.
+ * The guarantees of the node API, as checks that run on both real and simulated Hosts.
  *
  * @packageDocumentation
  */
@@ -18,7 +18,7 @@ export type { ActionOutcome } from './action-runner.ts';
 export { ConformanceFailure } from './check.ts';
 export type { Actions, ConformanceCheck, ConformanceService, ConformanceWorld } from './check.ts';
 
-/** All checks. Each wants a world of its own. */
+/** All checks. Each needs its own world. */
 export const CONFORMANCE_CHECKS: readonly ConformanceCheck[] = [
   ...RPC_REPLIES,
   ...RPC_FAILURES,

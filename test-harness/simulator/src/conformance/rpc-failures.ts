@@ -25,12 +25,12 @@ function failing(host: Host): Actions {
   return {};
 }
 
-/** Serves only when asked to. */
+/** Starts serving only when asked to. */
 function hesitant(host: Host): Actions {
   return { serve: () => host.serve({ echo: (args: unknown) => args }) };
 }
 
-/** Makes calls that make no sense. */
+/** Makes invalid calls. */
 function careless(host: Host): Actions {
   const peer = host.peer<Anything>('n2');
   const note = (args: unknown, options: CallOptions): Promise<Answer> => {
@@ -46,7 +46,7 @@ function careless(host: Host): Actions {
   };
 }
 
-/** A signal as small as the contract of one. */
+/** A minimal implementation of `CancelSignal`. */
 class Signal implements CancelSignal {
   aborted = false;
   readonly #listeners = new Set<() => void>();
@@ -65,7 +65,7 @@ class Signal implements CancelSignal {
   }
 }
 
-/** Calls and cancels. */
+/** Makes calls and cancels them. */
 function canceller(host: Host): Actions {
   const signals = { early: new Signal(), later: new Signal(), late: new Signal() };
   const call = (method: string, signal: Signal): Promise<Answer> => {
@@ -92,7 +92,7 @@ function canceller(host: Host): Actions {
   };
 }
 
-/** Everything that a call can fail with, and when. */
+/** Checks every way in which a call can fail. */
 export const RPC_FAILURES: readonly ConformanceCheck[] = [
   {
     name: 'a handler that throws or rejects makes the call fail with handler-failed',

@@ -27,19 +27,19 @@ function greeter(host: Host): Actions {
   return {};
 }
 
-/** Serves one thing, and another one when asked to. */
+/** Serves one set of handlers, and replaces it when asked to. */
 function changing(host: Host): Actions {
   host.serve({ first: () => 1, both: () => 'old' });
   return { change: () => host.serve({ second: () => 2, both: () => 'new' }) };
 }
 
-/** Handlers that answer nothing, at once or later. */
+/** Handlers that return nothing, synchronously or asynchronously. */
 function silent(host: Host): Actions {
   host.serve({ nothing: () => undefined, later: async () => undefined });
   return {};
 }
 
-/** How calls find their handlers, and replies their callers. */
+/** Checks that calls reach their handlers, and replies reach their callers. */
 export const RPC_REPLIES: readonly ConformanceCheck[] = [
   {
     name: 'a call ends with the value that the handler answers, at once or by a promise, own or inherited',

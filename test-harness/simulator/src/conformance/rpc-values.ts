@@ -6,7 +6,7 @@ import type { Actions, ConformanceCheck } from './check.ts';
 import { expectSame, isSame } from './expectations.ts';
 import { makePlain } from './values.ts';
 
-/** Calls with values that might not survive the way to the check unchanged, and compares on the node. */
+/** Sends values and compares them on the node, because they might not reach the check unchanged. */
 function comparer(host: Host): Actions {
   const call = (method: string, args: unknown): Promise<unknown> => {
     const send = host.peer<Anything>('n2')[method];
@@ -14,7 +14,7 @@ function comparer(host: Host): Actions {
     return send(args, PATIENTLY);
   };
   return {
-    /** Values that come back in another form than they were sent. */
+    /** Returns the kinds of values that came back changed. */
     changed: async () => {
       const changed: string[] = [];
       for (const [kind, value] of Object.entries(makePlain())) {
@@ -28,7 +28,7 @@ function comparer(host: Host): Actions {
       }
       return changed;
     },
-    /** Changes its arguments right after the call, and what came back once it is there. */
+    /** Mutates its arguments right after the call, and the reply once it arrives. */
     changeAfterwards: async () => {
       const args = { list: [1], bytes: Uint8Array.of(1) };
       const reply = call('keep', args);
@@ -42,7 +42,7 @@ function comparer(host: Host): Actions {
   };
 }
 
-/** Keeps its argument, answers it, and changes it after that. */
+/** Stores its argument and returns it. */
 function keeper(host: Host): Actions {
   let kept: { list: number[]; bytes: Uint8Array } | undefined;
   host.serve({
@@ -55,7 +55,7 @@ function keeper(host: Host): Actions {
   return {};
 }
 
-/** The effect of the way on values. */
+/** Checks what happens to values in transit. */
 export const RPC_VALUES: readonly ConformanceCheck[] = [
   {
     name: 'plain data of every kind arrives as it was sent',

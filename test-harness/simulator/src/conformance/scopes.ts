@@ -15,12 +15,12 @@ function layered(host: Host): Actions {
   };
   for (const [name, layer] of Object.entries(layers)) layer.serve({ where: () => name });
   return {
-    /** A second Host of the same scope takes over from the first. */
+    /** A second Host for the same scope replaces the first one's handlers. */
     serveAgain: () => host.scope('a').serve({ where: () => 'a, again' }),
   };
 }
 
-/** Tries things with the Host that have nothing to do with others. */
+/** Uses the parts of a Host that don't involve other nodes. */
 function selfish(host: Host): Actions {
   return {
     identities: () => [host.id, host.scope('a').id, host.scope('a').scope('b').id],
@@ -55,7 +55,7 @@ function selfish(host: Host): Actions {
   };
 }
 
-/** The layers of one node, and what a Host offers beside network, disk and clock. */
+/** Checks scopes, and what a Host offers besides the network, disk and clock. */
 export const SCOPES: readonly ConformanceCheck[] = [
   {
     name: 'each scope has services of its own, and calls stay in their scope',

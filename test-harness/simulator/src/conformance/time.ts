@@ -2,7 +2,7 @@ import type { Clock, Host } from '@lockstep/api';
 import type { Actions, ConformanceCheck } from './check.ts';
 import { expectSame } from './expectations.ts';
 
-/** Measures with its own clock. */
+/** Takes measurements with its own clock. */
 function timekeeper(host: Host): Actions {
   const { clock } = host;
   return {
@@ -24,7 +24,7 @@ function timekeeper(host: Host): Actions {
       early.cancel();
       return ran;
     },
-    /** Delays that were too short by this clock. */
+    /** Returns the sleeps that were too short by this clock. */
     tooShort: async () => {
       const short: number[] = [];
       const measure = async (ms: number): Promise<void> => {
@@ -35,7 +35,7 @@ function timekeeper(host: Host): Actions {
       await Promise.all([0, 0.5, 1, 1.9, 2.5, 7, 13.25].map(measure));
       return short;
     },
-    /** True if the clock went back, and whether it went on. */
+    /** Returns whether the clock went backwards, and whether it advanced. */
     monotonic: async () => {
       const start = clock.now();
       let latest = start;
@@ -50,7 +50,7 @@ function timekeeper(host: Host): Actions {
       }
       return [wentBack, latest > start];
     },
-    /** The microtasks of a timer come before the next timer. */
+    /** A timer's microtasks must run before the next timer. */
     events: async () => {
       const order: string[] = [];
       for (const name of ['a', 'b']) {
@@ -67,15 +67,15 @@ function timekeeper(host: Host): Actions {
 
 interface Made {
   readonly ms: number;
-  /** The timer was due between these two, for it was made between two looks at the clock. */
+  /** The timer's deadline is between these two values, because it was created between two clock readings. */
   readonly dueFrom: number;
   readonly dueTo: number;
 }
 
-/** Delays whose order is neither that of their making nor the reverse. */
+/** Delays that are neither ascending nor descending. */
 const DELAYS = [12, 6, 2, 6, 0, 4, 9, 6, 0, 13];
 
-/** Pairs of timers that ran in the wrong order, and timers that ran at once. */
+/** Returns the timers that ran in the wrong order, or synchronously. */
 async function misplaced(clock: Clock): Promise<string[]> {
   const ran: Made[] = [];
   const wrong: string[] = [];
@@ -92,7 +92,7 @@ async function misplaced(clock: Clock): Promise<string[]> {
   for (const [index, timer] of made.entries()) {
     for (const other of made.slice(index + 1)) {
       const isFirst = ran.indexOf(timer) < ran.indexOf(other);
-      // The machine may have been busy elsewhere between two lines; then only the making can be told.
+      // The process may have stalled between two lines. Then only the order of creation is known.
       const mustBeFirst = timer.ms === other.ms || timer.dueTo < other.dueFrom;
       const mustBeLast = timer.dueFrom > other.dueTo;
       if ((mustBeFirst && !isFirst) || (mustBeLast && isFirst)) wrong.push(`${timer.ms} and ${other.ms}`);

@@ -4,14 +4,14 @@ class Custom {
   readonly a = 1;
 }
 
-/** A value in so many arrays. */
+/** Wraps a value in `levels` arrays. */
 function nested(value: unknown, levels: number): unknown {
   let result = value;
   for (let level = 0; level < levels; level++) result = [result];
   return result;
 }
 
-/** Plain data of every kind, by what it is. */
+/** Returns plain data of every kind, keyed by description. */
 export function makePlain(): Record<string, unknown> {
   return {
     undefined: undefined,
@@ -45,7 +45,7 @@ export function makePlain(): Record<string, unknown> {
   };
 }
 
-/** Values that are not plain data, by their kinds. */
+/** Returns values that aren't plain data, keyed by description. */
 export function makeUnplain(): Record<string, unknown> {
   const cyclic: Record<string, unknown> = {};
   cyclic['self'] = { around: cyclic };

@@ -6,60 +6,66 @@ import { crashesOf, deviationsOf, mutate, rivalriesOf } from './neighbours.ts';
 import { CALM, deviationsIn } from './schedule.ts';
 import type { Schedule } from './schedule.ts';
 
-/** Schedules that are handed over to be run at the same time. */
+/** The number of schedules that are run together. */
 const BATCH = 64;
 
-/** How a scenario is explored. */
+/** The options of {@link explore}. */
 export interface ExploreOptions {
-  /** Runs at the most. */
+  /** The maximum number of runs. */
   readonly maxSchedules: number;
-  /** Of the sampling; the scenario's own seed is the business of `run`. Default `explore`. */
+  /** The seed for sampling. `run` chooses the scenario's own seed. Default: `explore`. */
   readonly seed?: string;
   /**
-   * Runs the scenario once for each schedule, from a cold start, with `explore` and `recordChoices`; results in the
-   * same order, `undefined` for a run that was not made.
+   * Runs the scenario from scratch for each schedule, with `explore` and `recordChoices`. Returns the results in the
+   * same order, with `undefined` for a run that wasn't made.
    */
   readonly run: (schedules: readonly Schedule[]) => Promise<readonly (RunResult | undefined)[]>;
-  /** Stop at the first violation, or at the first of this kind. Default: go on. */
+  /**
+   * Stops at the first violation, or at the first one that the function accepts. By default, exploration continues.
+   */
   readonly stopAtFirst?: boolean | ((result: RunResult) => boolean);
   readonly onProgress?: (report: ExploreReport) => void;
 }
 
-/** A schedule under which a property broke. */
+/** A schedule that violates a property. */
 export interface Found {
   readonly schedule: Schedule;
   readonly result: RunResult;
 }
 
-/** The extent of an exploration. */
+/** What an exploration has covered and found. */
 export interface ExploreReport {
   readonly schedules: number;
-  /** Runs that differ in more than the order of events that have nothing to do with each other. */
+  /** The number of runs that differ in more than the order of independent events. */
   readonly classes: number;
-  /** Of the schedules, those with a crash. */
+  /** The number of crashes in all schedules. */
   readonly crashPoints: number;
-  /** The most deviations in one schedule: late or lost messages, other timeouts, crashes. */
+  /** The most deviations in one schedule. These are late or lost messages, changed timeouts and crashes. */
   readonly deviations: number;
   readonly found: readonly Found[];
-  /** True if the budget ended the exploration; otherwise everything within reach was run. */
+  /** True if the budget ran out. Otherwise every reachable schedule was run. */
   readonly isCut: boolean;
 }
 
-/** A run that was new, from which others are made. */
+/** A run that showed something new, and from which others are derived. */
 interface Known {
   readonly schedule: Schedule;
   readonly result: RunResult;
 }
 
-/** Batches without any schedule that has not been run, after which everything within reach counts as explored. */
+/** Exploration is complete after this many batches without a new schedule. */
 const IDLE_BATCHES = 20;
 
 /**
- * Explores a tiny scenario. First systematically: every crash point of the calm run, and every single deviation from
- * prompt delivery (delay-bounded scheduling: Emmi, Qadeer, Rakamarić 2011). Then by sampling, from runs that were new
- * to runs with one deviation more: a message, a timeout, a crash (in the spirit of PCT: Burckhardt et al. 2010; most
- * bugs need few deviations, so few random ones find them). A run that a known one equals but for the order of unrelated
- * events is not explored further. Code in flight can't be forked, so each schedule is a cold replay.
+ * Explores a tiny scenario in two phases.
+ *
+ * The first phase is systematic. It tries every crash point of the calm run, and every single late or lost message
+ * (delay-bounded scheduling: Emmi, Qadeer, Rakamarić 2011). The second phase samples. It takes a run that was new and
+ * adds a message fault, a changed timeout or a crash. Most bugs need only a few such deviations (PCT: Burckhardt et
+ * al. 2010).
+ *
+ * A run isn't explored further if it differs from a known one only in the order of independent events. Running code
+ * can't be forked, so each schedule starts from scratch.
  */
 export async function explore(options: ExploreOptions): Promise<ExploreReport> {
   const exploration = new Exploration(options);
@@ -74,7 +80,7 @@ class Exploration {
   readonly #classes = new Set<string>();
   readonly #known: Known[] = [];
   readonly #found: Found[] = [];
-  /** The calm run and the rivalries: where walks begin. */
+  /** The starting points of random walks: the calm run, and the runs with rival timeouts. */
   #roots: readonly Known[] = [];
   #schedules = 0;
   #crashPoints = 0;
@@ -118,13 +124,13 @@ class Exploration {
   }
 
   #sample(): Schedule {
-    // Half of the walks begin anew: what takes few deviations is not buried under what has many.
+    // Half of the walks restart from a root, so that schedules with few deviations aren't crowded out.
     const { schedule, result } = this.#draw.pick(this.#draw.chance(0.5) ? this.#roots : this.#known);
     const once = mutate(schedule, result, this.#draw);
     return this.#draw.chance(0.5) ? mutate(once, result, this.#draw) : once;
   }
 
-  /** Runs those that have not been run yet, as far as the budget goes; returns how many those were. */
+  /** Runs the schedules that haven't been tried, within the budget. Returns how many were new. */
   async #run(schedules: readonly Schedule[]): Promise<number> {
     const fresh = schedules.filter((schedule) => this.#isUntried(schedule));
     for (let start = 0; start < fresh.length && !this.#isOver; start += BATCH) {

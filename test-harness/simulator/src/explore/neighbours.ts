@@ -4,19 +4,22 @@ import { familyName, SITE } from '../world/chooser.ts';
 import { PURPOSES } from '../world/network.ts';
 import type { CrashPoint, Schedule } from './schedule.ts';
 
-/** Crashes in one schedule at the most. */
+/** The most crashes in one schedule. */
 const MAX_CRASHES = 2;
 
-/** One choice of a run that can be made otherwise. */
+/** A choice in a run that could be made differently. */
 interface Alternative {
   readonly site: string;
   readonly domain: number;
 }
 
-/** A crashed node that comes back so soon finds the others still at what they were doing. */
+/** A node that restarts this quickly finds the others still in the middle of their work. */
 const SHORT_DOWN_MS = 5;
 
-/** Every crash point of a run, one crash a schedule: with a boot soon after, for what memory has forgotten. */
+/**
+ * Returns one schedule for each crash point of a run. The node restarts soon, which exposes state that wasn't
+ * persisted.
+ */
 export function crashesOf(schedule: Schedule, result: RunResult): Schedule[] {
   return crashPoints(result).map((point) => {
     return { plan: { crashes: [{ ...point, downMs: SHORT_DOWN_MS }] }, overrides: schedule.overrides };
@@ -24,8 +27,8 @@ export function crashesOf(schedule: Schedule, result: RunResult): Schedule[] {
 }
 
 /**
- * Some nodes with the shortest first timeout, alone, in pairs and all: rivals, as chance makes them once in a thousand
- * runs.
+ * Gives the shortest first timeout to single nodes, to pairs and to all nodes. By chance, such ties happen once in a
+ * thousand runs.
  */
 export function rivalriesOf(schedule: Schedule, result: RunResult): Schedule[] {
   const first = new Map<string, string>();
@@ -42,14 +45,14 @@ function pairsOf<T>(items: readonly T[]): T[][] {
   return items.flatMap((one, i) => items.slice(i + 1).map((other) => [one, other]));
 }
 
-/** Every single message of a run otherwise: late, or lost. */
+/** Returns one schedule for each way to delay or drop a single message of a run. */
 export function deviationsOf(schedule: Schedule, result: RunResult): Schedule[] {
   return messages(result).flatMap(({ site, domain }) =>
     Array.from({ length: domain - 1 }, (_, i) => withOverride(schedule, site, i + 1)),
   );
 }
 
-/** A schedule with one deviation more than that of a run. */
+/** Adds one random deviation to a schedule. */
 export function mutate(schedule: Schedule, result: RunResult, draw: Draw): Schedule {
   const kind = draw.integer(0, 9);
   if (kind < 2) return withCrash(schedule, result, draw);
@@ -69,7 +72,9 @@ function withCrash(schedule: Schedule, result: RunResult, draw: Draw): Schedule 
   return { plan: { crashes: [...others, point] }, overrides: schedule.overrides };
 }
 
-/** Another draw of a node's own: in most protocols, a timeout. The shortest one makes rivals. */
+/**
+ * Changes one of a node's random numbers, which in most protocols is a timeout. The smallest value creates rivals.
+ */
 function withTimeout(schedule: Schedule, result: RunResult, draw: Draw): Schedule {
   const draws = choicesOf(result, (site) => site.startsWith('random:'));
   if (draws.length === 0) return schedule;

@@ -1,10 +1,10 @@
 import type { ScriptWorld } from '../suite/types.ts';
 import type { ScenarioPlan } from './schedule.ts';
 
-/** How often the script looks whether a node is down that is to boot again. */
+/** How often the script checks for a crashed node to restart. */
 const WATCH_MS = 2;
 
-/** Arms a plan's crashes, and lets `body` run its course; then every node is spared from what did not come about. */
+/** Runs `body` with the plan's crashes, and then cancels those that didn't happen. */
 export async function underSchedule(
   world: ScriptWorld,
   { crashes }: ScenarioPlan,

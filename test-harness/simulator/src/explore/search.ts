@@ -4,54 +4,56 @@ import { SeedChooser, SITE } from '../world/chooser.ts';
 import type { Choice } from '../world/chooser.ts';
 import { makeDraw } from '../world/draw.ts';
 
-/** Runs that are chosen together: none of them knows what the others find. */
+/** The number of runs that are chosen together, without knowing each other's results. */
 const BATCH = 32;
-/** Runs that are remembered at the most; the oldest go first. */
+/** The most runs that are kept. The oldest are dropped first. */
 const MAX_KEPT = 1_000;
-/** Of so many kept runs, the one is varied that has shown the rarest thing. */
+/** The search samples this many kept runs, and mutates the one with the rarest feature. */
 const RIVALS = 4;
 
-/** One run of a search, from a cold start. */
+/** One run of a search. */
 export interface SearchRun {
   readonly test: string;
   readonly seed: string;
-  /** Choices of the plan that differ from the seed's own. */
+  /** The plan choices that differ from the seed's own. */
   readonly overrides: Readonly<Record<string, number>>;
 }
 
-/** A run that has shown something new. */
+/** A run that showed a new feature. */
 export interface KeptRun extends SearchRun {
-  /** The origin of its plan. */
+  /** The choices that made up its plan. */
   readonly drawn: readonly Choice[];
-  /** The features that no run before it had shown; see `Exploration.features`. */
+  /** The features that no earlier run had shown. See `Exploration.features`. */
   readonly news: readonly number[];
-  /** How long it is: its events. */
+  /** The length of the run, in events. */
   readonly events: number;
 }
 
-/** The state of a search: it can go on from here later. */
+/** The state of a search, from which it can be resumed. */
 export interface SearchState {
   readonly runs: number;
-  /** Runs that have shown something new; the latest of them are kept. */
+  /** The number of runs that showed a new feature. `kept` has the latest of them. */
   readonly news: number;
   readonly kept: readonly KeptRun[];
-  /** Everything that some run has shown, and in how many runs. */
+  /** Every feature seen so far, with the number of runs that showed it. */
   readonly features: readonly (readonly [feature: number, runs: number])[];
 }
 
-/** How a search goes about it. */
+/** The options of {@link search}. */
 export interface SearchOptions<Result extends RunResult = RunResult> {
-  /** Tests that draw their world: `Lab.searched`. */
+  /** The tests to search. See `Lab.searched`. */
   readonly tests: readonly string[];
   readonly seed: string;
   readonly from?: SearchState;
-  /** Makes runs with `explore`; results in the same order, `undefined` for a run that was not made. */
+  /**
+   * Makes runs with `explore`. Returns the results in the same order, with `undefined` for a run that wasn't made.
+   */
   readonly run: (runs: readonly SearchRun[]) => Promise<readonly (Result | undefined)[]>;
-  /** Asked after each batch, with what is known by then. */
+  /** Called after each batch, to decide whether to stop. */
   readonly isOver: (state: SearchState) => boolean;
-  /** Tells the violations that end the search; default: any. */
+  /** Selects the violations that end the search. By default, any violation does. */
   readonly isWanted?: (result: Result) => boolean;
-  /** The features of a run besides `Exploration.features`. */
+  /** Returns further features of a run, besides `Exploration.features`. */
   readonly alsoShown?: (result: Result) => readonly number[];
 }
 
@@ -62,9 +64,8 @@ export interface SearchReport<Result extends RunResult = RunResult> {
 }
 
 /**
- * Looks for a violation: varies the plans of those runs that have shown something new (Mallory, CCS 2023, does so for
- * real systems). A pure function of its options: batch by batch, each choice follows from the seed and the results so
- * far.
+ * Searches for a violation by mutating the plans of runs that showed a new feature. Mallory (CCS 2023) does the same
+ * for real systems. The search is deterministic: each batch depends only on the seed and the earlier results.
  */
 export async function search<Result extends RunResult>(
   options: SearchOptions<Result>,
@@ -100,7 +101,7 @@ export async function search<Result extends RunResult>(
   return { state: state() };
 }
 
-/** The next run: now and then one of a new seed, else one that was new, varied. */
+/** Picks the next run. It is usually a mutation of a kept run, and sometimes a new seed. */
 function next(
   draw: Draw,
   tests: readonly string[],
@@ -113,7 +114,7 @@ function next(
     Array.from({ length: RIVALS }, () => draw.pick(kept)),
     features,
   );
-  // Other latencies, and other timeouts, for the same plan: a small difference of times decides about many faults.
+  // A new seed gives the same plan other latencies and timeouts, and many bugs depend on small differences in timing.
   const run = { test: known.test, seed: draw.chance(0.5) ? seed : known.seed };
   const values = Object.fromEntries(known.drawn.map(({ site, value }) => [site, value]));
   const spliced = draw.chance(0.25) ? { ...values, ...tailOf(draw, kept, known) } : values;
@@ -128,14 +129,14 @@ function next(
   };
 }
 
-/** The one that has shown what the fewest runs have shown; of a run that is half as long, there can be two. */
+/** Picks the run with the rarest feature, weighted by length: a run that is half as long can be tried twice. */
 function rarest(runs: readonly KeptRun[], features: ReadonlyMap<number, number>): KeptRun {
   const price = ({ news, events }: KeptRun): number =>
     events * Math.min(...news.map((feature) => features.get(feature) ?? 0));
   return runs.reduce((best, run) => (price(run) < price(best) ? run : best));
 }
 
-/** The end of another plan of the same test. */
+/** Returns the tail of another plan for the same test. */
 function tailOf(
   draw: Draw,
   kept: readonly KeptRun[],

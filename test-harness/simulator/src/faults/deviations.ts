@@ -1,9 +1,8 @@
 import type { NetworkModel } from './network-model.ts';
 
 /**
- * A network whose faults are few and countable: each message is prompt, or late by one of `delaysMs`, or lost. By
- * itself,
- * with every draw at 0, it is prompt; exploration deviates from that, message by message.
+ * A network with a small, countable set of faults. Each message is prompt, late by one of `delaysMs`, or lost. A draw
+ * of 0 means prompt, and exploration changes the draws one message at a time.
  */
 export function deviations(delaysMs: readonly number[]): NetworkModel {
   const refine: NetworkModel['request'] = (fate, draw) => {

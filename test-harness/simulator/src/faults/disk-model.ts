@@ -1,16 +1,19 @@
 import type { Sentence } from '@lockstep/linearizability';
 
-/** Decides how a node's disk behaves. Pure; every draw goes through `draw`. In every domain 0 is the most benign. */
+/**
+ * Decides how a node's disk behaves. A model is pure and takes all randomness from `draw`. A draw of 0 is always the
+ * most benign outcome.
+ */
 export interface DiskModel {
-  /** For people and artefacts, with its numbers. */
+  /** A description with the model's parameters, for reports and failure files. */
   readonly name: string | Sentence;
-  /** The unconfirmed batches that a crash leaves: a prefix of them, or any subset. Never a part of a batch. */
+  /** Which unconfirmed batches survive a crash: a prefix, or any subset. A batch never survives in part. */
   readonly order: 'ordered' | 'reordered';
-  /** Time from the submission of a write (or its predecessor's end) to its confirmation, in µs. */
+  /** The time until a write is confirmed, in µs, from its submission or the end of the previous write. */
   writeLatencyUs(bytes: number, draw: DiskDraw): number;
-  /** Time of a read, in µs. */
+  /** The duration of a read, in µs. */
   readLatencyUs(draw: DiskDraw): number;
-  /** True if this write is rejected; then its fate is unknown. */
+  /** True if this write is rejected. It may or may not have reached the disk. */
   writeFails(draw: DiskDraw): boolean;
   /** True if an unconfirmed batch survives a crash. */
   survives(draw: DiskDraw): boolean;

@@ -4,20 +4,20 @@ import type { DiskModel } from './disk-model.ts';
 
 /** Settings of a disk. */
 export interface DiskOptions {
-  /** Time of a write with its sync, in ms: uniform between the two. */
+  /** The range of a write's duration in ms, including the sync. */
   readonly writeMs?: readonly [lo: number, hi: number];
   readonly readMs?: readonly [lo: number, hi: number];
-  /** Probability that a write is rejected. */
+  /** The probability that a write is rejected. */
   readonly failure?: number;
-  /** Probability that an unconfirmed batch survives a crash. */
+  /** The probability that an unconfirmed batch survives a crash. */
   readonly survival?: number;
   /** See `DiskModel.order`. */
   readonly order?: 'ordered' | 'reordered';
 }
 
 /**
- * A disk with these settings. Default: writes take 0.1-0.3 ms, never fail, and half of the unconfirmed batches survive,
- * in order.
+ * Creates a disk model. By default, writes take 0.1-0.3 ms and never fail, and half of the unconfirmed batches
+ * survive a crash, in order.
  */
 export function disk(options: DiskOptions = {}): DiskModel {
   const {
@@ -35,12 +35,12 @@ export function disk(options: DiskOptions = {}): DiskModel {
     writeLatencyUs: (_bytes, draw) => between(writeMs, (n) => draw.below('latency', n)),
     readLatencyUs: (draw) => between(readMs, (n) => draw.below('latency', n)),
     writeFails: (draw) => draw.chance('failure', failure),
-    // The benign outcome of the draw is survival.
+    // Survival is the benign outcome, so it has to be the draw's default.
     survives: (draw) => !draw.chance('fate', 1 - survival),
   };
 }
 
-/** The disk's behaviour in words. */
+/** Describes the disk's behavior. */
 function nameOf({ writeMs, failure, survival, order }: Required<Omit<DiskOptions, 'readMs'>>): Sentence {
   const [lo, hi] = writeMs;
   const fate = survival === 0 ? say('none survives', {}) : say('some survive', { survival });
@@ -52,12 +52,12 @@ function nameOf({ writeMs, failure, survival, order }: Required<Omit<DiskOptions
   return say('one by one', { parts });
 }
 
-/** The disk of tests that are not about disks: prompt and sound. */
+/** A fast, reliable disk, for tests that aren't about disks. */
 export function promptDisk(): DiskModel {
   return disk();
 }
 
-/** A disk whose syncs take long, so that answering before they are done is likely to be found out. */
+/** A disk with slow syncs, which exposes code that replies before its writes are durable. */
 export function slowDisk(): DiskModel {
   return disk({ writeMs: [2, 20], survival: 0.3 });
 }

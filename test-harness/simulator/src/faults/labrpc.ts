@@ -1,19 +1,18 @@
 import type { NetworkModel } from './network-model.ts';
 
-/** Switches of the course's network. */
+/** The options of the course's network. */
 export interface LabrpcOptions {
   /** Requests wait 0-26 ms and are lost with probability 0.1; replies are lost with probability 0.1. */
   readonly unreliable?: boolean;
-  /** Calls to the dead and the cut off fail after up to 7 s instead of up to 100 ms. */
+  /** Calls to an unreachable node take up to 7 s to fail, instead of up to 100 ms. */
   readonly longDelays?: boolean;
-  /** Two replies of three are late by 200-2200 ms. */
+  /** Two out of three replies are delayed by 200-2200 ms. */
   readonly longReordering?: boolean;
 }
 
 /**
- * The network of the course's own tests, with its numbers: a lost message's caller is told at once,
- * nothing is duplicated, and what is reordered is reordered by delay alone. On top of the course's zero
- * time on the wire, every message takes 50-150 µs.
+ * The network of the course's own tests, with the same parameters. A caller learns of a lost message immediately,
+ * nothing is duplicated, and only delays reorder messages. Unlike in the course, every message takes 50-150 µs.
  */
 export function labrpc(options: LabrpcOptions = {}): NetworkModel {
   const { unreliable = false, longDelays = false, longReordering = false } = options;
@@ -35,7 +34,7 @@ export function labrpc(options: LabrpcOptions = {}): NetworkModel {
         return;
       }
       if (!longReordering || !draw.chance('reorder', 600 / 900)) return;
-      // 200 ms, and up to a bound that is itself drawn: short delays are the more frequent ones.
+      // The upper bound is random too, which makes short delays more common.
       const bound = 1 + draw.below('spare', 2000);
       fate.delayUs += (200 + draw.below('reorder-range', bound)) * 1000;
     },

@@ -1,8 +1,8 @@
 import type { NetworkModel } from './network-model.ts';
 
 /**
- * Several models one after the other: each refines the fate that the one before it left. A message
- * lost once stays lost; the time until a call to the dead fails is the first model's that has one.
+ * Applies several models in order, each refining the fate that the previous one chose. A lost message stays lost. The
+ * first model that sets a failure time for unreachable nodes wins.
  */
 export function compose(...models: readonly NetworkModel[]): NetworkModel {
   return {
@@ -29,7 +29,7 @@ function symmetric(name: string, refine: Refine): NetworkModel {
   return { name, request: refine, reply: refine, unreachable: () => undefined };
 }
 
-/** Loses each message with probability `p`, silently: calls end by their timeouts. */
+/** Silently drops each message with probability `p`, so that its call times out. */
 export function silentLoss(p: number): NetworkModel {
   return symmetric(`silent loss ${p}`, (fate, draw) => {
     if (!draw.chance('loss', p)) return;
@@ -53,7 +53,7 @@ export function repetition(afterMs: number): NetworkModel {
   });
 }
 
-/** Adds a delay that is uniform between two bounds, in ms. Wide bounds reorder. */
+/** Adds a uniformly distributed delay, in ms. A wide range reorders messages. */
 export function uniformDelay(loMs: number, hiMs: number): NetworkModel {
   const lo = Math.round(loMs * 1000);
   const span = Math.max(1, Math.round(hiMs * 1000) - lo + 1);
@@ -63,9 +63,8 @@ export function uniformDelay(loMs: number, hiMs: number): NetworkModel {
 }
 
 /**
- * Adds a long-tailed delay: `medianMs` for half of the messages, ten times that for one in ten,
- * a hundred times for one in a hundred (a log-uniform tail, from a table: no transcendental functions,
- * whose last bits differ between machines).
+ * Adds a long-tailed delay around `medianMs`. About one message in ten takes ten times as long, and one in a hundred
+ * takes a hundred times. The tail comes from a table, because transcendental functions differ between machines.
  */
 export function longTailDelay(medianMs: number): NetworkModel {
   return symmetric(`long-tailed delay, median ${medianMs} ms`, (fate, draw) => {
@@ -91,7 +90,7 @@ export function slowLinks(nodes: readonly string[], addMs: number): NetworkModel
   });
 }
 
-/** Adds `addMs` to messages between machines of different numbers: `c1` stands beside `n1`. */
+/** Adds `addMs` to messages between machines with different numbers. For example, `c1` is next to `n1`. */
 export function farApart(addMs: number): NetworkModel {
   const numberOf = (node: string): string => node.replace(/^\D+/, '');
   return symmetric(`${addMs} ms apart`, (fate, draw) => {
@@ -99,14 +98,14 @@ export function farApart(addMs: number): NetworkModel {
   });
 }
 
-/** Has each message take the time that its bytes need on a link that carries `bytesPerMs`. */
+/** Delays each message by its size divided by `bytesPerMs`. */
 export function limitedBandwidth(bytesPerMs: number): NetworkModel {
   return symmetric(`${bytesPerMs} bytes a ms`, (fate, draw) => {
     fate.delayUs += Math.ceil((draw.bytes * 1000) / bytesPerMs);
   });
 }
 
-/** Adds `addMs` to each message from one node to another, and nothing to those the other way. */
+/** Adds `addMs` to messages in one direction of one link. */
 export function slowDirection(from: string, to: string, addMs: number): NetworkModel {
   return symmetric(`${from} to ${to}, +${addMs} ms`, (fate, draw) => {
     if (draw.from === from && draw.to === to) fate.delayUs += Math.round(addMs * 1000);

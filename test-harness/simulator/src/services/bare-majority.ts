@@ -8,21 +8,23 @@ import { cut } from './cuts.ts';
 import { drawEach } from './drawn.ts';
 import type { Drawn } from './drawn.ts';
 
-/** The links of a drawn world. */
+/** The network properties that a seed can pick. */
 export const LINKS = {
-  /** One request and one reply in ten are lost. */
+  /** If true, 10% of requests and replies are lost. */
   loses: [false, false, true],
-  /** Two answers in three are 200 to 2200 ms late. */
+  /** If true, two out of three replies are 200 to 2200 ms late. */
   reorders: [false, false, true],
-  /** So many messages are up to 1500 ms late, while all others are in time. */
+  /** The fraction of messages that are up to 1500 ms late. */
   strays: [0, 0, 0.03],
-  /** Messages come a second time up to so many ms later. */
+  /** The longest delay of duplicate messages, in ms. */
   againMs: [0, 0, 40, 1500],
-  /** A snapshot takes seconds on the slowest links, an entry some milliseconds; 0: no time at all. */
+  /**
+   * The bandwidth, or 0 for no limit. On the slowest links a snapshot takes seconds, and an entry a few milliseconds.
+   */
   bytesPerMs: [0, 0, 50, 5],
 };
 
-/** A network with these links. */
+/** Creates a network with these properties. */
 export function drawnNetwork({
   loses,
   reorders,
@@ -39,43 +41,42 @@ export function drawnNetwork({
 }
 
 /**
- * One round: a majority that is just large enough works on slow disks; then some of its servers are disturbed in the
- * middle of a step, and have to tell those that were away what the majority had agreed on.
+ * In one round, a bare majority works on slow disks until some of its servers fail in the middle of a step. Those
+ * servers, the bridges, then form a majority with the ones that were away, and must pass on what was agreed.
  */
 export interface MajorityRound {
-  /** Writes take so long: from less than a message to more than an election. */
+  /** The duration of a write. It ranges from less than a message delay to more than an election. */
   readonly diskMs: number;
-  /** So do reads, which matter when a server boots. */
+  /** The duration of a read, which matters when a server boots. */
   readonly readMs: number;
-  /** Whose disks are slow: those of the whole majority, or of the servers that are to be disturbed. */
+  /** Whose disks are slow: those of the whole majority, or only those of the bridges. */
   readonly slow: 'all' | 'heirs';
-  /** How likely what a disk has not confirmed survives a crash. */
+  /** The probability that an unconfirmed write survives a crash. */
   readonly survival: number;
   /** True if the majority has to elect a leader first. */
   readonly elects: boolean;
-  /** True if those that are not in the majority run meanwhile, and cannot be reached, or are down. */
+  /** Whether the servers outside the majority are partitioned or down. */
   readonly absence: 'cut' | 'down';
   /**
-   * The disturbance comes with an overlap, when one write follows upon another, or right after an effect (a message
-   * sent, a write submitted): so between two that belong together. `alone`: of a server that reaches no other any more,
-   * so that it has to act by itself.
+   * When the fault happens: at an overlap, between two consecutive writes, or right after a message or write. With
+   * `alone`, the server is isolated first, so that it has to act on its own.
    */
   readonly when: 'overlap' | 'next write' | 'effect' | 'alone';
-  /** Which overlap or effect that is, and how long after it. */
+  /** Which overlap or effect triggers the fault, and the delay after it. */
   readonly overlap: number;
   readonly afterMs: number;
   readonly fault: 'crash' | 'pause' | 'cut';
   readonly downMs: number;
-  /** True if those that take over have slow disks, too. */
+  /** If true, the second majority has slow disks too. */
   readonly isSlowAfter: boolean;
-  /** True if all is repaired before the next round. */
+  /** If true, everything is repaired before the next round. */
   readonly heals: boolean;
-  /** The servers of the majority beside the leader, and the first of it that takes over, by their places. */
+  /** Offsets that select the followers in the majority, and the first bridge. */
   readonly place: number;
   readonly heir: number;
 }
 
-/** The values that things of a round can have. */
+/** The possible values of each field of a round. */
 export type MajorityRounds = { readonly [Name in keyof MajorityRound]: readonly MajorityRound[Name][] };
 
 const ROUNDS: MajorityRounds = {
@@ -96,32 +97,32 @@ const ROUNDS: MajorityRounds = {
   heir: [0, 1, 2, 3],
 };
 
-/** Draws a round; `narrower` has the values of some things in place of all that they can have. */
+/** Draws a round. `narrower` restricts the values of some fields. */
 export function drawMajorityRound(draw: Draw, narrower: Partial<MajorityRounds> = {}): MajorityRound {
   return drawEach(draw, { ...ROUNDS, ...narrower }) as MajorityRound;
 }
 
-/** Servers that keep one log. */
+/** The servers that replicate one log. */
 export interface Replicas {
   readonly servers: readonly NodeId[];
-  /** A server that says that it leads. */
+  /** Returns a server that claims to be the leader. */
   leader(): NodeId | undefined;
 }
 
-/** So long the script waits for the overlap. */
+/** How long the script waits for the overlap. */
 const OVERLAP_MS = 2000;
-/** How often it looks whether a server has crashed, or leads. */
+/** How often the script checks for a crash or a leader. */
 const LOOK_MS = 20;
-/** So long those that have taken over are alone. */
+/** How long the second majority runs on its own. */
 const ALONE_MS = 1000;
 
-/** Clients' part in a round: works until `end`. */
+/** The client load of a round, which runs until `end`. */
 export type Work = (end: Promise<unknown>) => Promise<void>;
 
 /**
- * Plays a round. Links of clients stay as they are.
+ * Runs one round. The clients' links aren't affected.
  *
- * @returns the servers that have taken over, and whether one of them was disturbed in the middle of a step.
+ * @returns the servers of the second majority, and whether one of them failed in the middle of a step.
  */
 export async function bareMajority(
   world: ScriptWorld,
@@ -130,26 +131,26 @@ export async function bareMajority(
   work: Work = async (end) => void (await end),
 ): Promise<{ readonly present: readonly NodeId[]; readonly isOverlap: boolean }> {
   const { network } = world;
-  const { workers, heirs, away } = rolesOf(replicas, round);
+  const { workers, bridges, away } = rolesOf(replicas, round);
   const { diskMs, readMs, survival } = round;
   const slow = disk({ writeMs: [diskMs / 2, diskMs], readMs: [readMs / 2, readMs], survival });
   network.heal();
   cut(network, workers, away);
   if (round.absence === 'down') for (const node of away) if (world.isUp(node)) world.crash(node);
-  for (const node of round.slow === 'all' ? workers : heirs) world.useDisk(node, slow);
+  for (const node of round.slow === 'all' ? workers : bridges) world.useDisk(node, slow);
   if (round.elects) reboot(world, workers);
-  const disturbed = awaitMoment(world, round, heirs, replicas);
+  const disturbed = awaitMoment(world, round, bridges, replicas);
   await work(disturbed);
   const isOverlap = await disturbed;
   await world.sleep(round.afterMs);
-  await disturb(world, round, heirs);
+  await disturb(world, round, bridges);
 
-  const present = [...heirs, ...away];
+  const present = [...bridges, ...away];
   network.heal();
   cut(
     network,
     present,
-    workers.filter((node) => !heirs.includes(node)),
+    workers.filter((node) => !bridges.includes(node)),
   );
   for (const node of present) world.useDisk(node, round.isSlowAfter ? slow : promptDisk());
   for (const node of present) if (!world.isUp(node)) world.restart(node);
@@ -157,44 +158,44 @@ export async function bareMajority(
   return { present, isOverlap };
 }
 
-/** Waits for the moment of the disturbance; says whether it came while one of these servers was at something. */
+/** Waits for the moment of the fault. Returns whether one of these servers was in the middle of a step. */
 async function awaitMoment(
   world: ScriptWorld,
   { when, overlap: count, elects }: MajorityRound,
-  heirs: readonly NodeId[],
+  bridges: readonly NodeId[],
   replicas: Replicas,
 ): Promise<boolean> {
   if (when === 'overlap' || when === 'next write') {
     const of = when === 'overlap' ? 'arrival' : when;
-    return (await world.overlap(heirs, { of, count, withinMs: OVERLAP_MS })) !== undefined;
+    return (await world.overlap(bridges, { of, count, withinMs: OVERLAP_MS })) !== undefined;
   }
   const latest = world.now + OVERLAP_MS;
   if (when === 'alone') {
     while (elects && replicas.leader() === undefined && world.now < latest) await world.sleep(LOOK_MS);
-    const others = replicas.servers.filter((node) => !heirs.includes(node));
-    cut(world.network, heirs, others);
+    const others = replicas.servers.filter((node) => !bridges.includes(node));
+    cut(world.network, bridges, others);
   }
-  for (const node of heirs) world.crashAfterEffects(node, count);
-  while (heirs.every((node) => world.isUp(node)) && world.now < latest) await world.sleep(LOOK_MS);
-  for (const node of heirs) world.crashAfterEffects(node, Infinity);
-  return heirs.some((node) => !world.isUp(node));
+  for (const node of bridges) world.crashAfterEffects(node, count);
+  while (bridges.every((node) => world.isUp(node)) && world.now < latest) await world.sleep(LOOK_MS);
+  for (const node of bridges) world.crashAfterEffects(node, Infinity);
+  return bridges.some((node) => !world.isUp(node));
 }
 
-/** The majority that works first, those of it that take over, and the others. */
+/** Picks the first majority, the bridges within it, and the servers that are away. */
 function rolesOf(
   { servers, leader }: Replicas,
   { place, heir }: MajorityRound,
-): { workers: NodeId[]; heirs: NodeId[]; away: NodeId[] } {
+): { workers: NodeId[]; bridges: NodeId[]; away: NodeId[] } {
   const first = leader() ?? servers[0] ?? '';
   const majority = Math.floor(servers.length / 2) + 1;
   const others = servers.filter((node) => node !== first);
-  const workers = [first, ...turned(others, place).slice(0, majority - 1)];
+  const workers = [first, ...rotated(others, place).slice(0, majority - 1)];
   const away = servers.filter((node) => !workers.includes(node));
-  return { workers, heirs: turned(workers, heir).slice(0, majority - away.length), away };
+  return { workers, bridges: rotated(workers, heir).slice(0, majority - away.length), away };
 }
 
-/** The same items, from another one on. */
-function turned<T>(items: readonly T[], by: number): T[] {
+/** Rotates a list. */
+function rotated<T>(items: readonly T[], by: number): T[] {
   const from = items.length === 0 ? 0 : by % items.length;
   return [...items.slice(from), ...items.slice(0, from)];
 }

@@ -5,29 +5,29 @@ import type { ClientMachine } from './client-machine.ts';
 import type { ClientTasks } from './client-tasks.ts';
 import { cut } from './cuts.ts';
 
-/** Each has a server, and a client beside it. */
+/** The sites. Each has one server and one client. */
 const PLACES = [1, 2, 3];
-/** A message takes so long from one place to another. */
+/** The latency between two sites. */
 const AWAY_MS = 20;
 const CARTS = Array.from({ length: 10 }, (_, i) => `cart ${i + 1}`);
-/** Each client changes a cart so often, and so many times. */
+/** The interval between a client's changes, and their number. */
 const EVERY_MS = 200;
 const CHANGES = 75;
 const CUT_AT_MS = 5000;
 const CUT_FOR_MS = 5000;
-/** An operation that takes longer counts as unanswered. */
+/** An operation that takes longer than this counts as unanswered. */
 const PATIENCE_MS = 1000;
 const SETTLE_MS = 10_000;
 
-/** A store, as a client uses it that keeps shopping carts there. */
+/** A store, as seen by a client that keeps shopping carts in it. */
 export interface CartStore<Seen extends { readonly values: readonly string[] }> {
-  /** Gives one version of a cart, or several that do not know of each other. */
+  /** Returns one version of a cart, or several concurrent ones. */
   read(cart: string): Promise<Seen>;
-  /** Writes a cart in the place of what was seen; `false` if another client was faster. */
+  /** Replaces the versions that were read. Returns `false` if another client got there first. */
   write(cart: string, value: string, seen: Seen): Promise<boolean>;
 }
 
-/** A seed's draws: the place that is cut off, and what the client of each place does. */
+/** The site that is partitioned, and the work of each site's client. */
 export interface CartPlan {
   readonly alone: number;
   readonly clients: readonly (readonly Errand[])[];
@@ -38,12 +38,12 @@ interface Errand {
   readonly takesOut: boolean;
 }
 
-/** A test that every store can take, with the same clients and the same faults. `lockstep compare` runs it. */
+/** A test that runs on every store with the same clients and faults. `lockstep compare` uses it. */
 export const CART_TEST = {
-  title: 'Carts in a network that is cut',
+  title: 'Shopping carts during a partition',
   about:
-    'Three clients put things into carts and take them out, each beside a server of its own. One of them is cut off ' +
-    'with its server, for five of fifteen seconds.',
+    'Three clients add and remove items in shopping carts, each next to its own server. One client and ' +
+    'its server are partitioned for five of the fifteen seconds.',
   points: 0,
   servers: PLACES.length,
   network: () => compose(labrpc(), farApart(AWAY_MS)),
@@ -55,7 +55,7 @@ export const CART_TEST = {
   }),
 };
 
-/** Has clients fill carts before, during and after a cut, and measures what they are told. */
+/** Has clients change carts before, during and after a partition, and measures the results. */
 export async function fillCarts<
   Machine extends ClientMachine,
   Seen extends { readonly values: readonly string[] },
@@ -101,25 +101,25 @@ export async function fillCarts<
   for (const [name, value] of Object.entries(figures)) world.bound(name, Math.round(value * 10) / 10, {});
 }
 
-/** The content of a cart: all that is in any of its versions, as Amazon merged them (Dynamo §4.4). */
+/** Merges the versions of a cart by taking their union, as Amazon did (Dynamo §4.4). */
 function thingsIn({ values }: { readonly values: readonly string[] }): string[] {
   return [...new Set(values.flatMap((value) => value.split(' ').slice(1)))];
 }
 
-/** A client's look at a cart, and the change that it made then. */
+/** A client's read of a cart, and the change that followed it. */
 interface Step {
   readonly cart: string;
   readonly began: number;
   readonly looked: number;
   readonly versions: number;
   readonly things: readonly string[];
-  /** The thing that it put there, or took out; none if another client was faster. */
+  /** The item that was added or removed, or `undefined` if another client got there first. */
   readonly thing: string | undefined;
   readonly isRemoval: boolean;
   readonly done: number;
 }
 
-/** Writes what a cart has with one thing more or less; `false` if another client was faster. */
+/** Adds or removes one item. Returns `false` if another client got there first. */
 async function change<Seen extends { readonly values: readonly string[] }>(
   machine: ClientMachine,
   store: CartStore<Seen>,
@@ -154,7 +154,7 @@ function figuresOfTimes(times: readonly number[], alone: readonly number[]): Rec
 }
 
 function figuresOfSteps(steps: readonly Step[], last: ReadonlySet<string>): Record<string, number> {
-  /** When each thing began to be taken out, for the first time. */
+  /** The time at which the first removal of each item began. */
   const removed = new Map(
     steps
       .toReversed()
@@ -163,7 +163,7 @@ function figuresOfSteps(steps: readonly Step[], last: ReadonlySet<string>): Reco
       ),
   );
   const inserts = steps.filter(({ thing, isRemoval }) => thing !== undefined && !isRemoval);
-  /** A look lacks what had been put there before it began, and was not being taken out. */
+  /** A read is stale if it lacks an item that was added before it began, and wasn't being removed. */
   const isStale = ({ cart, began, looked, things }: Step): boolean =>
     inserts.some(
       ({ thing = '', ...insert }) =>

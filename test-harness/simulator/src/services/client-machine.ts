@@ -1,22 +1,22 @@
 import type { Clock } from '@lockstep/api';
 
-/** A task of a client machine: it uses a service, and ends. */
+/** A task that uses a service from a client machine. */
 export type Task<Machine> = (machine: Machine) => Promise<void>;
 
-/** One boot of one client machine: its tasks run there, on its own clock. */
+/** One boot of one client machine. Its tasks run there, on its own clock. */
 export abstract class ClientMachine {
   readonly role = 'client';
   readonly #clock: Clock;
   readonly #ended = new Set<number>();
   #tasks = 0;
-  /** Tasks that have no end of their own are to come to one. */
+  /** Asks tasks that loop forever to stop. */
   isStopping = false;
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  /** Begins a task; gives its number. What it throws is this machine's crash. */
+  /** Starts a task and returns its number. If the task throws, the machine crashes. */
   begin(task: Task<this>): number {
     const number = ++this.#tasks;
     this.isStopping = false;
@@ -28,7 +28,7 @@ export abstract class ClientMachine {
     return this.#ended.has(task);
   }
 
-  /** The time of this machine, in ms. */
+  /** The time on this machine's clock, in ms. */
   get now(): number {
     return this.#clock.now();
   }

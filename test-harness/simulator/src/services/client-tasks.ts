@@ -5,14 +5,14 @@ import { Interrupted } from '../suite/verdict.ts';
 import { broken, textOf } from '../suite/words.ts';
 import type { ClientMachine, Task } from './client-machine.ts';
 
-/** A task that has begun on a client machine. */
+/** A task that was started on a client machine. */
 export interface Begun<Machine> {
   readonly client: NodeId;
   readonly driver: Machine;
   readonly number: number;
 }
 
-/** The tasks of a test's client machines, as its script begins them and waits for them. */
+/** Lets a script start tasks on client machines and wait for them. */
 export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
   readonly #world: ScriptWorld<Driver>;
   readonly #isClient: (driver: Driver) => driver is Machine;
@@ -22,7 +22,7 @@ export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
     this.#isClient = isClient;
   }
 
-  /** Begins a task on a client machine. */
+  /** Starts a task on a client machine. */
   async begin(client: NodeId, what: string, task: Task<Machine>): Promise<Begun<Machine>> {
     const number = await this.#world.invoke(client, what, (driver) =>
       this.#machine(driver, client).begin(task),
@@ -32,15 +32,15 @@ export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
     return { client, driver: this.#machine(driver, client), number };
   }
 
-  /** True if a task has come to its end, be it because its machine has crashed. */
+  /** True if a task has finished or its machine has crashed. */
   isOver({ client, driver, number }: Begun<Machine>): boolean {
     return driver.hasEnded(number) || this.#world.driver(client) !== driver;
   }
 
   /**
-   * Waits until tasks are over; those of machines that have crashed meanwhile are.
+   * Waits until each task has finished or its machine has crashed.
    *
-   * @param why what should have let them end; a function may say more of the machines that still wait.
+   * @param why the reason why the tasks should have finished. A function can add details about the waiting machines.
    */
   async ended(
     tasks: readonly Begun<Machine>[],
@@ -62,7 +62,7 @@ export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
     });
   }
 
-  /** Has the endless tasks of these clients come to their end. */
+  /** Asks the looping tasks of these clients to stop. */
   async stop(clients: readonly NodeId[]): Promise<void> {
     for (const client of clients) {
       if (this.#world.driver(client) === undefined) continue;

@@ -5,8 +5,8 @@ import type { ScriptWorld } from '../suite/types.ts';
 export type CrashWorld = Pick<ScriptWorld, 'crash' | 'crashAfterEffects' | 'isUp' | 'now' | 'sleep'>;
 
 /**
- * Crashes a node in the middle of its work: right after `effects` more of its effects, or after `withinMs` if it does
- * not do that much. Who has little to do is not to blame for it. Tells whether it did that much.
+ * Crashes a node right after `effects` more of its effects, or after `withinMs` if it is too idle for that. Returns
+ * whether it reached that many effects.
  */
 export async function crashAtWork(
   world: CrashWorld,

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { NetworkControl } from '../suite/types.ts';
 
-/** Cuts all links between two sets of machines, both ways; other links stay as they are. */
+/** Blocks all links between two sets of machines in both directions, and leaves other links alone. */
 export function cut(network: NetworkControl, some: readonly NodeId[], others: readonly NodeId[]): void {
   for (const one of some) {
     for (const other of others) {
@@ -11,7 +11,7 @@ export function cut(network: NetworkControl, some: readonly NodeId[], others: re
   }
 }
 
-/** Mends what {@link cut} has cut. */
+/** Undoes {@link cut}. */
 export function mend(network: NetworkControl, some: readonly NodeId[], others: readonly NodeId[]): void {
   for (const one of some) {
     for (const other of others) {

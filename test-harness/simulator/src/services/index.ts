@@ -1,4 +1,4 @@
-/** The common parts of the services' labs, whose clients' operations are judged and whose servers stand on Raft. */
+/** Shared code for the labs whose services run on Raft and whose client histories are checked. */
 export { CART_TEST, fillCarts } from './carts.ts';
 export type { CartPlan } from './carts.ts';
 export { ClientMachine } from './client-machine.ts';

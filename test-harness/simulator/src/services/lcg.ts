@@ -1,6 +1,6 @@
 /**
- * Draws of a workload, from one number of the plan: a linear congruential generator (Numerical Recipes' constants), for
- * a load that goes on until it is stopped cannot be drawn beforehand.
+ * A linear congruential generator with the constants from Numerical Recipes. A load that runs until it is stopped
+ * can't be drawn in advance, so the plan only holds this generator's seed.
  */
 export class Lcg {
   #state: number;
@@ -12,7 +12,7 @@ export class Lcg {
   /** An integer from 0 to `n` - 1. */
   below(n: number): number {
     this.#state = (Math.imul(this.#state, 1_664_525) + 1_013_904_223) >>> 0;
-    // The high bits are the better ones.
+    // Use the high bits, which are more random.
     return Math.floor((this.#state / 4_294_967_296) * n);
   }
 }

@@ -2,20 +2,20 @@ import type { KvClerk } from '@lockstep/api';
 import type { ClientMachine } from './client-machine.ts';
 import { Lcg } from './lcg.ts';
 
-/** The work of a client until it is stopped. */
+/** A client workload that runs until it is stopped. */
 export interface MixedLoad {
   readonly keys: readonly string[];
-  /** It rests so long at most between two operations, in ms. */
+  /** The longest pause between two operations, in ms. */
   readonly restMs: number;
-  /** Operations that it has under way at the same time. Default 1. */
+  /** The number of operations in flight. Default: 1. */
   readonly width?: number;
-  /** A text that occurs nowhere else, for a value. */
+  /** Returns a unique string to use as a value. */
   readonly token: () => string;
 }
 
 /**
- * Does a bit of everything to keys until the machine is to stop: appends, gets, and puts with a condition or, to every
- * other key, without. The keys between are only ever appended to, so that nothing hides what happened to them.
+ * Runs a mix of gets, appends and puts until the machine is told to stop. Every second key only gets appends, so that
+ * no put hides what happened to it.
  */
 export async function mixedLoad(
   clerk: KvClerk,
@@ -42,7 +42,10 @@ async function thread(
   }
 }
 
-/** One operation of a mixed load, chosen by a number below 10; from 10 on, puts want a version yet to come. */
+/**
+ * Runs one operation of a mixed load, chosen by a number below 10. From 10 on, a conditional put expects a future
+ * version.
+ */
 export async function mixedOperation(
   clerk: KvClerk,
   key: string,

@@ -6,10 +6,10 @@ import { say } from '../suite/words.ts';
 import { TRACE } from '../trace/words.ts';
 import { refused } from './refused.ts';
 
-/** The scope of Raft's messages, disk names and counters on every server, and the id of its lab. */
+/** The scope of Raft's messages, disk entries and counters on every server. It is also the id of the Raft lab. */
 export const RAFT_SCOPE = 'raft';
 
-/** The news that Raft's status of a server has changed. */
+/** Reports that a server's Raft status has changed. */
 export interface StatusChanged extends Observation {
   readonly kind: 'status';
   readonly term: number;
@@ -17,39 +17,39 @@ export interface StatusChanged extends Observation {
   readonly leaderHint?: NodeId;
 }
 
-/** The part of its server's boot that the Raft below needs. */
+/** The part of a server's boot context that {@link RaftBelow} needs. */
 export type RaftContext = Pick<BootContext<StatusChanged>, 'copy' | 'host' | 'layer' | 'observe' | 'show'>;
 
-/** The Raft below one boot of one server of a replicated service, and what it says of itself. */
+/** Wraps and observes the Raft instance under one boot of a replicated service. */
 export class RaftBelow {
   readonly #context: RaftContext;
   readonly #peers: readonly NodeId[];
   readonly #states: RaftStates | undefined;
   #raft: Raft | undefined;
-  /** As of the end of the node's last event. */
+  /** The status after the node's last event. */
   status: RaftStatus = { term: 0, isLeader: false };
-  /** Bytes that the data of the newest snapshot takes, taken or delivered. */
+  /** The size of the latest snapshot's data in bytes, whether it was taken or delivered. */
   snapshotBytes = 0;
-  /** Snapshots taken here, and snapshots that came up after the boot. */
+  /** The number of snapshots taken on this server, and the number installed from a leader. */
   taken = 0;
   installed = 0;
   /**
-   * How much later than Raft hands them up entries and snapshots reach the service from now on, in ms, in their order:
-   * a queue that is long, or a state machine that is slow. Raft is told at once that they have.
+   * Delays the delivery of entries and snapshots to the service, in ms, like a long queue or a slow state machine.
+   * Their order is kept, and Raft sees them as applied immediately.
    */
   applyLagMs = 0;
   #commands = 0;
   #late = 0;
   #lastLate = Promise.resolve();
 
-  /** @param peers the other servers that replicate the same. */
+  /** @param peers the other servers in the group. */
   constructor(context: RaftContext, peers: readonly NodeId[]) {
     this.#context = context;
     this.#peers = peers;
     this.#states = context.show === undefined ? undefined : new RaftStates(context.show);
   }
 
-  /** The service's Raft: an object of ours, with what the contract names and nothing else. */
+  /** Starts Raft for the service, and returns a wrapper that has only the methods in the contract. */
   // oxlint-disable-next-line typescript/no-useless-default-assignment -- types do not bind the code under test
   readonly start: StartRaft = async (apply, options = {}) => {
     const { host } = this.#context;
@@ -67,7 +67,7 @@ export class RaftBelow {
       start: (command: unknown) => raft.start(command),
       status: () => raft.status(),
       snapshot: (index: number, data: unknown) => {
-        // What is measured has to be what is handed on: of what is not plain data, no two looks need be alike.
+        // Measure the same copy that Raft gets, because a value that isn't plain data may differ on each read.
         const copied = this.#context.copy(data, 'the snapshot');
         this.taken++;
         this.snapshotBytes = sizeOf(copied);
@@ -86,7 +86,7 @@ export class RaftBelow {
     });
   };
 
-  /** The entries that Raft has handed up, and the service has not got. */
+  /** The number of entries that Raft has delivered but the service hasn't received yet. */
   get late(): number {
     return this.#late;
   }
@@ -111,7 +111,7 @@ export class RaftBelow {
     if (this.#commands > 0) this.installed++;
   }
 
-  /** Looks at Raft after each event of the server. */
+  /** Samples Raft's status after each event of the server. */
   sample(): void {
     if (this.#raft === undefined) return;
     const { term, isLeader, leaderHint } = readStatus(this.#raft.status());
@@ -125,7 +125,7 @@ export class RaftBelow {
   }
 }
 
-/** Raft's status, when it has the form of one: scripts read it in events of their own. */
+/** Validates and copies Raft's status, so that scripts can read it later. */
 function readStatus(status: unknown): RaftStatus {
   const given: unknown = typeof status === 'object' && status !== null ? status : {};
   const { term, isLeader, leaderHint } = given as Partial<RaftStatus>;

@@ -4,25 +4,27 @@ import type { BootContext } from '../suite/types.ts';
 import { preview } from '../trace/preview.ts';
 import { say } from '../trace/words.ts';
 
-/** Entries of a log that are looked at when it changes: the last ones. */
+/** Only this many entries at the end of a log are shown. */
 const MAX_ENTRIES = 400;
 
-/** Shows what a server's Raft holds to people who look at a run: `inspect()` where there is one, else `status()`. */
+/**
+ * Records a server's Raft state for the failure page, from `inspect()` if it exists and otherwise from `status()`.
+ */
 export class RaftStates {
   readonly #show: NonNullable<BootContext['show']>;
   readonly #describe: (command: unknown) => string;
   #known = '';
   #leaseReads = 0;
-  /** The shown entries of the log, by index. */
+  /** The log entries that are currently shown, by index. */
   #log = new Map<number, Sentence>();
 
-  /** @param describe says in few words what a command is. */
+  /** @param describe returns a short description of a command. */
   constructor(show: NonNullable<BootContext['show']>, describe: (command: unknown) => string = preview) {
     this.#show = show;
     this.#describe = describe;
   }
 
-  /** To be called after each event of the server, when its Host refuses everything. */
+  /** Call this after each event of the server, while its Host rejects all calls. */
   look(raft: Raft): void {
     const inside = raft.inspect?.();
     if (inside === undefined) return this.#lookAtStatus(raft);
@@ -63,7 +65,7 @@ export class RaftStates {
     this.#showLog(inside, isBoot);
   }
 
-  /** The service has asked for an index that it may read at under a leader lease. */
+  /** Records that the service asked for a read index under a lease. */
   lease(index: unknown): void {
     if (typeof index !== 'number') this.#show('raft/lease', undefined, say('no lease', {}));
     else this.#show('raft/lease', say('read', { number: ++this.#leaseReads }), say('lease', { index }));
@@ -117,7 +119,7 @@ function newsOfRole({ role, currentTerm: term }: RaftInspection): Sentence | und
   return role === 'candidate' ? say('stands for election', { term }) : undefined;
 }
 
-/** Followers only learn of it. */
+/** Only a leader's commit is worth reporting, because followers just learn of it. */
 function newsOfCommit(inside: RaftInspection): Sentence | undefined {
   const { commitIndex: index, currentTerm, role } = inside;
   if (role !== 'leader' || index === 0) return undefined;

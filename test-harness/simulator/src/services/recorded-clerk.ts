@@ -3,13 +3,13 @@ import type { StoreInput, StoreOutput } from '@lockstep/linearizability';
 import { say } from '../suite/words.ts';
 import { refused } from './refused.ts';
 
-/** Asks, and shows the judges the question and its answer. */
+/** Runs an operation, and reports its call and result to the judges. */
 export type Record = <Output extends StoreOutput>(
   input: StoreInput,
   ask: () => Promise<Output>,
 ) => Promise<Output>;
 
-/** A clerk of an implementation's whose answers are checked for their shape, and recorded. */
+/** Wraps an implementation's clerk, to validate and record its results. */
 export class RecordedClerk implements KvClerk {
   readonly #clerk: KvClerk;
   readonly #record: Record;
@@ -49,7 +49,7 @@ function readVersion(answer: unknown, operation: string): number {
   throw refused(say('contract/version', { operation, given: typeof answer }));
 }
 
-/** The value that a key holds by an operation's answer, when it has the form of one. */
+/** Validates a result that should be a value and a version. */
 export function readEntry(answer: unknown, operation: string): KvEntry {
   const { value, version } = (
     typeof answer === 'object' && answer !== null ? answer : {}

@@ -11,28 +11,28 @@ export interface Called<Input> extends Observation {
   readonly input: Input;
 }
 
-/** The operation has ended. */
+/** An operation has returned. */
 export interface Returned<Output> extends Observation {
   readonly kind: 'returned';
   readonly id: string;
   readonly output: Output;
 }
 
-/** The operations of a client machine, shown to the judges as they begin and end. */
+/** Reports a client machine's operations to the judges as they start and return. */
 export class Recorder<Input, Output> {
   readonly #name: string;
   readonly #observe: (seen: Called<Input> | Returned<Output>) => void;
   readonly #describe: (input: Input, output?: Output) => string | Sentence;
   readonly #show: BootContext['show'];
   #operations = 0;
-  /** Operations that have returned. */
+  /** The number of operations that have returned. */
   returned = 0;
-  /** Operations that have not, by their ids. */
+  /** The pending operations, by id. */
   readonly open = new Map<string, Input>();
 
   /**
-   * @param name tells this boot of this machine from all others.
-   * @param show the boot's own: people see which operations are under way.
+   * @param name a name that is unique to this boot of this machine.
+   * @param show the boot's `show`, which displays the pending operations.
    */
   constructor(
     name: string,
@@ -46,7 +46,10 @@ export class Recorder<Input, Output> {
     this.#show = show;
   }
 
-  /** Asks, and shows the question and its answer. What fails has no answer, and so may still take effect. */
+  /**
+   * Runs an operation and reports its call and result. An operation that throws stays pending, so it may still take
+   * effect.
+   */
   async record<Given extends Output>(
     client: string,
     input: Input,
@@ -71,7 +74,7 @@ export class Recorder<Input, Output> {
   }
 }
 
-/** The event of the history that an observation stands for. */
+/** Converts an observation to a history event. */
 export function historyEventOf<Input, Output>(
   seen: Called<Input> | Returned<Output>,
 ): HistoryEvent<Input, Output> {

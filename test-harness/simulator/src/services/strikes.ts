@@ -4,28 +4,28 @@ import { drawEach } from './drawn.ts';
 import type { Drawn } from './drawn.ts';
 
 /**
- * Faults at single events, which are found by counting and not by time: so a small difference elsewhere does not move
- * them to where they are of no use (after PCT, Burckhardt et al. 2010).
+ * Faults at single events. Events are selected by count instead of by time, so a small change elsewhere doesn't make
+ * a fault miss its target (after PCT, Burckhardt et al. 2010).
  */
 const STRIKES = {
   /** See `ScriptWorld.event`. */
   kind: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9],
-  /** Which event of its kind since the strike before. */
+  /** Which event of that kind to hit, counted from the previous strike. */
   count: [1, 1, 1, 2, 3, 6],
-  /** The fault of the message, of one of the two servers, or of the link that the message came by. */
+  /** The fault, which hits the message, one of the two servers, or the link between them. */
   fault: ['hold', 'hold', 'again', 'crash', 'crash', 'crash', 'pause', 'cut', 'block'],
   whom: ['receiver', 'receiver', 'sender'],
-  /** For how many more strikes it lasts. 0: the server is back at once, and a message is lost. */
+  /** How many further strikes the fault lasts. With 0, a server is back immediately and a held message is lost. */
   lasts: [0, 0, 1, 1, 2, 4],
 } as const;
 
 /** See {@link STRIKES}. */
 export type Strike = Drawn<typeof STRIKES>;
 
-/** An event that does not come in this time is given up: an election is over by then. */
+/** A strike is skipped if its event doesn't happen within this time, which is longer than an election. */
 const WITHIN_MS = 700;
 
-/** A message as it is kept for later. */
+/** The faults that keep a message for later delivery. */
 const KEEPS: Partial<Record<Strike['fault'], Pick<AwaitedEvent, 'keeps'>>> = {
   hold: { keeps: 'it' },
   again: { keeps: 'a copy' },
@@ -36,7 +36,7 @@ export function drawStrikes(draw: Draw, count: number): readonly Strike[] {
   return Array.from({ length: count }, () => drawEach(draw, STRIKES));
 }
 
-/** Plays strikes at the events of these servers, one after the other; in the end nothing of them lasts. */
+/** Injects strikes at these servers' events, one after another, and undoes all of them at the end. */
 export async function strikeEvents(
   world: ScriptWorld,
   servers: readonly NodeId[],
@@ -55,7 +55,7 @@ export async function strikeEvents(
   endAll(Infinity);
 }
 
-/** Begins a fault; gives what ends it. */
+/** Starts a fault and returns a function that ends it. */
 function begin(
   world: ScriptWorld,
   { node, from = node, release }: MetEvent,

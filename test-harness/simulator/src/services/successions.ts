@@ -7,71 +7,72 @@ import { drawEach } from './drawn.ts';
 import type { Drawn } from './drawn.ts';
 
 /**
- * Leaders that fall one after the other, each with something that it has told few others or none. One that fell before
- * comes back each time, so that logs part and meet again (Raft, Figure 8).
+ * Leaders fail one after another, each with entries that few or no followers have. An earlier leader returns each
+ * time, so logs keep diverging and merging (Raft, Figure 8).
  */
 const SUCCESSIONS = {
-  /** How many leaders fall. */
+  /** The number of leaders that fail. */
   falls: [0, 0, 0, 0, 3, 5, 8],
-  /** How many followers still hear a leader's last words. */
+  /** The number of followers that receive a leader's last commands. */
   hears: [0, 0, 1],
   fall: ['cut', 'cut', 'crash'],
   /**
-   * The commands that a leader takes while a majority hears it, and the time that it then leads before its last words.
+   * The commands that a leader accepts while it reaches a majority, and how long it then leads before its last
+   * commands.
    */
   words: [0, 0, 1, 2],
   peaceMs: [0, 5, 30, 200],
   lastWords: [1, 3, 12],
-  /** So long its disk takes to write them. */
+  /** How long its disk takes to write the last commands. */
   lastWriteMs: [0.1, 20, 300],
-  /** One that is back crashes after so many effects, so in the middle of what it is told to change; 0: it does not. */
+  /** A returning server crashes again after this many effects, while its log is being repaired. 0 means never. */
   stumbles: [0, 0, 0, 0, 2, 3],
 } as const;
 
 /** See {@link SUCCESSIONS}. */
 export type Successions = Drawn<typeof SUCCESSIONS>;
 
-/** The values that things of successions can have. */
+/** The possible values of each field. */
 type SuccessionValues = { readonly [Name in keyof Successions]: readonly Successions[Name][] };
 
-/** Draws successions; `narrower` has the values of some things in place of all that they can have. */
+/** Draws successions. `narrower` restricts the values of some fields. */
 export function drawSuccessions(draw: Draw, narrower: Partial<SuccessionValues> = {}): Successions {
   return drawEach(draw, { ...SUCCESSIONS, ...narrower }) as Successions;
 }
 
-/** Has a leader take so many commands. */
-type Speak = (leader: NodeId, commands: number) => void;
+/** Starts `commands` commands on a leader. */
+type Propose = (leader: NodeId, commands: number) => void;
 
-/** So long the script waits for the next leader. */
+/** How long the script waits for the next leader. */
 const ELECTED_MS = 2000;
-/** How often it looks. */
+/** The polling interval. */
 const LOOK_MS = 20;
-/** Long enough for a leader to write its last words to a prompt disk, and for few followers to hear them. */
+/** Long enough for a leader's last commands to reach a fast disk and the remaining followers. */
 const WRITTEN_MS = 5;
 
 /**
- * Plays successions; all is whole before and afterwards.
+ * Runs the successions. The cluster is healthy before and after.
  *
- * @param speak has a leader take so many commands.
+ * @param propose starts commands on a leader.
  */
 export async function succeed(
   world: ScriptWorld,
   replicas: Replicas,
   round: Successions,
-  speak: Speak,
+  propose: Propose,
 ): Promise<void> {
   if (round.falls === 0) return;
   const { servers } = replicas;
-  /** Those that are away, the one that fell first in front: as many as can be missed. */
+  /** The failed leaders that are still away, oldest first. They are always a minority. */
   const away: NodeId[] = [];
   const room = Math.ceil(servers.length / 2) - 1;
   repair(world, servers);
   for (let fallen = 0; ; fallen++) {
     const leader = await nextLeader(world, replicas, away);
-    if (leader !== undefined) speak(leader, round.words);
+    if (leader !== undefined) propose(leader, round.words);
     await world.sleep(round.peaceMs);
     if (leader === undefined || fallen === round.falls) break;
-    await fall(world, leader, servers, away, round, speak);
+    await fall(world, leader, servers, away, round, propose);
     away.push(leader);
     const back = away.length > room ? away.shift() : undefined;
     if (back === undefined) continue;
@@ -93,31 +94,31 @@ function repair(world: ScriptWorld, servers: readonly NodeId[]): void {
   }
 }
 
-/** A leader takes its last words, which few others hear, and is gone. */
+/** Gives a leader its last commands, which few followers receive, and then takes it away. */
 async function fall(
   world: ScriptWorld,
   leader: NodeId,
   servers: readonly NodeId[],
   away: readonly NodeId[],
   { hears, fall: how, lastWords, lastWriteMs }: Successions,
-  speak: Speak,
+  propose: Propose,
 ): Promise<void> {
   const { network } = world;
   const others = servers.filter((node) => node !== leader);
-  const confidants = others.filter((node) => !away.includes(node)).slice(0, hears);
+  const followersReached = others.filter((node) => !away.includes(node)).slice(0, hears);
   cut(
     network,
     [leader],
-    others.filter((node) => !confidants.includes(node)),
+    others.filter((node) => !followersReached.includes(node)),
   );
   world.useDisk(leader, disk({ writeMs: [lastWriteMs, lastWriteMs] }));
-  speak(leader, lastWords);
+  propose(leader, lastWords);
   await world.sleep(WRITTEN_MS);
-  cut(network, [leader], confidants);
+  cut(network, [leader], followersReached);
   if (how === 'crash' && world.isUp(leader)) world.crash(leader);
 }
 
-/** The next server that leads, if there is one soon; those that have stumbled meanwhile boot again. */
+/** Waits a short time for the next leader, and restarts servers that have crashed again meanwhile. */
 async function nextLeader(
   world: ScriptWorld,
   replicas: Replicas,

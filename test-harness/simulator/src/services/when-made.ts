@@ -1,6 +1,6 @@
 /**
- * Uses what a factory has made: at once, or when its promise is fulfilled. It is awaited, since what a promise's own
- * `then` gives back must not be taken for what `use` gives.
+ * Calls `use` with a factory's result, after awaiting it if it is a promise. Calling the promise's own `then` would
+ * let untrusted code replace the value that `use` returns.
  */
 export function whenMade<Used>(made: unknown, use: (made: unknown) => Used): Used | Promise<Used> {
   return isThenable(made) ? useLater(made, use) : use(made);

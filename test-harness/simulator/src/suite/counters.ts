@@ -1,6 +1,6 @@
-/** The counters of a node, a scope of a node, or all nodes together since the world began. */
+/** Totals since the start of the run, for one node, one scope of a node, or all nodes. */
 export interface Counters {
-  /** RPCs sent, whatever became of them; replies not counted (as the course counts). */
+  /** RPCs sent, whether or not they arrived. As in the course, replies aren't counted. */
   readonly calls: number;
   /** Messages sent: requests and replies. */
   readonly messages: number;

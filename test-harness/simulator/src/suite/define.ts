@@ -1,6 +1,6 @@
 import type { Draw, DrawnWorld, Lab, Observation, Part, Test } from './types.ts';
 
-/** Declares a lab. The one registration: a folder `labs/<id>` whose `lab.ts` exports this as its default is a lab. */
+/** Declares a lab. A folder `labs/<id>` becomes a lab when its `lab.ts` exports the result as its default. */
 export function defineLab<Driver, Script, Seen extends Observation>(
   lab: Lab<Driver, Script, Seen>,
 ): Lab<Driver, Script, Seen> {
@@ -59,7 +59,7 @@ export function definePart<Script>(part: Part<Script>): Part<Script> {
   return part;
 }
 
-/** Declares a test; ties the type of its plan to the script that gets it. */
+/** Declares a test, and gives its script the type of its plan. */
 export function defineTest<Script, Plan = undefined>(
   test: Omit<Test<Script>, 'plan' | 'world' | 'run'> & {
     plan?(draw: Draw): Plan;

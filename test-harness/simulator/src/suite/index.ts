@@ -1,4 +1,4 @@
-/** The parts of a lab, a test and a run. */
+/** The types and functions that define labs, tests and runs. */
 export { avoidableSituations, defineLab, definePart, defineTest } from './define.ts';
 export { Interrupted, ViolationError } from './verdict.ts';
 export { violations } from './violations.ts';

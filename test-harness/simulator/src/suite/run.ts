@@ -8,68 +8,64 @@ import type { TraceEvent } from '../trace/event.ts';
 import type { PhraseOfText } from '../trace/phrases.ts';
 import type { StateChange } from '../trace/states.ts';
 
-/**
- * An implementation's code, ready to be instantiated: once for each boot of each node, so that module-level variables
- * are private.
- */
+/** An implementation's code. It is instantiated once per boot of each node, so module-level variables are private. */
 export interface Implementation {
-  /** For reports. */
+  /** The name shown in reports. */
   readonly name: string;
   /**
-   * The exports of code that shares nothing with other boots, unless it is frozen. The globals that it sees (console,
-   * timers, Date, randomness) are those of `host`'s node. Throws what the module's top level throws.
+   * Evaluates the code and returns its exports. Only frozen values are shared with other boots. The console, timers,
+   * Date and randomness belong to `host`'s node. Throws whatever the module's top level throws.
    */
   instantiate(host: Host): Readonly<Record<string, unknown>>;
-  /** Maps a stack of the implementation's code to its sources, its own frames only; empty when there are none. */
+  /** Maps an error's stack to the implementation's sources. Returns only its own frames, or an empty string. */
   readonly describeStack: (error: unknown) => string;
-  /** The fault, where the error says it in words that lead astray. */
+  /** Explains an error whose own message is misleading. */
   readonly explain?: (error: unknown) => Sentence | undefined;
 }
 
-/** One run: a pure function of these. */
+/** The inputs of a run. A run is a pure function of them. */
 export interface RunOptions {
   readonly lab: Lab;
   /** A test id of the lab. */
   readonly test: string;
   readonly seed: string;
-  /** The implementation under test, and of each layer below it by lab id. */
+  /** The implementation under test. `layers` has those of the layers below, by lab id. */
   readonly implementation: Implementation;
   readonly layers?: Readonly<Record<string, Implementation>>;
-  /** Choices that replace the seed's own: site to value. */
+  /** Choices that replace the seed's own, as values by site. */
   readonly overrides?: Readonly<Record<string, number>>;
   /** Replaces the plan that the test would draw. */
   readonly plan?: unknown;
-  /** The run fails when it comes to more events; never more than the test itself allows. */
+  /** Fails the run after this many events. The test's own limit still applies. */
   readonly maxEvents?: number;
-  /** Keep a full trace (the hash is always kept). */
+  /** Records a full trace. The hash is always computed. */
   readonly record?: boolean;
-  /** Ask `inspect()` of implementations that have it. */
+  /** Calls `inspect()` on implementations that have it. */
   readonly inspect?: boolean;
-  /** Measure what exploration needs; see `RunResult.exploration`. */
+  /** Collects the data that exploration needs. See `RunResult.exploration`. */
   readonly explore?: boolean;
-  /** Keep the value of every choice made. For exploration and shrinking; costs memory. */
+  /** Records every choice, for exploration and shrinking. This costs memory. */
   readonly recordChoices?: boolean;
   /**
-   * Runs one synchronous slice of the simulation (a thousand events), or several: `slice` says whether there is more to
-   * run. The runner wraps them in a watchdog that throws when they take too long by the wall clock. Default: just calls
-   * it.
+   * Wraps each synchronous slice of the simulation, which is a thousand events. It may call `slice` several times, as
+   * long as that returns true. The runner uses it for a watchdog that throws if slices take too much real time.
    */
   readonly guard?: (slice: () => boolean, position: () => RunPosition) => void;
-  /** Called before each event of a node: for a debugger to stop there. Must not touch the run. */
+  /** Called before each event of a node, so that a debugger can stop there. It must not affect the run. */
   readonly onNodeEvent?: (node: NodeId, atMs: number) => void;
-  /** Called after each event of a node, before the lab looks at what the node holds. Must not touch the run. */
+  /** Called after each event of a node, before the lab samples it. It must not affect the run. */
   readonly onNodeLook?: () => void;
 }
 
 /** The progress of a run. */
 export interface RunPosition {
-  /** Whose event is being executed; absent for the script's and the world's own. */
+  /** The node whose event is running. It is absent during events of the script and the world. */
   readonly node?: NodeId;
   /** Virtual time in ms. */
   readonly atMs: number;
-  /** With `record`: what has happened so far. */
+  /** With `record`, the trace so far. */
   readonly trace?: readonly TraceEvent[];
-  /** The phrases of its texts. */
+  /** The trace's texts as data. */
   readonly phrases?: readonly PhraseOfText[];
 }
 
@@ -85,7 +81,7 @@ export interface RunResult {
   /** Virtual time when the run ended, in ms. */
   readonly simulatedMs: number;
   readonly counters: Counters;
-  /** Faults that happened, by name: messages lost, crashes, … */
+  /** The number of faults of each kind, such as lost messages and crashes. */
   readonly faults: Readonly<Record<string, number>>;
   /** Measured values with their bounds; see `ScriptWorld.bound`. */
   readonly bounds: readonly BoundResult[];
@@ -93,9 +89,9 @@ export interface RunResult {
   readonly plan: unknown;
   /** With `record`. */
   readonly trace?: readonly TraceEvent[];
-  /** With `record`: what each node held when. */
+  /** With `record`, the state of each node over time. */
   readonly states?: readonly StateChange[];
-  /** With `record`: what their texts say as data. */
+  /** With `record`, the texts of the trace and the states as data. */
   readonly phrases?: readonly PhraseOfText[];
   /** With `explore`. */
   readonly exploration?: Exploration;
@@ -103,23 +99,22 @@ export interface RunResult {
   readonly choices?: readonly Choice[];
 }
 
-/** The differences between schedules of one scenario. */
+/** The data that exploration uses to tell runs apart. */
 export interface Exploration {
-  /** Effects (messages sent, writes submitted) of each node: its crash points. */
+  /** The number of messages and writes of each node. These are its crash points. */
   readonly effects: Readonly<Record<NodeId, number>>;
   /**
-   * Hash of what each node did and in which order, without times: equal for runs that differ only in the order of
-   * events
-   * that have nothing to do with each other (the same happens-before relation; Mazurkiewicz traces).
+   * A hash of what each node did and in what order, without times. It is equal for runs with the same happens-before
+   * relation (Mazurkiewicz traces).
    */
   readonly orderHash: string;
   /** The features of the run: see `Novelty`. */
   readonly features: readonly number[];
-  /** The choices that the plan was made of. */
+  /** The choices that made up the plan. */
   readonly drawn: readonly Choice[];
 }
 
-/** One measured value beside its bound. */
+/** A measured value and its bound. */
 export interface BoundResult {
   readonly name: string;
   readonly value: number;

@@ -6,46 +6,39 @@ import type { Counters } from './counters.ts';
 import type { Violation } from './verdict.ts';
 
 /**
- * A lab: everything that the runner has to know of it. `Driver` is what one boot of one node gives
- * the lab's own code to hold on to; `Script` is what the lab's tests are written against; `Seen` are
- * the lab's observations, which its judges watch.
+ * Everything that the runner needs to know about a lab. `Driver` is the lab's handle on one boot of one node.
+ * `Script` is the API that its tests use. `Seen` is the type of the observations that its judges receive.
  */
 export interface Lab<Driver = unknown, Script = unknown, Seen extends Observation = Observation> {
-  /** Short and stable, e.g. `raft`; the first part of every test id. */
+  /** A short, stable id such as `raft`. It is the first part of every test id. */
   readonly id: string;
   readonly title: string;
   /** The entry file of a submission, e.g. `raft.ts`. */
   readonly entry: string;
-  /** The contract's version, e.g. `raft/1`. A submission that exports another `contract` is refused. */
+  /** The contract's version, such as `raft/1`. A submission that exports a different `contract` is rejected. */
   readonly contract: string;
-  /** Path of the reference's entry file, relative to the lab's folder. Only the loader follows it. */
+  /** The path of the reference's entry file, relative to the lab's folder. Only the loader uses it. */
   readonly reference: string;
   /**
-   * Libraries of ours that the reference is built from, besides `@lockstep/api`: the path of each one's entry file,
-   * relative to the lab's folder, by the name that it is imported by. A submission can import none of them.
+   * The libraries that the reference imports besides `@lockstep/api`. Each import name maps to an entry file,
+   * relative to the lab's folder. Submissions can't import them.
    */
   readonly libraries?: Readonly<Record<string, string>>;
   /** Ids of the labs whose implementation is injected below this one, bottom first. */
   readonly layers: readonly string[];
   readonly parts: readonly Part<Script>[];
-  /** The defaults of each test, also of one in a suite that is added to the lab's. */
+  /** Defaults for every test, including tests in added suites. */
   readonly common?: CommonToTests<Script>;
-  /** The lab's place on the path through the course: smaller numbers come first, and labs without one last. */
+  /** The lab's position in the course. Smaller numbers come first, and labs without one come last. */
   readonly place?: number;
-  /**
-   * Part 0: tests that a first hour's work passes. They count no points, and no grader runs them; their ids are
-   * `<lab>/0/<name>`.
-   */
+  /** Part 0: tests that pass after the first hour of work. They aren't graded, and their ids are `<lab>/0/<name>`. */
   readonly firstSteps?: Part<Script>;
   /**
-   * Tiny tests made to be explored rather than graded: on a `deviations` network, with a `ScenarioPlan`. Their ids are
-   * `<lab>/scenario/<name>`.
+   * Tiny tests for exploration, which use a `deviations` network and a `ScenarioPlan`. They aren't graded, and their
+   * ids are `<lab>/scenario/<name>`.
    */
   readonly scenarios?: readonly Test<Script>[];
-  /**
-   * Short versions of the tests that draw their world, whose plans a search varies. Their ids are
-   * `<lab>/search/<name>`.
-   */
+  /** Short versions of the general tests, whose plans a search mutates. Their ids are `<lab>/search/<name>`. */
   readonly searched?: readonly Test<Script>[];
   /**
    * The bounds that measure cost (messages, bytes, time). Each entry lists the names that one bound has in different
@@ -53,28 +46,28 @@ export interface Lab<Driver = unknown, Script = unknown, Seen extends Observatio
    * Exceeding a bound that isn't listed counts as a wrong answer.
    */
   readonly costs?: readonly (readonly string[])[];
-  /** The machines of a test besides its servers (clients, say). */
+  /** Returns a test's machines other than its servers, such as clients. */
   extraNodes?(test: Test<Script>): readonly NodeSpec[];
-  /** Starts the implementation on one node; runs as an event of that node, at each boot. */
+  /** Starts the implementation on one node. It runs as an event of that node at each boot. */
   boot(context: BootContext<Seen>): Driver | Promise<Driver>;
   /**
-   * Looks at the node after each of its events and reports what changed, through `observe`. May call
-   * only what the contract calls free of effects.
+   * Inspects a node after each of its events, and reports changes with `observe`. It may call only methods that the
+   * contract declares free of side effects.
    */
   sample?(driver: Driver, context: BootContext<Seen>): void;
-  /** Fresh judges for one run. */
+  /** Creates the judges for one run. */
   judges(world: WorldView): readonly Judge<Seen>[];
-  /** The environment that the tests of this lab are written against, for one run. */
+  /** Creates the API that this lab's tests use, for one run. */
   script(world: ScriptWorld<Driver>): Script;
 }
 
-/** See {@link Lab.common}. Budget and settings are taken member by member. */
+/** See {@link Lab.common}. Budgets and settings are merged field by field. */
 export type CommonToTests<Script> = Pick<Test<Script>, 'budget' | 'devices' | 'settings'>;
 
 /** A machine of a test. */
 export interface NodeSpec {
   readonly id: NodeId;
-  /** E.g. `server` or `client`; given to `boot`. */
+  /** A role such as `server` or `client`, which is passed to `boot`. */
   readonly role: string;
 }
 
@@ -82,45 +75,41 @@ export interface NodeSpec {
 export interface BootContext<Seen extends Observation = Observation> {
   readonly host: Host;
   readonly role: string;
-  /** All servers of the test, this node included if it is one. */
+  /** All servers of the test, including this node if it is one. */
   readonly servers: readonly NodeId[];
-  /** Counts the boots of this node, from 1. */
+  /** The number of this boot, starting at 1. */
   readonly boot: number;
-  /** The test's own `settings`, or none. */
+  /** The test's `settings`, or an empty object. */
   readonly settings: Readonly<Record<string, unknown>>;
-  /** The exports of the implementation's entry file: an instance of its code for this node and boot alone. */
+  /** The exports of the implementation's entry file. This boot has its own instance of the code. */
   readonly exports: Readonly<Record<string, unknown>>;
   /** The exports of an injected layer below, in its own compartment. */
   layer(id: string): Readonly<Record<string, unknown>>;
-  /** The environment's devices for this node, by name; see `Test.devices`. */
+  /** This node's devices, by name. See `Test.devices`. */
   readonly deps: Readonly<Record<string, unknown>>;
-  /** Shows something to the judges, and puts it into the trace. Copied. */
+  /** Sends a copy of an observation to the judges, and adds it to the trace. */
   observe(seen: Seen): void;
   /**
-   * A copy of plain data that the implementation handed over. What the lab's own code keeps, it must
-   * keep as a copy: the original may change, or be a trap. Throws `NotPlainData`, naming `what`.
+   * Copies plain data from the implementation. The lab must copy whatever it keeps, because the original may change
+   * or be hostile. Throws `NotPlainData`, naming `what`.
    */
   copy<T>(value: T, what: string): T;
-  /** Says that a situation of the test's `situations` has come about, seen from this node. */
+  /** Reports that this node has reached one of the test's `situations`. */
   reached(situation: string): void;
   /**
-   * Present when the run may look into implementations (`inspect`): shows something to the advisory
-   * judges alone. Leaves trace hash and accounts as they are.
+   * Sends an observation to the advisory judges only, without affecting the trace hash or the counters. It is present
+   * if the run uses `inspect`.
    */
   readonly peek?: (seen: Seen) => void;
   /**
-   * Present when the run may look into implementations, and is recorded: says what the node holds from now on under a
-   * name such as `term` or `log/7`, as plain data of the lab's own; `undefined` takes a value back. `news` says what
-   * the change means, as the rest of a sentence about the node: `votes for n3 in term 2`. For people who look at a
-   * run; leaves trace hash and accounts as they are.
+   * Records part of the node's state for display, under a name such as `term` or `log/7`. The value is the lab's own
+   * plain data, and `undefined` removes it. `news` describes the change, as in `votes for n3 in term 2`. This doesn't
+   * affect the trace hash or the counters. It is present if the run is recorded and uses `inspect`.
    */
   readonly show?: (name: string, value: unknown, news?: string | Sentence) => void;
 }
 
-/**
- * Something that a lab's judges may want to know of. `kind` names it; `text` is its line in the timeline, if it
- * deserves one.
- */
+/** A fact that a lab's judges may need. `kind` names it, and `text` is its optional line in the timeline. */
 export interface Observation {
   readonly kind: string;
   readonly text?: string | Sentence;
@@ -132,17 +121,17 @@ export interface Moment {
   readonly boot: number;
   /** Virtual time in ms. */
   readonly atMs: number;
-  /** Position in the global order of events: for histories, where times may be equal. */
+  /** The position in the global order of events. Histories need it, because times may be equal. */
   readonly sequence: number;
 }
 
-/** Watches one property. Returns a violation as soon as it is broken; the run then ends. */
+/** Checks one property. It returns a violation as soon as the property is broken, which ends the run. */
 export interface Judge<Seen extends Observation = Observation> {
-  /** In the field's words, e.g. `state-machine safety`. */
+  /** The standard name of the property, such as `state-machine safety`. */
   readonly property: string;
   /**
-   * Only explains: its first violation is noted, and named beside the verdict of a run that fails for
-   * another reason, but never fails a run by itself. It alone sees what `peek` shows.
+   * An advisory judge never fails a run. If the run fails anyway, its first violation is shown as an explanation.
+   * Only advisory judges see what `peek` reports.
    */
   readonly advisory?: true;
   observe(seen: Seen, moment: Moment): Violation | undefined;
@@ -150,45 +139,48 @@ export interface Judge<Seen extends Observation = Observation> {
   finish?(moment: Moment): Violation | undefined;
 }
 
-/** Reading the world without touching it. */
+/** A read-only view of the world. */
 export interface WorldView {
   /** Virtual time in ms. */
   readonly now: number;
-  /** All nodes, in the order of the test's declaration. */
+  /** All nodes, in the order in which the test declares them. */
   readonly nodes: readonly NodeId[];
   readonly servers: readonly NodeId[];
-  /** The test's own `settings`, or none. */
+  /** The test's `settings`, or an empty object. */
   readonly settings: Readonly<Record<string, unknown>>;
   isUp(node: NodeId): boolean;
-  /** The counters of a node (or one scope of it) since the world began, all its boots; or of all nodes together. */
+  /** Returns the totals over all boots for one node, one scope of a node, or all nodes. */
   counters(node?: NodeId, scope?: string): Counters;
-  /** The order of cause and effect. Recorded from the first call on, so a judge calls this when it is made. */
+  /**
+   * Returns the happens-before relation. Tracking starts at the first call, so a judge should call this when it is
+   * created.
+   */
   causality(): Causality;
 }
 
-/** A moment in the life of a node; see {@link Causality}. */
+/** A point in a node's history. See {@link Causality}. */
 export interface Mark {
   readonly node: NodeId;
-  /** Counts the marks of that node, from 1. */
+  /** The number of this mark on its node, starting at 1. */
   readonly count: number;
 }
 
 /**
- * Happened-before (Lamport, 1978): what a node can know of others. Only what implementations say to each other counts:
- * requests that a handler takes, its answers, and calls of devices. A node may remember all that it knew before a
- * crash.
+ * The happens-before relation (Lamport, 1978), which limits what a node can know about others. Only the
+ * implementations' own communication counts: handled requests, their replies, and device calls. A node may remember
+ * everything from before a crash.
  */
 export interface Causality {
-  /** Marks the present event of a node. All that it sends in this event, or later, comes after the mark. */
+  /** Marks a node's current event. Everything that it sends in this event or later comes after the mark. */
   mark(node: NodeId): Mark;
   /** The latest boot of a node. */
   bootOf(node: NodeId): Mark;
   /**
-   * True if the present event of `node` can depend on something that `witness` did when it could know of the mark. Each
-   * node is a witness of its own marks.
+   * True if the current event of `node` can depend on something that `witness` did after it could know of the mark.
+   * Each node is a witness of its own marks.
    */
   hasHeard(node: NodeId, witness: NodeId, since: Mark): boolean;
-  /** True if the disk of `node` holds something that it began to write when it could know of the mark. */
+  /** True if the disk of `node` holds a write that started after the node could know of the mark. */
   hasStored(node: NodeId, since: Mark): boolean;
 }
 
@@ -200,39 +192,42 @@ export interface Part<Script> {
   readonly tests: readonly Test<Script>[];
 }
 
-/** A test: data, and a script that drives. What is right and wrong is the judges' business. */
+/** A test is data plus a script that drives the world. The judges decide what is right and wrong. */
 export interface Test<Script> {
-  /** `<lab>/<part>/<name>`; stable, never reused. */
+  /** The id, `<lab>/<part>/<name>`. It is stable and never reused. */
   readonly id: string;
   readonly title: string;
-  /** The purpose of the test, for the reader of a failure: two or three sentences, with the paper's section. */
+  /** A few sentences that explain the test to someone who reads its failure, with the section of the paper. */
   readonly about: string;
   readonly points: number;
-  /** The number of servers, or the most that `world` draws; they are called `n1`, `n2`, … */
+  /** The number of servers, or the most that `world` may pick. They are named `n1`, `n2` and so on. */
   readonly servers: number;
-  /** Written for no fault in particular: its seeds draw the faults, and perhaps the world as well. */
+  /**
+   * Marks a test that targets no particular bug. Its seeds pick the faults, and perhaps the cluster too. Its points
+   * are divided between safety, progress and cost.
+   */
   readonly general?: true;
   /**
-   * A general test that finds what this one was written for. This one is then run where it is named, and where a class
-   * was graded by a release that had it; its points are the general test's.
+   * The general test that has taken over this test's job and points. This test then runs only if it is named, or for
+   * a class that was first graded by a release that had it.
    */
   readonly replacedBy?: string;
-  /** The course's tests that this one answers for, e.g. `TestBackup3B`. */
+  /** The course's tests that this one corresponds to, such as `TestBackup3B`. */
   readonly course?: readonly string[];
   readonly network?: () => NetworkModel;
   readonly disk?: (node: NodeId) => DiskModel;
-  /** Facts about this test for the lab's `boot` and judges, e.g. that its service takes snapshots. Plain data. */
+  /** Plain data for the lab's `boot` and judges, such as whether the service takes snapshots. */
   readonly settings?: Readonly<Record<string, unknown>>;
   /**
-   * Members, by layer, that this test asks of layers below and that are optional in their contracts. An implementation
-   * of a layer that does not define all of them is replaced by the layer's reference, in this test alone.
+   * The optional methods that this test needs from each layer below. A layer that lacks one of them is replaced by
+   * its reference, for this test only.
    */
   readonly asksOfLayers?: Readonly<Record<string, readonly string[]>>;
-  /** Environment actors beyond network and disk; handed to `boot` in `deps`. */
+  /** Devices other than the network and the disk. `boot` receives them in `deps`. */
   readonly devices?: () => Readonly<Record<string, Device>>;
   /**
-   * The situations that a run must have reached to count. Reported by the script, or by the lab's observers, with
-   * `reached`.
+   * The situations that the test sets up. The script or the lab's observers report them with `reached`. A run counts
+   * only if it reaches them, unless they are `avoidable`.
    */
   readonly situations?: Readonly<Record<string, Situation>>;
   /**
@@ -240,12 +235,12 @@ export interface Test<Script> {
    * earns the test's points, so the script itself must fail code that does nothing.
    */
   readonly avoidable?: true | readonly string[];
-  /** Virtual time that the whole script may take, in ms. Default 120,000, the course's own limit. */
+  /** The virtual time limit for the whole script, in ms. The default is 120,000, as in the course. */
   readonly timeLimitMs?: number;
   readonly budget?: Partial<Budget>;
-  /** Draws the fault schedule and the workload up front: plain data, kept in the failure artefact. */
+  /** Draws the faults and the workload in advance. The plan is plain data, and is stored in the failure file. */
   plan?(draw: Draw): unknown;
-  /** The world that a plan has drawn: takes the place of what the test says of it for all seeds. */
+  /** Returns the parts of the world that the plan chose. They override the test's own fields. */
   world?(plan: unknown): DrawnWorld;
   run(script: Script, plan: unknown): Promise<void>;
 }
@@ -253,13 +248,10 @@ export interface Test<Script> {
 /** The part of a run's world that a plan can draw. */
 export type DrawnWorld = Partial<Pick<Test<unknown>, 'servers' | 'network' | 'disk' | 'settings'>>;
 
-/**
- * A situation that a test is about. `always`: constructed, holds on every seed. `sometimes`: in at least `atLeast` of
- * `of` seeds.
- */
+/** How often a test should reach a situation: on every seed (`always`), or on `atLeast` out of `of` seeds. */
 export type Situation = 'always' | { readonly atLeast: number; readonly of: number };
 
-/** Deterministic bounds on a whole run; exceeding one is a failure of kind `budget`. */
+/** Deterministic limits on a whole run. Exceeding one is a failure of kind `budget`. */
 export interface Budget {
   /** Events of the simulation. */
   readonly events: number;
@@ -269,11 +261,11 @@ export interface Budget {
   readonly bytes: number;
   /** Timers of one node pending at the same time. */
   readonly timers: number;
-  /** Log and console lines of one node; further ones are dropped with a note, never a failure. */
+  /** Log and console lines of one node. Further lines are dropped with a note, and don't fail the run. */
   readonly logLines: number;
 }
 
-/** Draws for a plan, or during a script. Each draw is one choice of the run's chooser. */
+/** Random choices for a plan or a script. Each draw is one choice of the run's chooser. */
 export interface Draw {
   /** An integer from `lo` to `hi`, both included. */
   integer(lo: number, hi: number): number;
@@ -282,118 +274,120 @@ export interface Draw {
   /** True with probability `p`. */
   chance(p: number): boolean;
   pick<T>(items: readonly T[]): T;
-  /** `count` different items, in drawn order. */
+  /** Returns `count` distinct items in random order. */
   sample<T>(items: readonly T[], count: number): T[];
 }
 
 /**
- * An environment actor: a shared disk, a file system, a switch. It takes part in scheduling, choices,
- * faults and the trace: a node's call arrives as an event of the device, its answer as an event of the node.
+ * A part of the environment, such as a shared disk, a file system or a switch. It takes part in scheduling, choices,
+ * faults and the trace. A node's call is an event of the device, and the answer is an event of the node.
  */
 export interface Device {
-  /** Handlers like a service's; `context` tells who called and when. Values cross as copies. */
+  /** The device's handlers. `context` says who called and when. Arguments and results are copied. */
   readonly handlers: Readonly<Record<string, (args: unknown, context: DeviceContext) => unknown>>;
   /**
-   * How long a call takes to the device, and its answer back, in µs: drawn between the two for each. Default: 50 to
-   * 100. With two equal numbers the calls of a node arrive in the order in which they were made.
+   * The range of the one-way latency to the device, in µs. The default is 50 to 100. If both numbers are equal, a
+   * node's calls arrive in order.
    */
   readonly hopUs?: readonly [lo: number, hi: number];
-  /** Handlers whose answers wait for something to happen: a node that has called one is in no step for that. */
+  /**
+   * Handlers that wait for something to happen. A node that has called one doesn't count as being in the middle of a
+   * step.
+   */
   readonly waits?: readonly string[];
-  /** Called once, before anything happens, with the device's own hand on the world. */
+  /** Called once before the run starts, with the device's access to the world. */
   start?(world: DeviceWorld): void;
 }
 
 /** The context of a device's handler. */
 export interface DeviceContext {
   readonly from: NodeId;
-  /** The boot of the node that called, from 1. */
+  /** The number of the caller's boot, starting at 1. */
   readonly boot: number;
   /** Virtual time in ms. */
   readonly atMs: number;
   readonly draw: Draw;
-  /** Puts a line into the timeline. */
+  /** Adds a line to the timeline. */
   note(text: string | Sentence): void;
   /**
-   * Has the answer come later: what the handler returns is ignored then. It may never come, and one for a boot that has
-   * ended is dropped.
+   * Postpones the answer, and ignores the handler's return value. The answer may never come. It is dropped if the
+   * caller has crashed.
    */
   defer(): DeferredAnswer;
 }
 
-/** The answer to a call that a device has put off; to be given once, in a later event of the device. */
+/** A postponed answer to a device call. Give it once, in a later event of the device. */
 export interface DeferredAnswer {
   answer(value: unknown): void;
   refuse(error: Error): void;
 }
 
-/** The means of a device to act by itself. */
+/** Lets a device act on its own. */
 export interface DeviceWorld {
   /** Virtual time in ms. */
   readonly atMs: number;
   readonly draw: Draw;
   isUp(node: NodeId): boolean;
-  /** Which boot of a node is, or was, the latest; 0 before the first. */
+  /** Returns the number of a node's latest boot, or 0 before the first. */
   bootOf(node: NodeId): number;
   /** Runs `body` as an event of the device, after `ms` of virtual time. */
   after(ms: number, body: () => void): void;
-  /** Shows something to the judges, and puts it into the trace. Copied. */
+  /** Sends a copy of an observation to the judges, and adds it to the trace. */
   observe<Seen extends Observation>(seen: Seen): void;
-  /** The state of the device on a node, for people who look at a run; see {@link BootContext.show}. */
+  /** Records the device's state on a node for display. See {@link BootContext.show}. */
   show(node: NodeId, name: string, value: unknown, news?: string | Sentence): void;
-  /** Puts a line into the timeline. */
+  /** Adds a line to the timeline. */
   note(text: string | Sentence): void;
 }
 
-/** The world as a script drives it. Every method acts at the current virtual time. */
+/** The world as a script controls it. Every method acts at the current virtual time. */
 export interface ScriptWorld<Driver = unknown> extends WorldView {
   readonly draw: Draw;
   readonly network: NetworkControl;
-  /** The environment's devices of this run, by name: what `Test.devices` has made. */
+  /** The devices that `Test.devices` created for this run, by name. */
   readonly devices: Readonly<Record<string, Device>>;
-  /** 64 fresh bits in hex that no code can guess, not even from all earlier ones: for commands and values. */
+  /** Returns 64 fresh bits in hex, for commands and values. Code can't guess them, even from all earlier ones. */
   nonce(): string;
 
   /** Lets virtual time pass. */
   sleep(ms: number): Promise<void>;
   /**
-   * Lets time pass until `condition` gives something other than `undefined` or `false`, looking every
-   * `everyMs` (default 10), and returns it. When `withinMs` have passed, the run fails with `violation()`.
+   * Polls `condition` every `everyMs` (default 10) until it returns something other than `undefined` or `false`, and
+   * returns that. After `withinMs`, the run fails with `violation()`.
    */
   until<T>(
     condition: () => T | undefined | false,
     options: { readonly withinMs: number; readonly everyMs?: number; readonly violation: () => Violation },
   ): Promise<T>;
-  /** Runs another thread of the script; a violation in it ends the run. The run waits for it. */
+  /** Starts another thread of the script. The run waits for it, and a violation in it ends the run. */
   spawn(body: () => Promise<void>): Promise<void>;
 
   /**
-   * Runs `body` with the node's driver as an event of the node, and resolves with a copy of its
-   * result. Rejects with `Interrupted` when the node is down or booting, or crashes before the answer.
-   * A violation or an exception of the implementation inside `body` is that node's crash.
+   * Runs `body` on the node's driver as an event of that node, and resolves with a copy of the result. Rejects with
+   * `Interrupted` if the node is down, is still booting, or crashes first. A violation or exception inside `body`
+   * crashes the node.
    */
   invoke<R>(node: NodeId, name: string, body: (driver: Driver) => R): Promise<R>;
   /**
-   * The driver itself, to read what the lab's own code keeps in it; `undefined` while the node is down
-   * or booting. Nothing of the implementation may be called through it.
+   * Returns the driver, so that the script can read the lab's own state in it. Returns `undefined` while the node is
+   * down or booting. Never call the implementation through it.
    */
   driver(node: NodeId): Driver | undefined;
 
   /**
-   * Stops a node dead, now: memory, timers and calls in flight are gone, unconfirmed writes are at the disk model's
-   * mercy.
+   * Crashes a node immediately. Its memory, timers and pending calls are lost, and the disk model decides which
+   * unconfirmed writes survive.
    */
   crash(node: NodeId): void;
   /**
-   * Crashes a node right after `effects` more of its effects (messages sent, writes submitted): a broadcast can be cut
-   * short. Infinity takes back what an earlier call has armed.
+   * Crashes a node right after `effects` more messages and writes, which can interrupt a broadcast. `Infinity`
+   * cancels an earlier call.
    */
   crashAfterEffects(node: NodeId, effects: number): void;
   /**
-   * Waits for the `count`-th overlap from now at one of these nodes: a message or a timer that reaches the node while a
-   * write or a device call of its own, or a request that it handles, is under way. Resolves with the node, right after
-   * it has taken the event in, or with `undefined` when `withinMs` have passed. Of a `next write`: it has ended one
-   * write, and begins another at once, which may belong to the same step.
+   * Waits for the `count`-th overlap on one of these nodes. An overlap is a message or timer that arrives while the
+   * node has a write, a device call or a request handler in progress. With `next write`, it is a write that starts as
+   * soon as another has ended. Resolves with the node right after the event, or with `undefined` after `withinMs`.
    */
   overlap(
     nodes: readonly NodeId[],
@@ -404,48 +398,45 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
     },
   ): Promise<NodeId | undefined>;
   /**
-   * Waits for an event at one of these nodes: a message, a timer, the end of a write or of a call that failed. Resolves
-   * right after the node has taken it in, or with `undefined` when `withinMs` have passed.
+   * Waits for an event on one of these nodes: a message, a timer, a finished write or a failed call. Resolves right
+   * after the node has handled it, or with `undefined` after `withinMs`.
    */
   event(nodes: readonly NodeId[], awaited: AwaitedEvent): Promise<MetEvent | undefined>;
   /** Boots a node that is down. */
   restart(node: NodeId): void;
-  /** A paused node does nothing, and wakes up with everything that has arrived meanwhile. */
+  /** Pauses a node. When it resumes, it receives everything that arrived in the meantime. */
   pause(node: NodeId): void;
   resume(node: NodeId): void;
   /** Multiplies a node's service times. */
   slow(node: NodeId, factor: number): void;
-  /** Skews a node's clock by `skewMs`, once, and makes it run at `rate` (1 is true) from now on. */
+  /** Shifts a node's clock once by `skewMs`, and sets its rate from now on. A rate of 1 is accurate. */
   bendClock(node: NodeId, bend: { readonly skewMs?: number; readonly rate?: number }): void;
-  /** Replaces the disk model of one node. What waits in its queue is done at the new speed if that is sooner. */
+  /** Replaces a node's disk model. Queued writes finish at the new speed if that is sooner. */
   useDisk(node: NodeId, model: DiskModel): void;
-  /** Bytes in the scopes of a node's disk that begin with `scope` (default: all). */
+  /** Returns the bytes on a node's disk, in all scopes or in those that begin with `scope`. */
   diskBytes(node: NodeId, scope?: string): number;
 
-  /** Says that a situation of the test's `situations` has come about. */
+  /** Reports that the run has reached one of the test's `situations`. */
   reached(situation: string): void;
-  /** Puts a line into the timeline. */
+  /** Adds a line to the timeline. */
   note(text: string | Sentence): void;
   /** Ends the run. */
   fail(violation: Violation): never;
-  /**
-   * Records a measured value, and fails with kind `budget` when it is outside its bound. The headroom is shown in
-   * reports.
-   */
+  /** Records a measured value, and fails with kind `budget` if it is out of bounds. Reports show the headroom. */
   bound(name: string, value: number, bound: { readonly atLeast?: number; readonly atMost?: number }): void;
 }
 
 /** See {@link ScriptWorld.event}. */
 export interface AwaitedEvent {
   /**
-   * Kinds are numbered in the order in which the run comes to them, from the first wait on. A request is one kind with
-   * all others of its method, and so is a reply.
+   * Kinds are numbered in the order in which they first occur, starting from the first wait. All requests to one
+   * method are one kind, and their replies are another.
    */
   readonly kind: number;
-  /** Which event of this kind from now on: 1 is the next one. */
+  /** Which event of this kind to wait for. 1 is the next one. */
   readonly count: number;
   readonly withinMs: number;
-  /** The message does not reach the node before it is released; or it does, and its copy later. */
+  /** Holds back the message itself until it is released, or delivers it and holds back a duplicate. */
   readonly keeps?: 'it' | 'a copy';
 }
 
@@ -454,24 +445,24 @@ export interface MetEvent {
   readonly node: NodeId;
   /** The sender of a message. */
   readonly from?: NodeId;
-  /** Delivers what was kept. */
+  /** Delivers the message that was held back. */
   release(): void;
 }
 
-/** The script's hand on the network. */
+/** The script's control over the network. */
 export interface NetworkControl {
-  /** Replaces the model; messages on their way keep the fate that they have. */
+  /** Replaces the model. Messages in flight keep their fate. */
   use(model: NetworkModel): void;
-  /** Cuts the node off from all others, both ways, until `connect`. Messages on their way are lost too. */
+  /** Disconnects a node from all others in both directions, until `connect`. Messages in flight are lost too. */
   disconnect(node: NodeId): void;
   connect(node: NodeId): void;
   isConnected(node: NodeId): boolean;
   /**
-   * Nodes of different groups can't reach each other; replaces earlier partitions (not `disconnect`s). Nodes in no
-   * group are alone.
+   * Partitions the nodes into groups, replacing any earlier partition but not a `disconnect`. A node that is in no
+   * group is isolated.
    */
   partition(...groups: readonly (readonly NodeId[])[]): void;
-  /** Cuts one direction of one link until `unblock`. */
+  /** Blocks one direction of one link until `unblock`. */
   block(from: NodeId, to: NodeId): void;
   unblock(from: NodeId, to: NodeId): void;
   /** Undoes all disconnects, partitions and blocks. */

@@ -18,25 +18,25 @@ export interface Occurrence {
   readonly node?: NodeId | undefined;
   /** Virtual time in ms. */
   readonly atMs: number;
-  /** The node that had to acknowledge first what this one was given at an earlier time. */
+  /** The node whose acknowledgement was needed first, for something that this node received at `sinceMs`. */
   readonly needed?: { readonly from: NodeId; readonly sinceMs: number };
 }
 
-/** A broken property: what a judge or a script reports. Those of a table of sentences are made by `violations`. */
+/** A broken property, as reported by a judge or a script. `violations` creates them from a table of sentences. */
 export interface Violation {
   readonly kind: FailureKind;
-  /** The property's name in the field's words, e.g. `election safety`. */
+  /** The standard name of the property, such as `election safety`. */
   readonly property: string;
-  /** One or two sentences: what was seen, on which node, against what rule. */
+  /** One or two sentences that say what happened, on which node, and which rule it broke. */
   readonly message: string;
-  /** The same as data, for other languages. */
+  /** The message as data, for translation. */
   readonly phrase?: Phrase;
   readonly node?: NodeId;
-  /** Earlier events that the present one contradicts: from there, too, the way to the failure is followed. */
+  /** Earlier events that the current one contradicts. The explanation of the failure starts from them too. */
   readonly events?: readonly Occurrence[];
 }
 
-/** The violation as a row may have it: whatever code under test has said, in a bounded length. */
+/** Truncates a violation's texts, which may quote the code under test, so that it fits into a row. */
 export function boundedViolation<V extends Violation & { readonly stack?: string }>(
   seen: V,
 ): Omit<V, 'events'> {
@@ -52,24 +52,24 @@ export function boundedViolation<V extends Violation & { readonly stack?: string
   };
 }
 
-/** The outcome of one run, that is, of one test with one seed. */
+/** The outcome of one run, which is one test with one seed. */
 export type Verdict =
   | { readonly status: 'pass' }
   | (Violation & {
       readonly status: 'fail';
       /** Virtual time of the failure, in ms. */
       readonly atMs: number;
-      /** Source-mapped stack of the submission's own frames, when its code threw. */
+      /** The source-mapped stack of the submission's own frames, if its code threw. */
       readonly stack?: string;
-      /** The code says itself that this part is yet to be written. */
+      /** The code itself reports that this part isn't written yet. */
       readonly notImplemented?: true;
-      /** The first invariant that an advisory judge saw broken, usually earlier and nearer to the cause. */
+      /** The first invariant that an advisory judge found broken. It is usually earlier and closer to the cause. */
       readonly explanation?: Violation & { readonly atMs: number };
     });
 
 /**
- * Thrown to end the run with a violation: inside a script, by its helpers, or by what code under test calls. That code
- * may catch it. So it is recognized by a mark that cannot be forged, and gives no way to make another one.
+ * Thrown by a script, or by a function that the code under test calls, to end the run with a violation. The code
+ * under test may catch it. So it carries a mark that can't be forged, and exposes no way to create another one.
  */
 export class ViolationError extends Error {
   override readonly name = 'ViolationError';
@@ -82,7 +82,9 @@ export class ViolationError extends Error {
     this.#violation = violation;
   }
 
-  /** The violation that was thrown; `undefined` when it was something else. Runs no code of what it is asked about. */
+  /**
+   * Returns the violation in a thrown value, or `undefined` for anything else. It never runs any of the value's code.
+   */
   static violationOf(error: unknown): Violation | undefined {
     return typeof error === 'object' && error !== null && #violation in error ? error.#violation : undefined;
   }
@@ -92,8 +94,8 @@ Object.freeze(ViolationError.prototype);
 Object.freeze(ViolationError);
 
 /**
- * The error of a script that was waiting for a node which crashed meanwhile: whether the node did what
- * it was asked is unknown.
+ * Thrown in a script when the node that it was waiting for crashes. The node may or may not have done what it was
+ * asked.
  */
 export class Interrupted extends Error {
   override readonly name = 'Interrupted';

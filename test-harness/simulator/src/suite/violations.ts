@@ -4,26 +4,25 @@ import type { HashedWords, Sentences, Value, ValuesFor, Words } from '@lockstep/
 import type { Violation } from './verdict.ts';
 
 /**
- * The facts of a violation besides its sentence; else: `safety`, the property that the id begins with, and `{node}`.
+ * The facts of a violation besides its sentence. The defaults are `safety`, the first part of the id, and `{node}`.
  */
 type Facts = Partial<Pick<Violation, 'kind' | 'property' | 'node' | 'events'>>;
 
-/** Makes a violation of a sentence of a table. */
+/** Creates a violation from a sentence in a table. */
 export type Broken<English extends Readonly<Record<string, Words>>> = <Id extends keyof English & string>(
   id: Id,
   values: ValuesFor<English[Id]> & { readonly node?: NodeId },
   facts?: Facts,
 ) => Violation;
 
-/** A lab's sentences, by ids such as `apply order/twice`, whose first part is the property that is broken. */
+/** A lab's sentences, by ids such as `apply order/twice`. The first part of an id is the broken property. */
 export interface Violations<English extends Readonly<Record<string, Words>>> extends Sentences<English> {
   readonly broken: Broken<English>;
 }
 
 /**
- * Makes violations of a table of English sentences. Other languages have tables of their own, with the same ids.
+ * Creates violations from a table of English sentences. Other languages have their own tables with the same ids.
  *
- * @param hashed the wording that trace hashes use; see `sentences`.
  * @example const { broken } = violations('counter', { 'durability/lost': '{node} lost {count} of its counts' });
  */
 export function violations<const English extends Readonly<Record<string, Words>>>(
@@ -51,7 +50,7 @@ export function violations<const English extends Readonly<Record<string, Words>>
   };
 }
 
-/** Without the digits that a sum of fractions adds: 472.4, not 472.40000000000003. */
+/** Removes floating-point noise, so that 472.40000000000003 becomes 472.4. */
 function rounded<Values extends Readonly<Record<string, Value>>>(values: Values): Values {
   const all = Object.entries(values).map(([name, value]) => [
     name,
