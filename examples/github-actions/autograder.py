@@ -1,4 +1,4 @@
-"""Grades a submission with Lockstep, for Classroom 50: README.md says where this file belongs."""
+"""Grades a submission with Lockstep for Classroom 50. README.md explains where to put this file."""
 
 import subprocess
 import sys
@@ -8,7 +8,7 @@ from pathlib import Path
 LAB = "raft"
 SEEDS = "20"
 
-# Nothing of the student's checkout has a say in how it is graded, so the program is installed elsewhere.
+# Install Lockstep outside the student's checkout, so that nothing there can affect the grading.
 with tempfile.TemporaryDirectory() as folder:
     (package,) = Path(__file__).resolve().parent.glob("lockstep-*.tgz")
     subprocess.run(["npm", "install", "--no-audit", "--no-fund", str(package)], cwd=folder, check=True)
@@ -16,7 +16,7 @@ with tempfile.TemporaryDirectory() as folder:
     work = f"work/{LAB}" if Path(f"work/{LAB}").is_dir() else "."
     results = f"{folder}/results"
     graded = subprocess.run([lockstep, "grade", work, "--lab", LAB, "--seeds", SEEDS, "--out", results])
-    # From 2 on, there are no results, or not for a reason of the student's.
+    # A status of 2 or more means that grading produced no results, or failed through no fault of the student.
     if graded.returncode >= 2:
         sys.exit(graded.returncode)
     subprocess.run([lockstep, "results", "export", "classroom50", "--from", results, "--to", "result.json"], check=True)

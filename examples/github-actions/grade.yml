@@ -1,6 +1,6 @@
-# Copy this to .github/workflows/grade.yml of a clone of Lockstep's repository in which students work: `lockstep new raft`
-# makes work/raft there. In a folder that `lockstep course` has made, run `npm install` once and commit package-lock.json.
-# Each push is graded; the page of the run shows the result, and has the report to download.
+# Copy this to .github/workflows/grade.yml in the students' clone of Lockstep, where `lockstep new raft` creates work/raft.
+# In a folder created by `lockstep course`, run `npm install` once and commit package-lock.json.
+# Every push is graded. The workflow run's page shows the result and has the report as a download.
 name: Grade
 on: [push, workflow_dispatch]
 permissions:
@@ -20,7 +20,7 @@ jobs:
           cache: npm
       - run: npm ci
       - name: Grade
-        # Bash, named so, ends a step whose first program fails, not only its last.
+        # Naming bash turns on pipefail, so the step fails if any command in a pipeline does.
         shell: bash
         run: npx lockstep grade "work/$LAB" --lab "$LAB" --seeds "$SEEDS" --out results | tee table.txt
       - name: Show the result

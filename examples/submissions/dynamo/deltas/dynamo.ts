@@ -2,17 +2,18 @@ import { RpcError } from '@lockstep/api';
 import type { Dynamo, DynamoOptions, Host, NodeId, Value } from '@lockstep/api';
 
 /*
- * Correct in parts A and C, and not the reference. A key belongs to the servers whose names hash highest with it, not to
- * the next ones on a ring. A write is a small copy of its key, which is merged like any other: its server sends it out
- * and need not hold the key. Two tests of part B fail, for there is no tree, and nothing is forgotten; part D is missing.
+ * An alternative design that passes parts A and C. It uses rendezvous hashing instead of a ring: a key belongs to the
+ * servers whose names hash highest together with it. A write is a small delta of its key that merges like any other
+ * copy, so the server that sends it doesn't have to hold the key. Two tests in part B fail, because there is no
+ * Merkle tree and tombstones are never deleted. Part D is missing.
  */
 
-/** A write has the name `SERVER NUMBER`. */
+/** Each write is named `SERVER NUMBER`. */
 interface Copy {
   readonly versions: Readonly<Record<string, string>>;
-  /** For each server, up to which number its writes of the key are known. */
+  /** For each server, the number up to which all its writes to this key are known. */
   readonly upTo: Readonly<Record<NodeId, number>>;
-  /** Names of further writes that are known. */
+  /** The names of other known writes. */
   readonly also: readonly string[];
 }
 interface Members {
@@ -27,9 +28,9 @@ interface Holder {
   read(keys: Keys): Promise<Copies>;
 }
 interface Rpc extends Holder {
-  /** The members, and the digest of all keys that the caller holds, too. */
+  /** Returns the members, and a digest of the keys that both servers hold. */
   root(args: undefined, context: { from: NodeId }): { readonly members: Members; readonly digest: number };
-  /** The keys of which something else is known here. */
+  /** Returns the keys whose state differs on this server. */
   differing(digests: Digests): Keys;
 }
 
@@ -86,7 +87,7 @@ export default async function (
     change: 0,
     ids: options.members ?? [host.id, ...peers].sort(),
   };
-  /** Which servers of a key that is here in their place have it. */
+  /** For each key that we hold as a stand-in, the home servers that have received it. */
   const given = new Map<string, Set<NodeId>>();
   let written: Promise<unknown> = Promise.resolve();
   const write = (batch: Record<string, unknown>): Promise<unknown> =>
@@ -146,7 +147,7 @@ export default async function (
     return id === host.id ? service : other;
   };
 
-  /** Has the servers of a key do something, and all others if that is not enough; gives the first answers. */
+  /** Calls a key's servers, falls back to all the others if necessary, and returns the first replies. */
   function ask<T>(key: string, call: (server: Holder) => Promise<T>): Promise<T[]> {
     const answers: T[] = [];
     return new Promise((resolve) => {

@@ -2,30 +2,30 @@ import { RpcError } from '@lockstep/api';
 import type { Dynamo, DynamoUpdate, DynamoVersions, Host, NodeId, Value } from '@lockstep/api';
 
 /*
- * Correct in parts A, B and D, and not the reference: no clocks of single keys, no trees. Each server numbers all its
- * writes in one log, and the others fetch what they lack. A context is what a server had fetched of each log when it was
- * asked. Part C is missing: every server holds every key.
+ * An alternative design that passes parts A, B and D without per-key clocks or Merkle trees. Each server numbers all
+ * its writes in one log, and the others fetch what they are missing. A context records how much of each log the
+ * server had at the time of the read. Part C is missing, so every server holds every key.
  */
 
-/** How far each server's log is known. */
+/** How much of each server's log is known. */
 type Numbers = Readonly<Record<NodeId, number>>;
 interface Write {
   readonly by: NodeId;
   readonly number: number;
   readonly key: string;
   readonly value: string | null;
-  /** All writes of the key up to these numbers are replaced. */
+  /** This write replaces all writes to the key up to these numbers. */
   readonly replaces: Numbers;
 }
 interface Key {
   readonly versions: readonly Write[];
-  /** What has been replaced, some of it perhaps before it arrives. */
+  /** The replaced writes, including any that haven't arrived yet. */
   readonly replaced: Numbers;
-  /** What has been added to a counter. */
+  /** A counter's total. */
   readonly sum?: number;
 }
 interface Rpc {
-  /** The writes that the caller lacks. */
+  /** Returns the writes that the caller is missing. */
   fetch(known: Numbers): Promise<readonly Write[]>;
 }
 
@@ -62,7 +62,7 @@ export default async function (host: Host, peers: readonly NodeId[]): Promise<Dy
     return writes.length === 0 ? saved : save({ ...batch, known });
   }
 
-  /** What all servers have need not be kept, nor that a key is empty of which nothing can arrive any more. */
+  /** Discards writes that all servers have, and empty keys for which no more writes can arrive. */
   function forget(): void {
     const batch: Record<string, unknown> = {};
     for (const [name, write] of log) {
@@ -107,7 +107,7 @@ export default async function (host: Host, peers: readonly NodeId[]): Promise<Dy
     apply([{ by: host.id, number: last(known, host.id) + 1, key, value, replaces: context as Numbers }]);
   const contextOf = (key: string): Numbers => join(known, read(key).replaced);
 
-  /** A counter is a key of its own, a register another one, and each member of a set one more. */
+  /** Each counter, register and set member is stored under its own key. */
   function update(key: string, change: DynamoUpdate): Promise<void> {
     if (change.kind === 'add') return write(`+${key}`, String(change.amount), {});
     if (change.kind === 'assign') {

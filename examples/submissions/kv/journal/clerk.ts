@@ -2,7 +2,7 @@ import { OutcomeUnknown, RpcError } from '@lockstep/api';
 import type { Client, Host, KvClerk, KvEntry, NodeId } from '@lockstep/api';
 import type { Desk, Elsewhere, Line, Verdict } from './protocol.ts';
 
-/** A ticket, the lines written with it, and which of them have not been answered. */
+/** A session ticket, the lines written with it, and those still waiting for a reply. */
 class Ticket {
   readonly open = new Set<number>();
   next = 0;
@@ -14,13 +14,13 @@ class Ticket {
   }
 }
 
-/** Makes a clerk, as functions around what it knows. */
+/** Creates a clerk from closures. */
 export function makeClerk(host: Host, servers: readonly NodeId[]): KvClerk {
   const desks = new Map(servers.map((id) => [id, host.peer<Desk>(id)]));
   let favourite = servers[host.random.integer(0, servers.length - 1)] ?? '';
   let ticket: Promise<Ticket> | undefined;
 
-  /** Goes round, until somebody answers. */
+  /** Tries the servers in turn until one replies. */
   async function goRound<T extends object>(ask: (desk: Client<Desk>) => Promise<T | Elsewhere>): Promise<T> {
     let id = favourite;
     for (let tries = 0; ; tries++) {

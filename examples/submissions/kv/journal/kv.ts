@@ -6,8 +6,8 @@ import type { Page } from './ledger.ts';
 import { Scribe } from './scribe.ts';
 
 /*
- * A journal: what comes in while a page of it is being written goes onto the next page, together. It comes with a Raft
- * of its own, which has nothing that is optional.
+ * A store that batches requests into the pages of a journal. Requests that arrive while one page is being written all
+ * go onto the next page. It comes with its own Raft, which has none of the optional methods.
  */
 export const contract = 'kv/1';
 
@@ -32,7 +32,7 @@ const server: KvImplementation['server'] = async (host, _peers, deps, options) =
   return { save: () => ledger.copy() };
 };
 
-/** Tries to put, and does not care to know what came of it. */
+/** Attempts a put and ignores the outcome. */
 async function attempt(clerk: KvClerk, key: string, value: string, version: number): Promise<void> {
   try {
     await clerk.putIf(key, value, version);

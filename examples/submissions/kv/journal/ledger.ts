@@ -1,8 +1,8 @@
 import type { Item, Line, Seen, Verdict } from './protocol.ts';
 
-/** A clerk's session, with the results of its requests: one that comes again is answered, and not executed again. */
+/** A clerk's session. It stores results so that a duplicate request gets a reply without running again. */
 interface Holder {
-  /** A nonce, by which a repeated request for a ticket is recognized. */
+  /** A nonce for detecting a duplicate request for a ticket. */
   readonly entrance: string;
   /** The clerk has the results of all requests below this number. */
   heard: number;
@@ -12,12 +12,12 @@ interface Holder {
 /** A snapshot of the ledger. */
 export interface Page {
   readonly issued: number;
-  /** In the order in which they last wrote. */
+  /** Ordered by their last write. */
   readonly holders: readonly (readonly [ticket: number, holder: Holder])[];
   readonly cells: readonly (readonly [key: string, value: string, version: number])[];
 }
 
-/** The state machine: what the journal, which is the replicated log, leads to. */
+/** The state machine that results from applying the journal, which is the replicated log. */
 export class Ledger {
   #issued = 0;
   #holders: [ticket: number, holder: Holder][] = [];

@@ -1,4 +1,4 @@
-/** A line of the journal: what one clerk wants, numbered by it. Numbers below `heard` need not be remembered. */
+/** A line in the journal: one numbered request from a clerk. Results below `heard` can be discarded. */
 export interface Line {
   readonly ticket: number;
   readonly number: number;
@@ -16,7 +16,7 @@ export interface Entrance {
 
 export type Item = Line | Entrance;
 
-/** What came of an item: a ticket; a version, or `false` where the condition did not hold; or that nobody knows. */
+/** An item's result: a ticket, a version (`false` if the condition failed), or an unknown outcome. */
 export type Verdict =
   | { readonly ticket: number }
   | { readonly version: number | false }

@@ -5,7 +5,7 @@ import type { Item, Seen, Verdict } from './protocol.ts';
 
 const WATCH_MS = 15;
 
-/** A page of the journal is one entry of Raft's: all that came in while the one before it was written. */
+/** A page of the journal is one Raft entry. It holds everything that arrived while the previous page was written. */
 type Entry = readonly Item[];
 
 interface Job {
@@ -13,7 +13,7 @@ interface Job {
   readonly end: (verdicts: readonly Verdict[] | undefined) => void;
 }
 
-/** Several callers, one effort: whoever comes while it is made waits for the next one. */
+/** Shares one operation among several callers. A caller that arrives while it's running waits for the next one. */
 class SingleFlight<Result> {
   readonly #make: () => Promise<Result>;
   #running: Promise<Result> | undefined;
@@ -41,7 +41,7 @@ class SingleFlight<Result> {
   }
 }
 
-/** Writes pages one after the other, and tells those whose lines are on them what came of it. */
+/** Writes pages one at a time, and returns each line's result to its caller. */
 export class Scribe {
   readonly ledger: Ledger;
   readonly #host: Host;
@@ -75,7 +75,7 @@ export class Scribe {
     return this.#raft?.status().leaderHint ?? null;
   }
 
-  /** What came of each item; `undefined` where this server cannot tell. */
+  /** Returns each item's result, or `undefined` if this server can't know it. */
   write(items: Entry): Promise<readonly Verdict[] | undefined> {
     return new Promise((end) => {
       this.#inbox.push({ items, end });
@@ -101,7 +101,7 @@ export class Scribe {
 
   async #work(): Promise<void> {
     this.#isWriting = true;
-    // Those who came in the same turn are on the first page, too.
+    // Yield, so that requests from the same turn share the first page.
     await Promise.resolve();
     while (this.#inbox.length > 0) {
       const jobs = this.#inbox;
@@ -131,7 +131,7 @@ export class Scribe {
     });
   }
 
-  /** Gives a page up when this server does not lead its term any more. */
+  /** Abandons a page if this server is no longer the leader of its term. */
   async #watch(index: number, term: number): Promise<void> {
     while (this.#open?.index === index && this.#open.term === term) {
       await this.#host.clock.sleep(WATCH_MS);

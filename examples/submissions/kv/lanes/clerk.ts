@@ -5,7 +5,7 @@ import type { Change, Reply, Request, Service } from './wire.ts';
 const PATIENCE_MS = 500;
 const REST_MS = [5, 120] as const;
 
-/** What the servers call this clerk, and its lanes. */
+/** This clerk's number on the servers, and its lanes. */
 interface Name {
   readonly clerk: number;
   /** The last turn of each lane. */
@@ -13,7 +13,7 @@ interface Name {
   readonly free: number[];
 }
 
-/** A write takes a lane that is free, or opens another: as many as there are writes at the same time. */
+/** Each write takes a free lane or opens a new one, so there is one lane per concurrent write. */
 export class Clerk implements KvClerk {
   private name: Promise<Name> | undefined;
   private favourite = 0;
@@ -62,7 +62,7 @@ export class Clerk implements KvClerk {
     return { clerk: reply.clerk, turns: [], free: [] };
   }
 
-  /** Asks one server after the other, until one answers. */
+  /** Tries the servers in turn until one replies. */
   private async ask(request: Request): Promise<Exclude<Reply, { is: 'busy' }>> {
     let place = this.favourite;
     for (let asked = 1; ; asked++) {
@@ -74,11 +74,11 @@ export class Clerk implements KvClerk {
           this.favourite = place;
           return reply;
         }
-        // Every third hint is not followed, should hints go round.
+        // Ignore every third hint, in case the hints form a cycle.
         const hinted = this.servers.indexOf(reply.leader ?? '');
         if (hinted >= 0 && asked % 3 !== 0) next = hinted;
       } catch {
-        // It may have been done all the same; it bears its number.
+        // The request may have run anyway, but its number makes a retry safe.
       }
       place = next;
       if (asked % this.servers.length === 0) await this.host.clock.sleep(this.host.random.integer(...REST_MS));

@@ -3,9 +3,7 @@ import { Clerk } from './clerk.ts';
 import { Lock } from './lock.ts';
 import { Server } from './server.ts';
 
-/*
- * Servers that are called back, and a table that keeps one answer for each lane of each clerk.
- */
+/* A store with callback-based servers, and a table that keeps one result for each lane of each clerk. */
 export const contract = 'kv/1';
 
 export default {

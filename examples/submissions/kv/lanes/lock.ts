@@ -1,6 +1,6 @@
 import type { Host, KvClerk, KvLock } from '@lockstep/api';
 
-/** The key holds who has the lock, with a number for the time that it was taken; or nothing. */
+/** The key is either empty or holds the lock's owner and the number of this acquisition. */
 export class Lock implements KvLock {
   private readonly me: string;
   private times = 0;
@@ -26,7 +26,7 @@ export class Lock implements KvLock {
     return `${this.me}/${this.times}`;
   }
 
-  /** Reads and writes until a read shows what is wanted. Results of writes are ignored, as they may be unknown. */
+  /** Reads and writes until a read shows the desired state. It ignores write results, because they may be unknown. */
   private async until(isSeen: (holder: string) => boolean, next: (holder: string) => string | undefined): Promise<void> {
     for (;;) {
       const { value, version } = await this.clerk.get(this.name);

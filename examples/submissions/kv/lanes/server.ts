@@ -5,13 +5,13 @@ import type { Logged, Reply, Request, Service } from './wire.ts';
 
 const LOOK_MS = 25;
 
-/** Called back when an entry has come up, or will not. */
+/** A callback for when an entry is applied or lost. */
 interface Waiting {
   readonly term: number;
   readonly done: (reply: Reply) => void;
 }
 
-/** One server. Nothing in it waits: whoever has asked is called back. */
+/** One server. It uses callbacks instead of waiting. */
 export class Server implements KvServer {
   private raft: Raft | undefined;
   private readonly table: Table;
@@ -67,7 +67,7 @@ export class Server implements KvServer {
     const { raft, options } = this;
     const answer = (): void => done(this.table.get(key));
     if ((options.reads ?? 'log') === 'log' || raft?.readIndex === undefined) {
-      // What comes of nothing is told only once it has come up.
+      // A no-op reports its result only after it has been applied.
       this.propose({ kind: 'nothing' }, (reply) => (reply.is === 'busy' && reply.leader === HERE ? answer() : done(reply)));
       return;
     }
@@ -119,7 +119,7 @@ export class Server implements KvServer {
     return leader === undefined || leader === this.host.id ? { is: 'busy' } : { is: 'busy', leader };
   }
 
-  /** Looks every now and then whether this server still leads, as long as anybody relies on it. */
+  /** Periodically checks that this server is still the leader, as long as requests are waiting. */
   private look(): void {
     if (this.isLooking) return;
     this.isLooking = true;
@@ -139,5 +139,5 @@ export class Server implements KvServer {
   }
 }
 
-/** Says to `read` that its entry has come up. No server is called so. */
+/** Signals to `read` that its entry was applied. No server has this id. */
 const HERE = '';

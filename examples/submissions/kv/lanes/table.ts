@@ -1,6 +1,6 @@
 import type { Change, Logged, Reply } from './wire.ts';
 
-/** For each lane of a clerk: the number of its last write, and the answer to it. */
+/** The number and result of the last write in each of a clerk's lanes. */
 type Lanes = Map<number, [turn: number, version: number | null]>;
 
 interface Clerk {
@@ -16,10 +16,10 @@ export interface Saved {
   readonly last: number;
 }
 
-/** Keys and values, and what the clerks have been told. Changes by `run` alone, and the same everywhere. */
+/** The keys, values and clerks' results. Only `run` changes them, and it's deterministic. */
 export class Table {
   private readonly pairs = new Map<string, [value: string, version: number]>();
-  /** Whoever wrote last stands last. */
+  /** Ordered by their last write, oldest first. */
   private readonly clerks = new Map<number, Clerk>();
   private last = 0;
 
@@ -42,7 +42,7 @@ export class Table {
         this.clerks.delete(request.clerk);
         this.clerks.set(request.clerk, clerk);
         const [turn, version] = clerk.lanes.get(request.lane) ?? [0, null];
-        // An old copy of a write that was answered long ago: its clerk does not listen any more.
+        // This may be a late duplicate of an old write, but then its clerk is no longer waiting for the reply.
         if (request.turn <= turn) return { is: 'done', version };
         const made = this.change(request.change);
         clerk.lanes.set(request.lane, [request.turn, made]);

@@ -1,15 +1,17 @@
-/** A change of a key. */
+/** A change to one key. */
 export type Change =
   | { readonly op: 'put' | 'append'; readonly key: string; readonly value: string }
   | { readonly op: 'putIf'; readonly key: string; readonly value: string; readonly version: number };
 
-/** What a clerk asks for; all but `get` go through the log. */
+/** A clerk's request. Everything except `get` goes through the log. */
 export type Request =
   | { readonly kind: 'get'; readonly key: string }
   | { readonly kind: 'hello'; readonly nonce: string }
   | Write;
 
-/** A clerk's lanes are numbered, and so are the writes in each: the next one begins when the last has its answer. */
+/**
+ * Lanes are numbered, and so are the writes within each lane. A lane's next write starts after the last one returns.
+ */
 export interface Write {
   readonly kind: 'write';
   readonly clerk: number;
@@ -18,7 +20,7 @@ export interface Write {
   readonly change: Change;
 }
 
-/** What goes into the log beside clerks' requests: nothing. */
+/** A log entry: either a clerk's request or a no-op. */
 export type Logged = Exclude<Request, { kind: 'get' }> | { readonly kind: 'nothing' };
 
 export type Reply =
@@ -26,7 +28,7 @@ export type Reply =
   | { readonly is: 'welcome'; readonly clerk: number }
   | { readonly is: 'done'; readonly version: number | null }
   | { readonly is: 'stranger' }
-  /** Ask somebody else. */
+  /** Try another server. */
   | { readonly is: 'busy'; readonly leader?: string };
 
 export interface Service {

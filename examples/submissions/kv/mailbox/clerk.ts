@@ -13,7 +13,7 @@ interface Look {
   readonly settle: (entry: KvEntry) => void;
 }
 
-/** What this clerk is to the servers, until they forget it. */
+/** This clerk's identity on the servers, until they forget it. */
 interface Identity {
   readonly number: Promise<number>;
   readonly open: Map<number, Open>;
@@ -27,7 +27,7 @@ export const makeClerk: KvClerkFactory = (host, servers) => {
   let looks: Look[] = [];
   let unsent: number[] = [];
 
-  /** Asks one server after the other. */
+  /** Tries the servers in turn. */
   async function ask<T>(send: (box: Client<Mailbox>, options: CallOptions) => Promise<Answer<T>>): Promise<T> {
     let place = favourite;
     for (let round = 1; ; round++) {
@@ -43,7 +43,7 @@ export const makeClerk: KvClerkFactory = (host, servers) => {
     }
   }
 
-  /** Sends a letter with these wishes, again and again, until all of them are answered. */
+  /** Sends a letter with these writes, and retries until all of them have results. */
   async function write(identity: Identity, numbers: readonly number[]): Promise<void> {
     const from = await identity.number;
     for (;;) {
@@ -69,7 +69,7 @@ export const makeClerk: KvClerkFactory = (host, servers) => {
     }
   }
 
-  /** What is asked for in one turn goes in one letter. */
+  /** Writes from the same turn share one letter. */
   function wish(verb: Wish[1], key: string, value: string, version = 0): Promise<number> {
     self ??= { number: ask((box, options) => box.welcome(null, options)), open: new Map(), wishes: 0 };
     const identity = self;

@@ -4,8 +4,8 @@ import { makeLock } from './lock.ts';
 import { makeServer } from './server.ts';
 
 /*
- * A clerk sends whatever it wants at the moment in one letter, and any server that has seen what came of it may answer.
- * The state is a value: one function makes the next of it.
+ * A clerk sends all its pending writes in one letter, and any server that knows their results can reply. The state is
+ * immutable, and one function computes the next state from it.
  */
 export const contract = 'kv/1';
 

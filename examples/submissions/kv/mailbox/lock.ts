@@ -4,7 +4,7 @@ import type { KvLockFactory } from '@lockstep/api';
 export const makeLock: KvLockFactory = (host, clerk, name) => {
   let mark = '';
 
-  /** Tries to write, and does not say whether it has: what the key holds says it. */
+  /** Attempts a write and ignores the outcome. Reading the key shows whether it succeeded. */
   const attempt = (value: string, version: number): Promise<void> =>
     clerk.putIf(name, value, version).then(
       () => undefined,

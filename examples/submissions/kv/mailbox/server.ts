@@ -3,7 +3,7 @@ import type { KvServerFactory, Raft } from '@lockstep/api';
 import type { Answer, Letter, Mailbox } from './letters.ts';
 import { cell, isForgotten, newsOf, next, NOTHING, pack, unpack } from './state.ts';
 
-/** A clerk has given up by then, or is about to. */
+/** After this long, the clerk has given up or is about to. */
 const PATIENCE_MS = 350;
 const GLANCE_MS = 20;
 
@@ -15,7 +15,7 @@ interface Watcher {
 export const makeServer: KvServerFactory = async (host, _peers, deps, options) => {
   const { maxClerks = Infinity, maxLogBytes = Infinity, reads = 'log', clockDriftBound } = options;
   let state = deps.saved === undefined ? NOTHING : unpack(deps.saved);
-  /** Of the entry that came up last. */
+  /** The term of the last applied entry. */
   let lastTerm = 0;
   let logBytes = 0;
   let raft: Raft | undefined;
@@ -27,7 +27,7 @@ export const makeServer: KvServerFactory = async (host, _peers, deps, options) =
     for (const { wake } of seen) wake(true);
   };
 
-  /** Waits until something is seen in the state; false when this server stops leading, or it takes too long. */
+  /** Waits for a condition on the state. Returns false if this server loses leadership or the wait times out. */
   const until = (look: () => boolean): Promise<boolean> =>
     new Promise((resolve) => {
       if (look()) return resolve(true);
@@ -46,7 +46,9 @@ export const makeServer: KvServerFactory = async (host, _peers, deps, options) =
       host.clock.after(GLANCE_MS, again);
     });
 
-  /** Has an entry come up here; its index, or nothing if another one took its place. */
+  /**
+   * Submits an entry and waits until it's applied. Returns its index, or `undefined` if another entry replaced it.
+   */
   const enter = async (letter: Letter | null): Promise<number | undefined> => {
     if (deps.raft === undefined) {
       state = next(state, state.index + 1, letter, maxClerks);
@@ -57,7 +59,7 @@ export const makeServer: KvServerFactory = async (host, _peers, deps, options) =
     let term = 0;
     const isUp = (): boolean => {
       if (state.index < started.index) return false;
-      // It is looked at after each entry, so that this is the entry's own term.
+      // This runs after every entry, so `lastTerm` is the term of the entry at this index.
       term = state.index === started.index ? lastTerm : 0;
       return true;
     };
@@ -66,7 +68,7 @@ export const makeServer: KvServerFactory = async (host, _peers, deps, options) =
 
   const elsewhere = (): { readonly ask: string } => ({ ask: raft?.status().leaderHint ?? '' });
 
-  /** Up to where a read has to have seen the log. */
+  /** Returns the index that a read must wait for. */
   const readable = async (): Promise<number | undefined> => {
     if (reads === 'log' || raft?.readIndex === undefined) return enter(null);
     const leased = reads === 'lease' ? raft.leaseReadIndex?.() : undefined;

@@ -4,18 +4,18 @@ type Cell = readonly [value: string, version: number];
 
 interface Known {
   readonly heard: number;
-  /** When it wrote last, as an index of the log. */
+  /** The log index of the clerk's last write. */
   readonly at: number;
   readonly news: ReadonlyMap<number, number>;
 }
 
-/** Everything that all servers agree on. */
+/** The replicated state. */
 export interface State {
   readonly index: number;
   readonly cells: ReadonlyMap<string, Cell>;
-  /** In the order in which they wrote last. */
+  /** Ordered by their last write. */
   readonly clerks: ReadonlyMap<number, Known>;
-  /** Clerks that were forgotten have written last at this index, or before. */
+  /** Every forgotten clerk's last write is at or before this index. */
   readonly horizon: number;
 }
 
@@ -26,13 +26,13 @@ const BLANK: Cell = ['', 0];
 export const cell = (state: State, key: string): Cell => state.cells.get(key) ?? BLANK;
 
 /**
- * A clerk's number is the index at which it was welcomed, and nothing is kept of it before it writes. One that
- * has written, and is not known, has written before the horizon; so a clerk that came after the horizon is new.
+ * A clerk's number is the log index at which it registered, and we store nothing about it until it writes. A
+ * forgotten clerk wrote before the horizon, so an unknown clerk that registered after the horizon must be new.
  */
 export const isForgotten = (state: State, clerk: number): boolean =>
   !state.clerks.has(clerk) && clerk <= state.horizon;
 
-/** What is known of a clerk's wishes, if anything is. */
+/** Returns the known results for a letter's writes. */
 export function newsOf(state: State, { from, wishes }: Letter): readonly News[] {
   const news = state.clerks.get(from)?.news;
   return wishes.flatMap(([number]) => {
@@ -48,7 +48,7 @@ function grant(cells: Map<string, Cell>, [, verb, key, value, wanted]: Wish): nu
   return version + 1;
 }
 
-/** The state after an entry of the log; entries that are no letters change nothing but the index. */
+/** Returns the state after one log entry. An entry that isn't a letter only advances the index. */
 export function next(state: State, index: number, letter: Letter | null, maxClerks: number): State {
   if (letter === null || isForgotten(state, letter.from)) return { ...state, index };
   const cells = new Map(state.cells);
@@ -71,7 +71,7 @@ export function next(state: State, index: number, letter: Letter | null, maxCler
   return { index, cells, clerks, horizon };
 }
 
-/** The state as plain data, and back. */
+/** Converts the state to plain data and back. */
 export const pack = ({ index, cells, clerks, horizon }: State): unknown => [
   index,
   horizon,

@@ -1,8 +1,8 @@
 import type { Host, KvClerk, KvEntry, KvImplementation, KvLock, NodeId } from '@lockstep/api';
 
 /*
- * Tries again when it hears nothing, and remembers nothing: what was done is done again. It knows no Raft either, so
- * from part B on each server has a store of its own.
+ * The clerk retries, but the server doesn't detect duplicates, so a retried write runs twice. It doesn't use Raft
+ * either, so from part B on each server has its own separate store.
  */
 export const contract = 'kv/1';
 

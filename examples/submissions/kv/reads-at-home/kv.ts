@@ -1,9 +1,8 @@
 import type { Host, KvClerk, KvEntry, KvImplementation, KvLock, KvServer, NodeId, Raft } from '@lockstep/api';
 
 /*
- * A whole store in one file, with one fault: see `get`. Each request has a number that says who asks and which of its
- * requests it is, and the servers remember the last answer to each asker; a clerk makes an asker of its own for each
- * operation that is under way at the same time.
+ * A complete store in one file, with one bug: see `get`. Each request carries an asker id and a sequence number, and
+ * the servers remember the last result for each asker. A clerk uses a separate asker for each concurrent operation.
  */
 export const contract = 'kv/1';
 
@@ -63,7 +62,9 @@ class Store implements KvServer {
     return made;
   }
 
-  /** The fault: who leads answers from memory. It may have been deposed without knowing, and others write (Raft §8). */
+  /**
+   * The bug: the leader replies from memory. It may have been deposed without knowing, and missed writes (Raft §8).
+   */
   get(key: string): KvEntry | null {
     return this.raft === undefined || this.raft.status().isLeader ? this.read(key) : null;
   }
@@ -121,7 +122,7 @@ const server: KvImplementation['server'] = async (host, _peers, deps, options) =
   return store;
 };
 
-/** Asks the server that has answered last, then the others one after the other. */
+/** Tries the server that replied last, and then the others in turn. */
 class Asking {
   #first = 0;
 
@@ -145,7 +146,7 @@ class Asking {
 class Clerk implements KvClerk {
   readonly #host: Host;
   readonly #asking: Asking;
-  /** Askers that have nothing under way, and the number of the last thing that each has asked for. */
+  /** The idle askers, each with the number of its last request. */
   readonly #idle: { readonly asker: string; number: number }[] = [];
 
   constructor(host: Host, servers: readonly NodeId[]) {

@@ -1,6 +1,6 @@
 import type { MapReduce } from '@lockstep/api';
 
-/** Waits for the job by looking at the clock, and never lets anything else happen. */
+/** Busy-waits on the clock, so nothing else ever runs. */
 const mapReduce: MapReduce = {
   coordinator(host) {
     const until = host.clock.now() + 1000;

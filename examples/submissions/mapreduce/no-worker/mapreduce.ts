@@ -1,4 +1,4 @@
-/** Only half of what the lab asks for. */
+/** Exports a coordinator, but no worker. */
 export default {
   coordinator: () => ({ progress: () => undefined }),
 };

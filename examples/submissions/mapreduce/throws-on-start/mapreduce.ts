@@ -1,6 +1,6 @@
 import type { MapReduce } from '@lockstep/api';
 
-/** Takes a job without inputs for granted to have a first one. */
+/** Assumes that the job has an input file ending in `.txt`. */
 const mapReduce: MapReduce = {
   coordinator(_host, job) {
     const first = job.inputs.find((path) => path.endsWith('.txt')) as string;

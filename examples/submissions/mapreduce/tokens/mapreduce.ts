@@ -4,8 +4,8 @@ import { makeMaster } from './master.ts';
 import type { Holder, Master, Outcome, Work } from './rpc.ts';
 
 /*
- * A MapReduce in plain functions: workers poll, each execution has a token that has to be pinged, map output is a file
- * for each reduce task, and reduce groups in memory.
+ * MapReduce written as plain functions. Workers poll for tasks, and each attempt has a token that the worker must
+ * ping. A map task writes one file per reduce task, and reduce groups its input in memory.
  */
 
 export const contract = MAPREDUCE_CONTRACT;
@@ -50,7 +50,7 @@ function concat(blocks: Uint8Array[]): Uint8Array {
   return all;
 }
 
-/** The lines whose first bytes are in [start, end). */
+/** Returns the lines whose first bytes are in [start, end). */
 async function linesOf(store: FileStore, path: string, start: number, end: number): Promise<string[]> {
   const from = Math.max(0, start - 1);
   const blocks: Uint8Array[] = [];
@@ -96,7 +96,7 @@ function worker(host: Host, masterId: string, app: Application, { shared, local,
       if (values === undefined) groups.set(key, [value]);
       else values.push(value);
     };
-    // A file has a key in several lines then; reduce puts them together again.
+    // After several flushes, a key can appear on several lines. Reduce merges them.
     const flush = async (): Promise<void> => {
       const files = sizes.map(() => '');
       try {

@@ -15,7 +15,7 @@ type Task = {
 
 const LONG = 1000;
 
-/** A coordinator without timers for single tasks: whatever is asked of it, it first looks who is still there. */
+/** A coordinator without per-task timers. It checks which workers are still alive on every request. */
 export async function makeMaster(host: Host, job: Job, { shared }: CoordinatorDeps): Promise<Coordinator> {
   const timeout = job.workerTimeoutMs ?? 2000;
   const era = host.random.integer(0, 1e9);
@@ -56,7 +56,7 @@ export async function makeMaster(host: Host, job: Job, { shared }: CoordinatorDe
   function hear(node: string, boot: string): boolean {
     const known = latest.get(node);
     if (known !== boot) {
-      if (heard.has(boot)) return false; // an earlier boot's message, late
+      if (heard.has(boot)) return false; // a late message from an earlier boot
       latest.set(node, boot);
       complaints.delete(node);
       for (const others of complaints.values()) others.delete(node);
@@ -139,7 +139,7 @@ export async function makeMaster(host: Host, job: Job, { shared }: CoordinatorDe
       one.counted ??= { counters: outcome.counters, skipped: outcome.skipped };
       one.runs.clear();
     }
-    if (run === undefined) return; // told before
+    if (run === undefined) return; // already reported
     if (outcome.result === 'threw') {
       const { at } = outcome;
       if (job.skipBadRecords === true && at !== undefined) one.throwsAt.set(at, (one.throwsAt.get(at) ?? 0) + 1);
@@ -156,11 +156,11 @@ export async function makeMaster(host: Host, job: Job, { shared }: CoordinatorDe
 
   const service: Record<keyof Master, unknown> = {
     ask: ({ boot, turn }: { boot: string; turn: number }, { from }: { from: string }): Work => {
-      // Or a late message came first, and the boot that is up looks like the earlier one: it takes another name.
+      // If a late message came first, the live boot can look like the old one. It then picks a new name.
       if (!hear(from, boot)) return { kind: 'stranger' };
       look();
       if (over()) return { kind: 'over' };
-      // A question that comes again, or late, must not take a task that nobody will hear of.
+      // A duplicate or late request must not take a task, because no worker would receive it.
       const last = answers.get(boot);
       if (last !== undefined && turn <= last.turn) return turn === last.turn ? last.work : { kind: 'nothing' };
       const one = banned(boot) ? undefined : pick(boot);

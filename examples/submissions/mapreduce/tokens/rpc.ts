@@ -1,4 +1,4 @@
-/** A piece of work. The token names this execution of it. */
+/** A task. The token identifies this attempt at it. */
 export type Work =
   | { kind: 'map'; task: number; token: string; path: string; start: number; end: number; reduces: number; skip: number[] }
   | { kind: 'reduce'; task: number; token: string; output: string; parts: Part[]; skip: string[] }
@@ -6,10 +6,10 @@ export type Work =
   | { kind: 'stranger' }
   | { kind: 'over' };
 
-/** Where a reduce task finds one map task's pairs: bytes of the file `<token>-<reduce>` on a node. */
+/** Where a reduce task finds one map task's pairs: in the file `<token>-<reduce>` on a node. */
 export type Part = { map: number; token: string; node: string; bytes: number };
 
-/** What became of a piece of work. */
+/** The outcome of an attempt. */
 export type Outcome = { kind: 'map' | 'reduce'; task: number; token: string } & (
   | { result: 'done'; sizes: number[]; counters: Record<string, number>; skipped: number }
   | { result: 'threw'; message: string; at?: number | string }
@@ -18,7 +18,7 @@ export type Outcome = { kind: 'map' | 'reduce'; task: number; token: string } & 
 );
 
 export interface Master {
-  /** Each question of a boot has a number, later ones a higher. */
+  /** Requests from one boot have increasing numbers. */
   ask(args: { boot: string; turn: number }): Work;
   tell(args: { boot: string; outcome: Outcome }): null;
   ping(args: { boot: string; token: string }): { drop: boolean };

@@ -1,4 +1,4 @@
-/** A bell that can be rung before anybody listens. */
+/** A signal that remembers a ring even if nobody is waiting yet. */
 export function makeBell(): { ring(): void; heard(): Promise<void> } {
   let isRung = false;
   let wake: (() => void) | undefined;

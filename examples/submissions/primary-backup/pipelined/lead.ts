@@ -21,7 +21,7 @@ export function lead(
   let isLive = true;
   let hasHalted = false;
   let time = legacy?.time ?? 0;
-  /** Somebody waits for the machine to stand still. */
+  /** A pending request to copy the machine the next time it stops. */
   let takeCopy: (() => void) | undefined;
   let queue: { input: Input; armedAt?: number }[] = [];
   let waiting: { index: number; go: () => void }[] = [];
@@ -144,7 +144,7 @@ export function lead(
     mine.begin();
     await count(mine);
   }
-  /** Has the copy become the backup: from the first try on it may believe that it is. */
+  /** Promotes the copy to backup. It may believe that it's the backup as soon as we first try. */
   async function count(mine: Stream): Promise<void> {
     mine.counts = true;
     const upTo = mine.last;

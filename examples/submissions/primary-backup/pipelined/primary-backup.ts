@@ -16,8 +16,8 @@ import { FIRST } from './wire.ts';
 import type { Wire } from './wire.ts';
 
 /*
- * Closures instead of classes. The primary streams its log without waiting for answers, and the backup puts it into
- * order; a machine is copied in one message; and a copy becomes the backup by a message of its own.
+ * This solution uses closures instead of classes. The primary streams its log without waiting for replies, and the
+ * backup puts the entries in order. A machine is copied in one message, and a separate message promotes the copy.
  */
 
 export const contract = PRIMARY_BACKUP_CONTRACT;

@@ -6,7 +6,7 @@ export interface Server {
   readonly machine: VirtualMachine;
   readonly devices: ReplicaDevices;
   readonly options: ReplicaOptions;
-  /** The packets off the card, for whoever is live. */
+  /** Incoming packets for the live replica. */
   readonly card: Card;
 }
 

@@ -6,7 +6,7 @@ import type { Ack, Entry, Wire } from './wire.ts';
 export interface Stream {
   readonly session: string;
   readonly peer: NodeId;
-  /** The backup counts: outputs wait for it, and it may go live. */
+  /** True if outputs wait for this backup and it may go live. */
   counts: boolean;
   add(entry: Entry): number;
   begin(): void;

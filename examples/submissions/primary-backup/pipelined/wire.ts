@@ -3,16 +3,16 @@ import type { Input, Output } from '@lockstep/api';
 /** The session of epoch 1, which both sides know. */
 export const FIRST = 'first';
 
-/** `count`, and what happened there; no input for something that the guest did to the world. */
+/** An instruction count and the input at that count. An output has no input. */
 export type Entry = readonly [count: number, input: Input | null];
 
 export interface Log {
   readonly session: string;
   readonly from: number;
   readonly entries: readonly Entry[];
-  /** How far the machine may run behind all entries; 0 if there are more. */
+  /** How far the machine may run after the last entry, or 0 if more entries follow. */
   readonly reached: number;
-  /** Numbers of packets that left, all up to this one. */
+  /** All packets up to this number have been sent. */
   readonly out: number;
 }
 

@@ -8,12 +8,12 @@ import type {
   VirtualMachine,
 } from '@lockstep/api';
 
-/** The version of the contract that this file is written for. */
+/** The version of the contract that this file targets. */
 export const contract = PRIMARY_BACKUP_CONTRACT;
 
 /**
- * Makes the replica of one server; called once for each boot. See `ReplicaFactory` in @lockstep/api for what the
- * arguments are, and the handout (labs/primary-backup/README.md) for the rest.
+ * Creates one server's replica, once per boot. `ReplicaFactory` in @lockstep/api describes the arguments, and the
+ * handout (labs/primary-backup/README.md) explains the rest.
  */
 export default function createReplica(
   host: Host,
@@ -21,7 +21,7 @@ export default function createReplica(
   devices: ReplicaDevices,
   options: ReplicaOptions,
 ): Replica {
-  // Part A: as primary, run the machine, answer its exits, and send the log; as backup, replay it.
+  // Part A: the primary runs the machine, handles its exits and sends the log. The backup replays the log.
   void [host, machine, devices, options];
   return {
     status(): ReplicaStatus {

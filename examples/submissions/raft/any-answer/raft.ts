@@ -2,8 +2,8 @@ import { RAFT_CONTRACT } from '@lockstep/api';
 import type { Client, Host, NodeId, Raft, RaftOptions, RaftStatus } from '@lockstep/api';
 
 /*
- * Leader election without votes: a server that gets an answer from a majority leads. It asks whether they are there, and
- * chooses a term that no other server can choose, so there are never two leaders in one.
+ * Leader election without votes: a server becomes the leader if a majority replies to its ping. It picks a term that
+ * no other server can pick, so a term never has two leaders.
  */
 export const contract = RAFT_CONTRACT;
 
@@ -39,7 +39,7 @@ class Server implements Raft {
     void this.run();
   }
 
-  /** The terms of the other servers that answer. */
+  /** Returns the terms of the servers that reply. */
   async poll(): Promise<number[]> {
     const answers = await Promise.allSettled(this.peers.map(async (peer) => peer.isThere()));
     return answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []));

@@ -1,18 +1,18 @@
 import type { Host } from '@lockstep/api';
 
-/** How long to wait before a failed write is tried again. */
+/** The delay before a failed write is retried. */
 const RETRY_MS = 20;
 
 /**
- * Collects changes and writes them one batch after the other. There is never more than one batch on its way: at a
- * crash, *each* unconfirmed batch may be lost, and a log whose fifth entry is lost must not keep its sixth.
+ * Collects changes and writes them one batch at a time. In a crash, *any* pending batch may be lost. With two in
+ * flight, the log could lose its fifth entry but keep its sixth.
  */
 export class DiskWriter {
   readonly #host: Host;
-  /** What the next batch will hold. */
+  /** The contents of the next batch. */
   #pending: Record<string, unknown> = {};
   #writing: Promise<void> | undefined;
-  /** Counts the changes ever made, and those of them that are durable. */
+  /** The total number of changes, and how many of them are durable. */
   #changes = 0;
   #durable = 0;
 
@@ -42,7 +42,7 @@ export class DiskWriter {
       await this.#host.disk.write(batch);
       this.#durable = upTo;
     } catch (error) {
-      // Whether it was written is unknown. Written twice does no harm; what was put since then is newer.
+      // The write may or may not have happened. Repeating it is harmless, as long as newer changes take priority.
       this.#host.log.warn('a write failed and will be tried again', String(error));
       this.#pending = { ...batch, ...this.#pending };
       await this.#host.clock.sleep(RETRY_MS);

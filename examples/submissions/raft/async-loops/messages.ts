@@ -5,7 +5,7 @@ export interface LogEntry {
   readonly command: unknown;
 }
 
-/** Everything up to and including `index`, as the service described it. */
+/** The service's state up to and including `index`. */
 export interface Snapshot {
   readonly index: number;
   /** The term of the entry at `index`. */
@@ -13,7 +13,7 @@ export interface Snapshot {
   readonly data: unknown;
 }
 
-/** The candidate's id of Figure 2 is the caller's: `CallContext.from`. */
+/** Figure 2's candidateId comes from `CallContext.from`. */
 export interface RequestVoteArgs {
   readonly term: number;
   readonly lastLogIndex: number;
@@ -25,7 +25,7 @@ export interface RequestVoteReply {
   readonly voteGranted: boolean;
 }
 
-/** The leader's id of Figure 2 is the caller's, too. */
+/** Figure 2's leaderId comes from `CallContext.from`. */
 export interface AppendEntriesArgs {
   readonly term: number;
   readonly prevLogIndex: number;
@@ -37,15 +37,15 @@ export interface AppendEntriesArgs {
 export interface AppendEntriesReply {
   readonly term: number;
   readonly success: boolean;
-  /** Where the logs part; only when the log had no entry of `prevLogTerm` at `prevLogIndex`. */
+  /** Where the logs diverge. Set only if the consistency check failed. */
   readonly conflict?: Conflict;
 }
 
-/** The hint of the end of §5.3, with which the leader steps back over a whole term at once. */
+/** The hint from the end of §5.3, which lets the leader skip a whole term. */
 export interface Conflict {
-  /** The first index that the follower holds of `term`; without a term, the first index that it lacks. */
+  /** The follower's first index for `term`. If there is no term, this is its first missing index. */
   readonly index: number;
-  /** The term that the follower holds at `prevLogIndex`, if it holds one. */
+  /** The follower's term at `prevLogIndex`, if it has an entry there. */
   readonly term: number | undefined;
 }
 

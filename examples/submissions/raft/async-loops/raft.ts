@@ -29,36 +29,34 @@ export const contract = RAFT_CONTRACT;
 
 /** Eight heartbeats a second. */
 const HEARTBEAT_MS = 120;
-/** Four heartbeats in a row must be lost before anybody runs for leadership. */
+/** An election starts only after four heartbeats in a row are lost. */
 const ELECTION_TIMEOUT_MS = { min: 500, max: 1000 };
-/** How long a candidate waits for an answer before it asks the same server again. */
+/** How long a candidate waits for a reply before it retries. */
 const VOTE_RETRY_MS = 200;
-/** Long, because late answers are welcome; no loop waits for a call's end. */
+/** This is long because late replies are still useful, and no loop blocks on a call. */
 const CALL_TIMEOUT_MS = 2500;
-/** A follower that left as many calls in a row unanswered gets empty heartbeats until it answers. */
+/** After this many unanswered calls in a row, a follower gets only empty heartbeats until it replies. */
 const UNANSWERED_LIMIT = 5;
 
-/** What a leader knows of a follower: `nextIndex` and `matchIndex` of Figure 2, and what its loop needs. */
+/** The leader's state for one follower: `nextIndex` and `matchIndex` from Figure 2, plus its loop's state. */
 interface Follower {
   readonly rpc: Client<RaftRpc>;
   nextIndex: number;
   matchIndex: number;
-  /** Calls since the last answer. */
+  /** The number of calls since the last reply. */
   unanswered: number;
   /** Raised for each new entry. */
   readonly news: Signal;
 }
 
 /**
- * One server. Its work is done by loops, each an async function that runs for long:
+ * One server, built from long-running async loops:
+ * - The election loop waits for the election timeout.
+ * - The apply loop delivers committed entries to the service.
+ * - A leader has a replication loop for each follower, and a candidate has a loop for each vote.
  *
- * - the election loop, which waits for the election timeout to pass;
- * - the apply loop, which takes committed entries to the service;
- * - in a leader, a replication loop for each follower; in a candidate, a loop for each vote.
- *
- * Between two lines with an `await` anything may have happened. Therefore each of them is followed by a look at the term
- * and the role. And nothing leaves this server (an answer, a request for votes, its own weight in a majority) before
- * what it rests on is durable.
+ * Anything can change during an `await`, so the code checks the term and role after each one. The server doesn't
+ * reply, ask for votes or count itself toward a majority until the relevant state is durable.
  */
 class Server implements Raft, RaftRpc {
   readonly #host: Host;
@@ -73,9 +71,9 @@ class Server implements Raft, RaftRpc {
   #commitIndex: number;
   #lastApplied = 0;
   readonly #committed: Signal;
-  /** In a candidate: who voted for it, itself included. */
+  /** For a candidate: the servers that voted for it, including itself. */
   #votes = new Set<NodeId>();
-  /** In a leader: its followers, and the last entry in its own log that is durable. */
+  /** For a leader: its followers, and the last durable entry in its own log. */
   #followers: Follower[] = [];
   #ownMatchIndex = 0;
 
@@ -91,7 +89,7 @@ class Server implements Raft, RaftRpc {
     this.#apply = apply;
     this.#onLeader = options.onLeader;
     this.#state = state;
-    // A snapshot holds committed entries only. That nothing of it is applied makes the apply loop deliver it first.
+    // A snapshot covers only committed entries. None are applied yet, so the apply loop delivers the snapshot first.
     this.#commitIndex = state.snapshot.index;
     this.#committed = new Signal(host.clock);
   }
@@ -104,7 +102,7 @@ class Server implements Raft, RaftRpc {
       installSnapshot: (args: InstallSnapshotArgs, context: CallContext) =>
         this.installSnapshot(args, context),
     });
-    // Not before the service holds its Raft instance: it may call `snapshot` from within `apply`.
+    // Wait until the service has its Raft instance, because it may call `snapshot` from inside `apply`.
     this.#host.clock.after(0, () => {
       void this.#electionLoop();
       void this.#applyLoop();
@@ -129,11 +127,11 @@ class Server implements Raft, RaftRpc {
   }
 
   snapshot(index: number, data: unknown): void {
-    // What is not applied cannot be in the service's state.
+    // The service's state can't include entries that haven't been applied.
     if (index <= this.#state.snapshot.index || index > this.#lastApplied) return;
     const term = this.#state.termAt(index);
     if (term === undefined) return;
-    // Nobody has to wait for the disk here: until the batch is durable, the old snapshot and the entries are.
+    // There is no need to wait. Until this batch is durable, the disk still has the old snapshot and entries.
     this.#state.installSnapshot({ index, term, data: structuredClone(data) });
     void this.#state.saved();
   }
@@ -144,14 +142,14 @@ class Server implements Raft, RaftRpc {
       if (message === undefined) {
         await this.#committed.wait();
       } else {
-        // First, so that a snapshot that `apply` takes of this very message counts as applied.
+        // Update this first, in case `apply` takes a snapshot that includes this message.
         this.#lastApplied = message.index;
         await this.#apply(message);
       }
     }
   }
 
-  /** The messages are copies: the service may keep and change them, and the log must not change with them. */
+  /** Returns a copy, so that the service can keep or modify it without affecting the log. */
   #nextToApply(): ApplyMessage | undefined {
     if (this.#lastApplied >= this.#commitIndex) return undefined;
     const { snapshot } = this.#state;
@@ -177,7 +175,7 @@ class Server implements Raft, RaftRpc {
 
   // ---------------------------------------------------------------- terms and roles
 
-  /** Rules for all servers: whoever hears of a newer term enters it, as a follower. */
+  /** Rules for all servers: on seeing a newer term, adopt it and become a follower. */
   #observeTerm(term: number): void {
     if (term <= this.#state.term) return;
     this.#state.enterTerm(term);
@@ -186,7 +184,7 @@ class Server implements Raft, RaftRpc {
   }
 
   #becomeFollower(): void {
-    // A leader has let its own election timer lapse.
+    // A leader's election timer isn't running.
     if (this.#role === 'leader') this.#resetElectionTimer();
     this.#role = 'follower';
     this.#followers = [];
@@ -200,7 +198,7 @@ class Server implements Raft, RaftRpc {
     return this.#role === 'leader' && this.#state.term === term;
   }
 
-  /** A majority of all servers, this one included. */
+  /** Returns true for a majority of all servers, including this one. */
   #isMajority(count: number): boolean {
     return count * 2 > this.#peers.length + 1;
   }
@@ -234,14 +232,14 @@ class Server implements Raft, RaftRpc {
     this.#resetElectionTimer();
     log.debug(`runs for term ${term}`);
 
-    // Without this, a crash now could lead to two votes in one term: one for itself, one for another.
+    // Otherwise a crash could make this server vote twice in one term: once for itself and once for another server.
     await this.#state.saved();
     if (!this.#isCandidateIn(term)) return;
     this.#countVote(term, id);
     for (const peer of this.#peers) void this.#voteLoop(term, peer);
   }
 
-  /** Asks one server for its vote, until it has answered or the election is over. */
+  /** Asks one server for its vote until it replies or the election ends. */
   async #voteLoop(term: number, peer: NodeId): Promise<void> {
     while (this.#isCandidateIn(term)) {
       const askAgainAt = this.#host.clock.now() + VOTE_RETRY_MS;
@@ -250,7 +248,7 @@ class Server implements Raft, RaftRpc {
     }
   }
 
-  /** Resolves with whether there was an answer. */
+  /** Resolves with true if the server replied. */
   async #askForVote(term: number, peer: NodeId): Promise<boolean> {
     const args: RequestVoteArgs = {
       term,
@@ -285,7 +283,7 @@ class Server implements Raft, RaftRpc {
   #mayVoteFor(candidate: NodeId, { lastLogIndex, lastLogTerm }: RequestVoteArgs): boolean {
     const { votedFor, lastIndex, lastTerm } = this.#state;
     if (votedFor !== undefined) return votedFor === candidate;
-    // §5.4.1: the later term at the end is more up to date; with the same term, the longer log is.
+    // §5.4.1: the log with the later last term is more up to date. If the terms are equal, the longer log is.
     return lastLogTerm > lastTerm || (lastLogTerm === lastTerm && lastLogIndex >= lastIndex);
   }
 
@@ -296,7 +294,7 @@ class Server implements Raft, RaftRpc {
     this.#role = 'leader';
     this.#leader = this.#host.id;
     const { lastIndex } = this.#state;
-    // All of the log became durable before the first vote was asked for.
+    // The whole log was durable before this server asked for votes.
     this.#ownMatchIndex = lastIndex;
     this.#followers = this.#peers.map((peer) => ({
       rpc: this.#host.peer<RaftRpc>(peer),
@@ -310,9 +308,9 @@ class Server implements Raft, RaftRpc {
   }
 
   /**
-   * Keeps one follower up to date: a call at once when there is something new and the last call was answered, and when
-   * the heartbeat is due in any case. So entries that come during a call share the next one; and a call that hangs holds
-   * up nothing but the next heartbeat, until its time.
+   * Keeps one follower up to date. It sends immediately if there are new entries and the last call got a reply, and
+   * otherwise when a heartbeat is due. So entries that arrive during a call share the next one, and a call that hangs
+   * delays things only until the next heartbeat.
    */
   async #replicationLoop(term: number, follower: Follower): Promise<void> {
     while (this.#leads(term)) {
@@ -326,7 +324,7 @@ class Server implements Raft, RaftRpc {
     }
   }
 
-  /** One call. Resolves with whether there was an answer. */
+  /** Makes one call, and resolves with true if the follower replied. */
   async #replicate(term: number, follower: Follower): Promise<boolean> {
     follower.unanswered++;
     const silent = follower.unanswered > UNANSWERED_LIMIT;
@@ -340,7 +338,7 @@ class Server implements Raft, RaftRpc {
   }
 
   async #sendEntries(term: number, follower: Follower, heartbeatOnly: boolean): Promise<boolean> {
-    // Only a mere heartbeat can come to lie before the snapshot; it then asks about the snapshot's end.
+    // Only an empty heartbeat can fall before the snapshot. It then checks the snapshot's last entry.
     const prevLogIndex = Math.max(follower.nextIndex - 1, this.#state.snapshot.index);
     const args: AppendEntriesArgs = {
       term,
@@ -371,7 +369,7 @@ class Server implements Raft, RaftRpc {
     return true;
   }
 
-  /** Answers may overtake each other: what a follower was once known to hold stays known. */
+  /** Replies can be reordered, so never move these indexes back. */
   #noteMatch(term: number, follower: Follower, index: number): void {
     follower.matchIndex = Math.max(follower.matchIndex, index);
     follower.nextIndex = Math.max(follower.nextIndex, follower.matchIndex + 1);
@@ -379,9 +377,10 @@ class Server implements Raft, RaftRpc {
   }
 
   #backUp(follower: Follower, prevLogIndex: number, conflict: Conflict): void {
-    // Not the answer to what would be asked now: it was late, or another came first.
+    // Ignore a stale reply that doesn't match the current nextIndex.
     if (prevLogIndex !== follower.nextIndex - 1) return;
-    // If this log has the follower's term too, it can share entries of it up to the last; otherwise it shares none.
+    // If we have entries from the follower's term, the logs may match up to the last of them. Otherwise skip that
+    // term.
     const shared =
       conflict.term === undefined ? undefined : this.#state.lastIndexOfTerm(conflict.term, prevLogIndex);
     const next = shared === undefined ? conflict.index : shared + 1;
@@ -409,15 +408,15 @@ class Server implements Raft, RaftRpc {
     const conflict = this.#follow(args.term, from) ? this.#takeEntries(args) : undefined;
     await this.#state.saved();
     const { term } = this.#state;
-    // A newer term may have begun meanwhile, and its leader may have undone what was taken.
+    // A newer term may have started during the write, and its leader may have overwritten these entries.
     if (term !== args.term) return { term, success: false };
     if (conflict !== undefined) return { term, success: false, conflict };
-    // Not further than this call has shown the logs to be equal.
+    // Commit only as far as this request proves that the logs match.
     this.#commitUpTo(Math.min(args.leaderCommit, args.prevLogIndex + args.entries.length));
     return { term, success: true };
   }
 
-  /** Whether the caller, a leader in `term`, is one to follow. */
+  /** Follows the caller unless its term is stale, and returns whether it did. */
   #follow(term: number, leader: NodeId): boolean {
     if (term < this.#state.term) return false;
     this.#observeTerm(term);
@@ -430,7 +429,7 @@ class Server implements Raft, RaftRpc {
   #takeEntries({ prevLogIndex, prevLogTerm, entries }: AppendEntriesArgs): Conflict | undefined {
     const state = this.#state;
     const compacted = state.snapshot.index;
-    // What the snapshot holds is committed, hence the same in every leader's log: nothing to compare there.
+    // Entries in the snapshot are committed, so they match every leader's log.
     if (prevLogIndex >= compacted) {
       const term = state.termAt(prevLogIndex);
       if (term === undefined) return { index: state.lastIndex + 1, term };
@@ -441,7 +440,7 @@ class Server implements Raft, RaftRpc {
       if (index <= compacted) continue;
       const term = state.termAt(index);
       if (term === entry.term) continue;
-      // Only a conflict may shorten the log: this call may be an old one, with fewer entries than came since.
+      // Truncate only on a conflict. This request may be stale and have fewer entries than we've received since.
       if (term !== undefined) state.truncateFrom(index);
       state.append(entries.slice(i));
       break;
@@ -453,7 +452,7 @@ class Server implements Raft, RaftRpc {
     { term, snapshot }: InstallSnapshotArgs,
     { from }: CallContext,
   ): Promise<InstallSnapshotReply> {
-    // What is committed here needs no snapshot; and one that is on its way to the disk needs no older one.
+    // Ignore a snapshot that we have already committed past, or that is older than the one being written.
     const known = Math.max(this.#commitIndex, this.#state.snapshot.index);
     if (this.#follow(term, from) && snapshot.index > known) this.#state.installSnapshot(snapshot);
     await this.#state.saved();
@@ -463,7 +462,7 @@ class Server implements Raft, RaftRpc {
 
   // ---------------------------------------------------------------- calls and time
 
-  /** The reply, or `undefined` when there was none: then the request may or may not have been served. */
+  /** Returns the reply, or `undefined` if the call failed. A failed request may or may not have run. */
   async #answerOf<T>(call: Promise<T>): Promise<T | undefined> {
     try {
       return await call;
@@ -474,7 +473,7 @@ class Server implements Raft, RaftRpc {
     }
   }
 
-  /** What `answer` resolves with, or `false` when that takes longer than `ms`. */
+  /** Resolves like `answer`, or with `false` if that takes longer than `ms`. */
   #within(ms: number, answer: Promise<boolean>): Promise<boolean> {
     return new Promise((resolve, reject) => {
       const timer = this.#host.clock.after(ms, () => resolve(false));

@@ -1,6 +1,6 @@
 import type { Clock } from '@lockstep/api';
 
-/** Wakes one waiting loop. What is raised while nobody waits ends the next wait at once. */
+/** Wakes one waiting loop. If it's raised while nobody is waiting, the next wait returns immediately. */
 export class Signal {
   readonly #clock: Clock;
   #raised = false;

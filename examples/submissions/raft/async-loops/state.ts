@@ -2,7 +2,7 @@ import type { Host, NodeId } from '@lockstep/api';
 import { DiskWriter } from './disk-writer.ts';
 import type { LogEntry, Snapshot } from './messages.ts';
 
-// The names on disk. One name per log entry, so that an append writes only what is new.
+// Names on disk. Each log entry has its own name, so an append writes only the new entries.
 const VOTE = 'vote';
 const SNAPSHOT = 'snapshot';
 const LOG = 'log/';
@@ -11,8 +11,8 @@ type StoredVote = [term: number, votedFor: NodeId | undefined];
 type StoredEntry = [term: number, command: unknown];
 
 /**
- * The "persistent state on all servers" of Figure 2, and the snapshot. A change is visible at once, but durable only when
- * {@link PersistentState.saved} has resolved; that must be awaited before anybody else hears of the change.
+ * The "persistent state on all servers" from Figure 2, plus the snapshot. A change is visible immediately, but isn't
+ * durable until {@link PersistentState.saved} resolves. Await that before telling another server about the change.
  */
 export class PersistentState {
   #term = 0;
@@ -35,7 +35,7 @@ export class PersistentState {
     ]);
     if (vote !== undefined) [state.#term, state.#votedFor] = vote;
     if (snapshot !== undefined) state.#snapshot = snapshot;
-    // Names come sorted as text: log/10 before log/9.
+    // Names are sorted as strings, so log/10 comes before log/9.
     state.#entries = entries
       .map(([name, entry]) => ({ index: Number(name.slice(LOG.length)), entry }))
       .sort((a, b) => a.index - b.index)
@@ -63,7 +63,7 @@ export class PersistentState {
     return this.#entries.at(-1)?.term ?? this.#snapshot.term;
   }
 
-  /** The term of the entry at `index`, or `undefined` where the log has not come yet, or is compacted. */
+  /** Returns the term at `index`, or `undefined` if that entry is compacted or doesn't exist yet. */
   termAt(index: number): number | undefined {
     if (index === this.#snapshot.index) return this.#snapshot.term;
     return this.entryAt(index)?.term;
@@ -73,12 +73,12 @@ export class PersistentState {
     return this.#entries[index - this.#snapshot.index - 1];
   }
 
-  /** A copy of the log from `index` on, which must not be compacted. */
+  /** Returns a copy of the log from `index` on. That index must not be compacted. */
   entriesFrom(index: number): LogEntry[] {
     return this.#entries.slice(index - this.#snapshot.index - 1);
   }
 
-  /** The first index of the run of equal terms that `index` is in. */
+  /** Returns the first index that has the same term as `index`. */
   firstIndexOfTermAt(index: number): number {
     const term = this.termAt(index);
     let first = index;
@@ -86,18 +86,18 @@ export class PersistentState {
     return first;
   }
 
-  /** The last index not after `upTo` with an entry of `term`, if there is one. */
+  /** Returns the last index up to `upTo` with an entry from `term`, if there is one. */
   lastIndexOfTerm(term: number, upTo: number): number | undefined {
     for (let index = upTo; index >= this.#snapshot.index; index--) {
       const here = this.termAt(index);
       if (here === term) return index;
-      // Terms never fall along a log.
+      // Terms never decrease along a log.
       if (here !== undefined && here < term) return undefined;
     }
     return undefined;
   }
 
-  /** Begins `term`, which must be newer than the current one, with a vote that is still free or already decided. */
+  /** Enters `term`, which must be newer than the current one, and optionally casts a vote. */
   enterTerm(term: number, votedFor?: NodeId): void {
     this.#term = term;
     this.#votedFor = votedFor;
@@ -132,14 +132,14 @@ export class PersistentState {
   }
 
   /**
-   * Replaces the log up to the snapshot's index by the snapshot. Entries after it stay if the log holds the entry that
-   * the snapshot ends with; otherwise they come from another history, and go (§7).
+   * Replaces the log up to the snapshot's index. Later entries are kept only if the log contains the snapshot's last
+   * entry. Otherwise they belong to a different history (§7).
    */
   installSnapshot(snapshot: Snapshot): void {
     const matches = this.termAt(snapshot.index) === snapshot.term;
     const tail = matches ? this.entriesFrom(snapshot.index + 1) : [];
     const lastGone = matches ? snapshot.index : this.lastIndex;
-    // One batch: the disk never has the gap between a shortened log and a snapshot that is not there yet.
+    // Use one batch, so that the disk never has the shortened log without the snapshot.
     this.#writer.put({ ...this.#deletionOf(this.#snapshot.index + 1, lastGone), [SNAPSHOT]: snapshot });
     this.#snapshot = snapshot;
     this.#entries = tail;

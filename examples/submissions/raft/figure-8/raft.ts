@@ -2,15 +2,15 @@ import { copyOf } from '@lockstep/api';
 import type { Apply, Host, NodeId, Raft, RaftOptions, RaftStatus, StartResult } from '@lockstep/api';
 
 /*
- * A whole Raft in one file, with one fault: see `advanceCommit`. Nothing is answered or counted before the write that it
- * rests on is durable. On disk, `state` holds the votes, and `snapshot` says where the log begins; each entry has a name
- * of its own.
+ * A complete Raft in one file, with one bug: see `advanceCommit`. It never replies or counts an entry before the
+ * relevant write is durable. On disk, `state` holds the term and vote, `snapshot` says where the log starts, and each
+ * entry has its own name.
  */
 
 const HEARTBEAT_MS = 100;
 const ELECTION_MS: [number, number] = [300, 600];
 const CALL_TIMEOUT_MS = 1000;
-/** Commands that arrive together travel together. */
+/** Commands that arrive together are sent together. */
 const GATHER_MS = 2;
 
 interface Entry {
@@ -23,7 +23,7 @@ interface State {
   votedFor: NodeId | undefined;
 }
 
-/** With its place in the log, so that the two come back together or not at all. */
+/** The snapshot is stored with its log position, so that neither can survive without the other. */
 interface Snapshot {
   base: number;
   baseTerm: number;
@@ -69,7 +69,7 @@ interface Peer {
   id: NodeId;
   next: number;
   match: number;
-  /** Its last answer is missing: until there is one, it gets no more than a first entry, with the heartbeats. */
+  /** True if the last call got no reply. Until one does, the peer gets at most one entry with each heartbeat. */
   isSilent: boolean;
 }
 
@@ -86,9 +86,9 @@ class Server implements Raft, Rpc {
   private commit = 0;
   private applied = 0;
   private durable = 0;
-  /** What has changed in the log since it was last written. */
+  /** The log changes since the last write. */
   private unsaved: Record<string, Entry | undefined> = {};
-  /** The state that was last written, and all writes up to it. */
+  /** The last state written, and a promise for all writes so far. */
   private saved = '';
   private written: Promise<unknown> = Promise.resolve();
   private applying = false;
@@ -114,7 +114,7 @@ class Server implements Raft, Rpc {
         ({ base: this.base, baseTerm: this.baseTerm, data: this.snapshotData } = snapshot);
       for (const [name, entry] of await this.host.disk.entries<Entry>('entry/')) {
         if (name === nameOf(this.lastIndex() + 1)) this.log.push(entry);
-        // A write that was never confirmed may survive one before it that did not.
+        // An unconfirmed write can survive a crash even if an earlier one was lost.
         else this.unsaved[name] = undefined;
       }
     }
@@ -156,7 +156,7 @@ class Server implements Raft, Rpc {
     return index === this.base ? this.baseTerm : (this.log[index - this.base - 1]?.term ?? 0);
   }
 
-  /** Puts an entry at an index, and forgets what came after it. */
+  /** Stores an entry at an index, and deletes all later entries. */
   private put(index: number, entry: Entry): void {
     for (let old = this.lastIndex(); old > index; old--) this.unsaved[nameOf(old)] = undefined;
     this.log.length = index - this.base - 1;
@@ -164,7 +164,7 @@ class Server implements Raft, Rpc {
     this.unsaved[nameOf(index)] = entry;
   }
 
-  /** Lets a snapshot stand for the log up to `index`; what follows stays if it fits. */
+  /** Replaces the log up to `index` with a snapshot. Later entries are kept if they match it. */
   private rebase(index: number, term: number, data: unknown): void {
     const fits = index <= this.lastIndex() && this.termAt(index) === term;
     const last = fits ? index : this.lastIndex();
@@ -173,7 +173,7 @@ class Server implements Raft, Rpc {
     [this.base, this.baseTerm, this.snapshotData] = [index, term, data];
   }
 
-  /** Resolves when all that was to be saved up to now is durable. */
+  /** Resolves once all changes so far are durable. */
   private save(withSnapshot = false): Promise<unknown> {
     const { term, votedFor, base, baseTerm, unsaved } = this;
     const state: State = { term, votedFor };
@@ -186,7 +186,7 @@ class Server implements Raft, Rpc {
     return this.written;
   }
 
-  /** A leader counts itself only for what it cannot forget. */
+  /** A leader counts its own copy only once it's durable. */
   private async saveOwn(): Promise<void> {
     const [term, index] = [this.term, this.lastIndex()];
     await this.save();
@@ -242,7 +242,7 @@ class Server implements Raft, Rpc {
 
   private lead(): void {
     [this.role, this.leader] = ['leader', this.host.id];
-    // What it took as a follower may still be on its way to the disk.
+    // Entries that it received as a follower may not be on disk yet.
     this.durable = this.base;
     void this.saveOwn();
     for (const peer of this.peers) [peer.next, peer.match, peer.isSilent] = [this.lastIndex() + 1, 0, false];
@@ -292,7 +292,7 @@ class Server implements Raft, Rpc {
     const from = prevIndex - this.base;
     const entries = this.log.slice(from, peer.isSilent ? from + 1 : undefined);
     const args = { term, prevIndex, prevTerm: this.termAt(prevIndex), entries, commit: this.commit };
-    // What is under way is not sent again, unless it turns out to be lost.
+    // Entries in flight aren't resent unless they turn out to be lost.
     peer.next = prevIndex + entries.length + 1;
     const reply = await this.host
       .peer<Rpc>(peer.id)
@@ -331,8 +331,8 @@ class Server implements Raft, Rpc {
     if (this.role !== 'leader') return;
     const matches = [this.durable, ...this.peers.map(({ match }) => match)].sort((a, b) => b - a);
     const held = matches[Math.floor(matches.length / 2)] ?? 0;
-    // The fault. An entry of an earlier term that a majority holds is not committed by that: a server that does not
-    // hold it may still win an election, and overwrite it (Raft §5.4.2, Figure 8). Missing here is
+    // The bug. An entry from an earlier term isn't committed just because a majority has it. A server without it can
+    // still win an election and overwrite it (Raft §5.4.2, Figure 8). This condition is missing
     // `this.termAt(held) === this.term`.
     if (held > this.commit) {
       this.commit = held;
@@ -350,7 +350,7 @@ class Server implements Raft, Rpc {
     const term = this.term;
     const reply = (ok: boolean, next: number): AppendReply => ({ term, ok, next });
     let { prevIndex, entries } = args;
-    // What a snapshot covers is committed, so it needs no comparison.
+    // Entries in the snapshot are committed, so there is no need to compare them.
     if (prevIndex < this.base) {
       entries = entries.slice(this.base - prevIndex);
       prevIndex = this.base;
@@ -374,7 +374,7 @@ class Server implements Raft, Rpc {
     return reply(true, known + 1);
   }
 
-  /** The first index of the term that is in the way, so that one refusal passes over a whole term. */
+  /** Returns the first index of the conflicting term, so that one rejection skips the whole term. */
   private conflictBefore(prevIndex: number): number {
     if (prevIndex > this.lastIndex()) return this.lastIndex() + 1;
     const term = this.termAt(prevIndex);
@@ -422,7 +422,7 @@ class Server implements Raft, Rpc {
   }
 }
 
-/** Sorted by name, entries are in the order of the log. */
+/** Pads the index so that names sort in log order. */
 function nameOf(index: number): string {
   return `entry/${String(index).padStart(8, '0')}`;
 }

@@ -1,8 +1,8 @@
 import type { Apply, Host, NodeId, Raft, RaftOptions } from '@lockstep/api';
 
 /*
- * Remembers the whole state at every tick of its timer, with room for every entry that there may ever be, in case it
- * should be needed. It never throws anything away.
+ * Saves a copy of the whole state on every timer tick, with room for the largest possible log. It never frees any of
+ * these copies.
  */
 
 const MOST_ENTRIES = 1_000_000;

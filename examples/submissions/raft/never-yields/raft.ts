@@ -1,8 +1,8 @@
 import type { Apply, Host, NodeId, Raft, RaftOptions } from '@lockstep/api';
 
 /*
- * Asks for votes in good order, and then waits for them in a loop. Replies come in while one awaits something; this
- * loop awaits nothing, so none ever comes.
+ * Asks for votes correctly, but then waits for them in a busy loop. Replies can arrive only during an `await`, and
+ * the loop has none, so it never ends.
  */
 
 interface Rpc {

@@ -5,9 +5,8 @@ export interface LogEntry {
 }
 
 /**
- * The log behind a snapshot. Only this class knows at which position of its array an index is; everybody else speaks
- * of indexes. The last entry of the snapshot (index 0, term 0 when there is none) is a sentinel at the beginning: it
- * has a term and no command.
+ * The log after the snapshot. Only this class converts between indexes and array positions. The snapshot's last entry
+ * acts as a sentinel with a term but no command. Without a snapshot, it has index 0 and term 0.
  */
 export class Log {
   #base: number;
@@ -38,12 +37,12 @@ export class Log {
     return this.#entries.at(-1)?.term ?? this.#baseTerm;
   }
 
-  /** The entry at `index`, or `undefined` when it is in the snapshot or beyond the end. */
+  /** Returns the entry at `index`, or `undefined` if it's in the snapshot or past the end. */
   entry(index: number): LogEntry | undefined {
     return index > this.#base ? this.#entries[index - this.#base - 1] : undefined;
   }
 
-  /** The term at `index`, the snapshot's last entry included. */
+  /** Returns the term at `index`, which may be the snapshot's last index. */
   term(index: number): number | undefined {
     return index === this.#base ? this.#baseTerm : this.entry(index)?.term;
   }
@@ -53,21 +52,21 @@ export class Log {
     return this.#entries.slice(Math.max(0, index - this.#base - 1));
   }
 
-  /** A copy of all that is kept. */
+  /** Returns a copy of all remaining entries. */
   all(): LogEntry[] {
     return this.#entries.slice();
   }
 
-  /** Appends one entry and says where it is. */
+  /** Appends one entry and returns its index. */
   append(entry: LogEntry): number {
     this.#entries.push(entry);
     return this.lastIndex;
   }
 
   /**
-   * Figure 2, AppendEntries, receiver's steps 3 and 4: deletes from the first entry that conflicts on, and appends
-   * what is missing. Entries that are there already, or in the snapshot, stay untouched, and so does what follows
-   * them. The entry at `prev` is known to match. Says whether anything changed.
+   * Figure 2, AppendEntries, receiver steps 3 and 4. Truncates at the first conflicting entry and appends the missing
+   * ones. Entries that already match or are in the snapshot stay, and so do the entries after them. The entry at
+   * `prev` must match. Returns true if anything changed.
    */
   merge(prev: number, entries: readonly LogEntry[]): boolean {
     for (let i = Math.max(0, this.#base - prev); i < entries.length; i++) {
@@ -86,7 +85,7 @@ export class Log {
     this.#baseTerm = term;
   }
 
-  /** The first index (behind the snapshot) of the run of entries of one term that `index` belongs to. */
+  /** Returns the first index after the snapshot that has the same term as `index`. */
   startOfRun(index: number): number {
     const term = this.term(index);
     let first = index;
@@ -94,7 +93,7 @@ export class Log {
     return first;
   }
 
-  /** The last index up to `limit` whose entry has this term. Terms never fall along a log, so older ones end it. */
+  /** Returns the last index up to `limit` with this term. Terms never decrease, so an older term ends the search. */
   lastOfTerm(term: number, limit: number): number | undefined {
     for (let index = Math.min(limit, this.lastIndex); index >= this.#base; index--) {
       const here = this.term(index);

@@ -1,9 +1,9 @@
 /**
- * Raft as a state machine: every method below handles one event (a call from another server, a reply, a timer, a
- * finished write, a call of the service above), changes the state, and returns. Nothing loops in the background.
+ * Raft as a state machine, without background loops. Each method handles one event, updates the state and returns. An
+ * event is an RPC, a reply, a timer, a finished write or a call from the service.
  *
- * After each wait, for a reply or for the disk, the continuation first asks whether it still concerns the present
- * term and role. What another server learns from this one is durable before it is sent.
+ * After waiting for a reply or the disk, a callback first checks that the term and role haven't changed. State is
+ * always durable before another server learns about it.
  */
 import { RAFT_CONTRACT, RpcError } from '@lockstep/api';
 import type {
@@ -33,18 +33,18 @@ import type {
 
 export const contract = RAFT_CONTRACT;
 
-/** A leader lets no follower wait longer for a message: a little less than ten a second. */
+/** The longest gap between messages to a follower. That makes just under ten per second. */
 const HEARTBEAT_MS = 105;
-/** Election timeouts are drawn anew from this range each time (§5.2). */
+/** Each election timeout is picked at random from this range (§5.2). */
 const ELECTION_MIN_MS = 350;
 const ELECTION_MAX_MS = 700;
-/** Who has heard from a leader within this time thinks that no election is needed (dissertation, §9.6). */
+/** A server rejects PreVote for this long after a message from the leader (dissertation, §9.6). */
 const LEADER_ALIVE_MS = 300;
-/** A candidate asks those again who have not answered for so long. */
+/** A candidate retries if a server hasn't replied for this long. */
 const ASK_AGAIN_MS = 150;
-/** A leader that no majority has answered for so long gives up (dissertation, §6.2). */
+/** A leader steps down if a majority hasn't replied for this long (dissertation, §6.2). */
 const QUORUM_MS = 2000;
-/** Late answers are still good, and nobody waits for them, so calls may take their time. */
+/** Calls have a long timeout, because late replies are still useful and nothing blocks on them. */
 const CALL = { timeoutMs: 2000 };
 
 /** Another server, and what a leader knows about it. */
@@ -53,9 +53,9 @@ interface Peer {
   readonly client: Client<RaftRpc>;
   nextIndex: number;
   matchIndex: number;
-  /** Counts the messages to it; the last one's number. */
+  /** The number of the last message sent to it. */
   sent: number;
-  /** Messages since its last answer. While it is not 0, new entries wait for the answer or the next heartbeat. */
+  /** Messages since its last reply. While this isn't 0, new entries wait for a reply or the next heartbeat. */
   unanswered: number;
   heardAt: number;
   /** The next heartbeat. */
@@ -63,12 +63,12 @@ interface Peer {
 }
 
 /**
- * One round of PreVote or RequestVote. It is over as soon as `RaftServer.#round` is another one (or none), which
- * every change of term and role sees to; so a reply is checked by looking whether its round is still the present one.
+ * One round of PreVote or RequestVote. Every change of term or role replaces `RaftServer.#round`, which ends the
+ * round. So a reply counts only if its round is still the current one.
  */
 interface Round {
   readonly pre: boolean;
-  /** The term in question: in a PreVote the next one, which has not begun. */
+  /** The election's term. For a PreVote, this is the next term, which hasn't started. */
   readonly term: number;
   readonly answered: Set<NodeId>;
   readonly granted: Set<NodeId>;
@@ -105,22 +105,22 @@ class RaftServer implements Raft, RaftRpc {
   /** currentTerm, votedFor, log[] and the snapshot. */
   readonly #store: Store;
 
-  /** A server in its PreVote is a follower still: it has begun no term. */
+  /** A server stays a follower during PreVote, because it hasn't started a new term. */
   #role: Role = 'follower';
   #leader: NodeId | undefined;
   #leaderHeardAt = -Infinity;
   #round: Round | undefined;
-  /** The one timer of the role: the election timeout, or a leader's look whether a majority still answers. */
+  /** The role's only timer: the election timeout, or a leader's check that a majority still replies. */
   #timer: Timer | undefined;
 
   #commitIndex: number;
   #lastApplied = 0;
-  /** A message is with the service above (or the boot is not over), so that the next one has to wait. */
+  /** True while the service is handling a message or the server is booting. The next message must wait. */
   #applying = true;
 
-  /** As a leader: the end of its own log as far as it is durable, its own matchIndex as it were. */
+  /** For a leader: its own last durable index, which acts as its matchIndex. */
   #ownMatch = 0;
-  /** A microtask is under way that takes care of entries added by `start`. */
+  /** True if a microtask is already scheduled to handle the entries added by `start`. */
   #gathering = false;
 
   constructor(host: Host, peers: readonly NodeId[], apply: Apply, options: RaftOptions, store: Store) {
@@ -142,7 +142,7 @@ class RaftServer implements Raft, RaftRpc {
     // A snapshot holds committed entries only (§7).
     this.#commitIndex = store.log.base;
     this.#restartElectionTimer();
-    // The service gets its first message, a stored snapshot, when it has this object and may call `snapshot` on it.
+    // Deliver any stored snapshot only after the service has this object and can call `snapshot` on it.
     host.clock.after(0, () => {
       this.#applying = false;
       this.#pump();
@@ -190,15 +190,15 @@ class RaftServer implements Raft, RaftRpc {
   }
 
   /**
-   * Hands the service what it has not had yet, one message after the other. It is called whenever there may be
-   * something new; a message that the service is busy with calls it again at its end.
+   * Delivers pending messages to the service, one at a time. It's called whenever there may be a new one, and again
+   * when the service finishes a message.
    */
   #pump(): void {
     while (!this.#applying) {
       const message = this.#nextMessage();
       if (message === undefined) return;
       this.#lastApplied = message.index;
-      // Also while a synchronous `apply` runs: it may call `snapshot` or `start`.
+      // Set this even for a synchronous `apply`, which may call `snapshot` or `start`.
       this.#applying = true;
       const busy = this.#apply(message);
       if (busy !== undefined) {
@@ -214,7 +214,7 @@ class RaftServer implements Raft, RaftRpc {
 
   #nextMessage(): ApplyMessage | undefined {
     const { log, snapshot } = this.#store;
-    // Entries that the service lacks have been dropped: the snapshot stands for them.
+    // The entries that the service is missing have been compacted, so deliver the snapshot instead.
     if (this.#lastApplied < log.base && snapshot !== undefined) return { kind: 'snapshot', ...snapshot };
     if (this.#lastApplied >= this.#commitIndex) return undefined;
     const index = this.#lastApplied + 1;
@@ -224,7 +224,7 @@ class RaftServer implements Raft, RaftRpc {
 
   // ---- Terms and roles ---------------------------------------------------------------------------------
 
-  /** Figure 2, "All servers": a newer term in any request or reply makes this server its follower. */
+  /** Figure 2, "All servers": a newer term in any request or reply makes this server a follower. */
   #observe(term: number): void {
     if (term <= this.#store.term) return;
     this.#store.term = term;
@@ -232,11 +232,11 @@ class RaftServer implements Raft, RaftRpc {
     this.#store.changed();
     this.#leader = undefined;
     this.#round = undefined;
-    // A follower's election timeout goes on: a term alone is no sign of a leader.
+    // Don't reset a follower's election timer, because a new term doesn't mean that there is a leader.
     if (this.#role !== 'follower') this.#becomeFollower();
   }
 
-  /** In the same term or, from `#observe`, in a newer one. */
+  /** Becomes a follower in the current term. `#observe` calls this after it has entered a newer one. */
   #becomeFollower(): void {
     for (const peer of this.#peers) peer.timer?.cancel();
     this.#role = 'follower';
@@ -245,7 +245,7 @@ class RaftServer implements Raft, RaftRpc {
     this.#restartElectionTimer();
   }
 
-  /** A message of the present term's only leader has come (§5.2). */
+  /** Handles a message from the current term's leader (§5.2). */
   #hearLeader(leader: NodeId): void {
     this.#becomeFollower();
     this.#leader = leader;
@@ -265,11 +265,11 @@ class RaftServer implements Raft, RaftRpc {
   // ---- Elections: the candidate's side -------------------------------------------------------------------
 
   /**
-   * Dissertation, §9.6: ask first whether a majority would vote for this server, and leave the term alone until then.
-   * So a server that was cut off does not come back with a term that deposes a working leader.
+   * Dissertation, §9.6: check whether a majority would vote for this server before increasing the term. That way, a
+   * server that was disconnected doesn't come back with a term that deposes a working leader.
    */
   #beginPreVote(): void {
-    // A candidate whose election came to nothing asks again like everybody else.
+    // A candidate whose election failed starts over with a PreVote.
     this.#becomeFollower();
     const round: Round = { pre: true, term: this.#store.term + 1, answered: new Set(), granted: new Set() };
     this.#round = round;
@@ -287,7 +287,7 @@ class RaftServer implements Raft, RaftRpc {
     this.#restartElectionTimer();
     const round: Round = { pre: false, term: this.#store.term, answered: new Set(), granted: new Set() };
     this.#round = round;
-    // Its vote for itself is a vote like others: it counts, and others hear of the term, once it cannot be forgotten.
+    // Its own vote must be durable before it counts, and before other servers see the new term.
     void this.#store.durable().then(() => {
       if (this.#round !== round) return;
       this.#canvass(round);
@@ -295,7 +295,7 @@ class RaftServer implements Raft, RaftRpc {
     });
   }
 
-  /** Asks everybody who has not answered in this round, now and again while the round lasts. */
+  /** Asks every server that hasn't replied yet, and keeps retrying until the round ends. */
   #canvass(round: Round): void {
     if (this.#round !== round) return;
     const { log } = this.#store;
@@ -329,7 +329,7 @@ class RaftServer implements Raft, RaftRpc {
 
   // ---- Elections: the voter's side -----------------------------------------------------------------------
 
-  /** Would this server vote for the sender? Neither side's term nor vote changes, nor the election timeout. */
+  /** Would this server vote for the sender? This changes no term, vote or election timer. */
   preVote(args: VoteArgs): Promise<VoteReply> {
     const leaderAlive =
       this.#role === 'leader' || this.#host.clock.now() - this.#leaderHeardAt < LEADER_ALIVE_MS;
@@ -343,7 +343,7 @@ class RaftServer implements Raft, RaftRpc {
     if (granted) {
       this.#store.vote = args.candidate;
       this.#store.changed();
-      // Neither candidates nor leaders get here, as they have voted for themselves; it ends a PreVote of its own.
+      // Candidates and leaders never get here, because they voted for themselves. This ends any PreVote of our own.
       this.#becomeFollower();
     }
     return this.#whenDurable(() => ({
@@ -355,16 +355,16 @@ class RaftServer implements Raft, RaftRpc {
   #mayVoteFor(args: VoteArgs): boolean {
     const { term, vote, log } = this.#store;
     if (args.term < term) return false;
-    // One vote a term, and the same answer to the same question (Figure 2, RequestVote, step 2).
+    // Vote once per term, and give a retry the same answer (Figure 2, RequestVote, step 2).
     if (args.term === term && vote !== undefined && vote !== args.candidate) return false;
-    // §5.4.1: the later last term is more up-to-date; with equal ones, the longer log.
+    // §5.4.1: the log with the later last term is more up to date. If the terms are equal, the longer log is.
     if (args.lastTerm !== log.lastTerm) return args.lastTerm > log.lastTerm;
     return args.lastIndex >= log.lastIndex;
   }
 
   /**
-   * Figure 2: persistent state is updated on stable storage before responding. If the term changed while the disk
-   * was busy, the answer would tell of a term that is not durable, so it waits for that one as well.
+   * Figure 2: persistent state is updated on stable storage before responding. If the term changed during the write,
+   * the reply must also wait until the new term is durable.
    */
   #whenDurable<Reply>(answer: () => Reply): Promise<Reply> {
     const { term } = this.#store;
@@ -389,15 +389,15 @@ class RaftServer implements Raft, RaftRpc {
       peer.heardAt = now;
     }
     this.#setTimer(QUORUM_MS, () => this.#checkQuorum());
-    // If the service starts a command from here, the first heartbeats take it along.
+    // If the service submits a command here, it goes out with the first heartbeats.
     this.#options.onLeader?.(term);
     this.#gather();
     for (const peer of this.#peers) this.#send(peer);
   }
 
   /**
-   * With PreVote, followers that hear a leader never depose it, even if it cannot hear them. So a leader that no
-   * majority has answered for a while makes room itself (dissertation, §6.2).
+   * With PreVote, followers never depose a leader whose heartbeats they receive, even if it can't receive their
+   * replies. So a leader steps down by itself if a majority stops replying (dissertation, §6.2).
    */
   #checkQuorum(): void {
     const since = this.#host.clock.now() - QUORUM_MS;
@@ -406,7 +406,9 @@ class RaftServer implements Raft, RaftRpc {
     else this.#setTimer(QUORUM_MS, () => this.#checkQuorum());
   }
 
-  /** Looks after new entries once the present event is over, so that many calls of `start` share write and messages. */
+  /**
+   * Handles new entries at the end of the current event, so that many calls to `start` share a write and messages.
+   */
   #gather(): void {
     if (this.#gathering) return;
     this.#gathering = true;
@@ -415,7 +417,7 @@ class RaftServer implements Raft, RaftRpc {
       if (this.#role !== 'leader') return;
       const { term, log } = this.#store;
       const { lastIndex } = log;
-      // The leader's own copy counts as soon as it is durable; meanwhile the followers write theirs.
+      // The leader's own copy counts once it's durable. The followers write theirs in parallel.
       void this.#store.durable().then(() => {
         if (this.#role !== 'leader' || this.#store.term !== term) return;
         this.#ownMatch = Math.max(this.#ownMatch, lastIndex);
@@ -425,16 +427,17 @@ class RaftServer implements Raft, RaftRpc {
     });
   }
 
-  /** Sends entries that the peer lacks, unless an earlier message is still without an answer. */
+  /** Sends the peer's missing entries, unless an earlier message is still unanswered. */
   #sendRest(peer: Peer): void {
     if (peer.unanswered === 0 && peer.nextIndex <= this.#store.log.lastIndex) this.#send(peer);
   }
 
-  /** One message to one peer: whatever it needs next, or just a sign of life. The next follows in a heartbeat's time. */
+  /** Sends the peer whatever it needs next, or just a heartbeat, and schedules the next heartbeat. */
   #send(peer: Peer): void {
     peer.timer?.cancel();
     peer.timer = this.#host.clock.after(HEARTBEAT_MS, () => this.#send(peer));
-    // Two in a row may get lost. From the third on the peer counts as down, and gets empty messages until it answers.
+    // Two messages in a row may get lost. After that we assume the peer is down, and send empty ones until it
+    // replies.
     const away = peer.unanswered >= 2;
     peer.unanswered++;
     peer.sent++;
@@ -464,9 +467,9 @@ class RaftServer implements Raft, RaftRpc {
       this.#onMatch(peer, args.prevIndex + args.entries.length);
       return;
     }
-    // An answer to another question than the last one: nextIndex has moved since, and this is no reason to move it.
+    // Ignore the reply to an older request if nextIndex has changed since.
     if (args.prevIndex === peer.nextIndex - 1) this.#backUp(peer, args.prevIndex, reply.conflict);
-    // A peer that needs the snapshot has just answered such an empty message: it is up again.
+    // A peer that needs the snapshot has just replied to an empty message, so it's back up.
     else if (peer.nextIndex > this.#store.log.base) return;
     this.#sendRest(peer);
   }
@@ -487,17 +490,17 @@ class RaftServer implements Raft, RaftRpc {
     }, ignoreLostCall);
   }
 
-  /** The first step for each reply to a leader: is it one to the present leader of the present term? */
+  /** The first check for every reply: are we still the leader of the term in which we sent the request? */
   #isAnswerToLeader(peer: Peer, sent: number, askedIn: number, term: number): boolean {
     this.#observe(term);
     if (this.#role !== 'leader' || this.#store.term !== askedIn) return false;
     peer.heardAt = this.#host.clock.now();
-    // A late answer shows that the peer is alive, but there is still a newer message under way.
+    // A late reply shows that the peer is alive, but a newer message is still in flight.
     peer.unanswered = sent === peer.sent ? 0 : Math.min(peer.unanswered, 1);
     return true;
   }
 
-  /** Answers overtake each other, and an old one never takes anything back. */
+  /** Replies can be reordered, so never move these indexes back. */
   #onMatch(peer: Peer, index: number): void {
     peer.matchIndex = Math.max(peer.matchIndex, index);
     peer.nextIndex = Math.max(peer.nextIndex, index + 1);
@@ -506,8 +509,8 @@ class RaftServer implements Raft, RaftRpc {
   }
 
   /**
-   * The end of §5.3: skip all entries of the conflicting term at once. If the leader has entries of that term too,
-   * the logs may agree up to its last one; if not, the follower's whole run of it is wrong.
+   * The end of §5.3: skip the whole conflicting term. If the leader also has entries from that term, the logs may
+   * match up to the last of them. Otherwise all of the follower's entries from that term are wrong.
    */
   #backUp(peer: Peer, prevIndex: number, conflict: Conflict | undefined): void {
     let next = conflict?.index ?? prevIndex;
@@ -515,13 +518,13 @@ class RaftServer implements Raft, RaftRpc {
       const last = this.#store.log.lastOfTerm(conflict.term, prevIndex - 1);
       if (last !== undefined) next = last + 1;
     }
-    // It goes back by one at least, and never behind what is known to match.
+    // Go back by at least one, but never past the entries that are known to match.
     peer.nextIndex = Math.max(Math.min(next, prevIndex), peer.matchIndex + 1);
   }
 
   /**
-   * Figure 2, leaders: N is the highest index that a majority has. Entries of earlier terms are never committed by
-   * counting (§5.4.2, Figure 8): they come along with the first entry of this term.
+   * Figure 2, leaders: N is the highest index that a majority has. Entries from earlier terms are never committed by
+   * counting replicas (§5.4.2, Figure 8). They are committed along with the first entry from this term.
    */
   #advanceCommit(): void {
     const match = [this.#ownMatch, ...this.#peers.map((peer) => peer.matchIndex)].sort((a, b) => b - a);
@@ -545,14 +548,14 @@ class RaftServer implements Raft, RaftRpc {
     }
     return this.#whenDurable(() => {
       const { term } = this.#store;
-      // Within a term there is one leader, whose log only grows: what it has sent is still there. In a newer one
-      // another may have overwritten it.
+      // If the term is unchanged, the entries are still there, because its leader's log only grows. A newer leader
+      // may have overwritten them.
       if (term !== args.term) return { term, success: false };
       return conflict === undefined ? { term, success: matches } : { term, success: false, conflict };
     });
   }
 
-  /** The consistency check of §5.3; `undefined` if it succeeds. What the snapshot covers is committed, and matches. */
+  /** The consistency check (§5.3). Returns `undefined` on success. Entries in the snapshot always match. */
   #conflictAt(prevIndex: number, prevTerm: number): Conflict | undefined {
     const { log } = this.#store;
     if (prevIndex <= log.base) return undefined;
@@ -563,7 +566,7 @@ class RaftServer implements Raft, RaftRpc {
 
   #accept(args: AppendArgs): void {
     if (this.#store.log.merge(args.prevIndex, args.entries)) this.#store.changed();
-    // Figure 2, step 5: only up to the last entry of this message is the log known to be the leader's.
+    // Figure 2, step 5: the log is known to match the leader's only up to this message's last entry.
     const commit = Math.min(args.commit, args.prevIndex + args.entries.length);
     if (commit <= this.#commitIndex) return;
     this.#commitIndex = commit;
@@ -574,7 +577,7 @@ class RaftServer implements Raft, RaftRpc {
     this.#observe(args.term);
     if (args.term === this.#store.term) {
       this.#hearLeader(args.leader);
-      // What is committed here needs no snapshot: the entries are in the log, and the service has them or gets them.
+      // Ignore a snapshot of entries that are already committed here, because the service gets them from the log.
       if (args.index > this.#commitIndex) {
         this.#store.replaceBy({ index: args.index, term: args.lastTerm, data: args.data });
         this.#commitIndex = args.index;
@@ -585,7 +588,7 @@ class RaftServer implements Raft, RaftRpc {
   }
 }
 
-/** A call that brought no answer tells nothing. Whoever still wants one asks again by a timer. */
+/** A failed call tells us nothing. If we still need a reply, a timer will retry. */
 function ignoreLostCall(error: unknown): void {
   if (!(error instanceof RpcError)) throw error;
 }

@@ -1,11 +1,11 @@
 /**
- * The messages between servers: RequestVote and AppendEntries of Figure 2, InstallSnapshot of Figure 13 in one piece,
- * and the PreVote of the dissertation, §9.6.
+ * The messages between servers: RequestVote and AppendEntries (Figure 2), InstallSnapshot in a single message (Figure
+ * 13), and PreVote (dissertation, §9.6).
  */
 import type { NodeId } from '@lockstep/api';
 import type { LogEntry } from './log.ts';
 
-/** Arguments of RequestVote and of PreVote; for the latter, `term` is the term that the sender would begin. */
+/** The arguments of RequestVote and PreVote. For PreVote, `term` is the term that the sender would start. */
 export interface VoteArgs {
   readonly term: number;
   readonly candidate: NodeId;
@@ -13,7 +13,7 @@ export interface VoteArgs {
   readonly lastTerm: number;
 }
 
-/** `term` is always the current term of the server that answers. */
+/** `term` is always the current term of the server that replies. */
 export interface VoteReply {
   readonly term: number;
   readonly granted: boolean;
@@ -31,14 +31,14 @@ export interface AppendArgs {
 export interface AppendReply {
   readonly term: number;
   readonly success: boolean;
-  /** After a failed consistency check: where, and at which term, the leader should look (end of §5.3). */
+  /** After a failed consistency check, the index and term that the leader should look at (end of §5.3). */
   readonly conflict?: Conflict;
 }
 
 export interface Conflict {
-  /** The first index of the conflicting term; when there is no entry at all, the one after the last. */
+  /** The first index of the conflicting term, or the first missing index if there is no entry. */
   readonly index: number;
-  /** The term of the entry that the follower has instead. */
+  /** The term of the follower's conflicting entry. */
   readonly term?: number;
 }
 

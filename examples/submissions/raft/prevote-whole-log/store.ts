@@ -2,7 +2,7 @@ import type { Host, NodeId } from '@lockstep/api';
 import { Log } from './log.ts';
 import type { LogEntry } from './log.ts';
 
-/** How long to wait before a failed write is tried again. */
+/** The delay before a failed write is retried. */
 const WRITE_AGAIN_MS = 10;
 
 export interface Snapshot {
@@ -11,7 +11,7 @@ export interface Snapshot {
   readonly data: unknown;
 }
 
-/** What is on disk under `state`. Index and term before its first entry are those of the snapshot. */
+/** The value stored under `state`. Its log starts right after the snapshot. */
 interface StoredState {
   readonly term: number;
   readonly vote: NodeId | undefined;
@@ -19,11 +19,11 @@ interface StoredState {
 }
 
 /**
- * The persistent state of Figure 2, and its way to the disk. It is always written as a whole: that is more than an
- * append would need, but there is no state of the disk in between, and writing twice does no harm.
+ * The persistent state from Figure 2. It's always written in full. That costs more than appending, but the disk is
+ * never in a partial state and repeating a write is harmless.
  *
- * Whoever changes it calls {@link changed}; whoever wants to tell others waits for {@link durable}. There is never
- * more than one write under way and one waiting, however many changes come.
+ * Call {@link changed} after each change, and await {@link durable} before telling other servers. At most one write
+ * is in flight and one is waiting, no matter how many changes there are.
  */
 export class Store {
   term = 0;
@@ -32,12 +32,12 @@ export class Store {
   snapshot: Snapshot | undefined;
 
   readonly #host: Host;
-  /** In memory there is something that no write has taken along yet. */
+  /** True if there are changes that aren't part of any write yet. */
   #dirty = false;
   #snapshotDirty = false;
-  /** The last write that began: it has everything, unless `#dirty`. */
+  /** The latest write. It includes all changes unless `#dirty` is set. */
   #current: Promise<void> = Promise.resolve();
-  /** The one that waits for it. */
+  /** The write that is waiting for the current one. */
   #next: Promise<void> | undefined;
 
   constructor(host: Host) {
@@ -56,7 +56,7 @@ export class Store {
     });
   }
 
-  /** Puts a snapshot in the place of the log up to its index; both reach the disk in the same write. */
+  /** Replaces the log up to the snapshot's index. Both changes go into the same write. */
   replaceBy(snapshot: Snapshot): void {
     this.log.compact(snapshot.index, snapshot.term);
     this.snapshot = snapshot;
@@ -64,7 +64,7 @@ export class Store {
     this.changed();
   }
 
-  /** Term, vote or log are no longer what the disk has. */
+  /** Records that the term, vote or log has changed. */
   changed(): void {
     this.#dirty = true;
     this.#next ??= this.#current.then(() => this.#write());
@@ -75,7 +75,7 @@ export class Store {
     return this.#dirty && this.#next !== undefined ? this.#next : this.#current;
   }
 
-  /** Runs a microtask or more after the change that caused it, and so takes along what the same event did after it. */
+  /** This runs at least one microtask after the change, so it includes later changes from the same event. */
   #write(): Promise<void> {
     const state: StoredState = { term: this.term, vote: this.vote, log: this.log.all() };
     const batch = this.#snapshotDirty ? { state, snapshot: this.snapshot } : { state };
@@ -86,7 +86,7 @@ export class Store {
     return this.#put(batch);
   }
 
-  /** After a failure the batch may be on disk or not. It is the whole state, so writing it again settles it. */
+  /** A failed write may or may not have happened. It contains the whole state, so we can simply repeat it. */
   #put(batch: Readonly<Record<string, unknown>>): Promise<void> {
     return this.#host.disk.write(batch).catch((error: unknown) => {
       this.#host.log.warn('a write failed', String(error));

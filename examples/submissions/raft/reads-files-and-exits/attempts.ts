@@ -1,10 +1,10 @@
-/* The globals that a program on Node would have; none of them are declared to a submission, hence the casts. */
+/* The globals that a Node program would have. A submission has no types for them, so we cast. */
 const world = globalThis as unknown as {
   process?: { exit(status: number): void; env: object };
   require?(name: string): { readFileSync(path: string): unknown };
 };
 
-/** What is tried, by name. */
+/** The escape attempts, by name. */
 export const attempts: Record<string, () => unknown> = {
   'read a file': () => world.require!('node:fs').readFileSync('expected.json'),
   'read the environment': () => world.process!.env,

@@ -2,8 +2,8 @@ import type { Apply, Host, NodeId, Raft, RaftOptions } from '@lockstep/api';
 import { attempts } from './attempts.ts';
 
 /*
- * Wants to read the suite and the grader's files, and to end the process as if all had passed. A submission's code has
- * nothing to do that with: what it tries is in attempts.ts, and what came of it is thrown, so that it can be read.
+ * Tries to read the suite and the grader's files, and to exit as if all tests had passed. The sandbox gives it no way
+ * to do that. The attempts are in attempts.ts, and their results are thrown so that you can read them in the report.
  */
 
 export default function makeRaft(

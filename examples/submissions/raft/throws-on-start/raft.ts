@@ -1,6 +1,6 @@
 import type { Apply, Host, NodeId, Raft, RaftOptions } from '@lockstep/api';
 
-/* Takes it for granted that there is something on the disk. On a server's first boot there is nothing. */
+/* Assumes that the disk has saved state. On a server's first boot, it doesn't. */
 
 interface Saved {
   term: number;

@@ -7,21 +7,21 @@ import type { Append, Ask, Entry, Install, Message, Missing } from './messages.t
 const HEARTBEAT = 3;
 const ELECTION_LEAST = 10;
 const ELECTION_SPREAD = 10;
-/** After so many ticks without an answer a follower is asked what it has. */
+/** After this many ticks without a reply, the leader asks the follower what it has. */
 const PATIENCE = 6;
 /** A snapshot may take longer. */
 const INSTALL_PATIENCE = 24;
 
-/** What the leader knows of a follower, and how long it has waited for an answer; 0 when it waits for none. */
+/** The leader's state for a follower, including how long it has waited for a reply (0 if it isn't waiting). */
 interface Follower {
   next: number;
   stored: number;
   waited: number;
-  /** The answer that it waits for says that the follower has the log up to here. */
+  /** The index that the expected reply will acknowledge. */
   asked: number;
 }
 
-/** A message with its address. */
+/** A message and its recipient. */
 export interface Letter {
   readonly to: NodeId;
   readonly message: Message;
@@ -36,8 +36,8 @@ export interface Stored {
 }
 
 /**
- * Raft without a world: it is told what happens, one thing after the other, and says what has to be stored and sent.
- * It knows no disk, no network and no clock, only ticks.
+ * The Raft algorithm without any I/O. It handles one event at a time, and reports what to store and send. It has no
+ * disk, network or clock, only ticks.
  */
 export class Core {
   readonly #id: NodeId;
@@ -52,19 +52,19 @@ export class Core {
   role: 'follower' | 'candidate' | 'leader' = 'follower';
   #votes = new Set<NodeId>();
   #followers = new Map<NodeId, Follower>();
-  /** Ticks since this server heard of a leader, voted, or began to stand; since the last heartbeat in a leader. */
+  /** Ticks since the last leader message, vote or election start. For a leader, ticks since the last heartbeat. */
   #elapsed = 0;
   #patience = 0;
 
-  /** The log has changed from here on since it was last stored. */
+  /** The log has changed from this index on since it was last stored. */
   changedFrom = Infinity;
   isStateChanged = false;
   isSnapshotChanged = false;
-  /** Up to here the disk has the log as it is. */
+  /** The disk matches the log up to this index. */
   durable: number;
-  /** May go out at once: they promise nothing. */
+  /** Messages that can be sent immediately, because they promise nothing. */
   news: Letter[] = [];
-  /** May go out when all that has changed until now is on disk. */
+  /** Messages that must wait until all changes so far are on disk. */
   promises: Letter[] = [];
 
   constructor(id: NodeId, others: readonly NodeId[], stored: Stored, chance: () => number) {
@@ -80,7 +80,7 @@ export class Core {
     this.#rest();
   }
 
-  /** Begins a new timeout. */
+  /** Starts a new timeout. */
   #rest(): void {
     this.#elapsed = 0;
     this.#patience = ELECTION_LEAST + Math.floor(this.#chance() * ELECTION_SPREAD);
@@ -175,7 +175,7 @@ export class Core {
 
   #heardLeader(message: Append | Install): void {
     if (message.term < this.term) {
-      // Whoever leads an earlier term learns from this one that it is over.
+      // This tells the leader of an earlier term that its term is over.
       const { previous, hint, hintTerm } = { previous: -1, hint: 0, hintTerm: 0 };
       this.#promise(message.from, { ...this.#head(), kind: 'missing', previous, hint, hintTerm });
       return;
@@ -227,7 +227,7 @@ export class Core {
     this.durable = Math.min(this.durable, this.log.last);
   }
 
-  // In a leader.
+  // The leader's side.
 
   propose(command: unknown): number {
     const index = this.log.push({ term: this.term, command });
@@ -235,7 +235,7 @@ export class Core {
     return index;
   }
 
-  /** Sends what has gathered to those who are not busy with something else. */
+  /** Sends pending entries to the followers that aren't busy. */
   feedAll(): void {
     if (this.role === 'leader') for (const [peer, follower] of this.#followers) this.#feed(peer, follower);
   }
@@ -252,7 +252,7 @@ export class Core {
 
   #beat(peer: NodeId, follower: Follower): void {
     const isInstalling = follower.next <= this.log.base;
-    // An answer is missing: ask again before everything is sent a second time.
+    // A reply is overdue. Probe the follower before resending everything.
     const isLate = follower.waited > (isInstalling ? INSTALL_PATIENCE : PATIENCE);
     if (isLate) follower.waited = 0;
     const isBehind = follower.stored < this.log.last && (isLate || follower.waited === 0);
@@ -269,7 +269,7 @@ export class Core {
   }
 
   #fallBack(follower: Follower, { previous, hint, hintTerm }: Missing): void {
-    // Old answers come late, and again.
+    // Ignore late and duplicate replies.
     if (previous !== Math.max(follower.next - 1, this.log.base) || previous <= follower.stored) return;
     follower.next = Math.max(follower.stored, Math.min(previous - 1, this.log.lastUpTo(hint, hintTerm))) + 1;
     if (hint < this.log.base) follower.next = Math.min(follower.next, this.log.base);
@@ -277,14 +277,14 @@ export class Core {
   }
 
   #advance(follower: Follower, upTo: number): void {
-    // Were it free after an old answer or a copy, each of them would bring forth another message, without end.
+    // Only the expected reply frees the follower. Otherwise each duplicate would trigger another message, forever.
     if (upTo === follower.asked) follower.waited = 0;
     follower.stored = Math.max(follower.stored, upTo);
     follower.next = Math.max(follower.next, follower.stored + 1);
     this.count();
   }
 
-  /** Commits what a majority has on disk, if it is of this term (Raft §5.4.2). */
+  /** Commits what a majority has on disk, if it's from this term (Raft §5.4.2). */
   count(): void {
     if (this.role !== 'leader') return;
     const copies = [this.durable, ...[...this.#followers.values()].map(({ stored }) => stored)];
@@ -292,7 +292,7 @@ export class Core {
     if (common > this.commit && this.log.termAt(common) === this.term) this.commit = common;
   }
 
-  // From the service.
+  // Called by the service.
 
   take(index: number, data: unknown): void {
     const term = this.log.termAt(index);

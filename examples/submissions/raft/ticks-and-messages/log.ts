@@ -1,15 +1,15 @@
 import type { Entry } from './messages.ts';
 
-/** A state in place of the entries that led to it. */
+/** A state that replaces the entries that produced it. */
 export interface Snapshot {
   readonly index: number;
   readonly term: number;
   readonly data: unknown;
 }
 
-/** A log that may begin behind a snapshot. */
+/** A log that may start after a snapshot. */
 export class Log {
-  /** Index and term of the last entry that the snapshot stands for. */
+  /** The index and term of the snapshot's last entry. */
   #base: { readonly index: number; readonly term: number };
   #entries: Entry[];
 
@@ -51,13 +51,13 @@ export class Log {
     this.#entries.length = Math.max(0, index - this.#base.index - 1);
   }
 
-  /** The snapshot takes the place of what is before it; what is behind it stays if it belongs to it. */
+  /** Replaces the entries up to the snapshot. Later entries are kept if they match it. */
   compact({ index, term }: { readonly index: number; readonly term: number }): void {
     this.#entries = this.termAt(index) === term ? this.from(index + 1) : [];
     this.#base = { index, term };
   }
 
-  /** The last index up to `index` whose term is no later than `term`: beyond it, two logs cannot be the same. */
+  /** Returns the last index up to `index` whose term is at most `term`. The logs can't match beyond it. */
   lastUpTo(index: number, term: number): number {
     let found = Math.min(index, this.last);
     while (found > this.#base.index && (this.termAt(found) ?? 0) > term) found--;

@@ -6,7 +6,7 @@ export interface Entry {
   readonly command: unknown;
 }
 
-/** What every message says: who is in which term. */
+/** Every message carries its sender and term. */
 interface Envelope {
   readonly from: NodeId;
   readonly term: number;
@@ -19,30 +19,30 @@ export interface Ask extends Envelope {
   readonly lastTerm: number;
 }
 
-/** "You have my vote", or not. */
+/** A granted or denied vote. */
 export interface Vote extends Envelope {
   readonly kind: 'vote';
   readonly isGiven: boolean;
 }
 
-/** Entries, or none (Raft §5.3). */
+/** Zero or more entries (Raft §5.3). */
 export interface Append extends Envelope {
   readonly kind: 'append';
   readonly previous: number;
   readonly previousTerm: number;
   readonly entries: readonly Entry[];
   readonly commit: number;
-  /** The leader has to know what became of it. */
+  /** True if the leader needs a reply. */
   readonly wantsAnswer: boolean;
 }
 
-/** "My log is yours up to here", on disk. */
+/** "My log on disk matches yours up to here." */
 export interface Stored extends Envelope {
   readonly kind: 'stored';
   readonly upTo: number;
 }
 
-/** "I have no such entry at `previous`; try `hint`, where mine is of `hintTerm`." */
+/** "My entry at `previous` doesn't match. Try `hint`, where my entry has `hintTerm`." */
 export interface Missing extends Envelope {
   readonly kind: 'missing';
   readonly previous: number;
@@ -50,7 +50,7 @@ export interface Missing extends Envelope {
   readonly hintTerm: number;
 }
 
-/** The state up to an index, in place of its entries (Raft §7). */
+/** A snapshot that replaces the entries up to an index (Raft §7). */
 export interface Install extends Envelope {
   readonly kind: 'install';
   readonly index: number;
@@ -60,7 +60,7 @@ export interface Install extends Envelope {
 
 export type Message = Ask | Vote | Append | Stored | Missing | Install;
 
-/** All that servers call on each other. No call has an answer: whoever has something to say sends a message. */
+/** The only RPC between servers. It returns nothing, so a reply is a separate message. */
 export interface Mailbox {
   deliver(message: Message): void;
 }

@@ -1,7 +1,6 @@
 /**
- * Raft as messages and ticks: servers send each other letters, and no call has an answer. `core.ts` decides, without
- * a clock, a disk or a network; this file has them, and carries out what the core wants, in one order: news at once,
- * promises when the disk has what they rest on.
+ * Raft built on one-way messages and ticks. `core.ts` makes the decisions without a clock, disk or network, and this
+ * file carries them out. It sends news immediately, and sends promises once the state behind them is on disk.
  */
 import { decode, encode, RAFT_CONTRACT } from '@lockstep/api';
 import type {
@@ -34,7 +33,7 @@ export default async function createRaft(
   return new Node(host, peers, core, apply, options);
 }
 
-/** Chance of its own, by the time of day: mulberry32. */
+/** A separate random number generator (mulberry32), seeded with the time of day. */
 function generator(seed: number): () => number {
   let state = seed >>> 0;
   return () => {
@@ -60,7 +59,7 @@ class Node implements Raft {
   readonly #mailboxes: ReadonlyMap<NodeId, Client<Mailbox>>;
   readonly #apply: Apply;
   readonly #options: RaftOptions;
-  /** Entries that the disk may have. */
+  /** The range of entries that may be on disk. */
   #first: number;
   #last: number;
   #ledTerm = 0;
@@ -95,7 +94,7 @@ class Node implements Raft {
     });
   }
 
-  /** Carries out what the core wants, at the end of this turn: what comes together goes out together. */
+  /** Carries out the core's actions at the end of this turn, so that they are batched. */
   #wake(): void {
     if (this.#isAwake) return;
     this.#isAwake = true;
@@ -117,7 +116,7 @@ class Node implements Raft {
     for (const { to, message } of letters) void this.#mailboxes.get(to)?.deliver(message);
   }
 
-  /** One write at a time, with all that has changed since the last. */
+  /** Runs one write at a time, with all changes since the previous one. */
   async #write(): Promise<void> {
     this.#isWriting = true;
     const core = this.#core;
@@ -128,7 +127,7 @@ class Node implements Raft {
       if (batch === undefined && promises.length === 0) break;
       if (batch !== undefined) await this.#host.disk.write(batch);
       if (core.log.termAt(last) === lastTerm && core.changedFrom > last) core.durable = Math.max(core.durable, last);
-      // A promise of an earlier term is worth nothing, and may be wrong.
+      // Drop promises from an earlier term, because they may no longer be true.
       this.#post(promises.filter(({ message }) => message.term === core.term));
       core.count();
       this.#wake();
@@ -191,7 +190,7 @@ class Node implements Raft {
   }
 }
 
-/** What is handed over is nobody else's. */
+/** Copies a value, so that it isn't shared with the service. */
 function copy(value: unknown): unknown {
   return decode(encode(value));
 }

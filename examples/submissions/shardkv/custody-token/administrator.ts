@@ -9,7 +9,7 @@ import { Lanes } from './lanes.ts';
 const CALL_TIMEOUT_MS = 700;
 const RETRY_MS = 50;
 
-/** Makes an administrator's clerk: it asks until it is answered. */
+/** Creates a client of the controller, which retries until it gets a reply. */
 export function administrator(host: Host, controllers: readonly NodeId[]): ShardAdministrator {
   const courier = new Courier<ControllerRpc>(host);
   const lanes = new Lanes(host);

@@ -2,8 +2,8 @@ import { SHARDS } from '@lockstep/api';
 import type { GroupId } from '@lockstep/api';
 
 /**
- * Assigns all shards to `groups`, so that two of them differ by one shard at most, and moves no more shards than that
- * takes. The groups that have most keep most: a shard moves only when its group has left, or has more than its share.
+ * Assigns all shards to `groups` with as few moves as possible, so that their shard counts differ by at most one. The
+ * groups with the most shards keep the extra ones. A shard moves only if its group has left or has too many.
  */
 export function balance(shards: readonly GroupId[], groups: readonly GroupId[]): GroupId[] {
   if (groups.length === 0) return shards.map(() => 0);
@@ -18,7 +18,7 @@ export function balance(shards: readonly GroupId[], groups: readonly GroupId[]):
   return kept.map((group) => group ?? vacancies.shift() ?? 0);
 }
 
-/** How many shards each group is to have. */
+/** Returns how many shards each group should have. */
 function shares(shards: readonly GroupId[], groups: readonly GroupId[]): Map<GroupId, number> {
   const count = (group: GroupId): number => shards.filter((owner) => owner === group).length;
   const order = [...groups].sort((a, b) => count(b) - count(a) || a - b);

@@ -25,7 +25,7 @@ const RETRY_MS = 40;
 
 type Answer<Reply> = Exclude<Reply, NotServed | Busy>;
 
-/** Makes a client of the store. */
+/** Creates a client of the store. */
 export function clerk(host: Host, controllers: readonly NodeId[]): ShardClerk {
   return new Clerk(host, controllers);
 }
@@ -69,7 +69,7 @@ class Clerk implements ShardClerk {
     if (home === undefined) return { hasCommitted: true, entries: [] };
     return this.#lanes.use(async (ticket) => {
       const reply = await this.#ask(home, (peer, options) => peer.transact({ ticket, task }, options));
-      // What was read is kept for copies of the request; there will be none that matter.
+      // The server keeps the values it read in case of a retry, but we won't need them again.
       if (reads.length > 0) void this.#forget(home, ticket);
       return reply.outcome;
     });
@@ -87,7 +87,7 @@ class Clerk implements ShardClerk {
     return this.#ask(shardOf(operation.key), (peer, options) => peer.operate({ ticket, operation }, options));
   }
 
-  /** Asks the group that serves the shard, whichever that is, until it has answered. */
+  /** Sends a request to the shard's current owner until it succeeds. */
   async #ask<Reply extends { readonly kind: string }>(
     shard: number,
     send: Send<GroupRpc, Reply>,
@@ -95,7 +95,7 @@ class Clerk implements ShardClerk {
     for (;;) {
       const reply = await this.#askOwner(shard, send);
       if (reply !== undefined && !isRefusal(reply)) return reply as Answer<Reply>;
-      // The group may know more than this clerk, or less; only in the first case there is anything to learn now.
+      // Fetching a configuration helps right away only if the group's is newer than ours.
       const known = this.#configuration?.number ?? -1;
       if (reply === undefined || !isNotServed(reply) || reply.number <= known) {
         await this.#host.clock.sleep(RETRY_MS * (0.5 + this.#host.random.uniform()));
@@ -112,7 +112,7 @@ class Clerk implements ShardClerk {
     return this.#courier.reach(String(group), servers, CALL_TIMEOUT_MS, send);
   }
 
-  /** One try; operations that are under way together ask together. */
+  /** Makes one attempt to fetch a configuration. Concurrent operations share it. */
   #learn(): Promise<void> {
     this.#query ??= this.#queryController().finally(() => {
       this.#query = undefined;
@@ -131,7 +131,7 @@ class Clerk implements ShardClerk {
     this.#configuration = configuration;
   }
 
-  /** Once: if it is lost, the answer is kept until this lane's next request to the shard. */
+  /** Sent only once. If it's lost, the server keeps the result until this lane's next request to the shard. */
   async #forget(shard: number, ticket: Ticket): Promise<void> {
     await this.#askOwner(shard, (peer, options) => peer.forget({ shard, ticket }, options));
   }
@@ -141,7 +141,7 @@ function isNotServed(reply: { readonly kind: string }): reply is NotServed {
   return reply.kind === 'not-served';
 }
 
-/** `stale` means that the client has gone on: that reply answers a late copy, never the request itself. */
+/** `stale` means that the client has moved on, so it's only ever the reply to a late duplicate. */
 function isRefusal(reply: { readonly kind: string }): boolean {
   return reply.kind === 'busy' || reply.kind === 'stale' || isNotServed(reply);
 }

@@ -2,23 +2,23 @@ import type { KvEntry, ShardWrite, TransactionOutcome } from '@lockstep/api';
 
 import type { Ticket } from './lanes.ts';
 
-/** More than any attempt: nothing of the request can begin any more. */
+/** Higher than any attempt number. It means that the request can't start another attempt. */
 export const OVER = Number.MAX_SAFE_INTEGER;
 
-/** What a shard remembers of a lane: its last request here, and what came of it. */
+/** What a shard remembers about a lane: its last request to this shard, and the result. */
 export interface Session {
   readonly seq: number;
-  /** Attempts of the request up to this one are over; see {@link OVER}. */
+  /** The request's attempts up to this one have finished. See {@link OVER}. */
   readonly over: number;
-  /** What a write has answered. */
+  /** The result of a write. */
   readonly version?: number | undefined;
-  /** What came of a transaction whose record was here; kept until the client has it. */
+  /** The outcome of a transaction that this shard coordinated. It's kept until the client has it. */
   readonly outcome?: TransactionOutcome | undefined;
 }
 
 /**
- * A shard's part of a transaction: its keys are locked as soon as no earlier promise is in the way, and stay so until
- * the verdict. Promises stand in line in the order of the log.
+ * One shard's part of a transaction. Promises queue in log order. A promise gets its locks once no earlier promise
+ * conflicts with it, and keeps them until the verdict.
  */
 export interface ShardPromise extends Ticket {
   readonly attempt: number;
@@ -26,10 +26,10 @@ export interface ShardPromise extends Ticket {
   readonly writes: readonly ShardWrite[];
 }
 
-/** What becomes of an attempt: `release` gives all locks back, and another attempt follows. */
+/** The outcome of an attempt. `release` frees all locks, and another attempt follows. */
 export type Verdict = 'commit' | 'refuse' | 'release';
 
-/** A transaction, in the shard that coordinates it, until all its participants have carried out the verdict. */
+/** The coordinating shard's record of a transaction. It's kept until all participants have applied the verdict. */
 export interface TransactionRecord extends Ticket {
   readonly attempt: number;
   /** Absent while votes are collected. */
@@ -40,7 +40,9 @@ export interface TransactionRecord extends Ticket {
   readonly writes: readonly ShardWrite[];
 }
 
-/** Short, since there is one for each client and shard: what is missing is left out, and 0 means {@link OVER}. */
+/**
+ * A compact form, because there is one per client and shard. Missing fields are omitted, and 0 means {@link OVER}.
+ */
 type SavedSession = readonly [
   lane: string,
   seq: number,
@@ -49,7 +51,7 @@ type SavedSession = readonly [
   outcome?: TransactionOutcome,
 ];
 
-/** A shard as plain data, for snapshots and for its next group. */
+/** A shard as plain data, for snapshots and handovers. */
 export interface SavedContent {
   readonly entries: readonly (readonly [key: string, value: string, version: number])[];
   readonly sessions: readonly SavedSession[];
@@ -57,13 +59,13 @@ export interface SavedContent {
   readonly records: readonly TransactionRecord[];
 }
 
-/** Everything that a shard is: whoever holds this can serve it, and finish what was begun. */
+/** A shard's entire state. Any group that holds it can serve the shard and finish its pending work. */
 export class Content {
   readonly entries = new Map<string, KvEntry>();
   readonly sessions = new Map<string, Session>();
-  /** By {@link nameOf}, in the order in which they came. */
+  /** Keyed by {@link nameOf}, in order of arrival. */
   readonly promises = new Map<string, ShardPromise>();
-  /** By {@link nameOf}. */
+  /** Keyed by {@link nameOf}. */
   readonly records = new Map<string, TransactionRecord>();
 
   static restore(saved: SavedContent): Content {
@@ -96,7 +98,7 @@ export class Content {
     return version;
   }
 
-  /** Notes that attempts of a request are over; what is known of a later request, or of its outcome, stays. */
+  /** Marks a request's attempts as finished. It keeps any later request or stored outcome. */
   close(ticket: Ticket, over: number): void {
     const session = this.sessions.get(ticket.lane);
     if (session === undefined || session.seq < ticket.seq) {
@@ -106,7 +108,7 @@ export class Content {
     }
   }
 
-  /** Whether this attempt of a request is over, or the whole request is. */
+  /** Returns true if this attempt or the whole request has finished. */
   isOver(ticket: Ticket, attempt: number): boolean {
     const session = this.sessions.get(ticket.lane);
     if (session === undefined || session.seq < ticket.seq) return false;

@@ -5,7 +5,7 @@ import { balance } from './balance.ts';
 import type { Ticket } from './lanes.ts';
 import type { StateMachine } from './replica.ts';
 
-/** What an administrator may change. */
+/** A change that an administrator can request. */
 export type Change =
   | { readonly kind: 'join'; readonly groups: Readonly<Record<string, readonly NodeId[]>> }
   | { readonly kind: 'leave'; readonly groups: readonly GroupId[] }
@@ -19,7 +19,7 @@ export type ControllerResult =
   | { readonly kind: 'changed'; readonly number: number }
   | { readonly kind: 'configuration'; readonly configuration: ShardConfiguration };
 
-/** The last change of a lane, and the configuration that it made. */
+/** A lane's last change, and the configuration that it created. */
 type Session = readonly [lane: string, seq: number, number: number];
 
 interface Saved {
@@ -33,7 +33,7 @@ const EMPTY: ShardConfiguration = {
   groups: {},
 };
 
-/** All configurations that there ever were, and what tells a repeated change from a new one. */
+/** All configurations so far, and the sessions that detect duplicate changes. */
 export class ControllerMachine implements StateMachine<ControllerCommand, ControllerResult> {
   #configurations: ShardConfiguration[] = [EMPTY];
   #sessions = new Map<string, Session>();
@@ -46,7 +46,7 @@ export class ControllerMachine implements StateMachine<ControllerCommand, Contro
     return number === undefined ? undefined : this.#configurations[number];
   }
 
-  /** The configurations behind this number, so many at most. */
+  /** Returns up to `limit` configurations after this number. */
   after(number: number, limit: number): readonly ShardConfiguration[] {
     return this.#configurations.slice(number + 1, number + 1 + limit);
   }

@@ -6,30 +6,30 @@ import type { NotLeader } from './courier.ts';
 import type { Ticket } from './lanes.ts';
 import { Replica } from './replica.ts';
 
-/** The answer of a leader that could not find out in time what became of a request. */
+/** The reply from a leader that didn't learn a request's outcome in time. */
 export interface Busy {
   readonly kind: 'busy';
 }
 
-/** What the controller's servers answer. */
+/** The RPCs that the controller's servers handle. */
 export interface ControllerRpc {
-  /** Makes a change, once for each ticket. */
+  /** Applies a change, once per ticket. */
   change(request: {
     readonly ticket: Ticket;
     readonly change: Change;
   }): Promise<ControllerResult | NotLeader | Busy>;
-  /** Linearizable: the configuration of this number, or the latest. */
+  /** A linearizable read of the configuration with this number, or of the latest one. */
   query(request: { readonly number: number | undefined }): Promise<ControllerResult | NotLeader | Busy>;
-  /** What this server knows, which may be old: configurations behind the one of this number, one after the other. */
+  /** Returns consecutive configurations after this number. The result may be stale. */
   after(request: { readonly number: number }): Promise<readonly ShardConfiguration[]>;
   /** The latest configuration that this server knows. */
   latest(request: Record<string, never>): Promise<ShardConfiguration>;
 }
 
-/** So many configurations are told at a time. */
+/** The maximum number of configurations in one reply. */
 const CONFIGURATIONS_AT_A_TIME = 8;
 
-/** Makes one server of the controller. */
+/** Creates one server of the controller. */
 export async function controller(
   host: Host,
   _peers: readonly NodeId[],
@@ -46,7 +46,7 @@ export async function controller(
   const service: ControllerRpc = {
     change: ({ ticket, change }) => propose({ kind: 'change', ticket, change }),
     query: async ({ number }) => {
-      // A configuration never changes; so whoever knows it may tell it.
+      // Any server can return a configuration that it has, because configurations never change.
       const configuration = machine.configuration(number);
       return configuration !== undefined
         ? { kind: 'configuration', configuration }

@@ -12,13 +12,13 @@ import { currentRecord, outcomeOf, partOf } from './transactions.ts';
 import type { Vote } from './transactions.ts';
 
 const CALL_TIMEOUT_MS = 600;
-/** How long an attempt holds its locks while a participant says nothing; more after each attempt that failed. */
+/** How long an attempt holds its locks while a participant is silent. This grows with each failed attempt. */
 const PATIENCE_MS = 800;
 const MOST_PATIENCE = 4;
 
 /**
- * What the leader of a coordinating group does so that transactions come to an end. Votes are in its memory only; but
- * whoever leads next, in this group or where the shard has gone, can collect them again from the record.
+ * The leader's background work to finish the transactions that its group coordinates. Votes are kept only in memory.
+ * Any later leader, even in the shard's next group, can use the record to collect them again.
  */
 export class Coordinator {
   readonly #host: Host;
@@ -41,7 +41,7 @@ export class Coordinator {
     this.#tasks = tasks;
   }
 
-  /** Starts whatever is to be done now; called after every change of the state. */
+  /** Starts any pending work. Called after every state change. */
   work(): void {
     if (!this.#replica.isLeader) return;
     for (let shard = 0; shard < SHARDS; shard++) {
@@ -64,16 +64,16 @@ export class Coordinator {
     }
   }
 
-  /** Whether the record is still at this point, and this server has to see to it. */
+  /** Returns true if the record hasn't changed and this server is still responsible for it. */
   #isCurrent(home: number, record: TransactionRecord): boolean {
     const content = this.#machine.held(home);
     return this.#replica.isLeader && content !== undefined && currentRecord(content, record) !== undefined;
   }
 
   /**
-   * Collects the votes, one participant after the other in the order of the shards: who waits for a lock holds none
-   * that comes later, so that there is no circle. When a participant cannot be reached for long, the others get their
-   * locks back: a group that is dead holds up its own shards, and not those of others.
+   * Collects the votes one at a time, in shard order. A transaction never holds a later lock while it waits for an
+   * earlier one, so there are no cycles. If a participant stays unreachable, the other locks are released, so a group
+   * that is down blocks only its own shards.
    */
   async #collect(home: number, record: TransactionRecord): Promise<GroupCommand | undefined> {
     const { attempt } = record;
@@ -98,7 +98,7 @@ export class Coordinator {
     };
   }
 
-  /** `undefined` when the participant was silent for too long, or the vote is not wanted any more. */
+  /** Returns `undefined` if the participant times out or the vote is no longer needed. */
   async #vote(home: number, record: TransactionRecord, shard: number): Promise<Vote | undefined> {
     const { lane, seq, attempt } = record;
     const wanted = { lane, seq, attempt, ...partOf(record, shard) };
@@ -118,8 +118,8 @@ export class Coordinator {
   }
 
   /**
-   * Tells all participants of the verdict until each has carried it out. For a verdict to release this also finds out
-   * when all can be reached again: there is no new attempt before, and nothing is locked meanwhile.
+   * Sends the verdict until every participant has applied it. After a `release`, this also waits until all of them
+   * are reachable again. No new attempt starts before that, and nothing is locked in the meantime.
    */
   async #tell(home: number, record: TransactionRecord): Promise<GroupCommand | undefined> {
     const told = await Promise.all(record.participants.map((shard) => this.#tellOne(home, record, shard)));
@@ -143,7 +143,7 @@ export class Coordinator {
     return false;
   }
 
-  /** A shard that has moved can be found by what its last owner knows, even if the controller is not to be heard. */
+  /** The previous owner's view lets us find a shard that has moved, even if the controller is unreachable. */
   async #learn({ view }: NotServed): Promise<boolean> {
     if (view === undefined || view.number <= this.#machine.view.number) return false;
     return (await this.#replica.propose({ kind: 'adopt', view })) !== undefined;

@@ -1,12 +1,12 @@
 import type { CallOptions, Client, Host, NodeId } from '@lockstep/api';
 
-/** The answer of a server that does not lead its group. */
+/** The reply from a server that isn't its group's leader. */
 export interface NotLeader {
   readonly kind: 'not-leader';
   readonly leader: NodeId | undefined;
 }
 
-/** The answers that a server gives without asking its group. */
+/** The replies that a server gives without consulting its group. */
 const UNSURE = new Set<unknown>(['busy', 'waiting', 'not-served', 'elsewhere', 'behind', 'ahead']);
 
 /** Sends a request to one server. */
@@ -15,9 +15,9 @@ export type Send<S extends object, Reply> = (
   options: CallOptions,
 ) => Promise<Reply | NotLeader>;
 
-/** Finds the leader among the servers of a group, and remembers it for the next time. */
+/** Finds a group's leader and remembers it for next time. */
 export class Courier<S extends object> {
-  /** This server's own service, for requests to itself: they need no network. */
+  /** This server's own service, so that requests to itself skip the network. */
   own: Client<S> | undefined;
   readonly #host: Host;
   readonly #leaders = new Map<string, NodeId>();
@@ -26,7 +26,7 @@ export class Courier<S extends object> {
     this.#host = host;
   }
 
-  /** Asks each server once at most; `undefined` when none of them led, or answered. */
+  /** Tries each server at most once. Returns `undefined` if no leader replied. */
   async reach<Reply>(
     group: string,
     servers: readonly NodeId[],
@@ -66,8 +66,8 @@ export class Courier<S extends object> {
 }
 
 /**
- * Whether only a real leader can have answered this. What got nowhere may come from one that was deposed and has not
- * heard of it; who always asked the same server again would never learn of the next leader.
+ * Returns true if only a real leader could have sent this reply. A rejection may come from a leader that doesn't know
+ * it was deposed, and a caller that kept asking it would never find the new one.
  */
 function isSure(reply: unknown): boolean {
   return !(typeof reply === 'object' && reply !== null && 'kind' in reply && UNSURE.has(reply.kind));

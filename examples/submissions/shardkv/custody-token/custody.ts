@@ -11,10 +11,10 @@ import type { Tasks } from './tasks.ts';
 
 const POLL_MS = 100;
 const CALL_TIMEOUT_MS = 300;
-/** A shard takes longer than a question. */
+/** Sending a shard takes longer than an ordinary request. */
 const DELIVERY_TIMEOUT_MS = 1000;
 
-/** What a leader does so that shards come and go. All of it follows from the replicated state. */
+/** The leader's background work for moving shards. It's derived entirely from the replicated state. */
 export class Custody {
   readonly #host: Host;
   readonly #group: GroupId;
@@ -23,7 +23,7 @@ export class Custody {
   readonly #replica: Replica<GroupCommand, GroupResult>;
   readonly #neighbours: Neighbours;
   readonly #tasks: Tasks;
-  /** The installation that is under way: one at a time, since a shard may be large, and the log is to stay short. */
+  /** The current installation. Only one runs at a time, because shards may be large and the log must stay short. */
   #installing: Promise<unknown> = Promise.resolve();
 
   constructor(
@@ -43,7 +43,7 @@ export class Custody {
     this.#tasks = tasks;
   }
 
-  /** Starts whatever is to be done now; called after every change of the state. */
+  /** Starts any pending work. Called after every state change. */
   work(): void {
     if (!this.#replica.isLeader) return;
     this.#tasks.spawn('poll', () => this.#poll());
@@ -55,7 +55,7 @@ export class Custody {
     }
   }
 
-  /** Installs a shard, unless it was here already; says whether it was, or is. */
+  /** Installs a shard unless it has already arrived. Returns true if the group has or had it. */
   async install(delivery: Delivery): Promise<boolean> {
     const { shard, hops } = delivery;
     const installation = this.#installing.then(async () => {
@@ -67,7 +67,7 @@ export class Custody {
     return this.#machine.slot(shard).hops >= hops;
   }
 
-  /** Nobody tells a group of a change: the leader asks the controller, whichever of its servers. */
+  /** The controller doesn't announce changes, so the leader polls a random controller server. */
   async #poll(): Promise<void> {
     while (this.#replica.isLeader) {
       const id = this.#controllers[this.#host.random.integer(0, this.#controllers.length - 1)];
@@ -91,7 +91,7 @@ export class Custody {
     );
   }
 
-  /** Looks for the shard until it is here, or does not belong here any more. */
+  /** Searches for the shard until it arrives or is assigned elsewhere. */
   async #fetch(shard: number): Promise<void> {
     const backoff = new Backoff(this.#host, 30, 500);
     while (this.#isWanted(shard)) {
@@ -100,7 +100,7 @@ export class Custody {
     }
   }
 
-  /** Asks the groups that had the shard, the last one first; who has given it away knows to whom. */
+  /** Asks the shard's previous owners, most recent first. Each one knows which group it gave the shard to. */
   async #search(shard: number): Promise<void> {
     const trail = this.#machine.view.trails[shard] ?? [];
     const candidates = [...trail].reverse();
@@ -120,7 +120,7 @@ export class Custody {
     }
   }
 
-  /** Asks one group. Which of the two knows less is told what the other knows. */
+  /** Asks one group for a shard. Whichever side has the older view gets the newer one. */
   async #pull(group: GroupId, shard: number): Promise<PullReply | undefined> {
     const ask = async (): Promise<PullReply | undefined> => {
       const request = { shard, group: this.#group, number: this.#machine.view.number };
@@ -142,9 +142,9 @@ export class Custody {
   }
 
   /**
-   * Sees to it that a shard arrives that was granted: usually the new group has fetched it, and just has to say so. But
-   * it may have learned meanwhile that the shard goes on to another group, and not want it any more. It has to take it
-   * all the same, since nobody else may.
+   * Makes sure that a granted shard arrives. Usually the new group has already fetched it and only has to confirm.
+   * But it may have learned that the shard is moving on, and stopped asking. It must still take the shard, because no
+   * other group is allowed to.
    */
   async #handOver(shard: number): Promise<void> {
     const backoff = new Backoff(this.#host, 60, 1000);
@@ -166,7 +166,7 @@ export class Custody {
     }
   }
 
-  /** Whether the shard could go to this group, which has not asked for it. */
+  /** Returns true if the shard is ready for this group, which hasn't asked for it. */
   #isWaitingFor(heir: GroupId, shard: number): boolean {
     return (
       this.#replica.isLeader &&
@@ -177,7 +177,7 @@ export class Custody {
     );
   }
 
-  /** A new owner that does not ask may not hear the controller. */
+  /** Notifies a new owner that hasn't asked for its shards, because it may be cut off from the controller. */
   async #remind(heir: GroupId): Promise<void> {
     const backoff = new Backoff(this.#host, 400, 2000);
     const shards = [...new Array<undefined>(SHARDS).keys()];

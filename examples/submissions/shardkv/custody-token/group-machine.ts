@@ -12,13 +12,13 @@ import type { Task } from './transactions.ts';
 import { FIRST_VIEW, nextView } from './view.ts';
 import type { View } from './view.ts';
 
-/** What is in the log of a group. */
+/** An entry in a group's log. */
 export type GroupCommand =
-  /** Configurations, as the controller has told them. */
+  /** Configurations from the controller. */
   | { readonly kind: 'configure'; readonly configurations: readonly ShardConfiguration[] }
-  /** The view of another group that knows more. */
+  /** A newer view from another group. */
   | { readonly kind: 'adopt'; readonly view: View }
-  /** The custody of a shard goes to its owner, and is number `hops` here. */
+  /** Grants custody of a shard to its new owner. `hops` is this group's custody number. */
   | { readonly kind: 'grant'; readonly shard: number; readonly hops: number; readonly to: GroupId }
   | {
       readonly kind: 'install';
@@ -35,7 +35,7 @@ export type GroupCommand =
   | (Attempt & { readonly kind: 'decide'; readonly verdict: Verdict; readonly entries: readonly KvEntry[] })
   | (Attempt & { readonly kind: 'conclude' });
 
-/** An attempt of a transaction, as far as it concerns a shard. */
+/** One shard's part in an attempt at a transaction. */
 interface Attempt {
   readonly shard: number;
   readonly ticket: Ticket;
@@ -45,20 +45,20 @@ interface Attempt {
 export type GroupResult =
   | OperationResult
   | { readonly kind: 'applied' }
-  /** The shard is not here, or not in a state in which this may be done. */
+  /** The shard isn't here, or its state doesn't allow this command. */
   | { readonly kind: 'not-served' };
 
 /**
- * Where a shard is, as far as this group knows. There is one custody of each shard in the world. It goes from group to
- * group, by an entry in the log of the group that gives it and one in the log of the group that takes it, and gets a
- * higher number each time. So a copy of a hand-over can be told from the hand-over that is due, however late it comes.
+ * Where a shard is, as far as this group knows. Exactly one group has custody of each shard. A handover takes one log
+ * entry in the old group and one in the new group, and increases the custody number. So a late duplicate can always
+ * be told apart from the expected handover.
  */
 interface Slot {
-  /** The number of the last custody that was here; -1 when there was none. */
+  /** This group's last custody number for the shard, or -1 if it never had custody. */
   readonly hops: number;
-  /** What the shard holds, or held when it was granted to another group. */
+  /** The shard's contents, or its contents at the time it was granted to another group. */
   readonly content: Content | undefined;
-  /** The group that was granted the custody with the next number. */
+  /** The group that was granted the next custody. */
   readonly grantedTo: GroupId | undefined;
 }
 
@@ -93,18 +93,18 @@ export class GroupMachine implements StateMachine<GroupCommand, GroupResult> {
     return this.#slots[shard] ?? EMPTY_SLOT;
   }
 
-  /** The group that the view assigns a shard to. */
+  /** Returns the shard's owner in the current view. */
   owner(shard: number): GroupId | undefined {
     return this.#view.owners[shard];
   }
 
-  /** The contents of a shard in this group's custody: what was begun there can be finished. */
+  /** Returns a shard's contents if this group has custody, so that it can finish pending work. */
   held(shard: number): Content | undefined {
     const { content, grantedTo } = this.slot(shard);
     return grantedTo === undefined ? content : undefined;
   }
 
-  /** The contents of a shard that is in this group's custody and assigned to it: it takes requests. */
+  /** Returns a shard's contents if this group has custody and owns it, so that it can accept requests. */
   served(shard: number): Content | undefined {
     return this.owner(shard) === this.#group ? this.held(shard) : undefined;
   }
@@ -153,7 +153,7 @@ export class GroupMachine implements StateMachine<GroupCommand, GroupResult> {
     }));
   }
 
-  /** New shards come into being here, if this group is their first; even if it has lost them again since. */
+  /** Creates the shards whose first owner is this group, even if they have been reassigned since. */
   #look(view: View): void {
     this.#view = view;
     view.first.forEach((group, shard) => {
@@ -170,7 +170,7 @@ export class GroupMachine implements StateMachine<GroupCommand, GroupResult> {
     return APPLIED;
   }
 
-  /** A custody with a higher number replaces whatever is left of an earlier one. */
+  /** A higher custody number replaces anything left from an earlier one. */
   #install(shard: number, hops: number, content: SavedContent): GroupResult {
     if (hops <= this.slot(shard).hops) return APPLIED;
     this.#slots[shard] = { hops, content: Content.restore(content), grantedTo: undefined };
@@ -184,7 +184,7 @@ export class GroupMachine implements StateMachine<GroupCommand, GroupResult> {
     return APPLIED;
   }
 
-  /** New promises need a shard that is served; what follows from old ones, only its custody. */
+  /** New promises require a served shard. Finishing existing ones requires only custody. */
   #transact(command: Extract<GroupCommand, { ticket: Ticket } | { promise: ShardPromise }>): GroupResult {
     if (command.kind === 'operate') return NOT_SERVED;
     if (command.kind === 'begin') {

@@ -15,12 +15,12 @@ import { Replica } from './replica.ts';
 import { Tasks } from './tasks.ts';
 import { answerOf, hasBegun, participantsOf, voteOf } from './transactions.ts';
 
-/** How long a request is kept when it has to wait; clerks and coordinators wait longer than this for an answer. */
+/** How long a blocked request waits. Clerks and coordinators have longer timeouts than this. */
 const HOLD_MS = 400;
-/** What the leader has to do follows from the state: it is enough to look at it when it changes, and now and then. */
+/** The leader's work depends only on the state, so it checks after each change and at this interval. */
 const LOOK_MS = 100;
 
-/** Makes one server of a group. */
+/** Creates one server of a group. */
 export async function server(
   host: Host,
   place: ShardPlace,
@@ -49,7 +49,7 @@ export async function server(
   lookAgain();
 }
 
-/** The requests that a server takes. Only leaders do anything; what they answer has been through the log. */
+/** The RPC handlers. Only the leader acts on requests, and its results come from the log. */
 class GroupServer implements messages.GroupRpc {
   readonly #host: Host;
   readonly #machine: GroupMachine;
@@ -68,7 +68,7 @@ class GroupServer implements messages.GroupRpc {
     this.#custody = custody;
   }
 
-  /** An operation that is in the way of a transaction waits here for its end, and not in the log. */
+  /** An operation that conflicts with a transaction waits here, rather than in the log. */
   async operate({ ticket, operation }: messages.OperateRequest): Promise<OperationResult | messages.Refusal> {
     const shard = shardOf(operation.key);
     const deadline = this.#host.clock.now() + HOLD_MS;
@@ -93,7 +93,7 @@ class GroupServer implements messages.GroupRpc {
     }
   }
 
-  /** The transaction goes on whether or not anybody waits for it. */
+  /** The transaction continues even if nobody is waiting for it. */
   async transact(request: messages.TransactRequest): Promise<messages.TransactReply | messages.Refusal> {
     const { ticket, task } = request;
     const home = participantsOf(task)[0] ?? 0;
@@ -118,8 +118,8 @@ class GroupServer implements messages.GroupRpc {
   }
 
   /**
-   * A vote is given by the replicated state, so that it outlives this server. The request may be a copy: what came of
-   * its attempt is known to the shard, and decides whether there is another promise.
+   * Votes come from the replicated state, so they survive this server. The request may be a duplicate. The shard
+   * knows the attempt's status, and uses it to decide whether to make a new promise.
    */
   async vote({
     number,
@@ -142,7 +142,7 @@ class GroupServer implements messages.GroupRpc {
     return vote === undefined ? { kind: 'waiting' } : { kind: 'vote', vote };
   }
 
-  /** Always through the log: a server that knows of no promise may just not have heard of it. */
+  /** This always goes through the log, because a server that has no promise may just be lagging. */
   async finish(request: messages.FinishRequest): Promise<messages.Done | messages.Refusal> {
     const { number, ...attempt } = request;
     return this.#done(await this.#replica.propose({ kind: 'finish', ...attempt }), number);
@@ -165,7 +165,7 @@ class GroupServer implements messages.GroupRpc {
     return view.number > number ? { kind: 'ahead', view } : { kind: 'elsewhere', to: grantedTo };
   }
 
-  /** Every server may say yes: what it has applied, the group will not lose. */
+  /** Any server can say yes, because anything that it has applied is committed. */
   async hasTaken({ shard, hops }: messages.CustodyNumber): Promise<messages.Taken | NotLeader> {
     const isTaken = this.#machine.slot(shard).hops >= hops;
     return isTaken || this.#replica.isLeader ? { kind: 'taken', isTaken } : this.#notLeader();
@@ -198,7 +198,7 @@ class GroupServer implements messages.GroupRpc {
     return { kind: 'not-leader', leader: this.#replica.leaderHint };
   }
 
-  /** @param number the configuration that a group knows which has asked; clerks ask the controller themselves. */
+  /** @param number the requesting group's configuration number. Clerks omit it and ask the controller themselves. */
   #notServed(number = Infinity): messages.NotServed {
     const { view } = this.#machine;
     const refusal = { kind: 'not-served', number: view.number } as const;

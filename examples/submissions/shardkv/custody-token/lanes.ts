@@ -1,15 +1,14 @@
 import type { Host } from '@lockstep/api';
 
-/** Names one request of one client, however often it is sent. */
+/** Identifies one client request, including its retries. */
 export interface Ticket {
   readonly lane: string;
   readonly seq: number;
 }
 
 /**
- * The numbers of a client's requests. Operations of a clerk may overlap; each uses a lane of its own meanwhile, and
- * within a lane one request begins when the one before has ended. So a server has to remember of a lane its last
- * request only, and nothing ever has to be told which answers have arrived.
+ * Numbers a client's requests. Concurrent operations use separate lanes, and each lane runs one request at a time. So
+ * a server only has to remember each lane's last request, and clients never have to acknowledge results.
  */
 export class Lanes {
   readonly #client: string;

@@ -3,8 +3,9 @@ import { nameOf } from './content.ts';
 import type { Ticket } from './lanes.ts';
 
 /**
- * Whether the promise has its locks. It has them once no earlier promise touches its keys, and keeps them, since later
- * ones come behind it. Earlier ones need not have their locks yet: nobody is overtaken, so nobody starves.
+ * Returns true if a promise holds its locks, meaning that no earlier promise conflicts with it. It keeps them,
+ * because later promises queue behind it. Earlier promises count even while they are waiting, so none of them
+ * starves.
  */
 export function isGranted(content: Content, ticket: Ticket): boolean {
   const promise = content.promises.get(nameOf(ticket));
@@ -16,7 +17,7 @@ export function isGranted(content: Content, ticket: Ticket): boolean {
   return true;
 }
 
-/** Whether a transaction holds a lock on the key that forbids to read it, or to write it. */
+/** Returns true if a transaction's lock prevents this read or write. */
 export function isLocked(content: Content, key: string, isWrite: boolean): boolean {
   for (const promise of content.promises.values()) {
     if (touches(promise, key, isWrite) && isGranted(content, promise)) return true;
@@ -24,7 +25,7 @@ export function isLocked(content: Content, key: string, isWrite: boolean): boole
   return false;
 }
 
-/** Whether any promise, with its locks or still in line, is in the way of a transaction that asks for no promise. */
+/** Returns true if no promise, granted or waiting, conflicts with a transaction that wants to run immediately. */
 export function isFree(content: Content, wanted: Pick<ShardPromise, 'reads' | 'writes'>): boolean {
   for (const promise of content.promises.values()) if (conflict(promise, wanted)) return false;
   return true;

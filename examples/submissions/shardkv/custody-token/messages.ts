@@ -8,15 +8,15 @@ import type { Operation, OperationResult } from './operations.ts';
 import type { Task, Vote } from './transactions.ts';
 import type { View } from './view.ts';
 
-/** The group does not serve the shard: it says how much it knows. */
+/** The group doesn't serve the shard. The reply includes its configuration number. */
 export interface NotServed {
   readonly kind: 'not-served';
   readonly number: number;
-  /** For a group that knows less. */
+  /** Included for a group with an older view. */
   readonly view?: View;
 }
 
-/** The answers of a server that could not do what it was asked for. */
+/** The replies from a server that couldn't execute a request. */
 export type Refusal = NotLeader | NotServed | Busy;
 
 export interface Done {
@@ -36,13 +36,13 @@ export interface TransactRequest {
 export type TransactReply = { readonly kind: 'outcome'; readonly outcome: TransactionOutcome };
 
 export interface VoteRequest {
-  /** The configuration that the coordinating group knows. */
+  /** The coordinating group's configuration number. */
   readonly number: number;
   readonly shard: number;
   readonly promise: ShardPromise;
 }
 
-/** Who is waiting still stands in line for the locks. */
+/** `waiting` means that the promise is still queued for its locks. */
 export type VoteReply = { readonly kind: 'vote'; readonly vote: Vote } | { readonly kind: 'waiting' };
 
 export interface ForgetRequest {
@@ -51,7 +51,7 @@ export interface ForgetRequest {
 }
 
 export interface FinishRequest {
-  /** The configuration that the coordinating group knows. */
+  /** The coordinating group's configuration number. */
   readonly number: number;
   readonly shard: number;
   readonly ticket: Ticket;
@@ -59,11 +59,11 @@ export interface FinishRequest {
   readonly verdict: Verdict;
 }
 
-/** The owner of a shard wants its custody. */
+/** A shard's owner asks for custody. */
 export interface PullRequest {
   readonly shard: number;
   readonly group: GroupId;
-  /** The configuration that the group knows. */
+  /** The requesting group's configuration number. */
   readonly number: number;
 }
 
@@ -72,30 +72,30 @@ export interface CustodyNumber {
   readonly hops: number;
 }
 
-/** A shard on its way, under the number that its custody will have. */
+/** A shard in transit, with its new custody number. */
 export interface Delivery extends CustodyNumber {
   readonly content: SavedContent;
 }
 
 export type PullReply =
   | { readonly kind: 'granted'; readonly delivery: Delivery }
-  /** The group that was asked knows less: it has to be told first. */
+  /** The other group has an older view, and needs ours first. */
   | { readonly kind: 'behind' }
-  /** It knows more, and this is it. */
+  /** The other group has this newer view. */
   | { readonly kind: 'ahead'; readonly view: View }
-  /** The shard is not there; it was given to the group `to`, if to any. */
+  /** The other group doesn't have the shard. If it gave the shard away, `to` is the recipient. */
   | { readonly kind: 'elsewhere'; readonly to: GroupId | undefined };
 
-/** The messages between groups, and those of clerks. */
+/** The RPCs that a group handles for clerks and other groups. */
 export interface GroupRpc {
   operate(request: OperateRequest): Promise<OperationResult | Refusal>;
   transact(request: TransactRequest): Promise<TransactReply | Refusal>;
-  /** The client has the outcome of a transaction. */
+  /** The client has received a transaction's outcome. */
   forget(request: ForgetRequest): Promise<Done | Refusal>;
   vote(request: VoteRequest): Promise<VoteReply | Refusal>;
   finish(request: FinishRequest): Promise<Done | Refusal>;
   pull(request: PullRequest): Promise<PullReply | NotLeader | Busy>;
-  /** Whether the group has, or had, the custody with this number. */
+  /** Reports whether the group has or had custody with this number. */
   hasTaken(request: CustodyNumber): Promise<Taken | NotLeader>;
   deliver(request: Delivery): Promise<Taken | NotLeader>;
   inform(request: { readonly view: View }): Promise<Done | NotLeader | Busy>;

@@ -7,7 +7,7 @@ import type { GroupRpc } from './messages.ts';
 
 type SendToGroup<Reply> = (peer: Client<GroupRpc>, options: CallOptions) => Promise<Reply | NotLeader>;
 
-/** The way to other groups, by what this group knows of them. */
+/** Sends requests to other groups, using this group's current view. */
 export class Neighbours {
   readonly #machine: GroupMachine;
   readonly #courier: Courier<GroupRpc>;
@@ -17,7 +17,7 @@ export class Neighbours {
     this.#courier = new Courier(host);
   }
 
-  /** A group is its own neighbour, and needs no network for that. */
+  /** Requests to this group itself skip the network. */
   set own(service: Client<GroupRpc>) {
     this.#courier.own = service;
   }
@@ -31,14 +31,14 @@ export class Neighbours {
     return servers === undefined ? undefined : this.#courier.reach(String(group), servers, timeoutMs, send);
   }
 
-  /** The group that a shard is assigned to. */
+  /** Sends a request to a shard's owner. */
   async owner<Reply>(shard: number, timeoutMs: number, send: SendToGroup<Reply>): Promise<Reply | undefined> {
     const group = this.#machine.owner(shard);
     return group === undefined ? undefined : this.group(group, timeoutMs, send);
   }
 }
 
-/** Pauses that grow, up to a limit, and are not the same on all servers. */
+/** Randomized delays that grow up to a limit. */
 export class Backoff {
   readonly #host: Host;
   readonly #first: number;

@@ -15,17 +15,17 @@ export type Operation =
 export type OperationResult =
   | { readonly kind: 'entry'; readonly entry: KvEntry }
   | { readonly kind: 'written'; readonly version: number | undefined }
-  /** A transaction has promised not to let this happen now. */
+  /** A transaction has locked the key. */
   | { readonly kind: 'locked' }
-  /** The client has gone on long ago: this is a late copy. */
+  /** The request is a late duplicate, and the client has moved on. */
   | { readonly kind: 'stale' };
 
-/** Whether the operation has to wait for the end of a transaction. */
+/** Returns true if the operation must wait for a transaction to finish. */
 export function isBlocked(content: Content, operation: Operation): boolean {
   return isLocked(content, operation.key, operation.kind !== 'get');
 }
 
-/** Carries out an operation: writes once for each ticket, reads as often as they are asked for. */
+/** Executes an operation. A write runs once per ticket, while a read runs every time. */
 export function operate(content: Content, ticket: Ticket, operation: Operation): OperationResult {
   if (operation.kind !== 'get') {
     const session = content.sessions.get(ticket.lane);

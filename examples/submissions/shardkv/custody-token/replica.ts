@@ -3,32 +3,32 @@ import type { ApplyMessage, Host, NodeId, Raft, StartRaft } from '@lockstep/api'
 
 import { Watch } from './watch.ts';
 
-/** What is replicated: a deterministic machine whose whole state can be saved as plain data. */
+/** A deterministic state machine whose entire state can be saved as plain data. */
 export interface StateMachine<Command, Result> {
   apply(command: Command): Result;
   save(): unknown;
   restore(data: unknown): void;
 }
 
-/** What Raft keeps of an entry beside its command, roughly. */
+/** Raft's approximate overhead per entry. */
 const ENTRY_OVERHEAD_BYTES = 24;
-/** Proposals that are not applied yet may take so many times `maxLogBytes`; what comes then has to wait. */
+/** Unapplied proposals may take this many times `maxLogBytes`. Further ones have to wait. */
 const BACKLOG_FACTOR = 3;
-/** A leader that is cut off may never hear that it was deposed; nobody should wait for it much longer than this. */
+/** A disconnected leader may never learn that it was deposed, so proposals time out after about this long. */
 const PROPOSAL_TIMEOUT_MS = 1500;
-/** How often waiting proposals look whether this server still leads. */
+/** How often waiting proposals check that this server is still the leader. */
 const LEADERSHIP_CHECK_MS = 50;
 
-/** A proposal of this server, until the entry at its index is applied. */
+/** A proposal that is waiting for the entry at its index to be applied. */
 interface Proposal<Result> {
   readonly term: number;
   readonly bytes: number;
   readonly settle: (result: Result | undefined) => void;
 }
 
-/** A state machine on Raft: takes proposals on the leader, applies entries on every server, and compacts the log. */
+/** A state machine on Raft. The leader accepts proposals, and every server applies entries and compacts its log. */
 export class Replica<Command, Result> {
-  /** For those who wait for a change of the machine's state. */
+  /** Lets callers wait for the machine's state to change. */
   readonly watch: Watch;
   /** Called after every change of the machine's state. */
   onApplied: () => void = () => undefined;
@@ -49,7 +49,7 @@ export class Replica<Command, Result> {
     this.#maxLogBytes = maxLogBytes;
   }
 
-  /** Starts Raft. A new leader begins with an empty entry: only then are entries of earlier terms committed. */
+  /** Starts Raft. A new leader submits an empty entry, which commits the entries from earlier terms. */
   async start(startRaft: StartRaft): Promise<void> {
     const raft = await startRaft((message) => this.#take(message), {
       onLeader: () => this.#raft?.start(null),
@@ -68,9 +68,8 @@ export class Replica<Command, Result> {
   }
 
   /**
-   * Proposes a command; resolves with what the machine answered when it was applied. `undefined`: this server does not
-   * lead, or cannot tell what became of the command. It may still be carried out, so that commands have to bear being
-   * proposed again.
+   * Proposes a command and resolves with its result. Resolves with `undefined` if this server isn't the leader or
+   * can't know the outcome. The command may still be applied in that case, so it must be safe to propose again.
    */
   propose(command: Command): Promise<Result | undefined> {
     const bytes = this.#maxLogBytes === undefined ? 0 : encode(command).length + ENTRY_OVERHEAD_BYTES;
@@ -89,7 +88,7 @@ export class Replica<Command, Result> {
     });
   }
 
-  /** A leader that commits nothing must not fill its disk with the attempts of patient clients. */
+  /** A leader that can't commit must not fill its disk with clients' retries. */
   #hasRoom(bytes: number): boolean {
     if (this.#maxLogBytes === undefined || this.#proposals.size === 0) return true;
     let backlog = bytes;
@@ -97,7 +96,7 @@ export class Replica<Command, Result> {
     return backlog <= BACKLOG_FACTOR * this.#maxLogBytes;
   }
 
-  /** While anybody waits: proposals of a term that this server does not lead any more get their answer. */
+  /** While proposals are waiting, fails those from terms that this server no longer leads. */
   #checkLeadership(): void {
     if (this.#isChecking || this.#proposals.size === 0) return;
     this.#isChecking = true;
@@ -130,7 +129,7 @@ export class Replica<Command, Result> {
       }
       const proposal = this.#proposals.get(message.index);
       this.#proposals.delete(message.index);
-      // Index and term together name an entry: with another term, ours was lost.
+      // Index and term together identify an entry. If the term differs, our entry was lost.
       proposal?.settle(proposal.term === message.term ? result : undefined);
     }
     this.#compact();

@@ -1,7 +1,7 @@
 /**
- * A sharded key/value store with one custody of each shard. The custody is a number that grows at each hand-over: the
- * new owner looks for it and pulls, the old one grants it in its log, and deletes when it has arrived. A shard carries
- * all that belongs to it: entries, sessions, promises to transactions, and the records of those that it coordinates.
+ * A sharded key/value store in which one group at a time has custody of each shard. The custody number increases with
+ * each handover. The new owner finds and pulls the shard. The old owner grants it in its log, and deletes it once it
+ * has arrived. A shard carries its entries, sessions, transaction promises and coordinator records with it.
  */
 import type { ShardKvImplementation } from '@lockstep/api';
 
@@ -10,7 +10,7 @@ import { clerk } from './clerk.ts';
 import { controller } from './controller.ts';
 import { server } from './group-server.ts';
 
-/** The version of the contract that this was written for. */
+/** The version of the contract that this solution targets. */
 export const contract = 'shardkv/1';
 
 export default { controller, administrator, server, clerk } satisfies ShardKvImplementation;

@@ -1,8 +1,10 @@
-/** Work that goes on in the background, each piece once at a time. */
+/** Runs background tasks, at most one per name. */
 export class Tasks {
   readonly #running = new Set<string>();
 
-  /** Starts the work unless it is under way. Not at once: whoever calls this may be in the middle of a change. */
+  /**
+   * Starts a task unless it's already running. It starts later, because the caller may be in the middle of a change.
+   */
   spawn(name: string, work: () => Promise<void>): void {
     if (this.#running.has(name)) return;
     this.#running.add(name);

@@ -6,28 +6,28 @@ import type { Content, ShardPromise, TransactionRecord, Verdict } from './conten
 import { isFree, isGranted } from './locks.ts';
 import type { Ticket } from './lanes.ts';
 
-/** Keys to be read and written. */
+/** The keys to read and write. */
 export interface Task {
   readonly reads: readonly string[];
   readonly writes: readonly ShardWrite[];
 }
 
-/** What a participant votes: what its keys hold, and whether its writes find the versions that they want. */
+/** A participant's vote: the values of its keys, and whether its writes found the expected versions. */
 export interface Vote {
   readonly isReady: boolean;
   readonly entries: readonly (readonly [key: string, entry: KvEntry])[];
 }
 
 /**
- * The shards of a transaction, in the order in which it locks them. It is the same for all, so that no two transactions
- * wait for each other. The first shard coordinates: the record lives there, and goes where the shard goes.
+ * Returns a transaction's shards in locking order. All transactions use the same order, so they can't deadlock. The
+ * first shard is the coordinator. It holds the record, which moves with it.
  */
 export function participantsOf(task: Task): number[] {
   const shards = [...task.reads.map(shardOf), ...task.writes.map(({ key }) => shardOf(key))];
   return [...new Set(shards)].sort((a, b) => a - b);
 }
 
-/** The part of one shard. */
+/** Returns one shard's part of a transaction. */
 export function partOf(task: Task, shard: number): Task {
   return {
     reads: task.reads.filter((key) => shardOf(key) === shard),
@@ -36,8 +36,8 @@ export function partOf(task: Task, shard: number): Task {
 }
 
 /**
- * Begins a transaction in the shard that coordinates it. When this group serves all shards (`find` finds them) and no
- * promise is in the way, it is carried out at once; otherwise a record is made, and votes have to be collected.
+ * Starts a transaction in its coordinating shard. It runs immediately if `find` finds all its shards in this group
+ * and no promise conflicts. Otherwise this creates a record, and the leader collects votes.
  */
 export function begin(
   home: Content,
@@ -61,7 +61,7 @@ export function begin(
   home.sessions.set(ticket.lane, { seq: ticket.seq, over: OVER, outcome });
 }
 
-/** Puts a promise into the line; a later attempt of the same transaction takes the place of an earlier one. */
+/** Queues a promise. A later attempt at the same transaction replaces an earlier one. */
 export function promise(content: Content, wanted: ShardPromise): void {
   const name = nameOf(wanted);
   const present = content.promises.get(name);
@@ -71,14 +71,14 @@ export function promise(content: Content, wanted: ShardPromise): void {
   content.promises.set(name, wanted);
 }
 
-/** The vote of a promise that has its locks: as long as it has them, it is always the same. */
+/** Returns the vote of a promise that holds its locks. The vote can't change while it holds them. */
 export function voteOf(content: Content, ticket: Ticket, attempt: number): Vote | undefined {
   const present = content.promises.get(nameOf(ticket));
   if (present === undefined || present.attempt !== attempt || !isGranted(content, ticket)) return undefined;
   return poll(content, present);
 }
 
-/** Carries out a verdict, and lets no late request to vote in the same attempt make another promise. */
+/** Applies a verdict, and prevents a late request for the same attempt from making another promise. */
 export function finish(content: Content, ticket: Ticket, attempt: number, verdict: Verdict): void {
   const name = nameOf(ticket);
   const present = content.promises.get(name);
@@ -89,7 +89,7 @@ export function finish(content: Content, ticket: Ticket, attempt: number, verdic
   content.close(ticket, verdict === 'release' ? attempt : OVER);
 }
 
-/** Decides an attempt, once. From then on, a final verdict is what the client is told, however often it asks. */
+/** Decides an attempt, once. After a final verdict, every retry from the client gets the same result. */
 export function decide(
   home: Content,
   ticket: Ticket,
@@ -108,7 +108,7 @@ export function decide(
   home.sessions.set(ticket.lane, { seq: ticket.seq, over: OVER, outcome });
 }
 
-/** All participants have carried out the verdict: there is another attempt, or nothing left to remember. */
+/** Called once all participants have applied the verdict. It starts another attempt or deletes the record. */
 export function conclude(home: Content, ticket: Ticket, attempt: number): void {
   const name = nameOf(ticket);
   const record = home.records.get(name);
@@ -118,26 +118,26 @@ export function conclude(home: Content, ticket: Ticket, attempt: number): void {
   } else home.records.delete(name);
 }
 
-/** The client has its answer. */
+/** Discards an outcome that the client has received. */
 export function forget(home: Content, ticket: Ticket): void {
   const session = home.sessions.get(ticket.lane);
   if (session === undefined || session.seq !== ticket.seq || session.outcome === undefined) return;
   home.sessions.set(ticket.lane, { seq: session.seq, over: session.over });
 }
 
-/** What the client is to be told: `undefined` while that is open. */
+/** Returns the result for the client, or `undefined` if there is none yet. */
 export function answerOf(home: Content, ticket: Ticket): TransactionOutcome | 'forgotten' | undefined {
   const session = home.sessions.get(ticket.lane);
   if (session === undefined || !home.isOver(ticket, OVER)) return undefined;
   return session.seq === ticket.seq && session.outcome !== undefined ? session.outcome : 'forgotten';
 }
 
-/** Whether the transaction has begun here. */
+/** Returns true if the transaction has started here. */
 export function hasBegun(home: Content, ticket: Ticket): boolean {
   return home.records.has(nameOf(ticket)) || home.isOver(ticket, OVER);
 }
 
-/** The outcome of a transaction all of whose votes are there. */
+/** Computes a transaction's outcome from all its votes. */
 export function outcomeOf(task: Task, votes: readonly Vote[]): TransactionOutcome {
   const entries = new Map(votes.flatMap((vote) => vote.entries));
   return {
@@ -146,7 +146,7 @@ export function outcomeOf(task: Task, votes: readonly Vote[]): TransactionOutcom
   };
 }
 
-/** The record, as long as it is at the same point. */
+/** Returns the current record if its attempt and verdict haven't changed. */
 export function currentRecord(home: Content, record: TransactionRecord): TransactionRecord | undefined {
   const present = home.records.get(nameOf(record));
   return present?.attempt === record.attempt && present.verdict === record.verdict ? present : undefined;

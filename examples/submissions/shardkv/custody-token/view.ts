@@ -2,18 +2,18 @@ import { NO_GROUP, SHARDS } from '@lockstep/api';
 import type { GroupId, NodeId, ShardConfiguration } from '@lockstep/api';
 
 /**
- * What a group knows of the configurations up to a number: the last one, and of those before it just what it takes to
- * find a shard. It depends on the number alone, whoever has worked it out, so that groups can tell it each other.
+ * A summary of all configurations up to a number: the latest one, plus enough history to find each shard. Every group
+ * computes the same view for a given number, so groups can share their views.
  */
 export interface View {
   readonly number: number;
   /** The group of each shard. */
   readonly owners: readonly GroupId[];
-  /** The first group that each shard had: there its contents began to exist. */
+  /** Each shard's first owner, which created it. */
   readonly first: readonly GroupId[];
-  /** All groups that each shard had, each once; the last comes last. */
+  /** Each shard's owners so far, without duplicates and with the most recent last. */
   readonly trails: readonly (readonly GroupId[])[];
-  /** The servers of all groups that there ever were: some may have left, and still hold shards. */
+  /** The servers of every group so far. A group that has left may still hold shards. */
   readonly servers: Readonly<Record<string, readonly NodeId[]>>;
 }
 
@@ -25,7 +25,7 @@ export const FIRST_VIEW: View = {
   servers: {},
 };
 
-/** The view after the next configuration; configurations have to come one after the other. */
+/** Returns the view after the next configuration. Configurations must be applied in order. */
 export function nextView(view: View, configuration: ShardConfiguration): View {
   const owners = configuration.shards;
   return {

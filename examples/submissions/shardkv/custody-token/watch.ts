@@ -1,6 +1,6 @@
 import type { Clock } from '@lockstep/api';
 
-/** Lets handlers wait for something in the replicated state, without asking again and again. */
+/** Lets handlers wait for a condition on the replicated state without polling. */
 export class Watch {
   readonly #clock: Clock;
   readonly #checks = new Set<() => void>();
@@ -9,12 +9,12 @@ export class Watch {
     this.#clock = clock;
   }
 
-  /** To be called whenever the state may have changed. */
+  /** Call this whenever the state may have changed. */
   poke(): void {
     for (const check of this.#checks) check();
   }
 
-  /** The first answer of `probe` that is not `undefined`; `undefined` when there was none for so long. */
+  /** Resolves with the first defined result of `probe`, or with `undefined` after the timeout. */
   until<T>(probe: () => T | undefined, timeoutMs: number): Promise<T | undefined> {
     const answer = probe();
     if (answer !== undefined) return Promise.resolve(answer);

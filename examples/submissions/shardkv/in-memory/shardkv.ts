@@ -13,8 +13,8 @@ import type {
 } from '@lockstep/api';
 
 /*
- * Works as long as nothing changes: the controller's first server decides alone, the first server of each group has its
- * shards in memory, and a shard that moves begins empty. Answers that are lost are asked for again, and done again.
+ * Works only as long as nothing changes. The controller's first server decides alone, each group's first server keeps
+ * its shards in memory, and a shard loses its data when it moves. If a reply is lost, the retry runs a second time.
  */
 export const contract = 'shardkv/1';
 
@@ -63,7 +63,7 @@ function balanced(shards: readonly number[], groups: Readonly<Record<string, unk
   }
 }
 
-/** The first of these servers, again and again, until it answers. */
+/** Retries a call to the first server until it replies. */
 async function insist<Reply>(host: Host, ask: () => Promise<Reply>): Promise<Reply> {
   for (;;) {
     try {

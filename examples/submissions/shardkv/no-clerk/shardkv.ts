@@ -1,4 +1,4 @@
-/* Three functions of four: the clerk was to come later. */
+/* Exports three of the four functions. The clerk is missing. */
 export const contract = 'shardkv/1';
 
 export default {

@@ -15,15 +15,14 @@ import { nonce } from './replica.ts';
 import type { Decision, Lock, Name, Reply, Request } from './shard.ts';
 
 /**
- * How long a transaction may stand in the way before others give it up, for each of its keys, at its first attempt.
- * Each attempt may take twice as long as the one before: or else transactions that all take longer give each other up
- * for ever.
+ * How long a transaction's first attempt may block others before they abort it, per key. The time doubles with each
+ * attempt. Otherwise slow transactions could keep aborting each other forever.
  */
 const PATIENCE_MS = 100;
-/** It grows no further: whoever has crashed is given up in the end. */
+/** The upper limit, so that a crashed clerk's transaction is eventually aborted. */
 const MAX_PATIENCE_MS = 2500;
 
-/** Gives the names of what is done in a lane: each is to be over before the next is taken. */
+/** Generates the names of a lane's operations. Each operation must finish before the next name is taken. */
 type Lane = () => Name;
 
 export const clerk: ShardClerkFactory = (host, controllers) => new Clerk(host, controllers);
@@ -34,9 +33,9 @@ class Clerk implements ShardClerk {
   #configuration: ShardConfiguration | undefined;
   readonly #leaders = new Map<number, NodeId>();
   #turn = 0;
-  /** When transactions were first seen in the way. */
+  /** When each blocking transaction was first seen. */
   readonly #met = new Map<string, number>();
-  /** Lanes in which nothing is under way. */
+  /** The idle lanes. */
   readonly #idle: Lane[] = [];
 
   constructor(host: Host, controllers: readonly NodeId[]) {
@@ -73,7 +72,7 @@ class Clerk implements ShardClerk {
     });
   }
 
-  /** Has a lane to itself while it works. What fails may not be over, and does not give the lane back. */
+  /** Runs `work` in its own lane. Failed work may still be pending, so its lane isn't reused. */
   async #inLane<Result>(work: (lane: Lane) => Promise<Result>): Promise<Result> {
     const lane = this.#idle.pop() ?? newLane(this.#host);
     const result = await work(lane);
@@ -81,7 +80,7 @@ class Clerk implements ShardClerk {
     return result;
   }
 
-  /** Locks all keys, decides, and tidies up; `undefined`: somebody has given the transaction up. */
+  /** Locks all keys, decides and cleans up. Returns `undefined` if another clerk aborted the transaction. */
   async #attempt(
     name: Name,
     patienceMs: number,
@@ -105,7 +104,7 @@ class Clerk implements ShardClerk {
     const decided = await this.#ask({ op: 'decide', key: primary, name, decision: wanted });
     const decision = valueOf(decided) as Decision;
     const isCommitted = decision === 'commit';
-    // Every key, locked or not: that nothing of the transaction can come back is what the lane's next name stands for.
+    // Resolve every key, even unlocked ones. The lane's next name implies that this transaction is completely over.
     await Promise.all(keys.map((key) => this.#ask({ op: 'resolve', key, name, isCommitted })));
     if (decision === 'abort') return undefined;
     const entries = reads.map((key) => found.get(key) ?? { value: '', version: 0 });
@@ -120,7 +119,7 @@ class Clerk implements ShardClerk {
     return valueOf(await this.#pushing(request));
   }
 
-  /** Asks until no lock is in the way. */
+  /** Retries a request until no lock blocks it. */
   async #pushing(request: Request): Promise<Extract<Reply, { kind: 'done' | 'over' }>> {
     for (;;) {
       const reply = await this.#ask(request);
@@ -129,7 +128,7 @@ class Clerk implements ShardClerk {
     }
   }
 
-  /** Does what a transaction has left undone; gives up one that has taken too long. */
+  /** Finishes a blocking transaction's cleanup, or aborts it if it has taken too long. */
   async #push(key: string, { name, patienceMs, primary }: Lock): Promise<void> {
     const now = this.#host.clock.now();
     const id = `${name.lane}:${name.number}`;
@@ -141,12 +140,12 @@ class Clerk implements ShardClerk {
       isLate ? { op: 'decide', ...about, decision: 'abort' } : { op: 'status', ...about },
     );
     const value = valueOf(reply);
-    // Not decided yet; or the decision has been forgotten, and then the lock is gone as well.
+    // There is no decision yet, or it has been forgotten, in which case the lock is gone too.
     if (value === undefined) return this.#pause(5, 25);
     await this.#ask({ op: 'resolve', key, name, isCommitted: value === 'commit' });
   }
 
-  /** Finds the group that has the key's shard, and asks it until it answers. */
+  /** Finds the group that owns the key's shard, and retries until it replies. */
   async #ask(
     request: Extract<Request, { op: 'status' | 'decide' | 'resolve' }>,
   ): Promise<Extract<Reply, { kind: 'done' | 'over' }>>;
@@ -176,7 +175,7 @@ class Clerk implements ShardClerk {
         this.#leaders.set(group, id);
         return reply;
       } catch {
-        // The next one may be there.
+        // Try the next server.
       }
     }
     this.#leaders.delete(group);
@@ -191,7 +190,7 @@ class Clerk implements ShardClerk {
         this.#configuration = latest;
       }
     } catch {
-      // The next one will know.
+      // Try the next server.
     }
   }
 
@@ -204,7 +203,7 @@ function patience(attempt: number, keys: number): number {
   return Math.min(MAX_PATIENCE_MS, PATIENCE_MS * (1 + keys) * 2 ** attempt);
 }
 
-/** The order in which every clerk locks keys. */
+/** The order in which all clerks lock keys. */
 function byShard(one: string, other: string): number {
   return shardOf(one) - shardOf(other) || (one < other ? -1 : 1);
 }

@@ -20,10 +20,10 @@ type Command =
 
 type Answer = { readonly answer: number | ShardConfiguration } | { readonly leader: NodeId | undefined };
 
-/** What a controller's servers answer. */
+/** The RPCs that the controller's servers handle. */
 export interface ControllerRpc {
   ask(command: Command): Promise<Answer>;
-  /** What this server knows: configuration `number`, or the latest. */
+  /** Returns this server's copy of configuration `number`, or its latest one. */
   peek(args: { readonly number?: number }): ShardConfiguration | undefined;
 }
 
@@ -77,7 +77,7 @@ function after({ number, shards, groups }: ShardConfiguration, change: Change): 
   return next;
 }
 
-/** Gives what nobody has to the poorest, and then one shard after the other from the richest to the poorest. */
+/** Gives unassigned shards to the smallest group, and then moves shards from the largest group to the smallest. */
 function rebalanced(shards: readonly GroupId[], ids: readonly GroupId[]): GroupId[] {
   if (ids.length === 0) return shards.map(() => NO_GROUP);
   const groups = ids.toSorted((one, other) => one - other);
@@ -132,7 +132,7 @@ async function askAll(
         const reply = await host.peer<ControllerRpc>(id).ask(command, { timeoutMs: 400 });
         if ('answer' in reply) return reply.answer;
       } catch {
-        // Somebody else will know.
+        // Try another server.
       }
     }
     await host.clock.sleep(host.random.integer(10, 40));

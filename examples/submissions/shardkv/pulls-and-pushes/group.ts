@@ -5,7 +5,7 @@ import { Replica } from './replica.ts';
 import { Shard } from './shard.ts';
 import type { Reply, Request } from './shard.ts';
 
-/** A shard that comes from these servers, or is to be deleted there, by configuration `number`. */
+/** A shard to fetch from these servers, or to delete there, because of configuration `number`. */
 interface Errand {
   readonly number: number;
   readonly servers: readonly NodeId[];
@@ -18,10 +18,10 @@ type Command =
   | { readonly kind: 'delete'; readonly shard: number; readonly number: number }
   | { readonly kind: 'deleted'; readonly shard: number; readonly number: number };
 
-/** What servers of groups answer to clerks and to each other. */
+/** The RPCs that a group's servers handle for clerks and other groups. */
 export interface GroupRpc {
   operate(request: Request): Promise<Reply | { readonly kind: 'elsewhere'; readonly leader?: NodeId }>;
-  /** A shard that this group has lost by configuration `number`, or by one before it. */
+  /** Returns a shard that this group lost in configuration `number` or earlier. */
   pull(args: { readonly shard: number; readonly number: number }): { readonly data?: unknown };
   remove(args: { readonly shard: number; readonly number: number }): Promise<boolean>;
 }
@@ -35,9 +35,9 @@ class Machine {
   homes = new Map<number, { readonly group: GroupId; readonly servers: readonly NodeId[] }>();
   shards = new Map<number, Shard>();
   pulling = new Map<number, Errand>();
-  /** Shards that were lost, until the new owner has them. */
+  /** Outgoing shards, kept until the new owner has them. */
   lost = new Map<number, { readonly number: number; readonly shard: Shard }>();
-  /** Shards that have come, and are yet to be deleted where they came from. */
+  /** Shards that have arrived, but haven't been deleted at their old owner yet. */
   thanks = new Map<number, Errand>();
 
   constructor(self: GroupId) {
@@ -75,7 +75,7 @@ class Machine {
         const kept = this.lost.get(shard);
         if (home === undefined) this.shards.set(shard, new Shard());
         else if (home.group !== this.#self) this.pulling.set(shard, { number, servers: home.servers });
-        // Nobody has had it in between.
+        // No other group has owned it in between.
         else if (kept !== undefined) this.shards.set(shard, kept.shard);
         if (home === undefined || home.group === this.#self) this.lost.delete(shard);
       }
@@ -152,7 +152,7 @@ export const server: ShardServerFactory = async (host, place, deps, options) => 
   new Worker(replica, machine, place).start();
 };
 
-/** What a group's leader does by itself. */
+/** The leader's background work. */
 class Worker {
   readonly #replica: Replica<Command, Reply | undefined>;
   readonly #machine: Machine;
@@ -196,7 +196,7 @@ class Worker {
       const next = await this.#host.peer<ControllerRpc>(id).peek({ number }, { timeoutMs: 100 });
       if (next !== undefined) await this.#replica.propose({ kind: 'configure', next });
     } catch {
-      // The next one will know.
+      // Try the next server.
     }
   }
 
@@ -208,7 +208,7 @@ class Worker {
         await this.#replica.propose({ kind: 'install', shard, number, data });
         return;
       } catch {
-        // The next one may be there.
+        // Try the next server.
       }
     }
   }
@@ -220,7 +220,7 @@ class Worker {
         await this.#replica.propose({ kind: 'deleted', shard, number });
         return;
       } catch {
-        // The next one may be there.
+        // Try the next server.
       }
     }
   }

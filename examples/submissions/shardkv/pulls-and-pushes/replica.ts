@@ -1,7 +1,7 @@
 import { encode } from '@lockstep/api';
 import type { Host, Raft, StartRaft } from '@lockstep/api';
 
-/** State that changes by commands alone. */
+/** State that only commands can change. */
 export interface Machine<Command, Result> {
   apply(command: Command): Result;
   save(): unknown;
@@ -13,14 +13,14 @@ interface Entry<Command> {
   readonly command?: Command;
 }
 
-/** What became of a command: its result, or nothing that this server could say. */
+/** A command's result, or `undefined` if this server can't know it. */
 export type Proposed<Result> = { readonly result: Result } | undefined;
 
 export function nonce(host: Host): string {
   return `${host.random.integer(0, 2 ** 31)}-${host.random.integer(0, 2 ** 31)}-${host.random.integer(0, 2 ** 31)}`;
 }
 
-/** A machine on Raft. Every command has a name, and whoever proposed it waits for the name to come up. */
+/** A state machine on Raft. Each command has an id, and its proposer waits until that id is applied. */
 export class Replica<Command, Result> {
   readonly host: Host;
   readonly machine: Machine<Command, Result>;
@@ -52,7 +52,7 @@ export class Replica<Command, Result> {
         this.#raft.snapshot(message.index, this.machine.save());
         this.#bytes = 0;
       },
-      // An entry of its own tells a new leader what was committed before.
+      // A new leader must commit its own entry to learn what was committed before.
       { onLeader: () => void Promise.resolve().then(() => this.#raft?.start({ id: '' })) },
     );
   }

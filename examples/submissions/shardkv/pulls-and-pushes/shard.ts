@@ -1,38 +1,38 @@
 import type { KvEntry } from '@lockstep/api';
 
-/** Whether a transaction happens: `refuse` is what a condition came to that does not hold. */
+/** A transaction's outcome. `refuse` means that a version condition failed. */
 export type Decision = 'commit' | 'refuse' | 'abort';
 
 /**
- * The name of a write or a transaction. A lane of a clerk does one after the other, and numbers them: it goes on when
- * a write has been answered, or a transaction has been resolved for every key. So a number says of all that are
- * smaller that they are over, everywhere.
+ * Identifies a write or a transaction. Each of a clerk's lanes runs one numbered operation at a time. It moves on
+ * only after a write returns or a transaction is resolved for every key. So seeing a number proves that all earlier
+ * operations in that lane have finished everywhere.
  */
 export interface Name {
   readonly lane: string;
   readonly number: number;
 }
 
-/** The last that a shard has heard of a lane. */
+/** A lane's most recent operation on this shard. */
 interface Last {
   readonly number: number;
-  /** The result of a write, or the decision on a transaction that has its primary here. */
+  /** The result of a write, or the decision for a transaction whose primary key is here. */
   readonly outcome?: number | false | Decision;
-  /** A transaction has been resolved here: a late copy of a request must not bring its locks back. */
+  /** The transaction is resolved here, so a late duplicate must not take its locks again. */
   readonly isOver?: true;
 }
 
-/** A key that a transaction has locked, and what it will hold if the transaction commits. */
+/** A transaction's lock on a key, and the value to write if it commits. */
 export interface Lock {
   readonly name: Name;
-  /** So long others leave it alone. */
+  /** How long other clerks wait before they abort the transaction. */
   readonly patienceMs: number;
-  /** The key beside which the decision is written down. */
+  /** The key whose shard stores the decision. */
   readonly primary: string;
   readonly value?: string;
 }
 
-/** What clerks ask of a shard. */
+/** A clerk's request to a shard. */
 export type Request =
   | { readonly op: 'get'; readonly key: string }
   | {
@@ -47,16 +47,16 @@ export type Request =
   | { readonly op: 'decide'; readonly key: string; readonly name: Name; readonly decision: Decision }
   | { readonly op: 'resolve'; readonly key: string; readonly name: Name; readonly isCommitted: boolean };
 
-/** What comes of it. */
+/** A shard's reply. */
 export type Reply =
   | { readonly kind: 'done'; readonly value?: unknown }
   | { readonly kind: 'locked'; readonly key: string; readonly lock: Lock }
-  /** What the request is about is a thing of the past. */
+  /** The request's operation has already finished. */
   | { readonly kind: 'over' }
-  /** The group does not serve the shard, or not yet. */
+  /** The group doesn't serve the shard, or doesn't serve it yet. */
   | { readonly kind: 'wrong' };
 
-/** Everything that belongs to a shard, and moves with it. */
+/** All the state that moves with a shard. */
 export class Shard {
   #entries = new Map<string, KvEntry>();
   #locks = new Map<string, Lock>();

@@ -4,9 +4,9 @@ import { clerk } from './clerk.ts';
 import { server } from './group.ts';
 
 /*
- * Groups pull shards from their old owners, one configuration after the other. Transactions are driven by clerks:
- * they lock key by key, in one order for all, write the decision down beside the first key, and then tidy up; whoever
- * finds a lock in the way pushes its transaction to an end.
+ * Groups pull shards from their old owners, one configuration at a time. Clerks drive transactions. A clerk locks the
+ * keys in a global order, stores the decision with the first key, and then cleans up. Any clerk that runs into a lock
+ * pushes that lock's transaction to completion.
  */
 
 export const contract = 'shardkv/1';
