@@ -2,7 +2,7 @@ import { RAFT_CONTRACT } from '@lockstep/api';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Budget, Part } from '@lockstep/test-harness/suite';
 import { judges } from './judges/index.ts';
-import { boot } from './src/boot.ts';
+import { boot, RAFT_SCOPE } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
 import type { Driver } from './src/driver.ts';
 import { firstSteps } from './src/first-steps.ts';
@@ -38,6 +38,7 @@ export default defineLab<Driver, Cluster, RaftSeen>({
   contract: RAFT_CONTRACT,
   reference: '../../libs/raft/src/index.ts',
   layers: [],
+  traceHints: { replicationScopes: [RAFT_SCOPE] },
   place: 3,
   firstSteps,
   parts: [partA, partB, partC, partD, partE].map(complete),

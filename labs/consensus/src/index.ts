@@ -29,11 +29,22 @@ export interface Algorithm {
 export function replicatedLogLab(algorithm: Algorithm): Lab<Driver, Cluster, RaftSeen> {
   const parts = [leaders, agreement, durability, snapshots, mixture];
   // By name: what else the Raft lab has, such as its place in the course, is its own.
-  const { contract, layers, common, sample, judges, script, costs = [], searched = [] } = raft;
+  const {
+    contract,
+    layers,
+    traceHints = {},
+    common,
+    sample,
+    judges,
+    script,
+    costs = [],
+    searched = [],
+  } = raft;
   return defineLab<Driver, Cluster, RaftSeen>({
     ...algorithm,
     contract,
     layers,
+    traceHints,
     common: { ...common, settings: { ...common?.settings, isRaft: false } },
     ...(sample === undefined ? {} : { sample }),
     costs,

@@ -1,4 +1,4 @@
-import { TRACE_KINDS, type StateChange, type TraceEvent } from '@lockstep/simulator/trace';
+import { TRACE_KINDS, type Phrase, type StateChange, type TraceEvent } from '@lockstep/simulator/trace';
 import type { RunView } from './run-view.ts';
 
 /**
@@ -18,6 +18,8 @@ export interface PackedRun extends Omit<RunView, 'trace' | 'states' | 'phrases'>
     readonly parent: readonly number[];
     readonly message: readonly number[];
     readonly text: readonly number[];
+    /** For messages: the phrase as JSON. The page needs no other event's phrase. */
+    readonly phrase: readonly number[];
   };
   readonly changes: {
     readonly sequence: readonly number[];
@@ -43,6 +45,9 @@ export function pack(view: RunView): PackedRun {
       parent: trace.map(({ sequence, parent }) => (parent === undefined ? 0 : sequence - parent)),
       message: trace.map(({ message }) => texts.place(message)),
       text: trace.map(({ text }) => texts.place(text)),
+      phrase: trace.map(({ message, phrase }) =>
+        message === undefined || phrase === undefined ? -1 : texts.place(JSON.stringify(phrase)),
+      ),
     },
     changes: {
       sequence: differences(states.map(([sequence]) => sequence)),
@@ -59,10 +64,14 @@ export function pack(view: RunView): PackedRun {
 /** Unpacks what {@link pack} has packed. */
 export function unpack({ events, changes, texts, ...rest }: PackedRun): RunView {
   const text = (place: number | undefined): string => texts[place ?? -1] ?? '';
+  const phrases = new Map<number, Phrase>();
+  for (const place of events.phrase)
+    if (place >= 0 && !phrases.has(place)) phrases.set(place, JSON.parse(text(place)) as Phrase);
   const sequences = sums(events.sequence);
   const times = sums(events.atUs);
   const trace = sequences.map((sequence, i): TraceEvent => {
     const [node = -1, parent = 0, message = -1] = [events.node[i], events.parent[i], events.message[i]];
+    const phrase = phrases.get(events.phrase[i] ?? -1);
     return {
       sequence,
       atUs: times[i] ?? 0,
@@ -71,6 +80,7 @@ export function unpack({ events, changes, texts, ...rest }: PackedRun): RunView 
       ...(parent === 0 ? {} : { parent: sequence - parent }),
       ...(message < 0 ? {} : { message: text(message) }),
       text: text(events.text[i]),
+      ...(phrase === undefined ? {} : { phrase }),
     };
   });
   const changedAt = sums(changes.atUs);

@@ -1,5 +1,5 @@
 import type { Told } from '@lockstep/simulator/failure';
-import type { PhraseOfText, StateChange, TraceEvent, WhyStep } from '@lockstep/simulator/trace';
+import type { PhraseOfText, Role, StateChange, TraceEvent, WhyStep } from '@lockstep/simulator/trace';
 
 /** The data of the page of one run. */
 export interface RunView {
@@ -16,6 +16,8 @@ export interface RunView {
   readonly states: readonly StateChange[];
   /** The texts of the run as data. */
   readonly phrases?: readonly PhraseOfText[];
+  /** The role behind each text that a `/role` state has. */
+  readonly roles?: Readonly<Record<string, Role>>;
   /** The events that led to the failure. */
   readonly why: readonly WhyStep[];
   /** The next things to do, with the command for each. */

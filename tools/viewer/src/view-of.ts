@@ -4,6 +4,8 @@ import {
   handlersThrew,
   headline,
   nodesOf,
+  Phrases,
+  roleOf,
   toldBy,
   type Failure,
   type PhraseOfText,
@@ -51,13 +53,18 @@ export function viewOf(
   failure?: ShownFailure,
 ): RunView {
   const first = trace[0]?.sequence ?? 1;
+  const known = new Phrases([...phrases, ...(failure?.phrases ?? [])]).addEvents(trace);
+  const roles = new Set(
+    states.flatMap(([, , , name, value]) => (name.endsWith('/role') ? (value ?? []) : [])),
+  );
   return {
     ...facts,
     ...(failure === undefined ? {} : { failure: failureView(failure, trace) }),
     nodes: nodesOf(trace),
     trace,
     states,
-    phrases: [...phrases, ...(failure?.phrases ?? [])],
+    phrases: known.entries(),
+    roles: Object.fromEntries([...roles].map((text) => [text, roleOf(known.of(text))])),
     why: failure?.why ?? [],
     notes: [
       ...(trace.length === 0 ? ['The run took its process down, so there is no recording.'] : []),

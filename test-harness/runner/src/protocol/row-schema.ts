@@ -43,6 +43,7 @@ const traceEventSchema = z.strictObject({
   message: name.exactOptional(),
   text: text,
   phrase: phraseSchema.exactOptional(),
+  property: text.exactOptional(),
   contradicts: contradictsSchema.exactOptional(),
 });
 
@@ -93,6 +94,12 @@ const resultSchema: z.ZodType<RunResult> = z.strictObject({
   trace: traceSchema.exactOptional(),
   states: z.array(stateSchema).exactOptional(),
   phrases: phrasesSchema.exactOptional(),
+  hints: z
+    .strictObject({
+      replicationScopes: z.array(name).exactOptional(),
+      sharding: z.strictObject({ field: name, reassigned: name }).exactOptional(),
+    })
+    .exactOptional(),
   choices: z.array(z.strictObject({ site: name, domain: count, value: count })).exactOptional(),
 });
 

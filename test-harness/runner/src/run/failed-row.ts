@@ -60,5 +60,6 @@ function lastEvent(
     ...(before === undefined || before.node !== node ? {} : { parent: before.sequence }),
     text: `${property}: ${String(what)}`,
     phrase: cutPhrase(what),
+    property,
   };
 }

@@ -1,4 +1,4 @@
-import { Phrases, worded } from '@lockstep/simulator/trace';
+import { worded } from '@lockstep/simulator/trace';
 import type { ChildEnd } from '../process/child-process.ts';
 import { OVERFLOW, STACK_PROPERTY } from '@lockstep/simulator/world';
 import type { Row } from '../protocol/job.ts';
@@ -46,7 +46,7 @@ export function describeOverflow({ verdict, trace = [], phrases = [] }: Row): De
   if (thrown !== undefined) {
     const { text, node, atUs, sequence } = thrown;
     return {
-      ...broken('bounded stack/thrown', { error: new Phrases(phrases).of(text) }, { kind: 'crash' }),
+      ...broken('bounded stack/thrown', { error: worded(text, thrown.phrase) }, { kind: 'crash' }),
       ...(node === undefined ? {} : { node }),
       atMs: atUs / 1000,
       trace: trace.filter((event) => event.sequence <= sequence),

@@ -1,12 +1,13 @@
 import * as z from 'zod';
 import { TRACE_KINDS } from '../trace/event.ts';
-import { contradictsSchema, phraseSchema } from './phrase-schema.ts';
+import { contradictsSchema, phraseSchema, phraseSchemaOf } from './phrase-schema.ts';
+import { MAX_OLD_DEPTH, REVISION, upgradeFailure } from './upgrade.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { RunResult } from '../suite/run.ts';
 import { nodesOf, selectNews } from '../trace/news.ts';
 import { condensedStates } from '../trace/condensed-states.ts';
 import type { StateChange } from '../trace/states.ts';
-import { Phrases } from '../trace/phrases.ts';
+import { Phrases, violationText } from '../trace/phrases.ts';
 import { shownTexts } from '../trace/shown-texts.ts';
 import { whyPath } from '../trace/why/path.ts';
 import type { WhyStep } from '../trace/why/step.ts';
@@ -32,6 +33,7 @@ const event = z.strictObject({
     .describe('Link and number, the same for the sending and the arrival of one message.'),
   text: z.string().describe('One line for people.'),
   phrase: phraseSchema.exactOptional(),
+  property: z.string().exactOptional().describe('For a violation: the property, as `text` names it.'),
   contradicts: contradictsSchema.exactOptional(),
 });
 
@@ -82,6 +84,10 @@ const change = z.union([
 /** The file that one failing run writes, and `lockstep replay` reads. */
 export const failureSchema = z.strictObject({
   version: z.literal(FAILURE_VERSION),
+  revision: z
+    .literal(REVISION)
+    .exactOptional()
+    .describe('Absent in files of the first three releases. Those are upgraded when they are read.'),
   lab: z.string(),
   contract: z.string().describe("The version of the lab's contract that the run used."),
   nodeMajor: z
@@ -154,7 +160,7 @@ export const failureSchema = z.strictObject({
         'from then on (null: none), and what the change means. Absent in older files, and where nothing is known.',
     ),
   phrases: z
-    .array(z.tuple([z.string(), phraseSchema]).readonly())
+    .array(z.tuple([z.string(), phraseSchemaOf(MAX_OLD_DEPTH)]).readonly())
     .exactOptional()
     .describe('What texts of steps, states and events say as data, each with its text.'),
   trace: z
@@ -184,9 +190,10 @@ export function makeFailure(run: RunResult, context: FailureContext): Failure | 
   if (run.verdict.status === 'pass') return undefined;
   const { trace } = run;
   const phrases = new Phrases(run.phrases);
-  const why = whyPath(trace ?? [], run.states ?? [], noteOf(run.verdict.explanation), phrases);
+  const why = whyPath(trace ?? [], run.states ?? [], noteOf(run.verdict.explanation), phrases, run.hints);
   return {
     version: FAILURE_VERSION,
+    revision: REVISION,
     lab: context.lab,
     contract: context.contract,
     nodeMajor: context.nodeMajor,
@@ -224,13 +231,13 @@ function recordingOf(
   return {
     trace: { nodes: nodesOf(trace), total: trace.length, events },
     ...(held.length === 0 ? {} : { states: held }),
-    phrases: phrases.entries(shownTexts(events, held, why)),
+    phrases: phrases.entries(shownTexts([], held, why)),
   };
 }
 
 /** As the trace words it. */
 function noteOf(explanation: z.infer<typeof explanationSchema> | undefined): string | undefined {
-  return explanation === undefined ? undefined : `${explanation.property}: ${explanation.message}`;
+  return explanation === undefined ? undefined : violationText(explanation.property, explanation.message);
 }
 
 function thrownIn(trace: readonly TraceEvent[]): Pick<Failure, 'threw'> {
@@ -261,7 +268,7 @@ export function parseFailure(text: string): Failure {
     throw new NotAFailureFile(`has the version "${version}", and this version reads ${FAILURE_VERSION}`);
   }
   const result = failureSchema.safeParse(json);
-  if (result.success) return result.data;
+  if (result.success) return upgradeFailure(result.data);
   const issue = result.error.issues[0];
   const path = issue?.path.join('.') ?? '';
   throw new NotAFailureFile(`is damaged at "${path}": ${issue?.message ?? 'unknown'}`);

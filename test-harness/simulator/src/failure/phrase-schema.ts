@@ -1,22 +1,24 @@
 import type { Phrase } from '@lockstep/linearizability';
 import * as z from 'zod';
-import { MAX_NAME, MAX_TEXT } from '../trace/bounded.ts';
+import { isPhrase, MAX_DEPTH, MAX_NAME, MAX_TEXT } from '../trace/bounded.ts';
 
-/** How deep phrases lie in each other at most. */
-const MAX_DEPTH = 12;
+/** Makes the schema of a phrase that nests at most `depth` phrases and arrays. */
+export function phraseSchemaOf(depth: number): z.ZodType<Phrase> {
+  return z
+    .strictObject({
+      id: z.string().max(MAX_NAME).describe("The sentence's id in the tables of each language."),
+      values: z
+        .record(z.string(), z.unknown())
+        .refine((values) => isValue(Object.values(values), depth))
+        .describe('The value of each placeholder: a text, a number, a phrase, or an array of these.'),
+    })
+    .describe('The same sentence as data.') as z.ZodType<Phrase>;
+}
 
-/** A phrase from a file or another process: no deeper, and with no longer texts, than ours are. */
-export const phraseSchema = z
-  .strictObject({
-    id: z.string().max(MAX_NAME).describe("The sentence in the program's tables, one for each language."),
-    values: z
-      .record(z.string(), z.unknown())
-      .refine((values) => isValue(Object.values(values), MAX_DEPTH))
-      .describe('What stands in its places, by name: a text, a number, a phrase, or an array of these.'),
-  })
-  .describe('The same as data.') as unknown as z.ZodType<Phrase>;
+/** Validates a phrase from a file or another process. */
+export const phraseSchema = phraseSchemaOf(MAX_DEPTH);
 
-/** The events that a violation contradicts. */
+/** Validates the list of events that a violation contradicts. */
 export const contradictsSchema = z
   .array(
     z.strictObject({
@@ -25,11 +27,11 @@ export const contradictsSchema = z
       needed: z
         .strictObject({ from: z.string().max(MAX_NAME), sinceUs: z.number() })
         .exactOptional()
-        .describe('The node that had to acknowledge first what this one was given at an earlier time.'),
+        .describe('This node should have waited until `from` acknowledged what happened at `sinceUs`.'),
     }),
   )
   .readonly()
-  .describe('Of a violation: where and when, in µs, earlier things happened that it contradicts.');
+  .describe('For a violation: the node and time (µs) of each earlier event that it contradicts.');
 
 function isValue(value: unknown, depth: number): boolean {
   if (typeof value !== 'object' || value === null)
@@ -37,11 +39,5 @@ function isValue(value: unknown, depth: number): boolean {
   if (depth === 0) return false;
   const isInside = (one: unknown): boolean => isValue(one, depth - 1);
   if (Array.isArray(value)) return value.every(isInside);
-  const { id, values, ...rest } = value as Partial<Phrase>;
-  return (
-    typeof id === 'string' &&
-    typeof values === 'object' &&
-    Object.values(values).every(isInside) &&
-    Object.keys(rest).length === 0
-  );
+  return isPhrase(value) && Object.keys(value).length === 2 && Object.values(value.values).every(isInside);
 }

@@ -5,6 +5,7 @@ import type { Lab } from './types.ts';
 import type { Verdict } from './verdict.ts';
 import type { Choice } from '../world/chooser.ts';
 import type { TraceEvent } from '../trace/event.ts';
+import type { TraceHints } from '../trace/hints.ts';
 import type { PhraseOfText } from '../trace/phrases.ts';
 import type { StateChange } from '../trace/states.ts';
 
@@ -93,6 +94,8 @@ export interface RunResult {
   readonly states?: readonly StateChange[];
   /** With `record`, the texts of the trace and the states as data. */
   readonly phrases?: readonly PhraseOfText[];
+  /** With `record`: what the lab declares about its system. */
+  readonly hints?: TraceHints;
   /** With `explore`. */
   readonly exploration?: Exploration;
   /** With `recordChoices`: each choice made, in order. */

@@ -2,6 +2,7 @@ import type { Host, NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { NetworkModel } from '../faults/network-model.ts';
 import type { DiskModel } from '../faults/disk-model.ts';
+import type { TraceHints } from '../trace/hints.ts';
 import type { Counters } from './counters.ts';
 import type { Violation } from './verdict.ts';
 
@@ -26,6 +27,8 @@ export interface Lab<Driver = unknown, Script = unknown, Seen extends Observatio
   readonly libraries?: Readonly<Record<string, string>>;
   /** Ids of the labs whose implementation is injected below this one, bottom first. */
   readonly layers: readonly string[];
+  /** Helps the simulator pick the events that explain a failure. */
+  readonly traceHints?: TraceHints;
   readonly parts: readonly Part<Script>[];
   /** Defaults for every test, including tests in added suites. */
   readonly common?: CommonToTests<Script>;

@@ -1,36 +1,57 @@
-import type { Phrase, Value } from '@lockstep/linearizability';
+import { Sentence, type Phrase, type Value } from '@lockstep/linearizability';
 
 /*
- * Rows have bounds (see the runner's `row-schema.ts`), and a row beyond them would be a fault of ours. Code under test
- * has a say in much that stands in one: what it throws, the names of its methods and files, what it tells a judge. So
- * each text is cut where it is made.
+ * The runner rejects rows that exceed its limits (see `row-schema.ts`), and so does the reader of failure files. Code
+ * under test controls much of a row: its errors, its method and file names, the values it reports. So we cut every
+ * text and phrase where we create it.
  */
 
-/** Characters of a text in a row: a message, a stack, an event. */
+/** The maximum length of a message, stack or event text. */
 export const MAX_TEXT = 8000;
 
-/** Characters of a name in a row. */
+/** The maximum length of a name. */
 export const MAX_NAME = 200;
 
-/** A text of at most so many characters; one that is cut ends in `…`. */
+/** The maximum nesting of phrases and arrays, counting the outermost phrase. */
+export const MAX_DEPTH = 12;
+
+/** Shortens a text to `characters`. A shortened text ends in `…`. */
 export function cut(text: string, characters = MAX_TEXT): string {
   return text.length > characters ? `${text.slice(0, characters - 1)}…` : text;
 }
 
-/** The end of a text, where that says most: a path; one that is cut begins with `…`. */
+/** Shortens a text but keeps its end, which suits paths. A shortened text begins with `…`. */
 export function cutFront(text: string, characters: number): string {
   return text.length > characters ? `…${text.slice(1 - characters)}` : text;
 }
 
-/** A phrase with bounded texts, as plain data. */
-export function cutPhrase({ id, values }: Phrase, cutText: (text: string) => string = cut): Phrase {
-  const cutValue = (value: Value): Value => {
-    if (typeof value === 'string') return cutText(value);
-    if (typeof value === 'number') return value;
-    return 'id' in value ? cutPhrase(value, cutText) : value.map(cutValue);
+/** Copies a phrase as plain data that survives JSON and that `phraseSchema` accepts. */
+export function cutPhrase(phrase: Phrase, cutText: (text: string) => string = cut): Phrase {
+  const copyPhrase = ({ id, values }: Phrase, depth: number): Phrase => ({
+    id: cut(id, MAX_NAME),
+    values: Object.fromEntries(
+      Object.entries(values).map(([name, one]) => [name, copyValue(one, depth + 1)]),
+    ),
+  });
+  // Labs aren't always type-checked, so a value may be anything.
+  const copyValue = (value: unknown, depth: number): Value => {
+    if (typeof value === 'number' && Number.isFinite(value)) return value;
+    if (typeof value !== 'object' || value === null) return value === undefined ? '' : cutText(textOf(value));
+    if (depth <= MAX_DEPTH) {
+      if (Array.isArray(value)) return value.map((one: unknown) => copyValue(one, depth + 1));
+      if (isPhrase(value)) return copyPhrase(value, depth);
+    }
+    return Sentence.isOne(value) ? cutText(value.toString()) : '…';
   };
-  return {
-    id,
-    values: Object.fromEntries(Object.entries(values).map(([name, one]) => [name, cutValue(one)])),
-  };
+  return copyPhrase(phrase, 1);
+}
+
+/** Reports whether a value is a phrase, and not a text, a number or an array. */
+export function isPhrase(value: unknown): value is Phrase {
+  if (typeof value !== 'object' || value === null || !('id' in value && 'values' in value)) return false;
+  return typeof value.id === 'string' && typeof value.values === 'object' && value.values !== null;
+}
+
+function textOf(primitive: unknown): string {
+  return String(primitive);
 }

@@ -1,12 +1,10 @@
 import type { Sentence } from '@lockstep/linearizability';
 import { say } from '../suite/words.ts';
 import type { TraceEvent } from './event.ts';
-import { messageShape, readMessage } from './message-event.ts';
+import { readMessage } from './message-event.ts';
+import { preview } from './preview.ts';
+import type { Rpc } from './rpc.ts';
 import { visibleText } from './visible-text.ts';
-
-const NOTHING = / reply undefined$/;
-/** An answer of the network, or of an error, in place of a handler's. */
-const FAILED = / reply [a-z]+(-[a-z]+)*: /;
 
 /**
  * Says which methods have only ever answered nothing, in a run in which something was waited for in vain: a handler may
@@ -29,14 +27,18 @@ export function emptyReplies(
   const wentOn = new Set(events.map(({ parent }) => parent));
   const unneeded = new Set([...callsBackIn(events), ...leftByClients(events)]);
   for (const event of events) {
-    const content = event.kind === 'deliver' ? (readMessage(event)?.content ?? '') : '';
-    if (!content.includes(' reply ') || FAILED.test(content.slice(0, 300))) continue;
-    const method = messageShape(content).replace(/ reply$/, '');
-    const isMissed = NOTHING.test(content) && !wentOn.has(event.sequence) && !unneeded.has(method);
+    const part = event.kind === 'deliver' ? readMessage(event) : undefined;
+    if (part?.isReply !== true || part.error !== undefined) continue;
+    const { method } = part;
+    const isMissed = isEmptyReply(part) && !wentOn.has(event.sequence) && !unneeded.has(method);
     answers.set(method, (answers.get(method) ?? true) && isMissed);
   }
   const methods = [...answers].flatMap(([method, isEmpty]) => (isEmpty ? [visibleText(method)] : []));
   return methods.length === 0 ? undefined : say('empty replies', { methods });
+}
+
+function isEmptyReply({ body, error }: Rpc): boolean {
+  return error === undefined && body === preview(undefined);
 }
 
 /** Methods after whose empty answers a node that serves nothing has called another one. */
@@ -47,13 +49,12 @@ function leftByClients(events: readonly TraceEvent[]): ReadonlySet<string> {
   for (const event of events) {
     const part = event.kind === 'deliver' || event.kind === 'send' ? readMessage(event) : undefined;
     if (part === undefined) continue;
-    const shape = messageShape(part.content);
     if (event.kind === 'deliver') {
-      if (!shape.endsWith(' reply')) servers.add(part.to);
-      else if (NOTHING.test(part.content)) answered.set(part.to, shape.replace(/ reply$/, ''));
+      if (!part.isReply) servers.add(part.to);
+      else if (isEmptyReply(part)) answered.set(part.to, part.method);
     } else {
       const before = answered.get(part.from);
-      if (before !== undefined && before !== shape) left.set(before, part.from);
+      if (before !== undefined && (part.isReply || before !== part.method)) left.set(before, part.from);
       answered.delete(part.from);
     }
   }
@@ -71,8 +72,8 @@ function callsBackIn(events: readonly TraceEvent[]): ReadonlySet<string> {
   for (const event of events) {
     const cause = event.kind === 'send' ? asked.get(event.parent ?? 0) : undefined;
     const sent = cause === undefined ? undefined : readMessage(event);
-    if (cause === undefined || sent?.to !== cause.from || sent.content.includes(' reply ')) continue;
-    methods.add(messageShape(cause.content));
+    if (cause === undefined || sent?.to !== cause.from || sent.isReply) continue;
+    if (!cause.isReply) methods.add(cause.method);
   }
   return methods;
 }

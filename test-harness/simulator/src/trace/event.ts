@@ -46,12 +46,17 @@ export interface TraceEvent {
   readonly node?: NodeId;
   /** Sequence of the event that caused this one; absent for the first. */
   readonly parent?: number;
-  /** For messages: link and number, the same for send and delivery, e.g. `n1>n2#17`, and `n1<n2#17` for the reply. */
+  /** For messages: the link and a number, such as `n1>n2#17`. The send and the delivery have the same one. */
   readonly message?: string;
-  /** One line for people, in the field's words. */
+  /** The event in English, for display only. Code reads `phrase`. */
   readonly text: string;
-  /** The sentence of a violation as data, without its property. */
+  /**
+   * The event as data: a sentence id and its values. For a message it leaves out the other node, and for a violation
+   * the property. Absent if the text isn't ours, as in a log line.
+   */
   readonly phrase?: Phrase;
-  /** Of a violation: where and when earlier things happened that it contradicts. */
+  /** For a violation: the property, as `text` names it. */
+  readonly property?: string;
+  /** For a violation: the earlier events that it contradicts. */
   readonly contradicts?: readonly Contradicted[];
 }

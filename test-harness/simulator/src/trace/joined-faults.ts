@@ -1,58 +1,75 @@
 import type { Sentence } from '@lockstep/linearizability';
-import { Phrases } from './phrases.ts';
+import { listOf } from './phrases.ts';
 import { say } from './words.ts';
 
-/** One direction of a connection that a fault cuts or mends, as the world words it. */
-const LINK = /^(cut|mend) (\S+) → (\S+)$/;
-
 /**
- * The text of one row for all that a test did to the world at one moment. A cut between two sides takes a fault for
- * each pair and direction; here it is one: `cut {n1 n2} ↔ {n3 n4 n5}`.
+ * Describes simultaneous network faults in one sentence. Cutting two sides apart takes one fault for each pair and
+ * direction. These become a single one: `cut {n1 n2} ↔ {n3 n4 n5}`.
  */
-export function joinedFaults(texts: readonly string[], phrases: Phrases = new Phrases()): string {
-  const parts: (string | Sentence)[] = [];
-  for (let i = 0; i < texts.length;) {
-    const verb = verbOf(texts[i]);
-    if (verb === undefined) {
-      parts.push(phrases.of(texts[i++] ?? ''));
-      continue;
-    }
-    const links = new Links();
-    for (; i < texts.length && verbOf(texts[i]) === verb; i++) links.add(texts[i] ?? '');
-    parts.push(...links.describe().map((one) => say(verb, { links: one })));
+export function joinedFaults(faults: readonly (string | Sentence)[]): string | Sentence {
+  const runs: (string | Sentence | Links)[] = [];
+  for (const fault of faults) {
+    const link = linkOf(fault);
+    const last = runs.at(-1);
+    if (link === undefined) runs.push(fault);
+    else if (last instanceof Links && last.verb === link.verb) last.add(link);
+    else runs.push(new Links(link));
   }
-  return phrases.add(say('at once', { parts }));
+  const parts = runs.flatMap((run) =>
+    run instanceof Links ? run.describe().map((values) => say(run.verb, values)) : [run],
+  );
+  return listOf('at once', parts);
 }
 
-function verbOf(text: string | undefined): 'cut' | 'mend' | undefined {
-  const verb = LINK.exec(text ?? '')?.[1];
-  return verb === 'cut' || verb === 'mend' ? verb : undefined;
+/** A fault that cuts or restores one direction of a link. */
+interface LinkFault {
+  readonly verb: 'cut' | 'mend';
+  readonly from: string;
+  readonly to: string;
+}
+
+/** The values of one sentence about several links. */
+type Group = Readonly<Record<'links' | 'from' | 'to', string>>;
+
+function linkOf(fault: string | Sentence): LinkFault | undefined {
+  if (typeof fault === 'string') return undefined;
+  const verb = (['cut', 'mend'] as const).find((one) => fault.id === `trace/${one}`);
+  const { from, to } = fault.values;
+  return verb !== undefined && typeof from === 'string' && typeof to === 'string'
+    ? { verb, from, to }
+    : undefined;
 }
 
 /** Directed pairs of nodes, to be told of in as few words as possible. */
 class Links {
+  readonly verb: LinkFault['verb'];
   readonly #targets = new Map<string, Set<string>>();
 
-  add(text: string): void {
-    const [, , from = '', to = ''] = LINK.exec(text) ?? [];
+  constructor(first: LinkFault) {
+    this.verb = first.verb;
+    this.add(first);
+  }
+
+  add({ from, to }: LinkFault): void {
     const targets = this.#targets.get(from) ?? new Set();
     this.#targets.set(from, targets.add(to));
   }
 
   /** Faults of both directions first, and then the rest; nodes with the same partners are told of together. */
-  describe(): string[] {
+  describe(): Group[] {
     return [...this.#grouped('↔', (from, to) => this.#has(to, from)), ...this.#grouped('→', () => true)];
   }
 
-  #grouped(arrow: string, isMeant: (from: string, to: string) => boolean): string[] {
+  #grouped(arrow: string, isMeant: (from: string, to: string) => boolean): Group[] {
     const partners = (from: string): string[] =>
       [...(this.#targets.get(from) ?? [])].filter((to) => isMeant(from, to));
-    const texts: string[] = [];
+    const groups: Group[] = [];
     for (const from of this.#targets.keys()) {
       const others = partners(from);
       if (others.length === 0) continue;
       const alike = [...this.#targets.keys()].filter((node) => isSameSet(partners(node), others));
-      texts.push(`${nodes(alike)} ${arrow} ${nodes(others)}`);
+      const ends = { from: nodes(alike), to: nodes(others) };
+      groups.push({ links: `${ends.from} ${arrow} ${ends.to}`, ...ends });
       for (const one of alike) {
         for (const other of others) {
           this.#targets.get(one)?.delete(other);
@@ -60,7 +77,7 @@ class Links {
         }
       }
     }
-    return texts;
+    return groups;
   }
 
   #has(from: string, to: string): boolean {

@@ -1,55 +1,67 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Phrase, Sentence } from '@lockstep/linearizability';
+import { cut } from './bounded.ts';
 import type { TraceEvent } from './event.ts';
+import { upgradeEvent } from './legacy.ts';
+import { endsOf, rpcOf, sayLoss, sayRpc, type Rpc } from './rpc.ts';
 import { say } from './words.ts';
 
-/** The parts of a recorded message event. */
-export interface MessagePart {
+/** The parts of a `send`, `deliver` or `lost` event. */
+export interface MessagePart extends Rpc {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The call and its contents, without the arrow to the other node. */
+  /** The method and the body, in English. */
   readonly content: string;
-  /** For a lost message: why. */
+  /** For a lost message: the reason, in English. */
   readonly why: string | undefined;
 }
 
-const LINK = /^(.+)>(.+)#\d+$/;
+/** The analysis of a failure asks for the same event many times. */
+const parts = new WeakMap<TraceEvent, MessagePart>();
 
-/** Takes a `send`, `deliver` or `lost` event apart; `undefined` for other events. */
+/** Returns the parts of a message event, or `undefined` for any other event. */
 export function readMessage(event: TraceEvent): MessagePart | undefined {
-  const link = event.message === undefined ? null : LINK.exec(event.message);
-  const from = link?.[1];
-  const to = link?.[2];
-  if (from === undefined || to === undefined) return undefined;
-  switch (event.kind) {
-    case 'send':
-      return { from, to, content: before(event.text, ` → ${to}`), why: undefined };
-    case 'deliver':
-      return { from, to, content: before(event.text, ` ← ${from}`), why: undefined };
-    case 'lost': {
-      const mark = ` ✗ ${to}: `;
-      const at = event.text.lastIndexOf(mark);
-      if (at < 0) return { from, to, content: event.text, why: undefined };
-      return { from, to, content: event.text.slice(0, at), why: event.text.slice(at + mark.length) };
-    }
-    default:
-      return undefined;
-  }
+  if (event.message === undefined) return undefined;
+  const known = parts.get(event);
+  if (known !== undefined) return known;
+  const ends = endsOf(event.message);
+  const rpc = rpcOf(event.phrase ?? upgradeEvent(event).phrase);
+  if (ends === undefined || rpc === undefined) return undefined;
+  const why = rpc.loss === undefined ? undefined : String(sayLoss(rpc.loss, ends.to));
+  const part = { ...rpc, ...ends, content: String(sayRpc(rpc)), why };
+  parts.set(event, part);
+  return part;
 }
 
-/** The call's name, and whether it is its reply: what two messages of one kind have in common. */
-export function messageShape(content: string): string {
-  const [method = '', second] = content.split(' ', 2);
-  return second === 'reply' ? `${method} reply` : method;
+/** Returns the `text` and `phrase` of a message event. */
+export function describeMessage(
+  kind: TraceEvent['kind'],
+  rpc: Rpc,
+  { from, to }: Pick<MessagePart, 'from' | 'to'>,
+): { readonly text: string; readonly phrase: Phrase } {
+  const said = sayRpc(rpc);
+  const loss = rpc.loss === undefined ? '' : String(sayLoss(rpc.loss, to));
+  const arrow = kind === 'send' ? `→ ${to}` : kind === 'deliver' ? `← ${from}` : `✗ ${to}: ${loss}`;
+  return { text: `${String(said)} ${arrow}`, phrase: { id: said.id, values: said.values } };
 }
 
-/** The text of a message, as a sentence where it is a reply. */
-export function callOf(content: string): string | Sentence {
-  const shape = messageShape(content);
-  if (!shape.endsWith(' reply')) return content;
-  return say('reply', { method: shape.slice(0, -' reply'.length), content: content.slice(shape.length) });
+/** Names a message without its body: `requestVote` or `requestVote reply`. */
+export function sayShape({ method, isReply }: Rpc): string | Sentence {
+  return isReply ? say('reply', { method, content: '' }) : method;
 }
 
-function before(text: string, suffix: string): string {
-  return text.endsWith(suffix) ? text.slice(0, -suffix.length) : text;
+/** Describes a message in about `characters` characters, by shortening its body. */
+export function sayBriefly(rpc: Rpc, characters: number): Sentence {
+  const fixed = String(sayRpc({ ...rpc, body: '…' })).length - 1;
+  return sayRpc({ ...rpc, body: cut(rpc.body, Math.max(1, characters - fixed)) });
+}
+
+/** Returns a key that is equal for all requests of one method, or for all its replies. */
+export function shapeKey({ method, isReply }: Rpc): string {
+  return `${isReply ? '<' : '>'}${method}`;
+}
+
+/** Returns the scope of a message's method (`raft` for `raft.requestVote`), or an empty string. */
+export function scopeOf({ method }: Rpc): string {
+  return method.slice(0, Math.max(0, method.indexOf('.')));
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Value } from '@lockstep/linearizability';
 import type { TraceEvent, TraceKind } from './event.ts';
-import { messageShape, readMessage } from './message-event.ts';
+import { readMessage, shapeKey } from './message-event.ts';
 
 /** How many events of a trace an artefact keeps. */
 export const MAX_NEWS = 300;
@@ -160,7 +160,7 @@ function repeatedMessages(events: readonly TraceEvent[]): Set<TraceEvent> {
     const key =
       part === undefined
         ? `timeout ${event.node ?? ''} ${event.text}`
-        : `${event.kind} ${part.from}>${part.to} ${messageShape(part.content)}`;
+        : `${event.kind} ${part.from}>${part.to} ${shapeKey(part)}`;
     const text = part === undefined ? event.text : part.content;
     if (last.get(key) === text) repeats.add(event);
     else last.set(key, text);

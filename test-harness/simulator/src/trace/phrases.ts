@@ -1,18 +1,20 @@
 import type { NodeId } from '@lockstep/api';
 import { worded, type Phrase, type Sentence } from '@lockstep/linearizability';
 import { textOf } from '../suite/words.ts';
-import { cutPhrase } from './bounded.ts';
+import { cutPhrase, isPhrase } from './bounded.ts';
 import type { TraceEvent } from './event.ts';
+import { readMessage } from './message-event.ts';
+import { sayLoss } from './rpc.ts';
 import { visibleText } from './visible-text.ts';
 import { say } from './words.ts';
 
-/** An English text of a recording, and what it says as data. */
+/** An English text and the same text as data. */
 export type PhraseOfText = readonly [text: string, phrase: Phrase];
 
-/** Texts that are kept: more than a recording has. */
+/** The maximum number of texts. It exceeds what one recording can hold. */
 const CAPACITY = 1_000_000;
 
-/** The English texts of a recording as data, for other languages. */
+/** Maps the texts of states, steps and rows to their phrases, so that they can be translated. */
 export class Phrases {
   readonly #byText: Map<string, Phrase>;
 
@@ -21,51 +23,79 @@ export class Phrases {
   }
 
   /**
-   * Keeps what a sentence says, and gives its English text.
+   * Stores a sentence's phrase and returns its English text.
    *
-   * @param text the sentence's own, or a shorter one in its place.
+   * @param text a shorter text to use instead of the sentence's own.
    */
   add(said: string | Sentence, text: string = String(said)): string {
     if (typeof said === 'string') return text;
-    // In the order in which they were last said: the first ones are no longer among the events that are kept.
+    // Deleting first keeps the map in order of last use, so we evict the stalest text.
     this.#byText.delete(text);
     this.#byText.set(text, cutPhrase(said));
-    const [oldest = ''] = this.#byText.size > CAPACITY ? this.#byText.keys() : [];
-    this.#byText.delete(oldest);
+    if (this.#byText.size > CAPACITY) {
+      const [oldest = ''] = this.#byText.keys();
+      this.#byText.delete(oldest);
+    }
     return text;
   }
 
-  /** Keeps what the event of a violation says: of its phrase, the property that stands before it is no part. */
-  addViolation({ text, phrase }: TraceEvent): string {
-    const [property = ''] = text.split(': ', 1);
-    const what = worded(text.slice(property.length + 2), phrase);
-    return this.add(say('broken', { property: textOf(property), what }), text);
+  /** Stores the phrases of these events. For a lost message it stores the reason. */
+  addEvents(events: readonly TraceEvent[]): this {
+    for (const event of events) {
+      const { kind, message, text, phrase } = event;
+      const { loss, to = '' } = (kind === 'lost' && readMessage(event)) || {};
+      if (loss !== undefined) this.add(sayLoss(loss, to));
+      else if (kind === 'violation') this.addViolation(event);
+      else if (message === undefined && phrase !== undefined) this.#byText.set(text, phrase);
+    }
+    return this;
   }
 
-  /** A text with what it says, where that is known. */
+  /** Stores the phrase of a violation event, including its property, and returns the event's text. */
+  addViolation({ text, phrase, property }: TraceEvent): string {
+    if (property === undefined) return text;
+    const what = phrase ?? text.slice(violationText(property, '').length);
+    return this.add(worded(text, say('broken', { property: textOf(property), what })), text);
+  }
+
+  /** Returns the sentence behind a text, or the text itself if its phrase is unknown. */
   of(text: string): string | Sentence {
     return worded(text, this.#byText.get(text));
   }
 
-  /** A text about a node that is seen from outside: the node's name, where it is such a text, and the rest. */
+  /** Separates the node from the rest of a sentence in which a device reports on that node. */
   seenOf(text: string): { readonly node?: NodeId; readonly what: string | Sentence } {
     const { id, values: { node, what } = {} } = this.#byText.get(text) ?? {};
-    const isSeen = id === 'trace/of a node' || id === 'trace/said by a node';
-    if (!isSeen || typeof node !== 'string') return { what: this.of(text) };
-    const rest = text.slice(text.indexOf(' ') + 1);
-    return { node, what: typeof what === 'object' && 'id' in what ? worded(rest, what) : rest };
+    const form = (['of a node', 'said by a node'] as const).find((one) => id === `trace/${one}`);
+    if (form === undefined || typeof node !== 'string') return { what: this.of(text) };
+    const rest = text.slice(String(say(form, { node, what: '' })).length);
+    return { node, what: isPhrase(what) ? worded(rest, what) : rest };
   }
 
-  /** An event's text, safe to show. */
+  /** Returns a text that is safe to print, and keeps its phrase. */
   visible(text: string): string {
     return this.add(this.of(text), visibleText(text));
   }
 
-  /** All, or those of some texts. */
+  /** Returns the entries for these texts; by default, all entries. */
   entries(texts: Iterable<string> = this.#byText.keys()): PhraseOfText[] {
     return [...new Set(texts)].flatMap((text) => {
       const phrase = this.#byText.get(text);
       return phrase === undefined ? [] : [[text, phrase] as const];
     });
   }
+}
+
+/** Returns the text of a violation event. */
+export function violationText(property: string, message: string): string {
+  return String(say('broken', { property, what: message }));
+}
+
+/** Lists sentences. A list of one is that sentence, so repeated listing adds no nesting. */
+export function listOf(
+  id: 'one by one' | 'at once',
+  parts: readonly (string | Sentence)[],
+): string | Sentence {
+  const [only] = parts;
+  return only !== undefined && parts.length === 1 ? only : say(id, { parts });
 }

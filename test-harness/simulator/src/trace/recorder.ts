@@ -9,14 +9,14 @@ const CAPACITY = 200_000;
 
 /** Collects a run's trace. */
 export class Recorder {
-  /** Its texts as data. */
+  /** The phrases of the recorded states. Events carry their own. */
   readonly phrases = new Phrases();
   #events: TraceEvent[] = [];
   #sequence = 0;
 
   /** Adds an event and returns its sequence number, by which later ones name their parent. */
   add(
-    event: Pick<TraceEvent, 'atUs' | 'kind' | 'phrase' | 'contradicts'> & {
+    event: Pick<TraceEvent, 'atUs' | 'kind' | 'phrase' | 'property' | 'contradicts'> & {
       readonly node?: NodeId | undefined;
       readonly parent: number;
       readonly message?: string | undefined;
@@ -24,7 +24,8 @@ export class Recorder {
     },
   ): number {
     const sequence = ++this.#sequence;
-    const { text, phrase, contradicts } = event;
+    const { text, property, contradicts } = event;
+    const phrase = event.phrase ?? (typeof text === 'string' ? undefined : text);
     this.#events.push({
       sequence,
       atUs: event.atUs,
@@ -32,8 +33,9 @@ export class Recorder {
       ...(event.node === undefined ? {} : { node: event.node }),
       ...(event.parent === 0 ? {} : { parent: event.parent }),
       ...(event.message === undefined ? {} : { message: event.message }),
-      text: this.phrases.add(text, cut(String(text))),
+      text: cut(String(text)),
       ...(phrase === undefined ? {} : { phrase: cutPhrase(phrase) }),
+      ...(property === undefined ? {} : { property }),
       ...(contradicts === undefined ? {} : { contradicts }),
     });
     if (this.#events.length > 2 * CAPACITY) this.#events = this.#events.slice(-CAPACITY);

@@ -1,6 +1,7 @@
 import type { Sentence } from '@lockstep/linearizability';
 import { readMessage } from './message-event.ts';
 import type { TraceEvent } from './event.ts';
+import type { Rpc } from './rpc.ts';
 import { say } from './words.ts';
 
 /** A message that stands for its repetitions. */
@@ -42,13 +43,13 @@ const MAX_KINDS = 4;
 /** The messages that arrived among these events, most often first: `n1→n2 appendEntries ×12`. */
 export function summaryOf(
   events: readonly TraceEvent[],
-  nameOf: (content: string) => string | Sentence,
+  nameOf: (message: Rpc) => string | Sentence,
 ): Sentence[] {
   const counts = new Map<string, { readonly link: Sentence; times: number }>();
   for (const event of events) {
     const part = event.kind === 'deliver' ? readMessage(event) : undefined;
     if (part === undefined) continue;
-    const link = say('of a link', { from: part.from, to: part.to, what: nameOf(part.content) });
+    const link = say('of a link', { from: part.from, to: part.to, what: nameOf(part) });
     const known = counts.get(String(link));
     if (known === undefined) counts.set(String(link), { link, times: 1 });
     else known.times++;

@@ -3,8 +3,9 @@ import type { Sentence } from '@lockstep/linearizability';
 import type { TraceEvent } from './event.ts';
 import { joinedFaults } from './joined-faults.ts';
 import { mentionedTimes, mentionedTokens, selectNews, upToStory } from './news.ts';
-import { callOf, messageShape, readMessage } from './message-event.ts';
-import { Phrases } from './phrases.ts';
+import { readMessage, sayShape, scopeOf } from './message-event.ts';
+import { listOf, Phrases } from './phrases.ts';
+import { sayLoss, sayRpc, type Rpc } from './rpc.ts';
 import { representatives, summaryOf, type Representative } from './silent-links.ts';
 import { textShape, visibleText } from './visible-text.ts';
 import { say } from './words.ts';
@@ -63,6 +64,7 @@ export function timelineRows(
   phrases: Phrases = new Phrases(),
 ): Row[] {
   const news = selectNews(events, Math.max(limit * 8, 300), toEnd);
+  phrases.addEvents(news);
   const first = layOut({ events, news, more: new Map(), phrases }, limit);
   const story = toEnd ? undefined : upToStory(news);
   const storyEnd = story?.at(-2)?.sequence ?? Infinity;
@@ -85,7 +87,7 @@ interface Selection {
 }
 
 /** The name of a call as rows have it. */
-type Strip = (content: string) => string;
+type Strip = (message: Rpc) => Rpc;
 
 /** The rows of these news, and where (in the trace) those begin that are shown in detail. */
 function layOut(selection: Selection, limit: number): { readonly rows: Row[]; readonly detailFrom: number } {
@@ -107,10 +109,7 @@ function joinWorldRows(rows: readonly Row[], phrases: Phrases): Row[] {
     joined.push({
       ...first,
       sequence: last.sequence,
-      text: joinedFaults(
-        blow.map(({ text }) => text),
-        phrases,
-      ),
+      text: phrases.add(joinedFaults(blow.map(({ text }) => phrases.of(text)))),
     });
     blow = [];
   };
@@ -126,13 +125,15 @@ function joinWorldRows(rows: readonly Row[], phrases: Phrases): Row[] {
 
 /** Takes the scope off the names of calls when there is but one: it would only make lines longer. */
 function scopeStripper(news: readonly TraceEvent[]): Strip {
-  const scopes = new Set<string>();
-  for (const event of news) {
-    const part = readMessage(event);
-    if (part !== undefined) scopes.add(/^([\w/-]+\.)?/.exec(part.content)?.[0] ?? '');
-  }
+  const scopes = new Set(news.flatMap((event) => readMessage(event) ?? []).map(scopeOf));
   const [only = ''] = scopes;
-  return scopes.size === 1 ? (content) => content.slice(only.length) : (content) => content;
+  const prefix = scopes.size === 1 && only !== '' ? `${only}.` : '';
+  return (message) => ({
+    ...message,
+    method: visibleText(message.method.slice(message.method.startsWith(prefix) ? prefix.length : 0)),
+    body: visibleText(message.body),
+    ...(message.error === undefined ? {} : { error: visibleText(message.error) }),
+  });
 }
 
 /** At least so much time, and so many events that are not shown, make a row that says how many. */
@@ -147,7 +148,7 @@ function markRoutine(rows: readonly Row[], { events, phrases }: Selection, strip
     const lastsUs = row.atUs - before.atUs;
     if (hidden < ROUTINE_EVENTS || lastsUs < ROUTINE_US) return [row];
     const between = events.slice(after(events, before.sequence), after(events, row.sequence - 1));
-    const messages = summaryOf(between, (content) => callOf(visibleText(messageShape(strip(content)))));
+    const messages = summaryOf(between, (message) => sayShape(strip(message)));
     const facts = { time: seconds(lastsUs), count: hidden };
     const text =
       messages.length === 0 ? say('routine', facts) : say('routine messages', { ...facts, messages });
@@ -224,8 +225,8 @@ function chooseLandmarks(rows: readonly Row[], room: number): Row[] {
 }
 
 /** Crashes, what boots after them, and what is said of the whole run. */
-function isRare({ kind, isLandmark, text }: Row): boolean {
-  return kind === 'crash' || isLandmark === true || (kind === 'boot' && text !== 'boot');
+function isRare({ kind, isLandmark }: Row): boolean {
+  return kind === 'crash' || isLandmark === true;
 }
 
 function names({ text }: Row, tokens: readonly string[]): boolean {
@@ -235,7 +236,7 @@ function names({ text }: Row, tokens: readonly string[]): boolean {
 function gap({ atUs, sequence }: Row, hidden: number, isEarly: boolean, phrases: Phrases): Row {
   const lines = hidden === 1 ? say('one line', {}) : say('lines', { count: hidden });
   const parts = [...(hidden === 0 ? [] : [lines]), ...(isEarly ? [] : [say('in detail', {})])];
-  return { kind: 'gap', atUs, sequence, text: phrases.add(say('one by one', { parts })) };
+  return { kind: 'gap', atUs, sequence, text: phrases.add(listOf('one by one', parts)) };
 }
 
 function isLandmarkRow({ kind, isLandmark }: Row): boolean {
@@ -260,7 +261,9 @@ function rowsOf(event: TraceEvent, selection: Selection, strip: Strip): Row[] {
     case 'timeout':
       return local('timeout');
     case 'boot':
-      return local('boot');
+      return local('boot').map((row) =>
+        event.phrase?.id === 'trace/boot' ? row : { ...row, isLandmark: true },
+      );
     case 'crash':
       return local('crash');
     case 'observe':
@@ -293,12 +296,12 @@ function messageRow(event: TraceEvent, { news, more, phrases }: Selection, strip
     return [{ kind: 'quiet', atUs: event.atUs, sequence: event.sequence, text: visibleText(event.text) }];
   }
   const ends = { from: part.from, node: part.to, atUs: event.atUs, sequence: event.sequence };
-  const message = callOf(visibleText(strip(part.content)));
-  const { why = 'lost' } = part;
+  const message = sayRpc(strip(part));
+  const { loss = 'lost' } = part;
   const textOf = (said: string | Sentence): string => phrases.add(withMore(said, more.get(event)));
   if (event.kind === 'lost') {
-    const known = say('lost because', { message, why: phrases.of(phrases.visible(why)) });
-    return [{ kind: 'lost', ...ends, text: textOf(why === 'lost' ? message : known) }];
+    const known = say('lost because', { message, why: sayLoss(loss, visibleText(part.to)) });
+    return [{ kind: 'lost', ...ends, text: textOf(loss === 'lost' ? message : known) }];
   }
   const same = news.filter(({ message }) => message === event.message);
   if (event.kind === 'send') {

@@ -27,6 +27,11 @@ const ENGLISH = {
   'while at work': 'takes in {what} while it is at a request or a call',
   event: 'an event',
   // Messages.
+  request: '{method} {body}',
+  'bare request': '{method}',
+  'value reply': '{method} reply {body}',
+  'bare reply': '{method} reply',
+  'error reply': '{method} reply {error}: {body}',
   reply: '{method} reply{content}',
   'cut off': 'cut off',
   'is down': '{node} is down',
@@ -36,6 +41,7 @@ const ENGLISH = {
   refused: 'the call {method} was refused: {why}',
   'held back': '{method} of {from} is held back',
   threw: 'the handler of {method} threw {error}',
+  warning: 'warn: {line}',
   'further lines': '{line} (further lines are dropped)',
   // Faults.
   spared: 'is spared',

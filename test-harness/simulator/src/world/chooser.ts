@@ -18,13 +18,24 @@ export const SITE = {
   plan: 4,
   /** A script's draw while it runs: (number of the draw). */
   script: 5,
-  /** A device's draw: (device, number of the draw). */
+  /** A draw for a device call: (device and call, caller's node and boot plus the number of the draw). */
   device: 6,
   /** A cut in the script: (number of the step, -, purpose); see cuts.ts. There is none, unless overridden. */
   cut: 7,
 } as const;
 
 const SITE_NAMES = ['tie', 'message', 'disk', 'random', 'plan', 'script', 'device', 'cut'] as const;
+
+/**
+ * The override that replays a run of the first three releases. Their device sites left out the caller, so the k-th
+ * device call of every node and boot drew the same values.
+ */
+export const SHARED_DEVICE_SITES = { 'legacy:shared-device-sites': 1 } as const;
+
+/** Reports whether a run's overrides include {@link SHARED_DEVICE_SITES}. */
+export function sharesDeviceSites(overrides: Readonly<Record<string, number>> = {}): boolean {
+  return Object.keys(SHARED_DEVICE_SITES).every((name) => name in overrides);
+}
 
 /** See {@link SITE}. */
 export type SiteKind = (typeof SITE)[keyof typeof SITE];

@@ -5,6 +5,7 @@ import { SITE } from './chooser.ts';
 import { copyValue } from './copy.ts';
 import { crossing } from './crossing.ts';
 import { makeDraw } from './draw.ts';
+import { MAX_NODES } from './network.ts';
 import { NodeWork } from './node.ts';
 import type { Incarnation, SimWorld } from './node.ts';
 import { CODE, Scheduled } from './world.ts';
@@ -63,17 +64,21 @@ export function startDevices(
 /**
  * A node's access to the environment's devices: for each, an object whose methods are the device's
  * handlers. A call is an event of the device, its answer an event of the node; values cross as copies.
+ *
+ * @param areSitesShared see `SHARED_DEVICE_SITES`.
  */
 export function makeDevicePorts(
   incarnation: Incarnation,
   devices: Readonly<Record<string, Device>>,
+  areSitesShared: boolean,
 ): Record<string, unknown> {
+  const stream = areSitesShared ? 0 : (incarnation.boot - 1) * MAX_NODES + incarnation.node.index;
   const ports: Record<string, unknown> = {};
   for (const to of named(devices)) {
     const methods: Record<string, unknown> = {};
     for (const method of Object.keys(to.device.handlers)) {
       const enter = crossing(incarnation.world.crossings, (args: unknown) =>
-        call(incarnation, to, method, args),
+        call({ incarnation, stream }, to, method, args),
       );
       methods[method] = Object.freeze(enter);
     }
@@ -82,13 +87,19 @@ export function makeDevicePorts(
   return ports;
 }
 
-function call(incarnation: Incarnation, to: Named, method: string, args: unknown): Promise<unknown> {
+/** The boot that calls a device, and the stream that its calls draw from. */
+interface Caller {
+  readonly incarnation: Incarnation;
+  readonly stream: number;
+}
+
+function call({ incarnation, stream }: Caller, to: Named, method: string, args: unknown): Promise<unknown> {
   const { world, node } = incarnation;
   const copied = copyValue(args, `the argument of ${to.name}.${method}`);
   const submit = (resolve: (value: unknown) => void, reject: (error: Error) => void): void => {
     if (!incarnation.effect()) return;
     const place = to.index * 65_536 + (++incarnation.diskOperations % 65_536);
-    const draw = makeDraw(world.chooser, SITE.device, place);
+    const draw = makeDraw(world.chooser, SITE.device, place, stream);
     const [lo, hi] = to.device.hopUs ?? HOP_US;
     const hopUs = (): number => (lo === hi ? lo : draw.integer(lo, hi));
     const source = FIRST_DEVICE + to.index;

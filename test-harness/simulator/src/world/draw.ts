@@ -1,9 +1,13 @@
 import type { Draw } from '../suite/types.ts';
 import type { Chooser, SiteKind } from './chooser.ts';
 
-/** Draws numbered one after the other, from one kind of site. */
-export function makeDraw(chooser: Chooser, kind: SiteKind, place: number): Draw {
-  let draws = 0;
+/**
+ * Makes a sequence of random draws. Each draw is its own choice site.
+ *
+ * @param stream separates sequences that have the same `place`.
+ */
+export function makeDraw(chooser: Chooser, kind: SiteKind, place: number, stream = 0): Draw {
+  let draws = stream * 0x1_0000_0000;
   const below = (n: number): number => chooser.choose(kind, place, ++draws, 0, n);
   const draw: Draw = {
     integer: (lo, hi) => {

@@ -341,8 +341,9 @@ function makeLogger(incarnation: Incarnation, scope: string): Logger {
     world.hash.add(node.index, CODE.log, text.length);
     if (world.recorder === undefined) return;
     const shown = data === undefined ? '' : ` ${previewOf(data, world.isProxy)}`;
-    const prefix = `${level === 'info' ? '' : `${level}: `}${scope === '' ? '' : `[${scope}] `}`;
-    const line = `${prefix}${text}${shown}`;
+    const prefix = `${level === 'debug' ? 'debug: ' : ''}${scope === '' ? '' : `[${scope}] `}`;
+    const plain = `${prefix}${text}${shown}`;
+    const line = level === 'warn' ? say('warning', { line: plain }) : plain;
     world.trace('log', node.id, incarnation.logLines === logLines ? say('further lines', { line }) : line);
   };
   return {

@@ -2,7 +2,7 @@ import type { StateChange } from '../trace/states.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { RejectionListener } from './engine.ts';
 import { boundedViolation } from '../suite/verdict.ts';
-import { Scheduled, violationText } from './world.ts';
+import { describeViolation, Scheduled } from './world.ts';
 import type { Failure, Running, World } from './world.ts';
 
 /** A rejection may stay unhandled for so long, in virtual ms, before it is its node's crash. */
@@ -35,15 +35,14 @@ export class LateCrash {
   /** A recording that ends with the crash: what came after it explains nothing. */
   endOf(trace: readonly TraceEvent[]): TraceEvent[] {
     const { atUs, sequence, cause } = this.#place;
-    const { node, phrase } = this.failure;
+    const { node } = this.failure;
     const end = {
       sequence: sequence + 1,
       atUs,
       kind: 'violation',
       ...(node === undefined ? {} : { node }),
       ...(cause === 0 ? {} : { parent: cause }),
-      text: violationText(this.failure),
-      ...(phrase === undefined ? {} : { phrase }),
+      ...describeViolation(this.failure),
     } as const;
     return [...trace.filter((event) => event.sequence <= sequence), end];
   }

@@ -1,9 +1,10 @@
 import { RpcError } from '@lockstep/api';
 import type { RpcErrorCode } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
 import { broken } from '../suite/words.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
+import { describeMessage } from '../trace/message-event.ts';
 import { preview } from '../trace/preview.ts';
+import type { Loss, Rpc } from '../trace/rpc.ts';
 import { say } from '../trace/words.ts';
 import type { Account } from './accounts.ts';
 import { copyPlain, lastCopy } from './copy.ts';
@@ -16,9 +17,6 @@ import { describeRefusal, describeThrown } from './thrown.ts';
 import type { World } from './world.ts';
 
 const fate = freshFate();
-
-const LOST = say('lost', {});
-const CUT_OFF = say('cut off', {});
 
 function ignore(): void {}
 
@@ -143,13 +141,12 @@ function transmit(
   message.link = isRecording ? `${from.id}>${to.id}#${number}` : '';
   message.past = world.happenedBefore?.sent(from.index);
   const outerCause = world.cause;
-  if (isRecording)
-    world.cause = world.trace('send', from.id, `${message.describe()} → ${to.id}`, message.link);
+  if (isRecording) world.cause = message.record(world, 'send');
   if (!network.isOpen(from.index, to.index)) {
-    message.lose(world, CUT_OFF, network.model.unreachable(draw));
+    message.lose(world, 'cut off', network.model.unreachable(draw));
   } else if (fate.lost) {
     world.countFault(message.isRequest ? 'requests lost' : 'replies lost');
-    message.lose(world, LOST, fate.failAfterUs);
+    message.lose(world, 'lost', fate.failAfterUs);
   } else {
     const source = 1024 + from.index * MAX_NODES + to.index;
     // Copies first: sending may run into the fate that is shared by all messages.
@@ -206,7 +203,7 @@ abstract class Message extends NodeWork {
   }
 
   abstract readonly isRequest: boolean;
-  abstract describe(): string;
+  abstract describe(): Rpc;
   abstract override duplicate(): Message;
   abstract override get from(): SimNode;
 
@@ -225,21 +222,19 @@ abstract class Message extends NodeWork {
   override fire(world: World): void {
     if (!world.network.isOpen(this.from.index, this.node.index)) {
       this.parentIsCause(world);
-      return this.lose(world, CUT_OFF, this.unreachable(world));
+      return this.lose(world, 'cut off', this.unreachable(world));
     }
     this.node.arrive(this);
   }
 
   override drop(world: World): void {
     this.parentIsCause(world);
-    this.lose(world, say('is down', { node: this.node.id }), this.unreachable(world));
+    this.lose(world, 'is down', this.unreachable(world));
   }
 
   /** This message never arrives. */
-  lose(world: World, why: Sentence, failAfterUs: number | undefined): void {
-    const told = world.recorder?.phrases.add(why);
-    if (told !== undefined)
-      world.trace('lost', this.from.id, `${this.describe()} ✗ ${this.node.id}: ${told}`, this.link);
+  lose(world: World, loss: Loss, failAfterUs: number | undefined): void {
+    this.record(world, 'lost', loss);
     this.call.failAfter(failAfterUs);
   }
 
@@ -259,8 +254,17 @@ abstract class Message extends NodeWork {
 
   /** Makes the delivery the cause of what the node does. */
   traceDelivery(world: World): void {
-    if (world.recorder === undefined) return;
-    world.cause = world.trace('deliver', this.node.id, `${this.describe()} ← ${this.from.id}`, this.link);
+    if (world.recorder !== undefined) world.cause = this.record(world, 'deliver');
+  }
+
+  /** Adds an event for this message to the recording, if there is one, and returns its sequence number. */
+  record({ recorder, nowUs, cause }: World, kind: 'send' | 'deliver' | 'lost', loss?: Loss): number {
+    if (recorder === undefined) return 0;
+    const ends = { from: this.from.id, to: this.node.id };
+    const rpc = loss === undefined ? this.describe() : { ...this.describe(), loss };
+    const node = kind === 'deliver' ? ends.to : ends.from;
+    const said = describeMessage(kind, rpc, ends);
+    return recorder.add({ atUs: nowUs, kind, node, parent: cause, message: this.link, ...said });
   }
 }
 
@@ -276,8 +280,8 @@ class Request extends Message {
     return this.call.caller.node;
   }
 
-  describe(): string {
-    return `${this.call.name} ${preview(this.content)}`;
+  describe(): Rpc {
+    return { method: this.call.name, isReply: false, body: preview(this.content) };
   }
 
   override duplicate(): Message {
@@ -411,10 +415,10 @@ class Reply extends Message {
     return this.call.callee;
   }
 
-  describe(): string {
-    const what =
-      this.#error === undefined ? preview(this.content) : `${this.#error.code}: ${this.#error.message}`;
-    return `${this.call.name} reply ${what}`;
+  describe(): Rpc {
+    const head = { method: this.call.name, isReply: true };
+    if (this.#error === undefined) return { ...head, body: preview(this.content) };
+    return { ...head, error: this.#error.code, body: this.#error.message };
   }
 
   override duplicate(): Message {

@@ -330,11 +330,11 @@ function makeNetworkControl(world: SimWorld, cuts: Cuts): NetworkControl {
     },
     block: (from, to) => {
       world.countFault('one-way cuts');
-      fault(say('cut', { links: `${from} → ${to}` }));
+      fault(say('cut', oneWay(from, to)));
       network.setBlocked(index(from), index(to), true);
     },
     unblock: (from, to) => {
-      fault(say('mend', { links: `${from} → ${to}` }));
+      fault(say('mend', oneWay(from, to)));
       network.setBlocked(index(from), index(to), false);
     },
     heal: () => {
@@ -343,6 +343,10 @@ function makeNetworkControl(world: SimWorld, cuts: Cuts): NetworkControl {
     },
   } satisfies Omit<NetworkControl, 'isConnected'>;
   return { isConnected, ...cuts.faults(eachThen(faults, () => showNetwork(world))) };
+}
+
+function oneWay(from: NodeId, to: NodeId): { links: string; from: NodeId; to: NodeId } {
+  return { links: `${from} → ${to}`, from, to };
 }
 
 /** The same methods, each followed by `then`. */

@@ -20,7 +20,7 @@ import { TraceHash } from '../trace/hash.ts';
 import { Recorder } from '../trace/recorder.ts';
 import { say } from '../trace/words.ts';
 import { Account } from './accounts.ts';
-import { OverridingChooser, RecordingChooser, SeedChooser, SITE } from './chooser.ts';
+import { OverridingChooser, RecordingChooser, SeedChooser, sharesDeviceSites, SITE } from './chooser.ts';
 import type { Choice, Chooser } from './chooser.ts';
 import { copyValue } from './copy.ts';
 import { crossing } from './crossing.ts';
@@ -181,7 +181,7 @@ class Simulation {
       bounds: [...this.#bounds],
       plan: this.#plan,
       ...(this.#options.explore === true ? { exploration: explorationOf(world, this.#drawn) } : {}),
-      ...recordingOf(world),
+      ...recordingOf(world, this.#lab),
       ...(this.#recording === undefined ? {} : { choices: [...this.#recording.choices] }),
     };
   }
@@ -233,7 +233,8 @@ class Simulation {
       const incarnation = new Incarnation(node, this.#lab, this.#options.implementation);
       node.incarnation = incarnation;
       node.freeAtUs = world.nowUs;
-      const context = this.#bootContext(world, incarnation, deadlines, makeDevicePorts(incarnation, devices));
+      const ports = makeDevicePorts(incarnation, devices, sharesDeviceSites(this.#options.overrides));
+      const context = this.#bootContext(world, incarnation, deadlines, ports);
       world.schedule(
         world.nowUs,
         node.index,
@@ -446,10 +447,14 @@ function showState(
   states?.set(node, name, isPlain ? value : previewOf(value, isProxy), news);
 }
 
-function recordingOf({ recorder, states }: SimWorld): Pick<RunResult, 'trace' | 'states' | 'phrases'> {
+function recordingOf(
+  { recorder, states }: SimWorld,
+  lab: Lab,
+): Pick<RunResult, 'trace' | 'states' | 'phrases' | 'hints'> {
   if (recorder === undefined || states === undefined) return {};
   const trace = recorder.events;
-  return { trace, states: [...states.changesSince(trace)], phrases: recorder.phrases.entries() };
+  const hints = { replicationScopes: lab.layers, ...lab.traceHints };
+  return { trace, states: [...states.changesSince(trace)], phrases: recorder.phrases.entries(), hints };
 }
 
 function explorationOf(world: SimWorld, drawn: readonly Choice[]): Exploration {

@@ -2,7 +2,9 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Recorder } from '../trace/recorder.ts';
 import { StateRecorder } from '../trace/states.ts';
-import type { TraceKind } from '../trace/event.ts';
+import { cut } from '../trace/bounded.ts';
+import type { TraceEvent, TraceKind } from '../trace/event.ts';
+import { violationText } from '../trace/phrases.ts';
 import type { WhatIf } from './what-if.ts';
 import { TraceHash } from '../trace/hash.ts';
 import { boundedViolation } from '../suite/verdict.ts';
@@ -69,10 +71,16 @@ export const CODE = {
 /** A violation, and what is known of the code that threw. */
 export type Failure = Violation & { readonly stack?: string; readonly notImplemented?: true };
 
-/** A violation, as a trace words it. */
-export function violationText({ property, message }: Violation): string {
-  // Next to what happened, "no crash" would read as its opposite.
-  return `${property === 'no crash' ? 'crash' : property}: ${message}`;
+/** Returns the text, phrase and property of a violation's trace event. */
+export function describeViolation(violation: Violation): Pick<TraceEvent, 'text' | 'phrase' | 'property'> {
+  const { message, phrase } = violation;
+  // In a timeline, "no crash" would read as if nothing had crashed.
+  const property = violation.property === 'no crash' ? 'crash' : violation.property;
+  return {
+    text: cut(violationText(property, message)),
+    property,
+    ...(phrase === undefined ? {} : { phrase }),
+  };
 }
 
 /** Why and with what a run ended. */
@@ -255,7 +263,7 @@ export class World<Node extends Member = Member> {
     if (this.ending !== undefined) return;
     const violation = boundedViolation(seen);
     this.ending = { violation };
-    const { node, phrase } = violation;
+    const { node } = violation;
     const us = (ms: number): number => Math.round(ms * 1000);
     const contradicts = (seen.events ?? []).map(({ node: where, atMs, needed }) => ({
       ...(where === undefined ? {} : { node: where }),
@@ -267,8 +275,7 @@ export class World<Node extends Member = Member> {
       kind: 'violation',
       node,
       parent: this.cause,
-      text: violationText(violation),
-      ...(phrase === undefined ? {} : { phrase }),
+      ...describeViolation(violation),
       ...(contradicts.length === 0 ? {} : { contradicts }),
     });
   }
@@ -302,8 +309,8 @@ export class World<Node extends Member = Member> {
   }
 
   /** Adds to the recording, if there is one, and makes the event the cause of what follows when `cause` is set. */
-  trace(kind: TraceKind, node: NodeId | undefined, text: string | Sentence, message?: string): number {
+  trace(kind: TraceKind, node: NodeId | undefined, text: string | Sentence): number {
     if (this.recorder === undefined) return 0;
-    return this.recorder.add({ atUs: this.nowUs, kind, node, parent: this.cause, message, text });
+    return this.recorder.add({ atUs: this.nowUs, kind, node, parent: this.cause, text });
   }
 }

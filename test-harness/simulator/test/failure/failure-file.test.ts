@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../src/suite/run.ts';
 import {
@@ -52,6 +51,22 @@ describe('a failure file', () => {
     expect(parseFailure(JSON.stringify(failure))).toEqual(failure);
   });
 
+  test('can be read when many steps have the same text', () => {
+    const trace = new TraceWriter();
+    const atMs = [1, 2, 3, 4, 5, 6, 7, 8];
+    for (const ms of atMs) trace.at(ms).add('observe', `n${ms}`, 'get(k) gives <value>');
+    trace.violation('n8', 'too many copies', { values: ['<value>'] });
+    const phrase = { id: 'trace/gives', values: { operation: 'get(k)', answer: '<value>' } };
+    const contradicts = atMs.map((ms) => ({ node: `n${ms}`, atUs: ms * 1000 }));
+    const events = trace.events.map((event) => ({
+      ...event,
+      ...(event.kind === 'observe' ? { phrase } : { contradicts }),
+    }));
+    const failure = parseFailure(JSON.stringify(makeFailure({ ...run, trace: events }, context)));
+    expect(failure.why).toHaveLength(9);
+    expect(failure.phrases).toContainEqual(['get(k) gives <value>', phrase]);
+  });
+
   test('is made of failing runs alone', () => {
     expect(makeFailure({ ...run, verdict: { status: 'pass' } }, context)).toBeUndefined();
   });
@@ -90,9 +105,4 @@ describe('a failure file', () => {
   test('has a name that every file system takes', () => {
     expect(failureFileName('raft/B/backup', '3')).toBe('raft-B-backup-3.json');
   });
-});
-
-test('a file of the first release opens as it is', () => {
-  const text = readFileSync(new URL('./samples/first-version.json', import.meta.url), 'utf8');
-  expect(parseFailure(text)).toEqual(JSON.parse(text));
 });

@@ -1,6 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { joinedFaults } from '../../src/trace/joined-faults.ts';
+import { joinedFaults as join } from '../../src/trace/joined-faults.ts';
+import { Phrases } from '../../src/trace/phrases.ts';
+import { TraceWriter } from './sample-trace.ts';
+
+function joinedFaults(texts: readonly string[]): string {
+  const trace = new TraceWriter();
+  for (const text of texts) trace.add('fault', undefined, text);
+  const phrases = new Phrases().addEvents(trace.events);
+  return String(join(texts.map((text) => phrases.of(text))));
+}
 
 /** The faults of a test that cuts these from those, pair by pair. */
 const cuts = (some: readonly string[], others: readonly string[]): string[] =>

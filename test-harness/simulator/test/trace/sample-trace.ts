@@ -1,6 +1,7 @@
 import type { TraceEvent, TraceKind } from '../../src/trace/event.ts';
+import { upgradeEvent } from '../../src/trace/legacy.ts';
 
-/** Writes traces by hand, in the words that the world uses. */
+/** Builds traces from short texts, in the released wording. */
 export class TraceWriter {
   readonly events: TraceEvent[] = [];
   #atUs = 0;
@@ -13,15 +14,17 @@ export class TraceWriter {
 
   add(kind: TraceKind, node: string | undefined, text: string, parent?: number, message?: string): number {
     const sequence = this.events.length + 1;
-    this.events.push({
-      sequence,
-      atUs: this.#atUs,
-      kind,
-      ...(node === undefined ? {} : { node }),
-      ...(parent === undefined ? {} : { parent }),
-      ...(message === undefined ? {} : { message }),
-      text,
-    });
+    this.events.push(
+      upgradeEvent({
+        sequence,
+        atUs: this.#atUs,
+        kind,
+        ...(node === undefined ? {} : { node }),
+        ...(parent === undefined ? {} : { parent }),
+        ...(message === undefined ? {} : { message }),
+        text,
+      }),
+    );
     return sequence;
   }
 

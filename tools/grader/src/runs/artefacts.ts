@@ -2,6 +2,7 @@ import { canBeRetraced } from '@lockstep/test-harness/runner';
 import type { AskedRun, Job, Row, TestInfo } from '@lockstep/test-harness/runner';
 import {
   makeFailure,
+  SHARED_DEVICE_SITES,
   type Failure,
   type FailureContext,
   type TraceEvent,
@@ -90,8 +91,13 @@ export async function recordFailures(
         add(again ?? row, row);
         continue;
       }
-      // A failure that a released version has seen counts, though it can't be shown by this one.
-      if (isOfRelease(row)) continue;
+      const asReleased = { ...row, overrides: { ...row.overrides, ...SHARED_DEVICE_SITES } };
+      if (isOfRelease(row)) {
+        // The first releases drew device delays differently. If the run still differs, it counts but has no file.
+        const [old] = await record(engine, loaded, [asReleased], signal);
+        if (old?.traceHash === row.traceHash) add(old, asReleased);
+        continue;
+      }
       const [unseen] = await record(engine, loaded, [row], signal, { inspect: false });
       if (unseen?.traceHash !== row.traceHash)
         return { failures, defect: await describeDifference(engine, loaded, row, again, signal) };

@@ -1,4 +1,12 @@
-import { messageOf, readMessage, Works, type TraceEvent, type Work } from '@lockstep/simulator/trace';
+import {
+  messageOf,
+  readMessage,
+  roleOf,
+  Works,
+  type Role,
+  type TraceEvent,
+  type Work,
+} from '@lockstep/simulator/trace';
 import { unpack, type PackedRun } from '../columns.ts';
 import type { RunView } from '../run-view.ts';
 import { History } from './history.ts';
@@ -28,9 +36,6 @@ export interface Span {
 
 /** A delivery counts as late from this many µs on. */
 const LATE_US = 20_000;
-
-/** Answers that tell the caller of a failure. */
-const REFUSED = / reply (unavailable|unknown-method|handler-failed|invalid-argument): /;
 
 /** A run, with all that is looked up in it while a cursor moves. */
 export class Run {
@@ -68,6 +73,12 @@ export class Run {
     this.roles = this.#spansOf((name) => name.endsWith('/role'));
     this.bands = this.#findBands();
     this.operations = this.#findOperations();
+  }
+
+  /** Returns the role behind the text of a `/role` state. */
+  role(text: string): Role {
+    const { roles = {} } = this.view;
+    return (Object.hasOwn(roles, text) ? roles[text] : undefined) ?? roleOf(text);
   }
 
   lane(node: string | undefined): number {
@@ -112,14 +123,14 @@ export class Run {
     const arrived = new Set<string>();
     const messages: Message[] = [];
     for (const event of this.view.trace) {
-      const { kind, message, atUs, sequence, text } = event;
+      const { kind, message, atUs, sequence } = event;
       if (message === undefined) continue;
       if (kind === 'send') sent.set(message, event);
       if (kind !== 'deliver' && kind !== 'lost') continue;
       const part = readMessage(event);
       const sending = sent.get(message);
       const sentUs = sending?.atUs ?? atUs;
-      const isRefused = kind === 'deliver' && REFUSED.test(text.slice(0, 300));
+      const isRefused = kind === 'deliver' && part?.error !== undefined;
       messages.push({
         from: this.lane(part?.from),
         to: this.lane(part?.to),
@@ -127,7 +138,7 @@ export class Run {
         endUs: atUs,
         fate:
           kind === 'lost' ? 'lost' : isRefused ? 'refused' : atUs - sentUs >= LATE_US ? 'late' : 'delivered',
-        isReply: part?.content.includes(' reply ') === true,
+        isReply: part?.isReply === true,
         isCopy: arrived.has(message),
         sentBy: this.stepOf(sending?.sequence),
         setOff: kind === 'lost' ? -1 : this.stepOf(sequence),

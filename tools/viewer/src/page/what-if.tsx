@@ -157,10 +157,7 @@ function changesAt(run: Run, cursor: Cursor, ms: number): Change[] {
 function messageChanges(event: TraceEvent, ms: number): Change[] {
   const message = readMessage(event);
   if (message === undefined || event.message === undefined || event.kind === 'lost') return [];
-  const name = message.content
-    .split(' ', 2)
-    .join(' ')
-    .replace(/ [^r].*/, '');
+  const name = message.isReply ? say('{1} reply{2}', message.method, '') : message.method;
   const what = say('{1} from {2} to {3}', name, message.from, message.to);
   return [
     { text: say('Lose {1}', what), name: `lose:${event.message}`, value: 1 },

@@ -1,4 +1,4 @@
-import { messageShape, type MessagePart } from '@lockstep/simulator/trace';
+import type { MessagePart } from '@lockstep/simulator/trace';
 
 /** The texts of page and run in the language of its readers, by the English ones; empty where that is English. */
 let words: Readonly<Record<string, string>> = {};
@@ -16,8 +16,7 @@ export function say(text: string, ...values: readonly (string | number)[]): stri
 }
 
 /** The contents of a message: of a reply, in the words of the page. */
-export function sayMessage({ content }: MessagePart): string {
-  const shape = messageShape(content);
-  if (!shape.endsWith(' reply')) return content;
-  return say('{1} reply{2}', shape.slice(0, -' reply'.length), content.slice(shape.length));
+export function sayMessage({ content, method, isReply, error, body }: MessagePart): string {
+  if (!isReply) return content;
+  return say('{1} reply{2}', method, ` ${error === undefined ? '' : `${error}: `}${body}`);
 }

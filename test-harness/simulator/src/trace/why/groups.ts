@@ -1,22 +1,21 @@
 import type { NodeId } from '@lockstep/api';
+import { scopeOf } from '../message-event.ts';
+import type { Rpc } from '../rpc.ts';
 import { messageOf, type Work } from './works.ts';
-
-/** How servers that replicate one log name their messages; all others come from the service above. */
-const REPLICATION = /^raft\./;
-
-/** The names of a shard in messages, log entries and operations: `shard: 3`, `shard 3`. */
-const SHARD = /\bshard:? (\d+)/g;
 
 /** Which servers replicate one log together: of a sharded store, each group, and the controller. */
 export class Groups {
   readonly #parents = new Map<NodeId, NodeId>();
+  readonly #scopes: readonly string[];
   #hasService = false;
 
-  constructor(works: readonly Work[]) {
+  /** @param scopes see `TraceHints.replicationScopes`. */
+  constructor(works: readonly Work[], scopes: readonly string[]) {
+    this.#scopes = scopes;
     for (const work of works) {
       const message = messageOf(work);
       if (message === undefined) continue;
-      if (!REPLICATION.test(message.content)) {
+      if (!this.#scopes.includes(scopeOf(message))) {
         this.#hasService = true;
         continue;
       }
@@ -31,8 +30,8 @@ export class Groups {
   }
 
   /** True if a message only copies a log that serves something above it: followers then repeat what is known. */
-  isCopy(content: string): boolean {
-    return this.#hasService && REPLICATION.test(content);
+  isCopy(message: Rpc | undefined): boolean {
+    return this.#hasService && message !== undefined && this.#scopes.includes(scopeOf(message));
   }
 
   /** One server that stands for the group of a node; `undefined` for clients. */
@@ -59,9 +58,4 @@ export class Groups {
     if (parent === undefined) this.#parents.set(node, node);
     return parent === undefined || parent === node ? node : this.#find(parent);
   }
-}
-
-/** The numbers of the shards that these texts speak of. */
-export function shardsIn(texts: readonly string[]): ReadonlySet<string> {
-  return new Set(texts.flatMap((text) => [...text.matchAll(SHARD)].flatMap(([, shard]) => shard ?? [])));
 }

@@ -1,5 +1,6 @@
 import { Phrases } from '../phrases.ts';
 import type { TraceEvent } from '../event.ts';
+import type { TraceHints } from '../hints.ts';
 import type { StateChange } from '../states.ts';
 import { causes, overlaps } from './rules/causes.ts';
 import { crashes, firstCrashes } from './rules/crashes.ts';
@@ -66,8 +67,9 @@ export function whyPath(
   states: readonly StateChange[],
   explanation?: string,
   phrases: Phrases = new Phrases(),
+  hints: TraceHints = {},
 ): WhyStep[] {
-  const story = storyOf(trace, states, explanation, phrases);
+  const story = storyOf(trace, states, explanation, phrases, hints);
   if (story === undefined) return [];
   const found = search(story);
   const chosen = choose(story, found);

@@ -3,7 +3,9 @@ import { worded, type Sentence } from '@lockstep/linearizability';
 import { cut, cutPhrase } from '../bounded.ts';
 import type { TraceEvent, TraceKind } from '../event.ts';
 import { joinedFaults } from '../joined-faults.ts';
-import { callOf, messageShape, readMessage } from '../message-event.ts';
+import { readMessage, sayBriefly, sayShape } from '../message-event.ts';
+import { listOf } from '../phrases.ts';
+import { sayLoss, type Rpc } from '../rpc.ts';
 import { say } from '../words.ts';
 import { newsOf, type Story } from './story.ts';
 import { insideOf, messageOf, textsOf, type Work } from './works.ts';
@@ -46,20 +48,20 @@ export class Renderer {
     const { opener } = work;
     const lost = opener.kind === 'lost' ? readMessage(opener) : undefined;
     if (lost !== undefined) {
-      const { from, to: node, content, why = 'lost' } = lost;
-      const said = { message: callOf(cut(content, MAX_TEXT)), why: phrases.of(why) };
+      const { from, to: node, loss = 'lost' } = lost;
+      const said = { message: sayBriefly(lost, MAX_TEXT), why: sayLoss(loss, node) };
       return { ...stepAt(opener, phrases.add(say('lost because', said))), node, from };
     }
     if (opener.kind === 'fault') {
       const all = works.ofNode(undefined).filter((one) => one.opener.kind === 'fault');
       const texts = all.flatMap((one) => (one.opener.atUs === opener.atUs ? one.opener.text : []));
-      return stepAt(opener, joinedFaults(texts, phrases));
+      return stepAt(opener, phrases.add(joinedFaults(texts.map((text) => phrases.of(text)))));
     }
     const texts = this.#textsOf(work, clues);
     const message = messageOf(work);
     if (message !== undefined) {
       const parts = texts.map((text) => phrases.of(text));
-      const text = phrases.add(describeMessage(message.content, parts, this.#room));
+      const text = phrases.add(describeDelivery(message, parts, this.#room));
       return { ...stepAt(opener, text), from: message.from };
     }
     if (opener.kind === 'boot' && texts.length === 0) return stepAt(opener, this.#describeBoot(work));
@@ -68,9 +70,12 @@ export class Renderer {
     const { node } = phrases.seenOf(opener.text);
     if (opener.node === undefined && node !== undefined && works.nodes.includes(node)) {
       const seen = parts.map((text) => phrases.seenOf(text).what);
-      return { ...stepAt(opener, phrases.add(say('one by one', { parts: seen }))), node };
+      return { ...stepAt(opener, phrases.add(listOf('one by one', seen))), node };
     }
-    const what = say('one by one', { parts: parts.map((text) => phrases.of(text)) });
+    const what = listOf(
+      'one by one',
+      parts.map((text) => phrases.of(text)),
+    );
     // That nothing has restarted a timer since it was set may be all there is to see.
     const isTimer = opener.kind === 'timer' && texts.length > 0;
     return stepAt(
@@ -129,17 +134,12 @@ export function stepAt({ sequence, atUs, kind, node }: TraceEvent, text: string)
 }
 
 /** What a message said, or what came of it, and in brackets what it said, as far as there is room. */
-function describeMessage(
-  content: string,
-  texts: readonly (string | Sentence)[],
-  room: number,
-): string | Sentence {
-  if (texts.length === 0) return callOf(cut(content, room));
-  const shape = messageShape(content);
-  const what = say('led to', { parts: [callOf(shape), ...texts] });
-  const rest = content.slice(shape.length + 1);
+function describeDelivery(message: Rpc, effects: readonly (string | Sentence)[], room: number): Sentence {
+  if (effects.length === 0) return sayBriefly(message, room);
+  const { isReply, body } = message;
+  const what = say('led to', { parts: [sayShape(message), ...effects] });
   const left = room - String(what).length;
-  // An answer is why its asker did something; it seldom says more.
-  const isWorthIt = !shape.endsWith(' reply') && rest !== '' && (rest.length <= left || left > MAX_TEXT / 2);
-  return isWorthIt ? say('with its content', { what, content: cut(rest, left) }) : what;
+  // The body of a reply rarely adds anything to its effects.
+  const isWorthIt = !isReply && body !== '' && (body.length <= left || left > MAX_TEXT / 2);
+  return isWorthIt ? say('with its content', { what, content: cut(body, left) }) : what;
 }

@@ -1,7 +1,8 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { TraceEvent } from '../event.ts';
-import { messageShape } from '../message-event.ts';
+import type { TraceHints } from '../hints.ts';
+import { shapeKey } from '../message-event.ts';
 import { textsIn, upToStory } from '../news.ts';
 import type { Phrases } from '../phrases.ts';
 import type { StateChange } from '../states.ts';
@@ -36,6 +37,7 @@ export interface Story {
   readonly trace: readonly TraceEvent[];
   readonly states: readonly StateChange[];
   readonly phrases: Phrases;
+  readonly hints: TraceHints;
   readonly violation: TraceEvent;
   /** The texts among the values of the violation. */
   readonly values: readonly string[];
@@ -54,6 +56,7 @@ export function storyOf(
   states: readonly StateChange[],
   explanation: string | undefined,
   phrases: Phrases,
+  hints: TraceHints,
 ): Story | undefined {
   const end = trace.findLastIndex(({ kind }) => kind === 'violation');
   const violation = trace[end];
@@ -66,11 +69,12 @@ export function storyOf(
   const works = new Works(events, held);
   const values = textsIn(violation.phrase ?? []).filter((text) => text !== '');
   const open = new Set(held.flatMap(([, , node, , , news]) => (news === undefined ? [] : [node])));
-  const [tokens, groups] = [new Tokens(values), new Groups(works.all)];
+  const [tokens, groups] = [new Tokens(values), new Groups(works.all, hints.replicationScopes ?? [])];
   return {
     trace: events,
     states: held,
-    phrases,
+    phrases: phrases.addEvents(events),
+    hints,
     explanation,
     violation,
     values,
@@ -89,7 +93,9 @@ export function newsOf({ works, tokens, open, violation, explanation }: Story, w
   // What the code said just before it failed is worth a line, and what it warned of while others waited.
   const isLast = work === works.of(violation.parent);
   const isVain = violation.node === undefined;
-  const logs = textsOf(work, 'log').filter((text) => isLast || (isVain && text.startsWith('warn: ')));
+  const logs = work.events
+    .filter(({ kind, phrase }) => kind === 'log' && (isLast || (isVain && phrase?.id === 'trace/warning')))
+    .map(({ text }) => text);
   const all = [
     ...logs.slice(-1),
     ...textsOf(work, 'threw', 'timeout'),
@@ -103,8 +109,8 @@ export function newsOf({ works, tokens, open, violation, explanation }: Story, w
 
 /** What a work has in common with those that the same thing sets off. */
 export function triggerOf(work: Work): string {
-  const { from, content = '' } = messageOf(work) ?? {};
-  return [work.node, work.opener.kind, from, messageShape(content)].join();
+  const message = messageOf(work);
+  return [work.node, work.opener.kind, message?.from, message && shapeKey(message)].join();
 }
 
 /** The first of these works for each thing that sets works off, so many at the most. */

@@ -130,8 +130,3 @@ export function factsOf(work: Work): string[] {
     ...textsOf(work, 'observe', 'device'),
   ];
 }
-
-/** All that a work says. */
-export function wordsOf(work: Work): string[] {
-  return [...work.events.map(({ text }) => text), ...insideOf(work)];
-}

@@ -62,6 +62,6 @@ function isMinor(story: Story, work: Work, isFirst: boolean): boolean {
   if (tokens.areUnique && !news.some((text) => tokens.areIn(text))) return true;
   if (news.length === 0) return !isFirst;
   // Below a service, followers only store what their leader has.
-  const isCopy = groups.isCopy(messageOf(work)?.content ?? '');
+  const isCopy = groups.isCopy(messageOf(work));
   return isCopy && insideOf(work).every((text) => idOf(phrases.of(text)) === 'trace/stores');
 }

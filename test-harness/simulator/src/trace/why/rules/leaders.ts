@@ -1,10 +1,8 @@
 import type { NodeId } from '@lockstep/api';
 import { readMessage } from '../../message-event.ts';
+import { roleOf } from '../../roles.ts';
 import type { Clue, Found, Story } from '../story.ts';
 import { messageOf, textsOf, type Work } from '../works.ts';
-
-/** Roles of those who decide for the others, as states name them. */
-const LEADS = /^(leader|primary)/;
 
 /** "Who was in charge, and since when?": the last change of role of each server that has acted. */
 export function* roles(story: Story, found: Found): Iterable<Clue> {
@@ -71,11 +69,11 @@ function lastRoles({ works }: Story): Work[] {
 }
 
 /** The works in which a server begins to lead where another one did. */
-function takeoversIn({ works, groups }: Story): { readonly work: Work; readonly from: NodeId }[] {
+function takeoversIn({ works, groups, phrases }: Story): { readonly work: Work; readonly from: NodeId }[] {
   const leaders = new Map<NodeId | undefined, NodeId>();
   return works.all.flatMap((work) => {
     const { node } = work;
-    if (node === undefined || !LEADS.test(roleIn(work) ?? '')) return [];
+    if (node === undefined || !roleOf(phrases.of(roleIn(work) ?? '')).leads) return [];
     const from = leaders.get(groups.of(node));
     leaders.set(groups.of(node), node);
     return from === undefined || from === node ? [] : [{ work, from }];

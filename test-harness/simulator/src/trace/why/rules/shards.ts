@@ -1,27 +1,37 @@
-import type { Sentence } from '@lockstep/linearizability';
-import { shardsIn } from '../groups.ts';
+import type { Value } from '@lockstep/linearizability';
+import { isPhrase } from '../../bounded.ts';
+import { valuesNamed } from '../../hints.ts';
+import { textsIn } from '../../news.ts';
 import { firstOfEach, type Clue, type Found, type Story } from '../story.ts';
-import { insideOf, messageOf, textsOf, wordsOf, type Work } from '../works.ts';
+import { insideOf, messageOf, type Work } from '../works.ts';
 
 /** Messages about a missing shard that are looked for. */
 const ENOUGH = 4;
+
+/** A numeric field in the preview of a value: `shard: 3`, or `shard 3` in an operation. */
+const FIELD = /\b(\w+):? (\d+)/g;
 
 /**
  * "Whose was the shard, and since when?": what groups changed for another one's word (transfers, and the steps of
  * transactions), and the last that administrators heard of who owns what.
  */
-export function* ownership({ works, groups, phrases }: Story, found: Found): Iterable<Clue> {
-  if (!groups.areSeveral) return;
+export function* ownership(story: Story, found: Found): Iterable<Clue> {
+  const { works, groups, hints } = story;
+  const { sharding } = hints;
+  if (sharding === undefined || !groups.areSeveral) return;
   const known = [...found.keys()];
   const last = Math.max(...known.map(({ opener }) => opener.sequence));
-  const shards = shardsIn(known.flatMap(wordsOf));
+  const shards = new Set(known.flatMap((work) => shardsOf(story, work)));
   const involved = new Set(known.flatMap((work) => [groups.of(work.node), groups.of(messageOf(work)?.from)]));
   const isAbout = (work: Work): boolean => {
-    const named = [...shardsIn(wordsOf(work))];
+    const named = shardsOf(story, work);
     return named.length === 0 || shards.size === 0 || named.some((shard) => shards.has(shard));
   };
   const isTold = (work: Work): boolean =>
-    textsOf(work, 'observe').some((text) => isConfiguration(phrases.of(text)));
+    work.events.some(({ kind, phrase }) => {
+      const answer = phrase?.values['answer'];
+      return kind === 'observe' && isPhrase(answer) && answer.id === sharding.reassigned;
+    });
   const isChange = (work: Work): boolean =>
     groups.isBetween(work) && involved.has(groups.of(work.node)) && insideOf(work).length > 0;
   const earlier = works.all.filter(({ opener }) => opener.sequence <= last).toReversed();
@@ -30,16 +40,27 @@ export function* ownership({ works, groups, phrases }: Story, found: Found): Ite
 }
 
 /** "Where is the shard now?": what groups told each other last of the one that a client waits for. */
-export function whereabouts({ violation, works, groups }: Story): Clue[] {
-  const shards = shardsIn([violation.text]);
+export function whereabouts(story: Story): Clue[] {
+  const { violation, works, groups } = story;
+  const shards = new Set(shardsIn(story, [violation.phrase ?? violation.text]));
   if (shards.size === 0) return [];
   const isMeant = (work: Work): boolean =>
-    groups.isBetween(work) && [...shardsIn(wordsOf(work))].some((shard) => shards.has(shard));
+    groups.isBetween(work) && shardsOf(story, work).some((shard) => shards.has(shard));
   return firstOfEach(works.all.toReversed(), ENOUGH, isMeant).map((work) => ({ work }));
 }
 
-/** True if an administrator hears that who owns what has changed. */
-function isConfiguration(said: string | Sentence): boolean {
-  const answer = typeof said === 'string' ? undefined : said.values['answer'];
-  return typeof answer === 'object' && 'id' in answer && answer.id === 'shardkv/configuration';
+function shardsOf(story: Story, work: Work): string[] {
+  const inside = insideOf(work).map((text) => story.phrases.of(text));
+  return shardsIn(story, [...work.events.map(({ phrase, text }) => phrase ?? text), ...inside]);
+}
+
+/** Finds shard numbers in a sentence's own values, and in the previews of messages, commands and operations. */
+function shardsIn({ hints: { sharding } }: Story, value: Value): string[] {
+  if (sharding === undefined) return [];
+  const own = valuesNamed(sharding.field, value).filter((shard) => typeof shard === 'number');
+  const previewed = textsIn(value).flatMap((text) => [...text.matchAll(FIELD)]);
+  return [
+    ...own.map(String),
+    ...previewed.flatMap(([, name, shard = '']) => (name === sharding.field ? [shard] : [])),
+  ];
 }

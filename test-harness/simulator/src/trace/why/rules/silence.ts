@@ -33,7 +33,7 @@ export function* lastRound(story: Story, found: Found): Iterable<Clue> {
     const work = works.lastOf(node, ({ opener }) => opener.kind === 'crash' || opener.kind === 'boot');
     if (work?.opener.kind === 'crash') yield { work };
   }
-  const named = new Set(violation.text.split(/[^\w-]+/));
+  const named = new Set(story.values.flatMap((value) => value.split(/[^\w-]+/)));
   const { areSeveral } = groups;
   const isTold = (work: Work): boolean => messageOf(work) !== undefined;
   const isHeard = (work: Work): boolean =>

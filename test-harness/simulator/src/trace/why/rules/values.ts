@@ -1,7 +1,6 @@
-import { messageShape } from '../../message-event.ts';
 import { say } from '../../words.ts';
 import type { Clue, Story } from '../story.ts';
-import { factsOf, type Work } from '../works.ts';
+import { factsOf, messageOf, type Work } from '../works.ts';
 
 /** "Where has this value been?": where each fact with a value of the violation was first seen. */
 export function* values({ tokens, works }: Story): Iterable<Clue> {
@@ -39,6 +38,6 @@ export function copies(story: Story): Clue[] {
   const names = story.values.filter((text) => /^[\w/.-]+$/.test(text) && !works.nodes.includes(text));
   late.sort(([one], [other]) => other - one);
   return about(names.map((name) => `"${name}"`))
-    .filter(({ work }) => !messageShape(work?.opener.text ?? '').endsWith(' reply'))
+    .filter(({ work }) => work !== undefined && messageOf(work)?.isReply !== true)
     .slice(0, 1);
 }

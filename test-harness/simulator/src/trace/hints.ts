@@ -1,0 +1,27 @@
+import type { Value } from '@lockstep/linearizability';
+import { isPhrase } from './bounded.ts';
+
+/** What a lab declares about its system, so that the simulator can explain failures. Verdicts don't depend on it. */
+export interface TraceHints {
+  /**
+   * The Host scopes that replicate a log. Servers that exchange messages in these scopes form a group. Default: the
+   * lab's `layers`.
+   */
+  readonly replicationScopes?: readonly string[];
+  /** Set this if the lab divides its data among groups. */
+  readonly sharding?: {
+    /** The name of the field that holds a shard's number, in messages, operations and sentences. */
+    readonly field: string;
+    /** The id of the sentence that describes a client's answer when the assignment of shards has changed. */
+    readonly reassigned: string;
+  };
+}
+
+/** Returns all values of this name in a phrase, at any depth. */
+export function valuesNamed(name: string, value: Value): Value[] {
+  if (typeof value !== 'object') return [];
+  if (!isPhrase(value)) return value.flatMap((one) => valuesNamed(name, one));
+  return Object.entries(value.values).flatMap(([key, one]) =>
+    key === name ? [one] : valuesNamed(name, one),
+  );
+}

@@ -1,0 +1,84 @@
+import { readFileSync } from 'node:fs';
+import { sentences, type Phrase } from '@lockstep/linearizability';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { parseFailure, phraseSchema, SHARED_DEVICE_SITES, type Failure } from '../../src/failure/index.ts';
+import { cutPhrase, readMessage } from '../../src/trace/index.ts';
+import { upgradeEvent } from '../../src/trace/legacy.ts';
+import { describeMessage } from '../../src/trace/message-event.ts';
+import type { Rpc } from '../../src/trace/rpc.ts';
+
+const TEXT = readFileSync(new URL('./samples/first-version.json', import.meta.url), 'utf8');
+const STORED = JSON.parse(TEXT) as Failure;
+
+describe('a failure file of an earlier release', () => {
+  test('keeps all its data, and replays with the device sites of that release', () => {
+    const failure = parseFailure(TEXT);
+    expect(failure).toMatchObject(STORED);
+    expect(failure.overrides).toEqual(SHARED_DEVICE_SITES);
+  });
+
+  test('is upgraded only once', () => {
+    const upgraded = parseFailure(TEXT);
+    expect(parseFailure(JSON.stringify(upgraded))).toEqual(upgraded);
+    expect(parseFailure(JSON.stringify({ ...upgraded, overrides: {} })).overrides).toEqual({});
+  });
+
+  test('opens even if a phrase was wrapped in a list for each step that repeats it', () => {
+    const inner = { id: 'trace/gives', values: { operation: 'get(k19)', answer: '<v20>' } };
+    let phrase: Phrase = inner;
+    for (let i = 0; i < 30; i++) phrase = { id: 'trace/one by one', values: { parts: [phrase] } };
+    const { phrases } = parseFailure(
+      JSON.stringify({ ...STORED, phrases: [['get(k19) gives <v20>', phrase]] }),
+    );
+    expect(phrases).toEqual([['get(k19) gives <v20>', inner]]);
+  });
+
+  test.each<[string, 'send' | 'deliver' | 'lost', Rpc]>([
+    ['raft.vote {term: 1} → n2', 'send', { method: 'raft.vote', isReply: false, body: '{term: 1}' }],
+    ['put {a: "x reply y"} ← n1', 'deliver', { method: 'put', isReply: false, body: '{a: "x reply y"}' }],
+    ['get reply undefined ← n1', 'deliver', { method: 'get', isReply: true, body: 'undefined' }],
+    [
+      'get reply handler-failed: no ← n1',
+      'deliver',
+      { method: 'get', isReply: true, error: 'handler-failed', body: 'no' },
+    ],
+    ['get 1 ✗ n2: n2 is down', 'lost', { method: 'get', isReply: false, body: '1', loss: 'is down' }],
+    ['get reply 1 ✗ n2: cut off', 'lost', { method: 'get', isReply: true, body: '1', loss: 'cut off' }],
+  ])('has data for the message %s', (text, kind, rpc) => {
+    const { phrase } = upgradeEvent({ sequence: 1, atUs: 0, kind, message: 'n1>n2#1', text });
+    expect(phrase).toEqual(describeMessage(kind, rpc, { from: 'n1', to: 'n2' }).phrase);
+  });
+});
+
+test('a message is read from its phrase, whatever its text says', () => {
+  const rpc = { method: 'odd reply', isReply: false, body: '1' };
+  const { phrase } = describeMessage('send', rpc, { from: 'n1', to: 'n2' });
+  const event = { sequence: 1, atUs: 0, kind: 'send', message: 'n1>n2#1', text: 'reworded', phrase } as const;
+  expect(readMessage(event)).toMatchObject({ ...rpc, from: 'n1', to: 'n2' });
+});
+
+describe('a phrase that we write', () => {
+  const reread = (phrase: Phrase): Phrase =>
+    phraseSchema.parse(JSON.parse(JSON.stringify(cutPhrase(phrase))));
+
+  test('can be read again, whatever its values are', () => {
+    const values = fc.dictionary(
+      fc.string(),
+      fc.anything({ withBigInt: true, withMap: true, maxDepth: 16, maxKeys: 3 }),
+    );
+    fc.assert(
+      fc.property(fc.string({ maxLength: 400, size: 'max' }), values, (id, anything) => {
+        expect(() => reread({ id, values: anything as Phrase['values'] })).not.toThrow();
+      }),
+      { seed: 1, numRuns: 100 },
+    );
+  });
+
+  test('keeps the English of the parts that are nested too deeply', () => {
+    const { say } = sentences('test', { wrapped: '({inner})' });
+    let sentence = say('wrapped', { inner: 'core' });
+    for (let i = 0; i < 13; i++) sentence = say('wrapped', { inner: sentence });
+    expect(JSON.stringify(reread(sentence))).toContain('"inner":"((core))"');
+  });
+});

@@ -1,0 +1,39 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { expect, test } from 'vitest';
+
+type Table = Readonly<Record<string, string | readonly string[]>>;
+
+const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
+
+const FOLDERS = [
+  'libs/linearizability/src',
+  'test-harness/simulator/src/suite',
+  'test-harness/simulator/src/trace',
+  ...readdirSync(join(ROOT, 'labs')).map((lab) => `labs/${lab}/src`),
+].filter((folder) => existsSync(join(ROOT, folder, 'hashed-words.ts')));
+
+function placeholdersIn(words: Table[string] = ''): string[] {
+  return (
+    [words]
+      .flat()
+      .join('')
+      .match(/(?<=\{)\w+/g) ?? []
+  );
+}
+
+async function load<Exports>(folder: string, file: string): Promise<Exports> {
+  return (await import(pathToFileURL(join(ROOT, folder, file)).href)) as Exports;
+}
+
+// The types require a value for each English placeholder only, so dropping one would drop a hashed value.
+test.each(FOLDERS)('the sentences in %s keep every placeholder that is hashed', async (folder) => {
+  const { HASHED_WORDS } = await load<{ HASHED_WORDS: Table }>(folder, 'hashed-words.ts');
+  const exported = await load<Record<string, { english?: Table }>>(folder, 'words.ts');
+  const english = Object.values(exported).find((one) => one.english !== undefined)?.english ?? {};
+  for (const [id, words] of Object.entries(HASHED_WORDS)) {
+    expect(Object.keys(english)).toContain(id);
+    expect(placeholdersIn(english[id]), id).toEqual(expect.arrayContaining(placeholdersIn(words)));
+  }
+});
