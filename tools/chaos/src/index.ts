@@ -1,6 +1,6 @@
 /**
- * Faults in clusters that run for real: processes are killed, stopped and cut off from each other, and disks fail,
- * while clients record a history for the linearizability checker.
+ * Injects faults into real clusters: kills, pauses, partitions and disk failures. Meanwhile, clients record a history
+ * for the linearizability checker.
  *
  * @packageDocumentation
  */

@@ -13,25 +13,25 @@ import type { CountedFault, Note } from './faults/stage.ts';
 import { StagedCluster } from './staged-cluster.ts';
 import type { ChaosCluster } from './staged-cluster.ts';
 
-/** A run that makes no sense, or not here. */
+/** A run can't start with these options. */
 export class ChaosRefused extends Error {
   override readonly name = 'ChaosRefused';
 }
 
 const HISTORY = 'history.jsonl';
 
-/** The files that a run may leave in its folder; the picture is drawn when the history is checked. */
+/** The files that a run may leave in its folder. The picture is added when the history is checked. */
 const LEFT_BEHIND = new Set([HISTORY, 'faults.txt', 'picture.html', 'cluster']);
 
 /** The options of `runChaos`. */
 export interface ChaosOptions {
-  /** The cluster to cause faults in, or the address of a server that is looked after elsewhere. */
+  /** The cluster to start and inject faults into, or the address of an external server. */
   readonly target: ChaosCluster | { readonly redis: RedisAddress };
   readonly seconds: number;
   readonly faults: readonly FaultKind[];
-  /** Chooses the faults and what clients ask. How processes take turns is the machine's choice. */
+  /** Determines the faults and the clients' operations, but not the scheduling of processes. */
   readonly seed: string;
-  /** For runs of this kind alone: what an earlier one has left in it is removed. */
+  /** A folder for chaos runs only. The files of an earlier run are deleted. */
   readonly folder: string;
   /** Ends the run early. */
   readonly signal: AbortSignal;
@@ -40,52 +40,50 @@ export interface ChaosOptions {
 
 /** The events of a run. */
 export interface ChaosEvents {
-  /** A fault was caused, or something else has happened to a process. */
+  /** A fault was injected, or something else happened to a process. */
   noted?(what: string, fault?: CountedFault): void;
-  /** Operations that were answered so far. */
+  /** The number of operations that have returned. */
   answered?(operations: number): void;
 }
 
-/** How a run has ended. Only the checker's verdict on the whole history says whether that is linearizable. */
+/** The outcome of a run. To get a verdict, check the whole history. */
 export interface ChaosOutcome {
   /** The recorded history, as `lockstep check` reads it. */
   readonly history: string;
   readonly operations: number;
-  /** Why the run has ended before its time: the store does not answer any more though all faults are over. */
+  /** Why the run ended early, if the store stopped responding even after the faults were healed. */
   readonly stuck?: string;
 }
 
-/** Enough to have several requests under way at each process that takes clients. */
+/** Enough clients for several requests in flight at each front end. */
 const CLIENTS = 8;
 
-/** The last of them only read: half of those at each process that takes clients. */
+/** The last clients are read-only. That makes half of the clients at each front end. */
 const READERS = 4;
 
-/** A client's pause between two operations: the checker has to follow, and the machine has other things to do. */
+/** The delay between a client's operations, so that the checker and the machine can keep up. */
 const REST_MS = 5;
 
-/** The time without faults at both ends of a round. */
+/** The fault-free time at the start and end of a round. */
 const CALM_MS = 500;
 
-/** How long the store may take to answer again once all faults have ended. */
+/** How long the store may take to recover after the faults are healed. */
 const RECOVERY_MS = 30_000;
 
-/**
- * The most that one key may cost the checker between two rounds; the check of the whole history is not bounded by it.
- */
+/** The limit for the quick check after each round. It doesn't apply to the check of the whole history. */
 const ROUND_LIMIT = { configurations: 200_000 };
 
 /**
- * Has clients record a history while faults are caused, until the time is over or the checker finds a violation. The
- * faults are written into `faults.txt` beside the history.
+ * Records a history while injecting faults, until time is up or the checker finds a violation. The faults are logged
+ * in `faults.txt`, next to the history.
  *
- * @throws {@link ChaosRefused} when the folder has other files in it, or there is no answer at the address.
+ * @throws {@link ChaosRefused} if the folder contains other files, or the server doesn't respond.
  */
 export async function runChaos(options: ChaosOptions): Promise<ChaosOutcome> {
   const { folder, target } = options;
   await emptyFolder(folder);
   let began = performance.now();
-  // The faults and the operations are told in the same time, in whole microseconds.
+  // Faults and operations share one clock, rounded to microseconds.
   const now = (): number => Math.round((performance.now() - began) * 1000) / 1000;
   const notes: string[] = [];
   const note: Note = (what, fault) => {
@@ -94,13 +92,13 @@ export async function runChaos(options: ChaosOptions): Promise<ChaosOutcome> {
   };
   const path = join(folder, HISTORY);
   const history = new History(path, now);
-  // Each has numbers of its own, so that the scenes follow each other alike however many operations come between.
+  // Separate generators keep the order of scenes independent of the number of operations.
   const random = (what: string): Random => makeRandom(`${options.seed} ${what}`);
   const cluster =
     'redis' in target
       ? undefined
       : await StagedCluster.start(target, join(folder, 'cluster'), random('stage'), note, options.signal);
-  // Processes take their time to start, on a busy machine above all.
+  // Don't count the startup time, which can be long on a busy machine.
   began = performance.now();
   const addresses = 'redis' in target ? [target.redis] : (cluster?.addresses ?? []);
   const run = new Rounds(options, {
@@ -122,7 +120,7 @@ export async function runChaos(options: ChaosOptions): Promise<ChaosOutcome> {
   }
 }
 
-/** Takes away what an earlier run has left, and nothing else. */
+/** Deletes the files of an earlier run. Refuses a folder that contains anything else. */
 async function emptyFolder(folder: string): Promise<void> {
   await mkdir(folder, { recursive: true });
   const names = await readdir(folder);
@@ -142,15 +140,15 @@ async function seeThatItAnswers(address: RedisAddress, history: History): Promis
 
 interface RoundParts {
   readonly history: History;
-  /** Draws what clients ask. */
+  /** The generator for the clients' operations. */
   readonly operations: Random;
-  /** Draws what happens meanwhile. */
+  /** The generator for the scenes. */
   readonly scenes: Random;
   readonly addresses: readonly RedisAddress[];
   readonly cluster: StagedCluster | undefined;
 }
 
-/** The rounds of a run: in each, clients work while one scene of faults is played; then they read everything. */
+/** The rounds of a run. In each round, clients work during one scene, and then read every key. */
 class Rounds {
   readonly #options: ChaosOptions;
   readonly #parts: RoundParts;
@@ -167,11 +165,11 @@ class Rounds {
     });
   }
 
-  /** The result says why the store is stuck, if it is. */
+  /** Returns the reason if the store gets stuck. */
   async play(deadline: number): Promise<string | undefined> {
     const { signal, events } = this.#options;
     const { history, operations } = this.#parts;
-    // A server that others look after may have the keys of an earlier run with this seed.
+    // An external server may still have the keys of an earlier run with the same seed.
     const run = makeRandom()
       .integer(0, 36 ** 6 - 1)
       .toString(36);
@@ -220,7 +218,7 @@ class Rounds {
     await sleep(CALM_MS);
   }
 
-  /** Each key is read until there is an answer. */
+  /** Reads every key, retrying until there is a reply. */
   async #readAll(workload: Workload): Promise<string | undefined> {
     const { signal } = this.#options;
     const reads = workload.reads();

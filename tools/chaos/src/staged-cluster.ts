@@ -6,24 +6,24 @@ import type { RedisAddress } from './clients/client.ts';
 import { Stage } from './faults/stage.ts';
 import type { Note } from './faults/stage.ts';
 
-/** Clients are at two places: when the cluster is cut in two, there are some on either side. */
-const DOORS = 2;
+/** With two front ends, both sides of a partition can have clients. */
+const FRONT_ENDS = 2;
 
 const HOST = '127.0.0.1';
 
-/** A cluster of our own. */
+/** The options for a cluster that we start. */
 export type ChaosCluster = Pick<RunClusterOptions, 'system' | 'code' | 'servers' | 'groups' | 'reads'>;
 
-/** A cluster that cannot be kept running. */
+/** The cluster stopped on its own. */
 export class ClusterFailed extends Error {
   override readonly name = 'ClusterFailed';
 }
 
-/** A cluster of this machine, for faults to be caused in. */
+/** A local cluster with fault injection. */
 export class StagedCluster {
   readonly stage: Stage;
   readonly addresses: readonly RedisAddress[];
-  /** Why it has ended by itself, once it has. */
+  /** The reason, if the cluster has stopped on its own. */
   failure: string | undefined;
   readonly #stop: () => Promise<void>;
 
@@ -34,10 +34,10 @@ export class StagedCluster {
   }
 
   /**
-   * Resolves when clients can connect.
+   * Starts the cluster, and resolves when clients can connect.
    *
-   * @param note is told of every fault, and of processes that have ended without one.
-   * @throws {@link ClusterFailed} when a process cannot be kept running.
+   * @param note called for every fault, and for processes that exit on their own.
+   * @throws {@link ClusterFailed} if a process keeps crashing.
    */
   static async start(
     cluster: ChaosCluster,
@@ -48,19 +48,19 @@ export class StagedCluster {
   ): Promise<StagedCluster> {
     const controller = new AbortController();
     const groups = new Map(topologyOf(cluster).groups.map(({ name, servers }) => [name, servers]));
-    const doors = new Map<NodeId, RedisAddress>();
+    const frontEnds = new Map<NodeId, RedisAddress>();
     let stage: Stage | undefined;
     let begin: (stage: Stage) => void = () => undefined;
     const isReady = new Promise<Stage>((resolve) => (begin = resolve));
     const look = (): void => {
-      if (stage?.isWhole === true && doors.size === DOORS) begin(stage);
+      if (stage?.isWhole === true && frontEnds.size === FRONT_ENDS) begin(stage);
     };
     const run = runCluster({
       ...cluster,
       data,
       listenAt: { host: HOST, port: 0 },
-      frontEnds: DOORS,
-      takesFaults: (controls) => (stage = new Stage({ groups, doors, random, controls, note })),
+      frontEnds: FRONT_ENDS,
+      takesFaults: (controls) => (stage = new Stage({ groups, frontEnds, random, controls, note })),
       signal: controller.signal,
       events: {
         started: (id) => stage?.started(id),
@@ -69,7 +69,7 @@ export class StagedCluster {
           look();
         },
         listening: (port, id) => {
-          if (!doors.has(id)) doors.set(id, { host: HOST, port });
+          if (!frontEnds.has(id)) frontEnds.set(id, { host: HOST, port });
           look();
         },
         leader: (group, leader) => {
@@ -91,7 +91,7 @@ export class StagedCluster {
     const ready = await Promise.race([isReady, ended]);
     signal.removeEventListener('abort', interrupt);
     if (ready === undefined) throw new ClusterFailed('it was interrupted');
-    const staged = new StagedCluster(ready, [...doors.values()], async () => {
+    const staged = new StagedCluster(ready, [...frontEnds.values()], async () => {
       controller.abort();
       await ended.catch(() => undefined);
     });
@@ -99,7 +99,7 @@ export class StagedCluster {
     return staged;
   }
 
-  /** Ends all processes. */
+  /** Stops all processes. */
   stop(): Promise<void> {
     return this.#stop();
   }

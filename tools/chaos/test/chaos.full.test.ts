@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { disturb, PATIENCE_MS } from './disturb.ts';
 
-// They take their time whatever the machine, and little of it is the processor's.
+// These tests mostly wait, so they can run concurrently.
 describe.concurrent('a sound store', { timeout: PATIENCE_MS }, () => {
   test.each([
     ['kv', 40],

@@ -16,7 +16,7 @@ test('a store loses nothing when all of its servers die, nor when they do not he
   const outcome = await runChaos({
     target: { system: 'kv', servers: 3, code: await referenceCode('kv', 'raft') },
     faults: DEFAULT_FAULTS,
-    // Begins with these two.
+    // This seed starts with these two faults.
     seed: '19',
     seconds: 600,
     folder: join(folder, 'kv'),

@@ -5,7 +5,7 @@ import { referenceCode } from '@lockstep/cluster';
 import { DEFAULT_FAULTS, runChaos } from '../src/index.ts';
 import { judge } from './judge.ts';
 
-/** The longest that such a test takes. */
+/** The timeout for these tests. */
 export const PATIENCE_MS = 3_600_000;
 
 type Chaos = Parameters<typeof runChaos>[0];
@@ -15,7 +15,7 @@ interface Disturbance extends Pick<Chaos, 'seed' | 'seconds'>, Partial<Pick<Chao
   readonly target?: object;
 }
 
-/** Disturbs a store on three servers, the reference unless said otherwise, and judges what its clients have seen. */
+/** Injects faults into a three-server store (the reference by default), and checks the history. */
 export async function disturb(
   system: 'kv' | 'shardkv',
   { groups = 1, target, ...options }: Disturbance,

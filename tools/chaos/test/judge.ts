@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { check, formatNamed, HistoryReader } from '@lockstep/linearizability';
 import type { Verdict } from '@lockstep/linearizability';
 
-/** The verdict of the checker on a history that a run has written. */
+/** Checks the history file of a run. */
 export function judge(history: string): Verdict['verdict'] {
   const format = formatNamed('kv');
   if (format === undefined) throw new Error('there is no model kv');

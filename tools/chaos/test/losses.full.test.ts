@@ -4,7 +4,8 @@ import { buildReference, discoverLabs } from '@lockstep/test-harness/runner';
 import { describe, expect, test } from 'vitest';
 import { disturb, PATIENCE_MS } from './disturb.ts';
 
-// These end when something is found. They run alone: elections of a busy machine seldom fall as they have to for that.
+// These stop at the first violation. They run one at a time, because a busy machine rarely produces the right
+// elections.
 describe('a store that loses something', { timeout: PATIENCE_MS }, () => {
   test.each([
     ['reads that no majority has confirmed', 'labs/kv/bugs/reads-unconfirmed.json', 'index'],

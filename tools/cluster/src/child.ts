@@ -39,38 +39,38 @@ import { identityOf, introduceDisk } from './disk-identity.ts';
 import { joinGroups } from './join-groups.ts';
 import { describeCluster, serveStatus } from './status.ts';
 
-/** Time between two looks at who leads, and at what was answered. */
+/** How often a process checks its status and command count for changes. */
 const LOOK_EVERY_MS = 50;
 
-/** How long a request may take: several elections, and a server that begins again. */
-const PATIENCE_MS = 10_000;
+/** The timeout for a request. It allows for several elections and a server restart. */
+const REQUEST_TIMEOUT_MS = 10_000;
 
-/** Raft's log is replaced by a snapshot when it takes so much. */
+/** Raft's log is compacted when it reaches this size. */
 const MAX_LOG_BYTES = 16 * 1_048_576;
 
-/** A snapshot of the whole store goes to a server in one message. */
+/** A snapshot of the whole store must fit into one message. */
 const LIMITS: Partial<HostLimits> = { maxFrameBytes: 256 * 1_048_576, maxQueuedBytes: 512 * 1_048_576 };
 
-/** Leases allow for clocks that differ by so much; quartz is a thousand times better. */
+/** The clock drift that leases tolerate. Quartz clocks are a thousand times more accurate. */
 const CLOCK_DRIFT_BOUND = 0.05;
 
-/** The scope in which servers and clerks of the store talk. */
+/** The RPC scope of the store's servers and clerks. */
 const STORE = 'store';
 
-/** The process that has started a part of a cluster. */
+/** The process that started this part of the cluster. */
 export interface Starter extends Pick<ParentProcess<News>, 'send'> {
-  /** Is given what ends something that has just been opened, for a process that goes on without the cluster. */
+  /** Registers a cleanup function, for a process that outlives the cluster. */
   opened(close: () => unknown): void;
-  /** A disk takes no more writes. Started again, its node reads what is there, and can go on. */
+  /** Called when the disk fails. The node can recover by restarting. */
   readonly diskFailed: (error: Error) => void;
-  /** The source of faults in this node, if there are to be any. */
+  /** Injects faults into this node, if enabled. */
   readonly faults?: TakenFaults;
 }
 
-/** Starts what one process of a cluster is there for: a server, or the front end. */
+/** Starts one part of a cluster: a server or the front end. */
 export function startPart(settings: Settings, parent: Starter): Promise<void> {
   if (settings.role === 'front-end') return receiveClients(settings, parent);
-  return settings.code['dynamo'] === undefined ? serve(settings, parent) : serveAlways(settings, parent);
+  return settings.code['dynamo'] === undefined ? serve(settings, parent) : serveDynamo(settings, parent);
 }
 
 async function startNode(
@@ -132,7 +132,7 @@ async function serve(settings: ServerSettings, parent: Starter): Promise<void> {
   );
   const status = (): RaftStatus => raft?.status() ?? { term: 0, isLeader: false };
   serveStatus(host, status);
-  tellChanges(parent, () => {
+  reportChanges(parent, () => {
     const { term, isLeader, leaderHint } = status();
     const appliedTerm = recorder.position.term;
     return {
@@ -145,8 +145,8 @@ async function serve(settings: ServerSettings, parent: Starter): Promise<void> {
   });
 }
 
-/** A server of the store that has no leader: it takes clients itself. */
-async function serveAlways(settings: ServerSettings, parent: Starter): Promise<void> {
+/** Starts a Dynamo server. There is no leader, so each server accepts clients itself. */
+async function serveDynamo(settings: ServerSettings, parent: Starter): Promise<void> {
   const createDynamo = loadDynamo(settings.code['dynamo'] ?? '');
   const running = await startNode(parent, settings);
   const { host } = running;
@@ -165,7 +165,7 @@ type StartServer = (
   options: KvOptions & { readonly maxLogBytes: number },
 ) => unknown;
 
-/** The function that starts a server at its place. */
+/** Returns the factory for this server's role. */
 function loadServer({ code, place }: ServerSettings): StartServer {
   const { group, controllers } = place;
   if (controllers === undefined)
@@ -179,7 +179,7 @@ function loadServer({ code, place }: ServerSettings): StartServer {
 interface OpenStore {
   /** The store as its clients see it. */
   readonly store: Store;
-  /** Resolves once every group has applied all that was confirmed before the call. */
+  /** Resolves once every group has applied all writes that were acknowledged before the call. */
   readonly settle: () => Promise<unknown>;
 }
 
@@ -191,7 +191,7 @@ async function openStore(
     new Clerks(() => {
       const { host, end } = running.openPart();
       return { clerk: open(host.scope(STORE)), end };
-    }, PATIENCE_MS);
+    }, REQUEST_TIMEOUT_MS);
   if (sharding === undefined) {
     if (code['kv'] === undefined) {
       const { LogClerk } = loadLog(code['log'] ?? '');
@@ -216,7 +216,7 @@ async function openStore(
   return { store: new ShardStrings(clerks), settle };
 }
 
-/** Some key of each shard. */
+/** One key from each shard. */
 const ONE_KEY_PER_SHARD = Array.from({ length: SHARDS }, (_, shard) => {
   for (let n = 0; ; n++) if (shardOf(String(n)) === shard) return String(n);
 });
@@ -233,7 +233,7 @@ async function receiveClients(settings: FrontEndSettings, parent: Starter): Prom
   await open(parent, listenAt, { store, lockstep }, (door) => describeCluster(host, servers, door));
 }
 
-/** Takes clients at a port, and tells how many there are. */
+/** Starts accepting clients, and reports their number to the parent. */
 async function open(
   parent: Starter,
   listenAt: ClientAddress,
@@ -248,7 +248,7 @@ async function open(
   const port = await listen(frontEnd, listenAt);
   parent.opened(() => frontEnd.close());
   parent.send({ kind: 'listening', port });
-  tellChanges(parent, () => ({ kind: 'answered', commands: frontEnd.answered, clients: frontEnd.clients }));
+  reportChanges(parent, () => ({ kind: 'answered', commands: frontEnd.answered, clients: frontEnd.clients }));
 }
 
 async function listen(frontEnd: FrontEnd, { host, port }: ClientAddress): Promise<number> {
@@ -263,8 +263,8 @@ async function listen(frontEnd: FrontEnd, { host, port }: ClientAddress): Promis
   }
 }
 
-/** Looks now and then, and tells what has changed; the first time in any case. */
-function tellChanges(parent: Starter, look: () => News): void {
+/** Polls `look`, and sends the parent the first result and every change. */
+function reportChanges(parent: Starter, look: () => News): void {
   let told = '';
   const tell = (): void => {
     const news = look();

@@ -3,19 +3,19 @@ import type { DynamoFactory, KvImplementation, RaftFactory, ShardKvImplementatio
 import { loadCode } from '@lockstep/host';
 import { ClusterRefused } from './messages.ts';
 
-/** The servers of a log that has no store above it: a program of ours. */
+/** Loads our own list service, which runs on a bare log. */
 export function loadLog(path: string): typeof import('./log.ts') {
   return createRequire(path)(path) as typeof import('./log.ts');
 }
 
-/** The replicated log. */
+/** Loads the replicated log. */
 export function loadRaft(path: string): RaftFactory {
   const raft = loadCode(path);
   if (typeof raft === 'function') return raft as RaftFactory;
   throw new ClusterRefused('The default export of raft.ts must be a function that creates a server.');
 }
 
-/** The key/value store. */
+/** Loads the key/value store. */
 export function loadKv(path: string): KvImplementation {
   const kv = loadCode(path);
   const { server, clerk } = (typeof kv === 'object' && kv !== null ? kv : {}) as Partial<KvImplementation>;
@@ -25,14 +25,14 @@ export function loadKv(path: string): KvImplementation {
   );
 }
 
-/** The store that always answers. */
+/** Loads the Dynamo store. */
 export function loadDynamo(path: string): DynamoFactory {
   const dynamo = loadCode(path);
   if (typeof dynamo === 'function') return dynamo as DynamoFactory;
   throw new ClusterRefused('The default export of dynamo.ts must be a function that creates a server.');
 }
 
-/** The sharded key/value store. */
+/** Loads the sharded key/value store. */
 export function loadShardKv(path: string): ShardKvImplementation {
   const given = loadCode(path);
   const shardkv = (

@@ -7,30 +7,30 @@ import { lockDirectory, MAX_SOCKET_PATH_BYTES, type DirectoryLock, type PeerAddr
 import { findRestored, type Restored } from './backup/restore.ts';
 import { ClusterRefused, type BackupKind } from './messages.ts';
 
-/** The version of the file that says what a folder's data is of. */
+/** The format version of the manifest. */
 const VERSION = 'lockstep-cluster/1';
-/** The file that says what cluster has begun in a folder. */
+/** The file that describes a folder's cluster. */
 export const MANIFEST = 'cluster.json';
 
-/** The owner of the data: nothing else can read it. */
+/** Identifies the cluster that wrote the data. No other cluster can read it. */
 export interface ClusterIdentity {
-  /** The lab whose system it is. */
+  /** The id of the lab. */
   readonly system: string;
   readonly servers: number;
   readonly groups?: number;
-  /** The origin of the code, by the lab that it was written for: a folder, or `reference`. */
+  /** Where the code for each lab came from: a folder, or `reference`. */
   readonly code: Readonly<Record<string, string>>;
-  /** The node whose part it is, and all nodes, if the cluster is spread over several machines. */
+  /** This node and all nodes, if the cluster runs on several machines. */
   readonly node?: string;
   readonly nodes?: readonly string[];
 }
 
-/** The folder of a cluster: the disks of its processes, and what says whose they are. */
+/** A cluster's folder, with the manifest and the disks of its processes. */
 export class DataFolder {
   readonly path: string;
-  /** The backups that its cluster has begun with, if it has. */
+  /** The backups that the cluster was restored from, if any. */
   readonly restored: readonly string[];
-  /** The name that tells that backup from all others. */
+  /** The id of the restored backup. */
   readonly begunWith: string | undefined;
   readonly #lock: DirectoryLock;
   #sockets: string | undefined;
@@ -43,10 +43,10 @@ export class DataFolder {
   }
 
   /**
-   * Takes the folder for a cluster, and makes it if need be.
+   * Locks the folder for a cluster, creating it if necessary.
    *
-   * @param kind what a backup has to be of, if the cluster begins with one.
-   * @throws {@link ClusterRefused} when its data is another cluster's, or a command is at work there.
+   * @param kind the kind that a restored backup must have.
+   * @throws {@link ClusterRefused} if the data belongs to another cluster, or another command is using it.
    */
   static async open(folder: string, identity: ClusterIdentity, kind: BackupKind): Promise<DataFolder> {
     const path = resolve(folder);
@@ -61,7 +61,7 @@ export class DataFolder {
     }
   }
 
-  /** Puts a module with code where the processes find it. */
+  /** Writes a module where the processes can load it. */
   async placeCode(name: string, text: string): Promise<string> {
     const folder = join(this.path, 'code');
     await mkdir(folder, { recursive: true });
@@ -71,8 +71,7 @@ export class DataFolder {
   }
 
   /**
-   * The addresses at which the processes listen for each other: sockets here, or in a temporary folder if paths get too
-   * long.
+   * Returns a Unix socket for each process. The sockets go into a temporary folder if the paths here are too long.
    */
   makeAddresses(ids: readonly NodeId[]): Record<NodeId, PeerAddress> {
     const longest = Math.max(...ids.map((id) => Buffer.byteLength(join(this.path, `${id}.sock`))));
@@ -81,19 +80,19 @@ export class DataFolder {
     return Object.fromEntries(ids.map((id) => [id, { path: join(folder, `${id}.sock`) }]));
   }
 
-  /** The same for one process. */
+  /** Returns a Unix socket for one process. */
   makeAddress(id: NodeId): PeerAddress {
     return this.makeAddresses([id])[id] ?? { path: id };
   }
 
-  /** Lets others have the folder. No process of the cluster may run any more. */
+  /** Unlocks the folder. All of the cluster's processes must have exited. */
   async close(): Promise<void> {
     if (this.#sockets !== undefined) rmSync(this.#sockets, { recursive: true, force: true });
     await this.#lock.release();
   }
 }
 
-/** Keeps other commands out of a folder, which is made if need be. */
+/** Locks a folder against other commands, creating it if necessary. */
 export async function lockFolder(folder: string): Promise<DirectoryLock> {
   try {
     return await lockDirectory(resolve(folder));

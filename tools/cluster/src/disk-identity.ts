@@ -1,17 +1,17 @@
 import { randomUUID } from 'node:crypto';
 import type { CallContext, Client, Disk, Host, NodeId } from '@lockstep/api';
 
-/** The calls by which servers of one group learn of each other's disks. */
+/** The calls with which the servers of a group track each other's disks. */
 interface DisksRpc {
-  /** True if this is the caller's first disk, or still the same. */
+  /** True if this is the caller's first disk, or the same one as before. */
   isYours(disk: string): boolean;
-  /** The disk of this server, or the one that it knows of another. */
+  /** The id of a server's disk, if this server knows it. */
   diskOf(server: NodeId): string | undefined;
-  /** The name that tells the cluster from all others; the proposal, where this server has heard of none yet. */
+  /** The cluster's unique id. A server that has none yet adopts the proposal. */
   identity(proposal?: string): string | undefined;
 }
 
-/** The scope in which servers talk about their disks, and keep what they know of them. */
+/** The scope for these calls and their stored data. */
 const DISKS = 'disks';
 
 const OWN = 'own';
@@ -19,14 +19,14 @@ const IDENTITY = 'identity';
 
 interface OwnDisk {
   readonly id: string;
-  /** Enough others have seen it: from then on it may begin without asking. */
+  /** True once enough other servers have seen this disk. From then on, the server starts without asking. */
   readonly isKnown: boolean;
 }
 
-/** The wait before a server that has not answered is asked again. */
+/** The delay before retrying a server that didn't respond. */
 const ASK_AGAIN_MS = 500;
 
-/** The advice for the user of a server on another machine when its disk is gone. */
+/** The message for a node in a multi-machine cluster that has lost its disk. */
 export function diskIsGone(id: NodeId): string {
   return (
     `The disk of ${id} is gone: take a backup from another node, and restore it on all nodes. If the ` +
@@ -35,10 +35,10 @@ export function diskIsGone(id: NodeId): string {
 }
 
 /**
- * The name that tells a cluster on several machines from all others, even from one that begins on them later: the disk
- * of its first server that has ever been up, as all servers remember it from the first question on.
+ * Returns the unique id of a multi-machine cluster, which differs even from a later cluster on the same machines. It
+ * is the disk id of the first server that has ever been up. The servers store it on the first request.
  *
- * @throws `Error` while no server answers.
+ * @throws `Error` if no server responds.
  */
 export async function identityOf(host: Host, servers: readonly NodeId[]): Promise<string> {
   const ask = async (
@@ -56,23 +56,23 @@ export async function identityOf(host: Host, servers: readonly NodeId[]): Promis
   return identity;
 }
 
-/** How {@link introduceDisk} goes about it. */
+/** The options of {@link introduceDisk}. */
 export interface IntroductionOptions {
   /**
-   * The cluster begins with a backup, and perhaps without the machine whose loss was the reason: a majority is enough,
-   * the server itself included.
+   * The cluster was restored from a backup, perhaps because a machine was lost. A majority including this server is
+   * then enough.
    */
   readonly isRestored: boolean;
-  /** Told when a server knows another disk; then the result never settles. */
+  /** Called if another server remembers a different disk. The promise then never settles. */
   readonly refused: (reason: string) => void;
 }
 
 /**
- * Keeps a server on another machine from beginning again with an empty disk: it has forgotten its votes, and
- * could elect a second leader. Each disk has an id, by which the other servers know it again. A new one begins when so
- * many others have seen it that one of them is in each majority of which a lost disk can have been a part, and none of
- * them knows another.
+ * Stops a server in a multi-machine cluster from restarting with an empty disk. It would have forgotten its votes,
+ * and could elect a second leader.
  *
+ * Each disk has an id that the other servers remember. A server with a new disk starts only when enough others have
+ * accepted it. They must overlap every majority that a lost disk could have been part of.
  */
 export async function introduceDisk(
   host: Host,
@@ -86,7 +86,7 @@ export async function introduceDisk(
       const name = `of ${from}`;
       const known = await disk.read(name);
       if (known !== undefined && known !== theirs) return false;
-      // Also where it is known: what can be read may not be durable yet.
+      // Write even if the id is known, because a readable value may not be durable yet.
       await disk.write({ [name]: theirs });
       return true;
     },
@@ -122,7 +122,7 @@ async function ownDisk(disk: Disk): Promise<OwnDisk> {
   const found = await disk.read<OwnDisk>(OWN);
   if (found !== undefined) return found;
   const made = { id: randomUUID(), isKnown: false };
-  // Before any server hears of it: after a crash it has to be the same.
+  // Persist the id before any server sees it, so that it is the same after a crash.
   await disk.write({ [OWN]: made });
   return made;
 }

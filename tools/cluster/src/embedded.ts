@@ -4,7 +4,7 @@ import { ClusterRefused, type News, type Settings } from './messages.ts';
 
 type PartOptions = Pick<SupervisorOptions<News>, 'received' | 'started'>;
 
-/** The parts of a cluster in this very process: quick to start, and all of them die with it. */
+/** Runs all parts of a cluster in this process. They start quickly, but crash together. */
 export class Embedded implements Pick<Supervisor<Settings, News>, 'start' | 'signal' | 'end'> {
   readonly #options: PartOptions;
   readonly #failed: (error: Error) => void;
@@ -13,7 +13,7 @@ export class Embedded implements Pick<Supervisor<Settings, News>, 'start' | 'sig
   #isOver = false;
   #isClosed = false;
 
-  /** @param failed is told of a part that can't be started. */
+  /** @param failed called if a part can't be started. */
   constructor(options: PartOptions, failed: (error: Error) => void) {
     this.#options = options;
     this.#failed = failed;
@@ -37,7 +37,7 @@ export class Embedded implements Pick<Supervisor<Settings, News>, 'start' | 'sig
     this.#opening.push(isOpen);
   }
 
-  /** @throws {@link ClusterRefused} because no part can end alone. */
+  /** @throws {@link ClusterRefused} always, because one part can't be killed alone. */
   signal(): void {
     throw new ClusterRefused(
       'A server has lost its disk and needs an election to recover: start once without --embedded.',
@@ -46,7 +46,7 @@ export class Embedded implements Pick<Supervisor<Settings, News>, 'start' | 'sig
 
   async end(): Promise<void> {
     this.#isOver = true;
-    // A part whose disk is being opened would make files after the end.
+    // Wait for parts that are still opening their disks, or they would create files afterwards.
     await Promise.all(this.#opening);
     this.#isClosed = true;
     await Promise.all(this.#open.map((close) => close()));

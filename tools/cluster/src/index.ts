@@ -1,6 +1,5 @@
 /**
- * Clusters for real: the classes that were written for the labs, as processes with disks, behind a port that speaks
- * Redis's protocol.
+ * Runs the labs' classes as real processes with disks, behind a port that speaks the Redis protocol.
  *
  * @packageDocumentation
  */

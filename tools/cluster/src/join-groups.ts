@@ -1,13 +1,13 @@
 import type { Host, ShardAdministrator } from '@lockstep/api';
 import type { Sharding } from './messages.ts';
 
-/** Under this name a front end notes that it is about to let groups join. */
+/** The disk key with which a front end records that it is about to add the groups. */
 const JOINING = 'joining';
 
-/** Time between two looks at whether the founder has let the groups join. */
+/** How often other front ends check whether the founder has added the groups. */
 const LOOK_EVERY_MS = 100;
 
-/** Sees that all groups of the sharded store serve shards. Only the first start has something to do. */
+/** Makes sure that all groups have joined the sharded store. This only has work to do on the first start. */
 export async function joinGroups(
   host: Host,
   controller: ShardAdministrator,
@@ -24,8 +24,8 @@ export async function joinGroups(
   }
   if (missing.length === 0) return;
   if ((await host.disk.read(JOINING)) !== undefined) {
-    // An earlier process has died over this, and what it asked for may be in the controller's log, not yet committed.
-    // Behind another change, which takes out no group, it has happened or never will.
+    // An earlier process crashed here, and its join may still be uncommitted in the controller's log. Once this no-op
+    // has committed, that join has either happened or never will.
     await controller.leave([]);
     missing = await findMissing();
     if (missing.length === 0) return;

@@ -13,36 +13,36 @@ import {
 import type { CallOptions, Client, Host, NodeId, KvServerFactory } from '@lockstep/api';
 
 /*
- * A log that has no store above it. It is a program of its own, which an edition for students leaves out, for it is
- * made as the store of the key/value lab is.
+ * The list service for a bare log. It is a separate program, because it resembles a solution to the key/value lab and
+ * must be left out of the students' edition.
  */
 
-/** Lines for the end of one list: one entry of the replicated log. */
+/** One log entry: lines to append to a list. */
 interface AppendInSession {
-  /** The client that appends: a front end, from its start to its end. */
+  /** Identifies one run of a front end. */
   readonly client: string;
-  /** Numbers the client's entries; a repetition has the number of the original. */
+  /** The client's sequence number. A retry reuses it. */
   readonly sequence: number;
-  /** The client knows what became of all its entries before this one. */
+  /** The client has the results of all its entries below this number. */
   readonly settledBelow: number;
   readonly key: string;
   readonly lines: readonly string[];
 }
 
-/** The outcome of an entry: how long the list is then. Of a late copy of an old request, nothing. */
+/** The list's new length, or `settled` for a late duplicate of an old request. */
 type Appended = { readonly kind: 'appended'; readonly length: number } | { readonly kind: 'settled' };
 
-/** A part of a list, by places that count from 0, or from the end if they are negative; both ends belong to it. */
+/** An inclusive range of a list. Indexes count from 0, or from the end if they are negative. */
 export interface Range {
   readonly key: string;
   readonly first: number;
   readonly last: number;
 }
 
-/** The answer to a reader. */
+/** The reply to a read. */
 interface ReadLines {
   readonly kind: 'lines';
-  /** How long the whole list is. */
+  /** The length of the whole list. */
   readonly length: number;
   readonly lines: readonly string[];
 }
@@ -54,13 +54,13 @@ interface LogRpc {
   read(range: Range): Promise<ReadLines | NotLeader>;
 }
 
-/** A machine's state as plain data. */
+/** The state machine's snapshot. */
 interface Saved {
   readonly lists: readonly (readonly [key: string, lines: readonly string[]])[];
   readonly sessions: readonly (readonly [client: string, ...session: StoredSession<number>])[];
 }
 
-/** The state of the log's entries: lists of lines, each entry there once, however often it was sent. */
+/** The state machine: lists of lines. Each entry is applied once, however often it was sent. */
 class LogMachine implements StateMachine<AppendInSession, Appended> {
   #lists = new Map<string, string[]>();
   #sessions = new Map<string, Session<number>>();
@@ -79,7 +79,7 @@ class LogMachine implements StateMachine<AppendInSession, Appended> {
     return { kind: 'appended', length: list.length };
   }
 
-  /** The outcome of an entry, if it is known already. */
+  /** Returns an entry's result if it has already been applied. */
   look({ client, sequence }: AppendInSession): Appended | undefined {
     const known = this.#sessions.get(client)?.look(sequence);
     if (known === undefined || known.kind === 'new') return undefined;
@@ -109,10 +109,10 @@ class LogMachine implements StateMachine<AppendInSession, Appended> {
   }
 }
 
-/** The pause after all servers were tried and none leads. */
+/** The delay after trying all servers without finding a leader. */
 const PAUSE_MS = 50;
 
-/** A client of the log, which tries for ever: each append happens once. */
+/** A client of the log. It retries forever, and each append takes effect exactly once. */
 export class LogClerk {
   readonly #host: Host;
   #leader: LeaderClient<LogRpc>;
@@ -125,7 +125,7 @@ export class LogClerk {
     this.#client = drawNonce(host.random);
   }
 
-  /** Puts lines behind a list; gives its length then. */
+  /** Appends lines to a list, and returns its new length. */
   async append(key: string, lines: readonly string[]): Promise<number> {
     const sequence = this.#numbers.take();
     const entry = {
@@ -162,7 +162,7 @@ export class LogClerk {
 
 type Rsm = ReplicatedStateMachine<AppendInSession, Appended>;
 
-/** Makes one server of a replicated log that is there for itself, with no store on it. */
+/** Creates one server of the list service. */
 export const createLogServer = async (
   host: Host,
   _peers: readonly NodeId[],
@@ -182,7 +182,7 @@ class LogService implements LogRpc {
   readonly #self: NodeId;
   readonly #machine: LogMachine;
   readonly #rsm: Rsm;
-  /** Entries under way here: a repetition waits with the original. */
+  /** The entries in flight. A retry waits for the original. */
   readonly #entries = new SingleFlight<Appended | NotLeader>();
 
   constructor(self: NodeId, machine: LogMachine, rsm: Rsm) {

@@ -10,42 +10,42 @@ import {
   type Settings,
 } from './messages.ts';
 
-/** This file names the servers that have had a disk: one that is empty now has lost what was on it. */
+/** This file lists the servers that have had a disk. If one of them is empty now, it has lost its data. */
 const DISKS_MADE = 'disks-made';
 
-/** The last words of a server. */
+/** A server's most recent status. */
 export type ServerStatus = Extract<News, { readonly kind: 'status' }>;
 
-/** The cluster's folder, groups and processes, for {@link LostDisks} to act on. */
+/** The options of {@link LostDisks}. */
 export interface LostDisksOptions {
   /** The cluster's folder. */
   readonly data: string;
   readonly groups: readonly ReplicaGroup[];
-  /** True if other machines have servers of it, too: what they do can't be seen from here. */
+  /** True if some servers run on other machines, where we can't observe them. */
   readonly isSpread: boolean;
   readonly statusOf: (id: NodeId) => ServerStatus | undefined;
   readonly start: (settings: Settings) => void;
-  /** Ends a process, which is started again. */
+  /** Kills a process, which then restarts. */
   readonly kill: (id: NodeId) => void;
   readonly lost: (id: NodeId) => void;
 }
 
 /**
- * Lets servers whose disks are gone begin again with empty ones, when that is safe.
+ * Restarts servers that lost their disks, once that is safe.
  *
- * Such a server has forgotten its votes, and what it helped to commit. Both are harmless once all the others
- * have applied a command of a later term, which they have chosen without it: then the old votes are not asked for any
- * more, and what was committed is on a majority of which it is no part. So it waits for an election, and the server
- * that leads is restarted to have one.
+ * Such a server has forgotten its votes and the entries that it helped commit. Both are harmless once all other
+ * servers have applied a command from a later term, elected without it. The old votes then no longer matter, and
+ * every committed entry is on a majority that excludes it. So the server waits for an election, which we force by
+ * restarting the leader.
  */
 export class LostDisks {
   readonly #options: LostDisksOptions;
   readonly #marker: string;
   readonly #waiting = new Map<NodeId, ServerSettings>();
   readonly #released = new Set<NodeId>();
-  /** By group: the terms of the others when the loss was noticed. No lost server has voted in a later one. */
+  /** For each group, the other servers' terms when the loss was noticed. No lost server has voted in a later term. */
   readonly #termsAtLoss = new Map<string, Map<NodeId, number>>();
-  /** Those that have had a disk. */
+  /** The servers that have had a disk. */
   readonly #made: Set<NodeId>;
 
   constructor(options: LostDisksOptions) {
@@ -55,9 +55,9 @@ export class LostDisks {
   }
 
   /**
-   * True if a server can't be started yet; it will be later, without another call.
+   * True if a server can't start yet. This class then starts it later.
    *
-   * @throws {@link ClusterRefused} when it never can.
+   * @throws {@link ClusterRefused} if it can never start.
    */
   holdsBack(settings: Settings): boolean {
     const { id } = settings;
@@ -66,7 +66,7 @@ export class LostDisks {
     if (this.#options.isSpread) throw new ClusterRefused(diskIsGone(id));
     this.#waiting.set(id, settings);
     const { servers, name } = settings.place.group;
-    // It may have voted since an earlier loss was noticed.
+    // This server may have voted since an earlier loss was noticed.
     this.#termsAtLoss.delete(name);
     const lost = servers.filter((each) => this.#waiting.has(each));
     if (2 * (servers.length - lost.length) <= servers.length)
@@ -79,7 +79,7 @@ export class LostDisks {
     return true;
   }
 
-  /** Is called when a server has something to tell. */
+  /** Call this whenever a server reports its status. */
   heardOf(id: NodeId): void {
     if (!this.#made.has(id)) {
       this.#made.add(id);
@@ -108,7 +108,7 @@ export class LostDisks {
     const isSafe = others.every((id) => (statusOf(id)?.appliedTerm ?? -1) > lastVotes);
     if (!isSafe) {
       const leader = others.find((id) => statusOf(id)?.isLeader === true);
-      // One of a later term has been elected without them, and only needs time.
+      // A leader from a later term was elected without the lost servers, so it only needs time.
       if (leader !== undefined && (statusOf(leader)?.term ?? 0) <= lastVotes) kill(leader);
       return;
     }
@@ -121,7 +121,7 @@ export class LostDisks {
   }
 }
 
-/** Beside its data, a disk has the files that lock it. */
+/** Lock files don't count as data. */
 function hasData({ folder }: ServerSettings): boolean {
   const disk = join(folder, 'disk');
   return existsSync(disk) && readdirSync(disk).some((name) => !name.startsWith('lock-'));

@@ -3,33 +3,33 @@ import type { NodeId } from '@lockstep/api';
 import type { PeerAddress, PortAddress } from '@lockstep/host';
 import { FRONT_END, ClusterRefused, type ReplicaGroup } from './messages.ts';
 
-/** A cluster that is spread over several machines, as the command on one of them sees it. */
+/** A multi-machine cluster, as one of its nodes sees it. */
 export interface Machines {
   /** The name of this machine's node. */
   readonly node: string;
   /**
-   * All nodes, this one included, and where each listens for the others: at this port and, in a sharded store, at one
-   * more for each group.
+   * All nodes, including this one, with the addresses that they listen on. A sharded store uses one more port for
+   * each group.
    */
   readonly peers: Readonly<Record<string, PortAddress>>;
-  /** The secret that the nodes alone know. */
+  /** The nodes' shared secret. */
   readonly secret?: string;
 }
 
-/** The addresses at which the processes of a cluster listen for each other, and which of them run here. */
+/** The addresses of a cluster's processes, and which of them run on this machine. */
 export interface Layout {
   readonly addresses: Readonly<Record<NodeId, PeerAddress>>;
   readonly isHere: (id: NodeId) => boolean;
-  /** The process here that clients connect to. */
+  /** This machine's front end. */
   readonly frontEnd: NodeId;
-  /** The processes of all machines that clients connect to: they call servers, and are not called. */
+  /** The front ends of all machines. They call servers, but are never called. */
   readonly callers: readonly NodeId[];
 }
 
 const NODE_NAME = /^[A-Za-z0-9_-]{1,32}$/;
 const MAX_PORT = 65_535;
 
-/** The least length of a secret: guesses can be tried on the record of a connection's beginning. */
+/** A short secret could be guessed offline from a recorded handshake. */
 const MIN_SECRET_CHARACTERS = 16;
 
 /** True if only this machine can connect. */
@@ -37,12 +37,12 @@ export function isLoopback(host: string): boolean {
   return host === 'localhost' || host === '::1' || (isIPv4(host) && host.startsWith('127.'));
 }
 
-/** The names of all nodes, in the same order on all machines, however their users have listed them. */
+/** The names of all nodes, sorted so that every machine gets the same order. */
 export function nodesOf({ peers }: Machines): string[] {
   return Object.keys(peers).sort();
 }
 
-/** @throws {@link ClusterRefused} when this cannot be, or not safely. */
+/** @throws {@link ClusterRefused} if the configuration is invalid or unsafe. */
 export function checkMachines({ node, peers, secret }: Machines): void {
   const names = Object.keys(peers);
   const unusable = names.find((name) => !NODE_NAME.test(name));
@@ -65,7 +65,7 @@ export function checkMachines({ node, peers, secret }: Machines): void {
     );
 }
 
-/** Gives each server of a node a port: the node's own, and those that follow. */
+/** Assigns consecutive ports to the servers of each node, starting with the node's own. */
 export function layOut(
   machines: Machines,
   { groups }: Topology,
@@ -98,25 +98,25 @@ function moved(address: PortAddress | undefined, offset: number, node: string): 
 
 /** The system to run, and how large it is. */
 export interface Size {
-  /** The lab whose system it is; `raft` is any replicated log for itself. */
+  /** The id of the lab. `raft` stands for any bare log. */
   readonly system: 'kv' | 'shardkv' | 'dynamo' | 'raft';
-  /** Servers of the store or the log; of each group and of the controller, if it is sharded. */
+  /** The number of servers. In a sharded store, this applies to the controller and to each group. */
   readonly servers: number;
   /** Groups of the sharded store. */
   readonly groups?: number;
 }
 
-/** The servers of a cluster, by what they replicate. */
+/** The servers of a cluster, by replica group. */
 export interface Topology {
   readonly groups: readonly ReplicaGroup[];
-  /** The one among them that says which group has which shards. */
+  /** The group that assigns the shards. */
   readonly controller?: ReplicaGroup;
 }
 
 /**
- * Names all servers of a cluster: always the same for the same size.
+ * Names all servers of a cluster. The same size always gives the same names.
  *
- * @param nodes the machines that it is spread over, if it is: each runs one server of each group.
+ * @param nodes the machines of a multi-machine cluster. Each runs one server of each group.
  */
 export function topologyOf({ system, servers, groups = 1 }: Size, nodes?: readonly string[]): Topology {
   const ids = (prefix: string): NodeId[] =>

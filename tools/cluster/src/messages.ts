@@ -1,22 +1,22 @@
 import type { KvOptions, NodeId } from '@lockstep/api';
 import type { PeerAddress } from '@lockstep/host';
 
-/** The id of the process that clients connect to; further ones have a number behind it. */
+/** The id of the process that clients connect to. Additional front ends get a number appended. */
 export const FRONT_END = 'front-end';
 
 /** How servers answer reads; see `KvOptions.reads`. */
 export type Reads = NonNullable<KvOptions['reads']>;
 
-/** Servers that replicate the same. */
+/** Servers that replicate the same state. */
 export interface ReplicaGroup {
-  /** For people: `the store`, `the controller`, `group 1`. */
+  /** The display name: `the store`, `the controller`, `group 1`. */
   readonly name: string;
   readonly servers: readonly NodeId[];
   /** The number of a group of the sharded store. */
   readonly number?: number;
 }
 
-/** The place of a server in its cluster. */
+/** A server's role in its cluster. */
 export interface Place {
   readonly group: ReplicaGroup;
   /** The servers of the shard controller, where there is one. */
@@ -29,28 +29,28 @@ export interface ProcessSettings {
   readonly addresses: Readonly<Record<NodeId, PeerAddress>>;
   /** All servers of the cluster. */
   readonly servers: readonly NodeId[];
-  /** Processes that call this one, and are not called by it. */
+  /** Processes that may call this one, but that it never calls. */
   readonly callers?: readonly NodeId[];
-  /** The secret that the processes of the cluster alone know. */
+  /** The cluster's shared secret. */
   readonly secret?: string;
   /** Other processes of the cluster are on other machines. */
   readonly isSpread?: true;
-  /** The process's own folder, which it finds again at each start. */
+  /** The process's own folder, which is the same at every start. */
   readonly folder: string;
-  /** The modules with the code, by the name of the lab that it was written for. */
+  /** The path of the module for each lab. */
   readonly code: Readonly<Record<string, string>>;
-  /** It has faults when it is told to, and what it has not synced is lost when it is killed. */
+  /** Enables fault injection. Unsynced writes are then lost when the process is killed. */
   readonly takesFaults?: true;
 }
 
-/** For a server of the store. */
+/** The settings of a server. */
 export interface ServerSettings extends ProcessSettings {
   readonly role: 'server';
   readonly place: Place;
-  /** The backups that the cluster has begun with, if it has: each continues the one before. */
+  /** The backups that the cluster was restored from, in order. */
   readonly restored: readonly string[];
   readonly reads: Reads;
-  /** The address at which it takes clients itself, as a server of a store does that has no leader. */
+  /** The client address of a leaderless server, which accepts clients itself. */
   readonly listenAt?: ClientAddress;
 }
 
@@ -58,7 +58,7 @@ export interface ServerSettings extends ProcessSettings {
 export interface ClientAddress {
   readonly host: string;
   readonly port: number;
-  /** The password that they have to give first; needed where other machines can connect. */
+  /** The password that clients must send first. It is required if other machines can connect. */
   readonly password?: string;
 }
 
@@ -66,15 +66,15 @@ export interface ClientAddress {
 export interface Sharding {
   readonly controllers: readonly NodeId[];
   readonly groups: readonly ReplicaGroup[];
-  /** True if this process lets the groups join: one of the cluster does, and the others wait for it. */
+  /** True for the one process that adds the groups. The others wait for it. */
   readonly isFounder: boolean;
 }
 
-/** For the process that clients connect to. */
+/** The settings of a front end. */
 export interface FrontEndSettings extends ProcessSettings {
   readonly role: 'front-end';
   readonly sharding?: Sharding;
-  /** All servers, by what they replicate. */
+  /** All servers, by replica group. */
   readonly groups: readonly ReplicaGroup[];
   readonly kind: BackupKind;
   readonly listenAt: ClientAddress;
@@ -83,35 +83,35 @@ export interface FrontEndSettings extends ProcessSettings {
 /** The settings of a process. */
 export type Settings = ServerSettings | FrontEndSettings;
 
-/** The messages of a process. */
+/** The messages that a process sends to its parent. */
 export type News =
-  /** The beliefs of a server about itself and its leader, whenever they have changed; also that it is up. */
+  /** A server's view of its role and leader. It is sent at startup and on every change. */
   | {
       readonly kind: 'status';
       readonly term: number;
       readonly isLeader: boolean;
       readonly leaderHint?: NodeId;
-      /** The term of the last command that its service has been brought. */
+      /** The term of the last command that its service applied. */
       readonly appliedTerm: number;
     }
-  /** The front end takes clients at this port. */
+  /** The front end is accepting clients on this port. */
   | { readonly kind: 'listening'; readonly port: number }
-  /** Commands that the front end has answered since it was started. */
+  /** The number of commands that the front end has answered since it started. */
   | { readonly kind: 'answered'; readonly commands: number; readonly clients: number }
-  /** It cannot be done, not even in another process; the sentence is for the user who started the cluster. */
+  /** The process can't run, and a restart won't help. The reason is shown to the user. */
   | { readonly kind: 'refused'; readonly reason: string };
 
 /** The kind of data in a backup. */
 export interface BackupKind {
-  /** The lab whose system it is; `raft` is any log alone. */
+  /** The id of the lab. `raft` stands for any bare log. */
   readonly system: string;
-  /** The names of all servers, where they are part of the data: in a sharded store. */
+  /** The names of all servers. Only a sharded store has them in its data. */
   readonly servers?: readonly string[];
-  /** The origin of the code, by the lab that it was written for: a folder, or `reference`. */
+  /** Where the code for each lab came from: a folder, or `reference`. */
   readonly code: Readonly<Record<string, string>>;
 }
 
-/** Something that the user who started the cluster can put right: the message is one sentence. */
+/** An error that the user can fix. Its message says how. */
 export class ClusterRefused extends Error {
   override readonly name = 'ClusterRefused';
 }

@@ -3,13 +3,13 @@ import { startPart } from './child.ts';
 import { TakenFaults } from './faults/faulty-files.ts';
 import { ClusterRefused, type News, type Settings } from './messages.ts';
 
-/** The program of every process of a cluster. */
+/** The entry point of every cluster process. */
 runAsChild<Settings, News>(async (settings, parent) => {
   try {
     await startPart(settings, {
       send: (news) => parent.send(news),
       opened: () => undefined,
-      // The parent starts it again.
+      // The parent restarts this process.
       diskFailed: (error) => {
         process.stderr.write(`${error.message}\n`);
         process.exit(1);
@@ -18,7 +18,7 @@ runAsChild<Settings, News>(async (settings, parent) => {
     });
   } catch (error) {
     if (!(error instanceof ClusterRefused)) throw error;
-    // The parent ends this process.
+    // The parent kills this process.
     parent.send({ kind: 'refused', reason: error.message });
   }
 });

@@ -1,7 +1,7 @@
 import { buildReference, discoverLabs } from '@lockstep/test-harness/runner';
 import type { Code } from './run-cluster.ts';
 
-/** The references of these labs, as a cluster runs them: of a lab, and of those below it. */
+/** Builds the reference implementations of these labs for a cluster. */
 export async function referenceCode(...ids: readonly string[]): Promise<Record<string, Code>> {
   const labs = await discoverLabs();
   const code: Record<string, Code> = {};

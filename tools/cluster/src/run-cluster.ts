@@ -34,80 +34,80 @@ import {
   type BackupKind,
 } from './messages.ts';
 
-/** An implementation, and where it is from. */
+/** An implementation and its origin. */
 export interface Code {
   readonly bundle: Bundle;
-  /** A folder, or `reference`: the data of one is not read by another. */
+  /** A folder, or `reference`. Data can only be read by code from the same source. */
   readonly source: string;
 }
 
 /** The options of `runCluster`. */
 export interface RunClusterOptions extends Size {
-  /** By lab: the system's code, and that of the layers below it. */
+  /** The code of the system and of the layers below it, by lab. */
   readonly code: Readonly<Record<string, Code>>;
   /** The folder of the servers' disks. */
   readonly data: string;
   readonly listenAt: ClientAddress;
-  /** When this is one of several machines that run the cluster together; `servers` is how many they are then. */
+  /** Set this for one node of a multi-machine cluster. `servers` is then the number of machines. */
   readonly machines?: Machines;
-  /** True for all of it to run in this process, for a quick look: what kills one server kills all. */
+  /** Runs everything in this process, so servers can't fail independently. */
   readonly isEmbedded?: boolean;
-  /** How gets are answered; through the log unless given. */
+  /** How servers handle reads. The default is through the log. */
   readonly reads?: Reads;
-  /** So many processes take clients, each at a port of its own; one unless given. With several, port 0 is needed. */
+  /** The number of front ends, each with its own port (default: 1). Several front ends require port 0. */
   readonly frontEnds?: number;
   /**
-   * Is given what causes faults, before there is any process; never if the cluster is embedded. What a process has not
-   * synced is lost then when it is killed, as in a power cut.
+   * Enables fault injection, and receives the controls before any process starts. A killed process then loses its
+   * unsynced writes, as in a power cut. Embedded clusters ignore this.
    */
   readonly takesFaults?: (controls: FaultControls) => void;
-  /** Ends the cluster. What it has confirmed is there at the next start. */
+  /** Stops the cluster. Acknowledged writes survive until the next start. */
   readonly signal: AbortSignal;
   readonly events?: ClusterEvents;
 }
 
 /** The events of a cluster. */
 export interface ClusterEvents {
-  /** A process was started, be it for the first time. */
+  /** A process was started or restarted. */
   started?(id: NodeId, pid: number): void;
   /** Clients can connect to the port of this process. */
   listening?(port: number, id: NodeId): void;
   /**
-   * Another server leads those that replicate the same, or the same in another term; `undefined` when none does.
+   * A group's leader or term has changed.
    *
-   * @param group names them: `the store`, `the controller`, `group 1`.
-   * @param leader may be on another machine.
+   * @param group the display name: `the store`, `the controller`, `group 1`.
+   * @param leader `undefined` if there is none. It may run on another machine.
    */
   leader?(group: string, leader: Leader | undefined): void;
-  /** A server is up, or believes something else about itself and its leader. */
+  /** A server has started, or its status has changed. */
   up?(id: NodeId): void;
-  /** Commands that were answered so far, and clients that are connected. */
+  /** The number of commands answered so far, and of connected clients. */
   answered?(commands: number, clients: number): void;
-  /** A process has ended, and is started again. */
+  /** A process has exited and will be restarted. */
   died?(id: NodeId, ending: Ending): void;
-  /** The contents of a server's disk are gone. It begins with an empty one after the next election. */
+  /** A server has lost its disk. It rejoins with an empty one after the next election. */
   diskLost?(id: NodeId): void;
 }
 
-/** A server that leads. */
+/** A group's leader. */
 export interface Leader {
   readonly id: NodeId;
   readonly term: number;
 }
 
-/** How a cluster has ended. */
+/** Why a cluster stopped. */
 export type ClusterOutcome =
   | { readonly end: 'stopped' }
-  /** A process cannot be kept running. */
+  /** A process keeps crashing. */
   | { readonly end: 'failed'; readonly id: NodeId; readonly ending: Ending };
 
-/** One file for all processes of all clusters. */
+/** The program that every cluster process runs. */
 export const CLUSTER_PROGRAM: Program = {
   name: 'cluster',
   source: `import './tools/cluster/src/program.ts';`,
 };
 
-/** The program above a log that is run alone. */
+/** The list service for a bare log. */
 export const LOG_PROGRAM: Program = {
   name: 'log',
   source: `export * from './tools/cluster/src/log.ts';`,
@@ -126,9 +126,9 @@ async function logProgram(): Promise<string> {
 }
 
 /**
- * Runs a cluster on processes of this machine until it is told to stop; the same folder continues with the same data.
+ * Runs a cluster on this machine until it is stopped. Reusing the folder continues with the same data.
  *
- * @throws {@link ClusterRefused} when it makes no sense, or not here.
+ * @throws {@link ClusterRefused} if the options are invalid, or the folder or port can't be used.
  */
 export async function runCluster(options: RunClusterOptions): Promise<ClusterOutcome> {
   const { system, servers, groups, code, listenAt, machines } = options;
@@ -173,7 +173,7 @@ function settingsOf(
   const isOpen = system === 'dynamo';
   const doors = layout === undefined ? frontEndIds(isOpen ? 0 : frontEnds) : [layout.frontEnd];
   const addresses = layout?.addresses ?? folder.makeAddresses([...servers, ...doors]);
-  // A node that still has the data of before a restore must not take part: it would bring that back.
+  // Mix the backup's id into the secret, so that a node with data from before the restore can't bring it back.
   const begun = machines === undefined ? undefined : folder.begunWith;
   const secret = begun === undefined ? machines?.secret : `${machines?.secret ?? ''} ${begun}`;
   const common = (id: NodeId): ProcessSettings => ({
@@ -226,21 +226,21 @@ function frontEndIds(count: number): NodeId[] {
   return Array.from({ length: count }, (_, n) => (n === 0 ? FRONT_END : `${FRONT_END}-${n + 1}`));
 }
 
-/** So many starts of a process in a row may come to nothing. */
-const FUTILE_STARTS = 3;
+/** The cluster fails if a process fails to start this many times in a row. */
+const MAX_FAILED_STARTS = 3;
 
-/** Long enough to see how the others get on without the process that has ended. */
+/** This is long enough to watch the others cope without the process. */
 const RESTART_AFTER_MS = 1_000;
 
-/** One run of a cluster, from the first process to the last one's end. */
+/** One run of a cluster, until its last process has exited. */
 class ClusterRun {
   readonly #options: RunClusterOptions;
   readonly #processes: Pick<Supervisor<Settings, News>, 'start' | 'signal' | 'end'>;
-  /** By process: starts since it last had something to tell. */
-  readonly #futile = new Map<NodeId, number>();
+  /** How often each process has exited since its last message. */
+  readonly #failedStarts = new Map<NodeId, number>();
   /** The last status of each server that is up. */
   readonly #statuses = new Map<NodeId, ServerStatus>();
-  /** The last count of each process that takes clients. */
+  /** The latest counts from each process that accepts clients. */
   readonly #answered = new Map<NodeId, Extract<News, { readonly kind: 'answered' }>>();
   readonly #lostDisks: LostDisks;
   readonly #topology: Topology;
@@ -248,7 +248,7 @@ class ClusterRun {
   #settle: (outcome: ClusterOutcome) => void = () => undefined;
   #fail: (error: Error) => void = () => undefined;
 
-  /** @param program what its processes run; without one they are all parts of this process. */
+  /** @param program the program for the processes. Without it, everything runs in this process. */
   constructor(options: RunClusterOptions, topology: Topology, program: string | undefined) {
     this.#options = options;
     this.#topology = topology;
@@ -298,7 +298,7 @@ class ClusterRun {
     }
   }
 
-  /** Starts a process, unless its disk is lost: then it is started later. */
+  /** Starts a process. If it has lost its disk, the start is delayed. */
   #start(settings: Settings): void {
     this.#processes.start(settings.id, () =>
       this.#failing(() => this.#lostDisks.holdsBack(settings)) === false ? settings : undefined,
@@ -306,9 +306,9 @@ class ClusterRun {
   }
 
   #noteEnd(id: NodeId, ending: Ending): boolean {
-    const futile = (this.#futile.get(id) ?? 0) + 1;
-    this.#futile.set(id, futile);
-    if (futile >= FUTILE_STARTS) {
+    const failedStarts = (this.#failedStarts.get(id) ?? 0) + 1;
+    this.#failedStarts.set(id, failedStarts);
+    if (failedStarts >= MAX_FAILED_STARTS) {
       this.#settle({ end: 'failed', id, ending });
       return false;
     }
@@ -318,7 +318,7 @@ class ClusterRun {
     return true;
   }
 
-  /** Ends the cluster when something can't be done; the others must not notice. */
+  /** Runs `action`, and stops the cluster with the error if it throws. */
   #failing<T>(action: () => T): T | undefined {
     try {
       return action();
@@ -330,7 +330,7 @@ class ClusterRun {
 
   #note(id: NodeId, news: News): void {
     const { events } = this.#options;
-    this.#futile.delete(id);
+    this.#failedStarts.delete(id);
     switch (news.kind) {
       case 'status':
         this.#statuses.set(id, news);
@@ -362,13 +362,13 @@ class ClusterRun {
     }
   }
 
-  /** The one of the latest term: an earlier leader may not have heard of its successor yet. */
+  /** Picks the leader with the highest term, since an old leader may not have stepped down yet. */
   #leaderOf(servers: readonly NodeId[]): Leader | undefined {
     const isSpread = this.#options.machines !== undefined;
     let found: Leader | undefined;
     for (const id of servers) {
       const { term = 0, isLeader = false, leaderHint } = this.#statuses.get(id) ?? {};
-      // Of servers on other machines, those here know by hearsay.
+      // For servers on other machines, rely on the local servers' hints.
       const leader = isLeader ? id : isSpread ? leaderHint : undefined;
       if (leader !== undefined && term > (found?.term ?? -1)) found = { id: leader, term };
     }

@@ -1,7 +1,7 @@
 import type { Host, NodeId } from '@lockstep/api';
 import { REDIS_VERSION } from './redis/connection.ts';
 
-/** A server's knowledge of itself. */
+/** A server's own view of its role. */
 export interface ServerStatus {
   readonly term: number;
   readonly isLeader: boolean;
@@ -11,10 +11,10 @@ interface StatusRpc {
   status(): ServerStatus;
 }
 
-/** The scope in which processes of a cluster ask each other how they are. */
+/** The RPC scope for status requests. */
 const CLUSTER = 'cluster';
 
-/** A server that does not answer within so many milliseconds counts as down. */
+/** A server that doesn't respond within this time counts as down. */
 const ANSWER_WITHIN_MS = 200;
 
 /** Lets other processes of the cluster ask for this server's status. */
@@ -28,7 +28,7 @@ export function serveStatus(host: Host, status: () => ServerStatus): void {
   host.scope(CLUSTER).serve(service);
 }
 
-/** The answer to INFO: the names that clients look for, and the servers behind them. */
+/** Builds the reply to INFO: the fields that Redis clients expect, plus each server's role. */
 export async function describeCluster(
   host: Host,
   servers: readonly NodeId[],

@@ -66,7 +66,7 @@ test('a folder follows a cluster, and the cluster that is started there takes ov
   const follow = followCluster({ at: first.at, data, signal: controller.signal, followed });
   for (let n = 0; n < 3; n++) {
     await first.redis.incr('n');
-    // One may have been under way.
+    // A poll may already have been in flight.
     await round();
     await round();
   }

@@ -79,7 +79,7 @@ test('a sharded store is one store to its clients', async () => {
   const keys = Array.from({ length: 8 }, (_, n) => `key-${n}`);
   await redis.mset(...keys.flatMap((key) => [key, `value of ${key}`]));
   expect(await redis.mget(...keys)).toEqual(keys.map((key) => `value of ${key}`));
-  // A group answers clients before the cluster hears of its leader.
+  // A group may answer clients before it has reported its leader.
   await cluster.until(() => (cluster.groups.size === 3 ? true : undefined));
   expect(cluster.groups).toEqual(new Set(['the controller', 'group 1', 'group 2']));
 });

@@ -8,7 +8,7 @@ const GROUPS = [
   { name: 'group 2', servers: ['c'] },
 ];
 
-/** Servers that note what they are asked; `c` has been restarted as often as `restarts` says. */
+/** Fake servers that record their calls. `restarts` gives the boot numbers of `c`. */
 function cutsOf(calls: string[], restarts: number[] = []): Cuts {
   const peer = (id: string): Client<BackupRpc> => {
     const seen = () => ({

@@ -5,7 +5,7 @@ import { Clusters } from './support/clusters.ts';
 
 const clusters = new Clusters();
 
-/** Runs the cluster until all servers have started and `use` is done, without these disks. */
+/** Deletes these disks, and runs the cluster until all servers have started and `use` has finished. */
 async function runWithout(lost: readonly string[], use: (redis: Redis) => Promise<unknown>): Promise<void> {
   for (const id of lost) rmSync(clusters.in(`store/${id}`), { recursive: true });
   const { cluster, redis, stop } = await clusters.start('store', { system: 'kv', servers: 3 });

@@ -24,7 +24,7 @@ test('a node goes on with its disk, and is refused without: nobody knows any mor
   rmSync(clusters.in('m3'), { recursive: true });
   await expect((await start('m3')).ready()).rejects.toThrow('The disk of m3 is gone: take a backup');
 
-  // Two of them begin with a backup, and the third one with what it had.
+  // Two nodes start from a backup, and the third keeps its old data.
   const { port } = await (others[0] ?? first).ready();
   const backup = clusters.in('m.backup');
   await takeBackup({ host: '127.0.0.1', port }, backup);

@@ -5,7 +5,7 @@ import { Pins } from '../src/backup/pins.ts';
 import { Recorder } from '../src/backup/recorder.ts';
 import type { Position } from '../src/backup/recorder.ts';
 
-/** A recorder above a log that only brings commands, and what it has recorded: an index each, a snapshot's negative. */
+/** Starts a recorder on a fake log. `recorded` lists the recorded indexes, with snapshots negated. */
 async function start() {
   const recorder = new Recorder();
   let bring: Apply = () => undefined;
@@ -41,7 +41,7 @@ test('a recording has the last snapshot and all that follows it, or only what so
   expect(recorded({ index: 1_500, term: 1 })).toEqual(between(1_501, 3_000));
   expect(recorded({ index: 2_999, term: 1 })).toEqual([3_000]);
   expect(recorded({ index: 3_000, term: 1 })).toEqual([]);
-  // Of another history.
+  // This position comes from a different history.
   expect(recorded({ index: 1_500, term: 2 })).toEqual(between(1, 3_000));
 
   above.snapshot(2_000, 'state');

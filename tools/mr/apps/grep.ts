@@ -3,7 +3,7 @@ import { AppError } from '../src/app-setup.ts';
 import { sum } from './words.ts';
 
 /**
- * The lines that match a pattern, `file: line`, in order: `--set pattern=REGEXP`, and `--set flags=i` to ignore case.
+ * Outputs the matching lines as `file: line`, sorted. Use `--set pattern=REGEXP`, and `--set flags=i` to ignore case.
  */
 export const app: AppExport<number> = ({ options }) => {
   const pattern = compile(options['pattern'], options['flags']);
@@ -23,7 +23,7 @@ export const app: AppExport<number> = ({ options }) => {
 function compile(pattern: string | undefined, flags = ''): RegExp {
   if (pattern === undefined) throw new AppError('grep needs a pattern: --set pattern=REGEXP');
   try {
-    // With `g` or `y` a test would begin where the last one has ended.
+    // With `g` or `y`, each test would start where the last match ended.
     return new RegExp(pattern, flags.replace(/[gy]/g, ''));
   } catch (error) {
     throw new AppError(error instanceof Error ? error.message : String(error));

@@ -3,7 +3,9 @@ import { eachWord } from './words.ts';
 
 const union = (lists: readonly (readonly string[])[]): readonly string[] => [...new Set(lists.flat())].sort();
 
-/** In which files each word is: `word count file,file,…`, as the course's indexer has it. */
+/**
+ * Lists the files that contain each word, as `word count file,file,…`. This is the format of the course's indexer.
+ */
 export const app: Application<readonly string[]> = {
   map(line, { emit, path }) {
     const here = [path];

@@ -3,8 +3,8 @@ import type { Application } from '@lockstep/api';
 const union = (lists: readonly (readonly string[])[]): readonly string[] => [...new Set(lists.flat())].sort();
 
 /**
- * The pages that link to a page (the paper's reverse web-link graph, §2.3). A line of input is a page and the pages
- * that it links to, with spaces between; a line of output is a page and the pages that link to it.
+ * The paper's reverse web-link graph (§2.3). An input line is a page followed by the pages that it links to,
+ * separated by spaces. An output line is a page followed by the pages that link to it.
  */
 export const app: Application<readonly string[]> = {
   map(line, { emit }) {

@@ -2,8 +2,8 @@ import type { AppExport } from '../src/app-setup.ts';
 import { sum } from './words.ts';
 
 /**
- * Sorts all lines, by UTF-16 code units: within an output, and from each output to the next, so that the outputs one
- * after the other are the whole in order. Where one range of lines ends and the next begins is learnt from a sample.
+ * Sorts all lines by UTF-16 code units. Each output holds one range, so concatenating the outputs gives the sorted
+ * text. The range boundaries come from a sample.
  */
 export const app: AppExport<number> = ({ sample }) => {
   const sorted = [...sample].sort();
@@ -13,7 +13,7 @@ export const app: AppExport<number> = ({ sample }) => {
     reduce(line, counts, { write }) {
       for (let n = sum(counts); n > 0; n--) write(line);
     },
-    // The share of the sample that is less than the line.
+    // Partition by the line's rank in the sample.
     partition: (line, reduceTasks) =>
       Math.min(reduceTasks - 1, Math.floor((rank(sorted, line) * reduceTasks) / (sorted.length + 1))),
   };

@@ -1,17 +1,17 @@
 import type { AppExport } from '../src/app-setup.ts';
 import { AppError } from '../src/app-setup.ts';
 
-/** A line with its number. */
+/** A line with its score. */
 type Scored = readonly [score: number, line: string];
 
 const DEFAULT_K = 10;
 
-/** The largest number first; equal ones in the order of their lines. */
+/** Highest score first. Ties are sorted by line. */
 const byScore = (a: Scored, b: Scored): number => b[0] - a[0] || (a[1] < b[1] ? -1 : a[1] > b[1] ? 1 : 0);
 
 /**
- * The k lines (`--set k=10`) whose last field is the largest number, for example of what the word count has written.
- * Lines that end in no number are left out, and counted.
+ * Outputs the k lines (`--set k=10`) with the largest number in their last field, such as the most frequent words
+ * from word-count. Lines that don't end in a number are skipped and counted.
  */
 export const app: AppExport<readonly Scored[]> = ({ options }) => {
   const k = Number(options['k'] ?? DEFAULT_K);

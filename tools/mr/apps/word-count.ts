@@ -1,7 +1,7 @@
 import type { Application } from '@lockstep/api';
 import { eachWord, sum } from './words.ts';
 
-/** How often each word occurs: `word count`, a line for each word. Words are letters that stand together. */
+/** Counts words, and outputs one `word count` line for each. A word is a run of letters. */
 export const app: Application<number> = {
   map(line, { emit }) {
     eachWord(line, (word) => emit(word, 1));

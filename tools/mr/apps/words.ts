@@ -1,8 +1,8 @@
-/** Letters of any script, with marks above, below or between them, for lines that have others than the English ones. */
+/** A word in any script, including combining marks. Only non-ASCII lines need this. */
 const WORD = /\p{L}[\p{L}\p{M}]*/gu;
 const BEYOND_ASCII = /[^\x00-\x7f]/;
 
-/** Calls `found` with each word of a line: letters that stand together, however their accents are written. */
+/** Calls `found` with each run of letters in a line. Accents are normalized first. */
 export function eachWord(line: string, found: (word: string) => void): void {
   if (BEYOND_ASCII.test(line)) {
     for (const [word] of line.normalize('NFC').matchAll(WORD)) found(word);
@@ -21,7 +21,7 @@ export function eachWord(line: string, found: (word: string) => void): void {
   if (start >= 0) found(line.slice(start));
 }
 
-/** The total of some numbers. */
+/** Adds up numbers. */
 export function sum(values: readonly number[]): number {
   let total = 0;
   for (const value of values) total += value;

@@ -1,25 +1,25 @@
 import type { Application, Json } from '@lockstep/api';
 
-/** The facts that an application is told before the job begins; the same on every machine. */
+/** What an application receives before the job starts. It is the same on every machine. */
 export interface AppSetup {
   /** The options of `--set name=value`. */
   readonly options: Readonly<Record<string, string>>;
-  /** Some hundreds of lines from all over the inputs, e.g. to cut the keys into ranges of about the same size. */
+  /** A few hundred lines from across the inputs, for example to split the keys into similar ranges. */
   readonly sample: readonly string[];
 }
 
 /**
- * The export of an application's file, as `app` or as its default: the application, or a function that makes it. It
- * must make the same one each time.
+ * What an application's file exports as `app` or as its default: the application, or a deterministic function that
+ * creates it.
  */
 export type AppExport<V extends Json = Json> = Application<V> | ((setup: AppSetup) => Application<V>);
 
-/** The application's own sentence about what it was given: it is for the user who started the job. */
+/** An application rejects its options. The message is shown to the user. */
 export class AppError extends Error {
   override readonly name = 'AppError';
 }
 
-/** Makes the application from what its file exports. */
+/** Creates the application from its file's exports. */
 export function makeApplication(exported: unknown, setup: AppSetup): Application {
   const { app, default: fallback } = exported as { readonly app?: unknown; readonly default?: unknown };
   const found = app ?? fallback;
@@ -28,14 +28,14 @@ export function makeApplication(exported: unknown, setup: AppSetup): Application
   throw new AppError('it exports no `app` (or default) with a map and a reduce function');
 }
 
-/** How long a process may be at work without a sign of life: the coordinator would take it for dead. */
-const BREATHE_AFTER_MS = 100;
+/** The application yields after this long, so that the worker can send heartbeats. */
+const YIELD_AFTER_MS = 100;
 
-/** The same application, for files as people have them, and for work that takes its time. */
+/** Wraps the application to handle Windows text files, and to yield during long computations. */
 function forRealFiles(app: Application): Application {
   let since = performance.now();
-  const breathing = (pending: void | Promise<void>): void | Promise<void> => {
-    if (pending !== undefined || performance.now() - since < BREATHE_AFTER_MS) return pending;
+  const yielding = (pending: void | Promise<void>): void | Promise<void> => {
+    if (pending !== undefined || performance.now() - since < YIELD_AFTER_MS) return pending;
     return new Promise((resolve) => {
       setImmediate(() => {
         since = performance.now();
@@ -44,15 +44,15 @@ function forRealFiles(app: Application): Application {
     });
   };
   return {
-    map: (line, context) => breathing(placed(() => app.map(plainLine(line), context))),
-    reduce: (key, values, context) => breathing(placed(() => app.reduce(key, values, context))),
+    map: (line, context) => yielding(placed(() => app.map(plainLine(line), context))),
+    reduce: (key, values, context) => yielding(placed(() => app.reduce(key, values, context))),
     ...(app.combine === undefined ? {} : { combine: app.combine.bind(app) }),
     ...(app.partition === undefined ? {} : { partition: app.partition.bind(app) }),
     ...(app.compare === undefined ? {} : { compare: app.compare.bind(app) }),
   };
 }
 
-/** Does a part of the application's work; what it throws says where in its source that was. */
+/** Runs application code, and adds the source location to any error that it throws. */
 function placed(work: () => void | Promise<void>): void | Promise<void> {
   try {
     const pending = work();
@@ -70,7 +70,7 @@ function throwPlaced(error: unknown): never {
   throw error;
 }
 
-/** A line without what Windows has at the ends of lines, and before the first one. */
+/** Strips a carriage return and a byte order mark. */
 export function plainLine(line: string): string {
   const start = line.startsWith('\uFEFF') ? 1 : 0;
   return line.endsWith('\r') ? line.slice(start, -1) : start === 0 ? line : line.slice(start);

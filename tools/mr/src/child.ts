@@ -17,12 +17,12 @@ import {
 import { runSequentialJob } from './sequential.ts';
 import { coordinator, worker } from '@lockstep/mapreduce';
 
-/** Time between two looks at how the job is getting on. */
+/** How often the coordinator's progress is polled. */
 const LOOK_EVERY_MS = 25;
 
-/** The program of every process of a job. */
+/** The entry point of every job process. */
 runAsChild<Settings, News>(async (settings, parent) => {
-  // If something can't be loaded, the parent has been told why, and ends this process.
+  // If loading fails, the parent gets the reason and kills this process.
   const code = tryToLoad(settings.spec, parent);
   if (code === undefined) return;
   if (settings.role === 'coordinator') return coordinate(settings, code, parent);
@@ -88,12 +88,12 @@ async function work(settings: NodeSettings, { worker }: MapReduce, app: Applicat
   await mkdir(local, { recursive: true });
   await worker(host, COORDINATOR, app, {
     shared: openFileStore(toSharedFiles(settings.spec)),
-    // Its files are made anew after a power cut.
+    // These files can be recomputed after a power cut.
     local: openFileStore({ folders: { '': local }, isDurable: false }),
   });
 }
 
-/** The implementation that runs the machines of a job: the reference, or what `--impl` names. */
+/** Loads the coordinator and worker: the reference, or the code from `--impl`. */
 export function loadImplementation({ code }: JobSpec): MapReduce {
   if (code === undefined) return { coordinator, worker };
   const given = loadCode(code.path);
@@ -108,9 +108,9 @@ const STATES: readonly unknown[] = ['running', 'succeeded', 'failed'] satisfies 
 const COUNTS = ['total', 'done', 'running', 'attempts', 'backups'] satisfies (keyof PhaseProgress)[];
 
 /**
- * A coordinator's report on its job, as far as it is shown.
+ * Validates the fields of a progress report that we display.
  *
- * @throws a TypeError where the contract has it otherwise.
+ * @throws a TypeError if they don't match the contract.
  */
 function checkedProgress(progress: JobProgress): JobProgress {
   const { state, map, reduce, inputBytes }: Partial<JobProgress> = progress;

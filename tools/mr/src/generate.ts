@@ -10,11 +10,11 @@ export interface TextOptions {
   /** The same seed gives the same bytes. */
   readonly seed: string;
   readonly files: number;
-  /** In all; each file ends with the first line that reaches its share. */
+  /** The total size. Each file ends with the first line that reaches its share. */
   readonly bytes: number;
-  /** Distinct words to choose from. The n-th of them is n times as rare as the first one (Zipf's law). */
+  /** The number of distinct words. The first is n times as frequent as the n-th (Zipf's law). */
   readonly words: number;
-  /** The folder for `text-00.txt`, `text-01.txt`, …; files of these names are replaced. */
+  /** The folder for `text-00.txt`, `text-01.txt` and so on. Existing files are replaced. */
   readonly folder: string;
 }
 
@@ -26,7 +26,7 @@ const SPACE = 0x20;
 const LINE_END = 0x0a;
 const TWO_32 = 0x1_0000_0000;
 
-/** Writes random text that looks a little like English. Gives the paths of its files. */
+/** Writes random text that looks a little like English, and returns the file paths. */
 export async function generateText(options: TextOptions): Promise<string[]> {
   await mkdir(options.folder, { recursive: true });
   const text = new TextMaker(options);
@@ -53,7 +53,7 @@ async function writeFile(path: string, text: TextMaker, target: number): Promise
   await finished(file);
 }
 
-/** Words by chance: the alias method, which takes the same time however many words there are. */
+/** Draws words with the alias method, which takes constant time per word. */
 class TextMaker {
   readonly #draw: () => number;
   readonly #words: readonly Buffer[];
@@ -68,7 +68,7 @@ class TextMaker {
     this.#weigh(words);
   }
 
-  /** Whole lines, until there are `target` bytes. */
+  /** Generates whole lines until there are `target` bytes. */
   lines(target: number): Buffer {
     const chunk = Buffer.allocUnsafe(target + LONGEST_LINE_BYTES);
     let length = 0;
@@ -91,7 +91,7 @@ class TextMaker {
     return word;
   }
 
-  /** Each slot has its own word for a share, and one of the frequent words for the rest. */
+  /** Each slot splits its probability between its own word and one frequent word. */
   #weigh(words: number): void {
     let total = 0;
     for (let n = 1; n <= words; n++) total += 1 / n;
@@ -136,7 +136,7 @@ const ONSETS = [
 const VOWELS = ['a', 'e', 'i', 'o', 'u', 'ea', 'ou'];
 const CODAS = ['', '', '', 'n', 'r', 's', 't', 'l', 'nd'];
 
-/** Distinct words, short ones first: as in any language, the frequent words are the short ones. */
+/** Creates distinct words, shortest first, because frequent words are short in real languages. */
 function vocabulary(count: number, draw: () => number): Buffer[] {
   const pick = (from: readonly string[]): string => from[draw() % from.length] ?? '';
   const words = new Set<string>();
@@ -149,7 +149,7 @@ function vocabulary(count: number, draw: () => number): Buffer[] {
   return [...words].map((word) => Buffer.from(word));
 }
 
-/** Uniform 32-bit numbers that the seed decides (the generator sfc32). */
+/** A seeded generator (sfc32) for uniform 32-bit numbers. */
 function drawsOf(seed: string): () => number {
   const digest = createHash('sha256').update(seed).digest();
   let [a, b, c, d] = [0, 4, 8, 12].map((at) => digest.readInt32LE(at)) as [number, number, number, number];

@@ -1,5 +1,5 @@
 /**
- * MapReduce jobs for real: the reference coordinator and workers as processes of this machine.
+ * Runs MapReduce jobs with the coordinator and workers as local processes.
  *
  * @packageDocumentation
  */

@@ -3,33 +3,33 @@ import type { FileTree, PeerAddress } from '@lockstep/host';
 
 /** A job as its user describes it. */
 export interface JobSpec {
-  /** The application's bundle, a file that `import()` takes, and the hash of its content. */
+  /** The application's bundle for `import()`, and its digest. */
   readonly app: { readonly path: string; readonly digest: string };
-  /** The coordinator and the workers, a file that `loadCode` takes, and the hash of its content; absent: ours. */
+  /** The coordinator and workers for `loadCode`, and their digest. The default is the reference. */
   readonly code?: { readonly path: string; readonly digest: string };
   /** The options of `--set`. */
   readonly options: Readonly<Record<string, string>>;
-  /** Lines from all over the inputs. */
+  /** Sample lines from across the inputs. */
   readonly sample: readonly string[];
   readonly inputs: readonly InputFile[];
   readonly reduceTasks: number;
   readonly splitBytes?: number;
-  /** The code page of inputs that are not Unicode, if it was said. */
+  /** The encoding of non-Unicode inputs, if the user gave one. */
   readonly encoding?: string;
   /** The folder of the outputs. */
   readonly out: string;
 }
 
-/** An input file as it is now. */
+/** An input file with its current size and modification time. */
 export interface InputFile {
-  /** The path that the application sees: as it was typed. */
+  /** The path as the user typed it. This is what the application sees. */
   readonly name: string;
   readonly path: string;
   readonly bytes: number;
   readonly mtimeMs: number;
 }
 
-/** The first part of the outputs' names, which no input may have: a job's inputs may be another one's outputs. */
+/** Picks a prefix for the outputs that no input uses. A job's inputs may be another job's outputs. */
 function outputName({ inputs }: JobSpec): string {
   const taken = new Set(inputs.map(({ name }) => name.split('/')[0]));
   let name = 'output';
@@ -37,7 +37,7 @@ function outputName({ inputs }: JobSpec): string {
   return name;
 }
 
-/** The job in the words of the contract. */
+/** Converts a spec to the contract's `Job`. */
 export function toJob(spec: JobSpec): Job {
   return {
     id: 'mr',
@@ -56,7 +56,7 @@ export function toSharedFiles(spec: JobSpec): FileTree {
   };
 }
 
-/** The identity of a job: equal texts mean that the outputs would be equal. */
+/** Identifies a job. Jobs with equal fingerprints produce equal outputs. */
 export function fingerprint(spec: JobSpec): string {
   const inputs = spec.inputs.map(({ path, name, bytes, mtimeMs }) => [name, path, bytes, mtimeMs]);
   const options = Object.entries(spec.options).sort(([a], [b]) => (a < b ? -1 : 1));
@@ -74,7 +74,7 @@ export function fingerprint(spec: JobSpec): string {
   });
 }
 
-/** Something that the user who started the job can put right: the message is one sentence. */
+/** An error that the user can fix. Its message says how. */
 export class JobRefused extends Error {
   override readonly name = 'JobRefused';
 }
@@ -90,28 +90,28 @@ export const COORDINATOR = 'coordinator';
 /** The settings of a job's process. */
 export type Settings = NodeSettings | SequentialSettings;
 
-/** For a machine of a distributed run. */
+/** The settings of a node in a distributed run. */
 export interface NodeSettings {
   readonly role: 'coordinator' | 'worker';
   readonly spec: JobSpec;
   readonly id: string;
   readonly addresses: Readonly<Record<string, PeerAddress>>;
-  /** The machine's own folder. It is there, and empty. */
+  /** The node's own folder, which exists and is empty. */
   readonly folder: string;
 }
 
-/** For the one process of a sequential run. */
+/** The settings of the single process in a sequential run. */
 export interface SequentialSettings {
   readonly role: 'sequential';
   readonly spec: JobSpec;
   readonly folder: string;
 }
 
-/** The messages of a job's process. */
+/** The messages that a job's process sends to its parent. */
 export type News =
-  /** The coordinator, or the sequential run, has come further. */
+  /** The job has made progress. */
   | { readonly kind: 'progress'; readonly progress: JobProgress }
-  /** The application can't be used at all; the sentence is for the user who started the job. */
+  /** The application can't be loaded. The reason is shown to the user. */
   | { readonly kind: 'bad-app'; readonly reason: string }
-  /** The same of the coordinator and the workers. */
+  /** The coordinator or worker code can't be used. */
   | { readonly kind: 'bad-code'; readonly reason: string };

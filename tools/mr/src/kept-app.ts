@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { bundlerVersion, keepNote, readNote } from '@lockstep/test-harness/programs';
 
-/** A bundle, and the files that it was made from, with the hashes of their contents. */
+/** A cached bundle, with the hashes of its source files. */
 interface Kept {
   readonly code: string;
   readonly inputs: Readonly<Record<string, string>>;
@@ -12,18 +12,18 @@ interface Kept {
 /** The result of `make`. */
 export interface Made {
   readonly code: string;
-  /** Paths of the files that it was made from. */
+  /** The paths of its source files. */
   readonly inputs: readonly string[];
 }
 
 /**
- * The code of an application: as it was made last time, while its files have the same contents, since the bundler takes
- * longer to start than to do this.
+ * Returns an application's bundle, from the cache if its sources haven't changed. Checking them is faster than
+ * starting the bundler.
  *
- * @param file its first module.
+ * @param file the entry module.
  */
 export async function keptApp(file: string, make: () => Promise<Made>): Promise<string> {
-  // The bundler names files in its output, seen from the current folder, and jobs are known by the digest of that.
+  // The bundle contains paths relative to the current folder, and the hash of earlier releases covers them.
   const key = digestOf(['with hash', bundlerVersion(), process.cwd(), file].join('\n')).slice(0, 16);
   const known = readNote(`app-${key}`, (data) => {
     const { code, inputs } = data as Kept;
@@ -32,7 +32,7 @@ export async function keptApp(file: string, make: () => Promise<Made>): Promise<
   if (known !== undefined) return known;
   const { code, inputs } = await make();
   const hashes = inputs.map((path) => [resolve(path), hashOf(path)]);
-  // Of a file that has gone meanwhile, nothing can be said.
+  // Don't cache the bundle if a source file has disappeared in the meantime.
   if (hashes.every(([, hash]) => hash !== undefined))
     keepNote(`app-${key}`, { code, inputs: Object.fromEntries(hashes) });
   return code;

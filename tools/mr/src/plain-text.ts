@@ -9,7 +9,7 @@ import { JobRefused, reasonOf, type InputFile } from './job-spec.ts';
 import { findUtf8Damage, linesOf } from './utf8-file.ts';
 
 const GZIP = '\x1f\x8b';
-/** Files that are no text yet, and that Node can't unpack, by how they begin. */
+/** The magic numbers of formats that aren't text and that Node can't unpack. */
 const OTHERS: readonly (readonly [RegExp, string])[] = [
   [/^PK[\x03\x05][\x04\x06]/, 'a zip archive, or a document in zip format'],
   [/^BZh[1-9]1AY&SY/, 'compressed with bzip2'],
@@ -26,15 +26,15 @@ const START_BYTES = 512;
 const UTF8_MARK = '\xef\xbb\xbf';
 /** With this many valid characters per invalid byte, a code page applies only to the lines that aren't UTF-8. */
 const CLEARLY_UTF8 = 4;
-/** So much of the words beyond ASCII is enough to tell a code page. */
+/** This many bytes of non-ASCII words are enough to detect a code page. */
 const TELLING_BYTES = 200_000;
 
 /**
- * The inputs as the machines of a job read them, uncompressed and in UTF-8. Those that are not are written anew.
+ * Returns the inputs as uncompressed UTF-8, converting them where necessary.
  *
- * @param folder the place for them.
- * @param encoding the code page of files that are not Unicode, where it can't be told.
- * @throws {@link JobRefused} when one holds no text, or can't be decoded.
+ * @param folder where converted files are written.
+ * @param encoding the encoding of non-Unicode files, if it can't be detected.
+ * @throws {@link JobRefused} if an input isn't text, or can't be decoded.
  */
 export async function toPlainText(
   inputs: readonly InputFile[],
@@ -54,7 +54,7 @@ export async function toPlainText(
   return plain;
 }
 
-/** The path of the same text in UTF-8: the file's own, or else `place`. */
+/** Returns the file's own path if it needs no conversion. Otherwise converts it to `place`. */
 async function plainTextOf(
   { name, path: given }: InputFile,
   place: string,
@@ -110,7 +110,7 @@ async function decodeUnlessUtf8(
   throw new JobRefused(`${name}, line ${line}, ${reason}, or name its encoding with ${example}.`);
 }
 
-/** How a file begins, a character for each byte. */
+/** Reads the start of a file as Latin-1. */
 async function startOf(path: string): Promise<string> {
   const file = await open(path);
   try {
@@ -121,7 +121,7 @@ async function startOf(path: string): Promise<string> {
   }
 }
 
-/** A code page shows in the words that are not English: those are few, however long the text. */
+/** Detects the code page from the distinct non-ASCII words, which are few even in a long text. */
 function decodeCodePage(bytes: Buffer, encoding?: string): DecodedText {
   if (encoding !== undefined) return decodeText(bytes, encoding);
   const words = new Set<string>();

@@ -8,7 +8,7 @@ import { plainLine } from './app-setup.ts';
 import { keptApp, type Made } from './kept-app.ts';
 import { CONTROL } from './workspace.ts';
 
-/** An application as one piece of JavaScript. */
+/** A bundled application. */
 interface BuiltApp {
   readonly code: string;
   /** Identifies the application, whatever its comments say and wherever its files are. */
@@ -18,12 +18,12 @@ interface BuiltApp {
 }
 
 /**
- * Bundles an application: a shipped one by its name, any other by its file.
+ * Bundles a shipped application by name, or any other by its path.
  *
- * @throws {@link JobRefused} when there is none, or it is no TypeScript.
+ * @throws {@link JobRefused} if it doesn't exist or doesn't compile.
  */
 export async function buildApp(nameOrFile: string): Promise<BuiltApp> {
-  // A folder of an application's name is that of its outputs, perhaps.
+  // A folder with the application's name may just be the output folder.
   const isFile = statSync(nameOrFile, { throwIfNoEntry: false })?.isFile() === true;
   const file = isFile ? resolve(nameOrFile) : shippedApp(nameOrFile);
   if (file === undefined) {
@@ -46,7 +46,7 @@ export async function buildApp(nameOrFile: string): Promise<BuiltApp> {
   }
 }
 
-/** The comment that the bundler adds for error messages; a job is the same one without it. */
+/** The bundler's source map comment, which isn't part of a job's identity. */
 const SOURCE_MAP = /^\/\/# sourceMappingURL=.*\n?$/m;
 
 /** Returns the bundle after a first line with its hash, so that both are cached together. */
@@ -71,15 +71,15 @@ async function bundleApp(file: string): Promise<Made> {
   return { code: `${digestOf(bare.code)}\n${code}`, inputs: Object.keys(metafile.inputs) };
 }
 
-/** The hash that tells one text from another. */
+/** Returns the SHA-256 of a text. */
 export function digestOf(code: string): string {
   return createHash('sha256').update(code).digest('hex');
 }
 
 /**
- * The input files that were typed. A folder stands for all files below it, hidden ones and the outputs of jobs apart.
+ * Resolves the input paths. A folder stands for all files below it, except hidden files and job outputs.
  *
- * @throws {@link JobRefused} when one is not there, or there twice.
+ * @throws {@link JobRefused} if an input is missing or listed twice.
  */
 export async function findInputs(typed: readonly string[]): Promise<InputFile[]> {
   const inputs: InputFile[] = [];
@@ -112,7 +112,7 @@ async function describe(name: string): Promise<InputFile | 'folder'> {
   }
 }
 
-/** @param above the folders that it is in: a link to one of them leads nowhere new. */
+/** @param above the enclosing folders, to detect symlink cycles. */
 async function filesIn(folder: string, above: readonly string[] = []): Promise<InputFile[]> {
   const place = await realpath(folder);
   const names = (await readdir(folder)).sort();
@@ -131,11 +131,11 @@ async function filesIn(folder: string, above: readonly string[] = []): Promise<I
 const SAMPLES = 400;
 const SAMPLE_BYTES = 4_096;
 
-/** Lines from places that are evenly spread over the inputs; the same ones each time. */
+/** Samples lines at evenly spaced positions in the inputs. The result is deterministic. */
 export function sampleLines(inputs: readonly InputFile[]): string[] {
   const total = inputs.reduce((sum, { bytes }) => sum + bytes, 0);
   const lines: string[] = [];
-  // Hundreds of small reads: each would take ten times as long if it were waited for.
+  // These hundreds of small reads would be ten times slower if they were asynchronous.
   const buffer = Buffer.alloc(SAMPLE_BYTES);
   let before = 0;
   for (const { path, bytes } of inputs) {
@@ -146,7 +146,7 @@ export function sampleLines(inputs: readonly InputFile[]): string[] {
     try {
       for (let n = 0; n < count; n++) {
         const length = readSync(file, buffer, 0, SAMPLE_BYTES, Math.floor((bytes * n) / count));
-        // The first line may have begun before, and the last one may go on.
+        // The first and last lines of the buffer may be incomplete.
         const [, whole] = buffer.toString('utf8', 0, length).split('\n', 3);
         if (whole !== undefined && whole !== '') lines.push(plainLine(whole));
       }
@@ -157,7 +157,7 @@ export function sampleLines(inputs: readonly InputFile[]): string[] {
   return lines;
 }
 
-/** The applications that come with Lockstep, by name, each with what it does. */
+/** The applications that come with Lockstep, with their descriptions. */
 export const SHIPPED_APPS: Readonly<Record<string, string>> = {
   'word-count': 'how often each word occurs',
   indexer: 'the files that contain each word',

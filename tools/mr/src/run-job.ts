@@ -14,15 +14,15 @@ export interface RunJobOptions {
   readonly inputs: readonly string[];
   readonly out: string;
   readonly reduceTasks: number;
-  /** The coordinator and the workers, as `toNodeModule` gives them; without it, ours. */
+  /** The coordinator and workers, from `toNodeModule`. The default is the reference. */
   readonly code?: string;
-  /** How many worker processes; or one process for the whole job, without coordinator and messages. */
+  /** The number of worker processes, or `sequential` to run the whole job in one process without a coordinator. */
   readonly workers: number | 'sequential';
   readonly splitBytes?: number;
-  /** The code page of inputs that are not Unicode, where it can't be told. */
+  /** The encoding of non-Unicode inputs, if it can't be detected. */
   readonly encoding?: string;
   readonly options?: Readonly<Record<string, string>>;
-  /** Ends the job early. What is committed stays. */
+  /** Stops the job early. Committed outputs are kept. */
   readonly signal?: AbortSignal;
   readonly events?: JobEvents;
 }
@@ -34,29 +34,29 @@ export interface JobEvents {
   /** Another version of Lockstep wrote the outputs, so the whole job runs again to check them. */
   verifying?(): void;
   progress?(progress: JobProgress): void;
-  /** A process has ended, and is started again. */
+  /** A process has exited and will be restarted. */
   died?(id: string, ending: Ending): void;
-  /** The processes of the machines, whenever they have changed. */
+  /** Called with the nodes' pids whenever they may have changed. */
   processes?(pids: ReadonlyMap<string, number>): void;
 }
 
-/** How a job has ended. */
+/** The outcome of a job. */
 export interface JobOutcome {
-  /** `finished-before`: its outputs were all there, and nothing was done. */
+  /** `finished-before` means that all outputs already existed. */
   readonly end: 'succeeded' | 'failed' | 'interrupted' | 'finished-before';
   /** Why it failed. */
   readonly failure?: string;
-  /** The last report. */
+  /** The last progress report. */
   readonly progress?: JobProgress;
-  /** Outputs that are committed, this time or before. */
+  /** The number of committed outputs, including those from earlier runs. */
   readonly committed: number;
 }
 
 /**
- * Runs a MapReduce job on processes of this machine, or finishes one that an earlier call has begun. Whatever the end,
- * the output folder holds nothing but whole outputs.
+ * Runs a MapReduce job as local processes, or resumes an interrupted one. However it ends, the output folder contains
+ * only complete outputs.
  *
- * @throws {@link JobRefused} when the job makes no sense, or not here.
+ * @throws {@link JobRefused} if the job is invalid, or the output folder can't be used.
  */
 export async function runJob(options: RunJobOptions): Promise<JobOutcome> {
   const [app, inputs, program] = await Promise.all([
@@ -111,24 +111,24 @@ export async function runJob(options: RunJobOptions): Promise<JobOutcome> {
   }
 }
 
-/** One file for all processes of all jobs. */
+/** The program that every job process runs. */
 export const MR_PROGRAM: Program = { name: 'mr', source: `import './tools/mr/src/child.ts';` };
 
 type End = Omit<JobOutcome, 'committed'>;
 
-/** Between two steps forward of a job, its machines may end so many times on average. */
+/** The job fails if its processes crash this many times each, on average, without any progress. */
 const DEATHS_PER_MACHINE = 4;
 
-/** One that can't even start must not keep the others from work. */
+/** A process that crashes at startup must not starve the others. */
 const RESTART_AFTER_MS = 100;
 
-/** One run of a job, from the first process to the last one's end. */
+/** One run of a job, until its last process has exited. */
 class JobRun {
   readonly #spec: JobSpec;
   readonly #options: RunJobOptions;
   readonly #workspace: Workspace;
   readonly #machines: Supervisor<Settings, News>;
-  /** Machines that have ended since the last step forward. */
+  /** The number of crashes since the job last made progress. */
   #deaths = 0;
   #progress: JobProgress | undefined;
   #settle: (end: End) => void = () => undefined;
@@ -150,11 +150,11 @@ class JobRun {
         }
       },
       ended: (id, ending) => {
-        const isHopeless = ++this.#deaths > DEATHS_PER_MACHINE * count;
-        if (isHopeless) this.#end('failed', `${id} keeps crashing: ${describeEnding(ending)}`);
+        const hasTooManyCrashes = ++this.#deaths > DEATHS_PER_MACHINE * count;
+        if (hasTooManyCrashes) this.#end('failed', `${id} keeps crashing: ${describeEnding(ending)}`);
         else options.events?.died?.(id, ending);
         this.#tellProcesses();
-        return !isHopeless;
+        return !hasTooManyCrashes;
       },
     });
   }

@@ -5,7 +5,7 @@ import { openFileStore } from '@lockstep/host';
 import { makeSplits, runSequentially } from '@lockstep/mapreduce';
 import { toJob, toSharedFiles, type SequentialSettings } from './job-spec.ts';
 
-/** Does the whole job in this process, one task after the other. `told` learns how it is getting on. */
+/** Runs the whole job in this process, one task at a time. `told` receives progress reports. */
 export async function runSequentialJob(
   app: Application,
   { spec, folder }: SequentialSettings,
@@ -39,7 +39,7 @@ export async function runSequentialJob(
   }
 }
 
-/** How far a sequential run is, in the terms of a distributed one. */
+/** Tracks a sequential run in the progress format of a distributed one. */
 class Tally {
   mapped = 0;
   reduced = 0;

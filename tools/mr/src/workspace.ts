@@ -8,17 +8,17 @@ import { lockDirectory, MAX_SOCKET_PATH_BYTES, type DirectoryLock, type PeerAddr
 import { JobRefused } from './job-spec.ts';
 import { relate, type Relation } from './same-job.ts';
 
-/** The version of the file that says which job an output folder belongs to. */
+/** The format version of the manifest. */
 const VERSION = 'lockstep-mr/1';
 
-/** The folder beside the outputs: hidden, and nothing that the job's machines see. */
+/** A hidden folder next to the outputs. The job's file store doesn't expose it. */
 export const CONTROL = '.mr';
 const MANIFEST = 'job.json';
 const NODES = 'nodes';
 const SCRATCH = 'outputs';
-/** The application, and the implementation where it is not ours. */
+/** The bundles of the application and of a custom implementation. */
 const CODE = ['app.mjs', 'mapreduce.cjs'] as const;
-/** An output of any job. */
+/** The name of a committed output. */
 const COMMITTED = /^part-\d+$/;
 const LONGEST_SOCKET_NAME = '/coordinator.sock';
 
@@ -35,12 +35,12 @@ interface Claim {
   readonly reduceTasks: number;
 }
 
-/** How a folder was found. */
+/** The state of an output folder when it was opened. */
 export type Found = 'new' | 'unfinished' | 'finished';
 
 /**
- * The folder of a job's outputs. `.mr` in it says which job they are of, so that the same command finishes what an
- * earlier one has begun, and another one is refused. While a job runs, its machines have their folders there.
+ * A job's output folder. Its `.mr` subfolder identifies the job, so that the same command can resume it and a
+ * different one is rejected. During a run, the nodes keep their files there too.
  */
 export class Workspace {
   readonly #out: string;
@@ -122,19 +122,19 @@ export class Workspace {
     await writeManifest(this.#control, this.#job);
   }
 
-  /** Outputs that are committed. */
+  /** Counts the committed outputs. */
   committed(): Promise<number> {
     return committedIn(this.#out, this.#reduceTasks);
   }
 
-  /** Puts code where the machines find it. */
+  /** Writes a bundle where the nodes can load it. */
   async place(name: (typeof CODE)[number], code: string): Promise<string> {
     const path = join(this.#control, name);
     await writeFile(path, code);
     return path;
   }
 
-  /** An empty folder for a machine. One that boots again has lost its disk. */
+  /** Creates an empty folder for a node. A restarted node loses its disk. */
   makeFolder(id: string): string {
     const folder = join(this.#control, NODES, id);
     rmSync(folder, { recursive: true, force: true });
@@ -142,7 +142,7 @@ export class Workspace {
     return folder;
   }
 
-  /** The addresses of the nodes: sockets in the control folder, or in a temporary one if its path is too long. */
+  /** Returns a Unix socket for each node. The sockets go into a temporary folder if the paths here are too long. */
   makeAddresses(ids: readonly string[]): Record<string, PeerAddress> {
     const isShort = Buffer.byteLength(this.#control + LONGEST_SOCKET_NAME) <= MAX_SOCKET_PATH_BYTES;
     if (!isShort) this.#sockets = mkdtempSync(join(tmpdir(), 'lockstep-mr-'));
@@ -150,7 +150,7 @@ export class Workspace {
     return Object.fromEntries(ids.map((id) => [id, { path: join(folder, `${id}.sock`) }]));
   }
 
-  /** Removes everything but the outputs and what says whose they are. No process of the job may run any more. */
+  /** Removes everything except the outputs and the manifest. All of the job's processes must have exited. */
   async clean(): Promise<void> {
     for (const name of await namesIn(this.#out)) {
       if (name.startsWith('tmp-')) await rm(join(this.#out, name), { force: true });
@@ -162,7 +162,7 @@ export class Workspace {
     if (this.#sockets !== undefined) rmSync(this.#sockets, { recursive: true, force: true });
   }
 
-  /** Cleans up, and lets others have the folder. */
+  /** Cleans up and unlocks the folder. */
   async close(): Promise<void> {
     try {
       await this.clean();

@@ -36,7 +36,7 @@ describe('a job', () => {
     ['grep', /grep can't be used: grep needs a pattern: --set pattern=REGEXP\./],
   ])('cannot be done with the application %s', async (app, why) => {
     await expect(folder.run(app, [text])).rejects.toThrow(why);
-    // The folder is free for the command as it should have been.
+    // The corrected command can still use the folder.
     expect((await folder.run('word-count', [text])).end).toBe('succeeded');
   });
 

@@ -49,7 +49,7 @@ describe('a word count', () => {
       });
       expect(outcome).toMatchObject({ end: 'succeeded', committed: 3 });
       expect(died).toEqual([victim]);
-      // The tasks that the dead one had mapped are mapped again.
+      // The dead worker's map tasks run again.
       expect(outcome.progress?.map.attempts).toBeGreaterThan(outcome.progress?.map.total ?? Infinity);
       expect(merged(folder.in(`out${round}`)).equals(awkCount(text))).toBe(true);
     }

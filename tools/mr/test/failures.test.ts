@@ -31,7 +31,7 @@ it('a coordinator that is killed finds the map tasks that are done', async () =>
   const held = new HeldCount(folder, 'map');
   const outcome = await folder.run(held.app, [text], {
     splitBytes: 20_000,
-    // The worker that speaks first would begin what another one has done, and has not told yet.
+    // With more workers, one could restart a task that another has finished but not yet reported.
     workers: 1,
     events: {
       ...when(
@@ -42,7 +42,7 @@ it('a coordinator that is killed finds the map tasks that are done', async () =>
     },
   });
   expect(outcome.end).toBe('succeeded');
-  // Of more than twenty: the one that was under way.
+  // Of more than twenty tasks, only the one in progress runs again.
   expect(outcome.progress?.map.attempts).toBeLessThanOrEqual(1);
   expect(merged(folder.in('out')).equals(awkCount(text))).toBe(true);
 });

@@ -6,7 +6,7 @@ import { JobFolder } from './support/job-folder.ts';
 const folder = new JobFolder();
 let times = 0;
 
-/** The content of the file, counted. */
+/** Reads the file, and counts the calls. */
 const make = (file: string) => async () => {
   times++;
   return { code: readFileSync(file, 'utf8'), inputs: [file] };

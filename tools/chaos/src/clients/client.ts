@@ -2,32 +2,32 @@ import type { KvInput } from '@lockstep/linearizability';
 import { Redis } from 'ioredis';
 import type { History } from './history.ts';
 
-/** The address of a server that speaks Redis's protocol. */
+/** The address of a server that speaks the Redis protocol. */
 export interface RedisAddress {
   readonly host: string;
   readonly port: number;
   readonly password?: string;
 }
 
-/** How long a client waits for an answer before it counts it as lost. */
+/** The timeout after which an operation's outcome counts as unknown. */
 const PATIENCE_MS = 1_000;
 
-/** The pause after a connection could not be made. */
+/** The delay after a failed connection attempt. */
 const PAUSE_MS = 50;
 
-/** Gives each connection a number of its own. */
+/** The source of unique client numbers. */
 let connections = 0;
 
 /**
- * A client that does one operation after the other, and records them. After an operation of unknown outcome it is
- * another client, with another connection. It never sends anything twice.
+ * A client that runs one operation at a time and records it. It never retries. After an unknown outcome, it
+ * reconnects under a new client number.
  */
 export class Client {
   readonly #address: RedisAddress;
   readonly #history: History;
   #redis: Redis | undefined;
   #number = 0;
-  /** The reason why the last operation was not answered. */
+  /** Why the last operation failed. */
   lastError = '';
 
   constructor(address: RedisAddress, history: History) {
@@ -35,7 +35,7 @@ export class Client {
     this.#history = history;
   }
 
-  /** Carries out one operation; false when it was not answered, or there is no connection. */
+  /** Runs one operation. Returns false if there was no reply or no connection. */
   async do(input: KvInput): Promise<boolean> {
     const redis = (this.#redis ??= await this.#connect());
     if (redis === undefined) return false;
@@ -62,7 +62,7 @@ export class Client {
       protocol: 2,
       connectTimeout: PATIENCE_MS,
       commandTimeout: PATIENCE_MS,
-      // Commands that it sent before may have been carried out: to send them again would be other operations.
+      // Never resend: a command may already have taken effect, so a retry would be a second operation.
       retryStrategy: null,
       autoResendUnfulfilledCommands: false,
       enableOfflineQueue: false,
@@ -83,7 +83,7 @@ export class Client {
   }
 }
 
-/** Carries out an operation; the answer as the checker's model of the store gives it. */
+/** Runs an operation, and converts the reply for the checker's model. */
 async function ask(redis: Redis, input: KvInput): Promise<string | boolean> {
   switch (input.op) {
     case 'get':

@@ -3,10 +3,10 @@ import { createWriteStream } from 'node:fs';
 import type { WriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
 
-/** An operation on the key/value store, as the checker takes it. */
+/** A key/value operation in the checker's format. */
 export type KvOperation = Operation<KvInput, KvOutput>;
 
-/** Records what clients ask and are answered: in memory for the checker, and in a file that `lockstep check` reads. */
+/** Records the clients' operations, both in memory for the checker and in a file for `lockstep check`. */
 export class History {
   readonly #now: () => number;
   readonly #file: WriteStream;
@@ -16,8 +16,8 @@ export class History {
   #error: Error | undefined;
 
   /**
-   * @param path of the file, which is replaced.
-   * @param now the time of the operations, in milliseconds.
+   * @param path the file to write; it is replaced.
+   * @param now the clock, in milliseconds.
    */
   constructor(path: string, now: () => number) {
     this.#now = now;
@@ -25,15 +25,12 @@ export class History {
     this.#file.on('error', (error) => (this.#error = error));
   }
 
-  /** How many operations were answered so far. */
+  /** The number of operations that have returned. */
   get confirmed(): number {
     return this.#confirmed;
   }
 
-  /**
-   * An operation begins now. What is returned ends it, with its output; to be called once, or never when the outcome is
-   * not known.
-   */
+  /** Records a call. Call the returned function with the output, or never if the outcome is unknown. */
   begin(client: number, input: KvInput): (output: KvOutput) => void {
     const pending = { client, input, call: this.#now() };
     this.#pending.add(pending);
@@ -44,7 +41,7 @@ export class History {
     };
   }
 
-  /** All operations since the last call of this; those that have not ended count as never answered. */
+  /** Returns the operations since the last `take`. Unfinished ones count as pending. */
   take(): readonly KvOperation[] {
     for (const pending of this.#pending) this.#add({ ...pending, output: undefined, ret: undefined });
     this.#pending.clear();
@@ -53,7 +50,7 @@ export class History {
     return operations;
   }
 
-  /** Writes the rest. @throws when the file could not be written. */
+  /** Flushes and closes the file. @throws if it couldn't be written. */
   async close(): Promise<void> {
     this.take();
     this.#file.end();
@@ -67,7 +64,7 @@ export class History {
   }
 }
 
-/** As docs/histories.md describes it. */
+/** See docs/histories.md for the format. */
 function toLine({ client, input, output, call, ret }: KvOperation): string {
   const arg = input.op === 'put' || input.op === 'append' ? { arg: input.value } : {};
   return JSON.stringify({

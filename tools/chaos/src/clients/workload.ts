@@ -1,16 +1,18 @@
 import type { Random } from '@lockstep/api';
 import type { KvInput } from '@lockstep/linearizability';
 
-/** Keys that all clients of a round read and write, again and again. */
+/** The number of keys that all clients share in a round. */
 const SHARED_KEYS = 4;
 
-/** Of a hundred operations: those on shared keys, and writes of a key of their own; the rest reads one of these. */
+/**
+ * The share of operations on shared keys, and of writes to new keys. The remaining operations read those new keys.
+ */
 const SHARED_PERCENT = 60;
 const OWN_WRITE_PERCENT = 20;
 
 /**
- * The clients' operations between two rests. Each round has keys of its own, so it is judged by itself. Half of them
- * are shared; each of the others is written once, so that nothing hides the loss of its value.
+ * The clients' operations for one round. Each round has its own keys, so it can be checked alone. A few keys are
+ * shared. The others are written only once, so no later write can hide a lost value.
  */
 export class Workload {
   readonly #prefix: string;
@@ -18,15 +20,15 @@ export class Workload {
   readonly #own: string[] = [];
   #values = 0;
 
-  /** @param prefix of the names of all keys. */
+  /** @param prefix the prefix of all keys. */
   constructor(prefix: string, random: Random) {
     this.#prefix = prefix;
     this.#random = random;
   }
 
   /**
-   * The next operation of some client. There have to be clients that only read: a leader that is cut off never answers
-   * a write, so the others soon wait for it, and see nothing more of what it says.
+   * Returns a client's next operation. Some clients must be read-only: a partitioned leader never acknowledges a
+   * write, so writers soon block and would miss its stale reads.
    */
   next(onlyReads: boolean): KvInput {
     if (onlyReads) return { op: 'get', key: this.#sharedKey() };
@@ -39,7 +41,7 @@ export class Workload {
     return { op: 'put', key, value: this.#value() };
   }
 
-  /** Reads of all keys, to see whether everything is still there. */
+  /** Reads every key, to check that nothing was lost. */
   reads(): KvInput[] {
     const shared = Array.from({ length: SHARED_KEYS }, (_, n) => `${this.#prefix}${n}`);
     return [...shared, ...this.#own].map((key) => ({ op: 'get', key }));
@@ -48,7 +50,7 @@ export class Workload {
   #shared(chance: number): KvInput {
     const key = this.#sharedKey();
     if (chance % 2 === 0) return { op: 'get', key };
-    // Puts now and then, so that values stay short.
+    // Occasional puts keep the values short.
     return { op: chance % 4 === 1 ? 'put' : 'append', key, value: this.#value() };
   }
 
@@ -56,7 +58,7 @@ export class Workload {
     return `${this.#prefix}${this.#random.integer(0, SHARED_KEYS - 1)}`;
   }
 
-  /** A value that no other write has. */
+  /** Returns a unique value. */
   #value(): string {
     return `${(this.#values++).toString(36)}.`;
   }

@@ -5,24 +5,24 @@ import type { Stage } from './stage.ts';
 /** The kinds of faults that can be chosen. */
 export const FAULT_KINDS = ['kill', 'pause', 'partition', 'disk', 'lying-disk'] as const;
 
-/** A kind of faults. */
+/** A kind of fault. */
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
-/** The faults unless others are chosen: all that a correct system survives. */
+/** The default faults: all that a correct system must survive. */
 export const DEFAULT_FAULTS: readonly FaultKind[] = ['kill', 'pause', 'partition', 'disk'];
 
-/** A few faults, one after the other, that a system gets into trouble by. All of them are ended afterwards. */
+/** A short sequence of faults that is likely to expose bugs. The faults are healed afterwards. */
 export interface Scene {
   readonly needs: readonly FaultKind[];
-  /** How often it is played, compared with others. */
+  /** Its relative probability. */
   readonly weight: number;
   play(stage: Stage): Promise<void>;
 }
 
-/** An election that takes place is over by then, on a busy machine as well. */
+/** An election finishes within this time, even on a busy machine. */
 const ELECTION_MS = 3_000;
 
-/** Time for clients to notice, to write and to read. */
+/** Enough time for clients to notice a fault, and to write and read. */
 const A_WHILE_MS = 1_000;
 
 async function killLeader(stage: Stage): Promise<void> {
@@ -42,7 +42,7 @@ async function killAll(stage: Stage): Promise<void> {
   await stage.wait(A_WHILE_MS);
 }
 
-/** The others choose a leader, and then there are two that take themselves for it: the earlier one was stopped. */
+/** Pauses the leader until another is elected, so that two servers think they are the leader. */
 async function pauseLeader(stage: Stage): Promise<void> {
   const sleeper = stage.leader ?? stage.other();
   stage.pause(sleeper);
@@ -52,11 +52,11 @@ async function pauseLeader(stage: Stage): Promise<void> {
   await stage.wait(A_WHILE_MS);
 }
 
-/** Some clients stay with the leader that is cut off, and ask it, while others write through the next one. */
+/** Partitions the leader together with some clients, while other clients write through the next leader. */
 async function isolateLeader(stage: Stage): Promise<void> {
   const old = stage.leader ?? stage.other();
-  const [door = ''] = stage.doors;
-  stage.isolate(old, door);
+  const [frontEnd = ''] = stage.frontEnds;
+  stage.isolate(old, frontEnd);
   await stage.until(() => stage.leader !== old, ELECTION_MS);
   await stage.wait(2 * A_WHILE_MS);
 }
@@ -66,7 +66,7 @@ async function isolateOther(stage: Stage): Promise<void> {
   await stage.wait(2 * A_WHILE_MS);
 }
 
-/** The leader and another server do not hear each other, and a third one hears both. */
+/** Cuts the link between the leader and one server. A third server can still reach both. */
 async function bridge(stage: Stage): Promise<void> {
   const leader = stage.leader ?? stage.other();
   stage.part(leader, stage.other(leader));
@@ -80,7 +80,7 @@ async function failDisk(stage: Stage): Promise<void> {
   await stage.wait(A_WHILE_MS);
 }
 
-/** A leader dies of which the disk has much less than its memory. */
+/** Kills a leader whose disk is far behind its memory. */
 async function killWithSlowDisk(stage: Stage): Promise<void> {
   const id = stage.leader ?? stage.other();
   stage.disk(id, 'slow');
@@ -90,8 +90,8 @@ async function killWithSlowDisk(stage: Stage): Promise<void> {
 }
 
 /**
- * A server votes, and dies before the vote is on its disk. The one that it has elected is cut off; the voter comes
- * back, and elects another one: in the same term, if it has forgotten. That shows when the first one leads once more.
+ * Kills a voter before its vote is on disk, and partitions the leader that it elected. If the voter forgets its vote,
+ * it elects a second leader in the same term. The damage shows once the first one leads again.
  */
 async function forgetVote(stage: Stage): Promise<void> {
   const first = stage.leader ?? stage.other();
@@ -101,14 +101,14 @@ async function forgetVote(stage: Stage): Promise<void> {
   stage.pause(first);
   if (!(await stage.until(() => stage.leader === candidate, ELECTION_MS))) return;
   stage.kill(voter);
-  stage.isolate(candidate, stage.doors.at(-1) ?? '');
+  stage.isolate(candidate, stage.frontEnds.at(-1) ?? '');
   await stage.until(() => stage.knowsUp(voter), 3 * ELECTION_MS);
   stage.resume(first);
   await stage.until(() => stage.leader !== candidate, ELECTION_MS);
   await stage.wait(A_WHILE_MS);
   const next = stage.leader ?? first;
   stage.heal();
-  // Were all of them to talk now, the next leader would mend the log of the first one before that leads.
+  // Pause the next leader, or it would repair the candidate's log before the candidate leads.
   if (next !== candidate) stage.pause(next);
   await stage.until(() => stage.leader === candidate, ELECTION_MS);
   await stage.wait(A_WHILE_MS);
@@ -116,7 +116,7 @@ async function forgetVote(stage: Stage): Promise<void> {
   await letLead(stage, candidate);
 }
 
-/** Stops leaders until this server leads, or it has lost several elections. */
+/** Pauses leaders until this server is elected, for up to five elections. */
 async function letLead(stage: Stage, id: string): Promise<void> {
   for (let attempt = 0; attempt < 5; attempt++) {
     await stage.until(() => stage.isWhole, ELECTION_MS);
@@ -129,7 +129,7 @@ async function letLead(stage: Stage, id: string): Promise<void> {
   }
 }
 
-/** Entries that a majority has on its disks are lost with them. */
+/** Kills all servers while their disks lie, which loses committed entries. */
 async function killLiars(stage: Stage): Promise<void> {
   for (const id of stage.servers) stage.disk(id, 'lies');
   await stage.wait(A_WHILE_MS);
@@ -137,7 +137,7 @@ async function killLiars(stage: Stage): Promise<void> {
   await stage.wait(A_WHILE_MS);
 }
 
-/** All that can happen. */
+/** All scenes. */
 const SCENES: readonly Scene[] = [
   { needs: ['kill'], weight: 2, play: killLeader },
   { needs: ['kill'], weight: 1, play: killOneAfterTheOther },
@@ -152,7 +152,7 @@ const SCENES: readonly Scene[] = [
   { needs: ['lying-disk', 'kill'], weight: 4, play: killLiars },
 ];
 
-/** Chooses the next scene among those that need no other kinds of faults. */
+/** Picks a random scene that uses only the given kinds of faults. */
 export function chooseScene(kinds: readonly FaultKind[], random: Random): Scene | undefined {
   const possible = SCENES.filter(({ needs }) => needs.every((kind) => kinds.includes(kind)));
   let draw = random.uniform() * possible.reduce((sum, { weight }) => sum + weight, 0);

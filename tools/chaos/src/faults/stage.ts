@@ -1,27 +1,24 @@
 import type { NodeId, Random } from '@lockstep/api';
 import type { DiskFault, FaultControls, Leader } from '@lockstep/cluster';
 
-/** The faults that are counted. */
+/** The faults that the summary counts. */
 export type CountedFault = 'kill' | 'stop' | 'cut' | 'disk fault';
 
-/** Hears what was done, in a few words; and what fault that was, if it was one. */
+/** Receives a short description of each action, and its kind if it was a fault. */
 export type Note = (what: string, fault?: CountedFault) => void;
 
 /** The parts of a stage. */
 export interface StageParts {
-  /** The servers that replicate the same, by what that is. */
+  /** The servers of each replica group. */
   readonly groups: ReadonlyMap<string, readonly NodeId[]>;
-  /** By the processes that clients are connected to. */
-  readonly doors: ReadonlyMap<NodeId, unknown>;
+  /** The front ends, as keys. */
+  readonly frontEnds: ReadonlyMap<NodeId, unknown>;
   readonly random: Random;
   readonly controls: FaultControls;
   readonly note: Note;
 }
 
-/**
- * The stage for faults: a cluster that runs, and the events that it tells of. Of a sharded store, one group at a time
- * is on stage.
- */
+/** Tracks a running cluster and injects faults into it. In a sharded store, scenes act on one group at a time. */
 export class Stage {
   readonly random: Random;
   readonly #controls: FaultControls;
@@ -29,33 +26,33 @@ export class Stage {
   readonly #up = new Set<NodeId>();
   readonly #paused = new Set<NodeId>();
   readonly #disks = new Map<NodeId, DiskFault>();
-  /** The servers that are cut off from each other; each pair is there both ways. */
+  /** The processes that each process is partitioned from. The relation is symmetric. */
   readonly #cuts = new Map<NodeId, ReadonlySet<NodeId>>();
   readonly #groups: StageParts['groups'];
-  readonly #doors: StageParts['doors'];
+  readonly #frontEnds: StageParts['frontEnds'];
   readonly #leaders = new Map<string, Leader>();
-  /** The group that is on stage. */
+  /** The group that scenes act on. */
   #group = '';
   #changed: () => void = () => undefined;
 
   constructor(parts: StageParts) {
     this.#groups = parts.groups;
-    this.#doors = parts.doors;
+    this.#frontEnds = parts.frontEnds;
     this.random = parts.random;
     this.#controls = parts.controls;
     this.#note = parts.note;
     this.nextGroup();
   }
 
-  // ---- What the cluster tells -----------------------------------------------------------------------
+  // ---- Cluster events ----
 
-  /** A process was started, and has to be told of its faults. Its disk has none: it would not get up again. */
+  /** Sends a restarted process its faults. Its disk fault is cleared, or it could never start. */
   started(id: NodeId): void {
     this.#disks.delete(id);
     this.#order(id);
   }
 
-  /** A process has something to tell, or has ended. */
+  /** Records that a process is up or has exited. */
   isUp(id: NodeId, isUp: boolean): void {
     if (isUp) this.#up.add(id);
     else this.#up.delete(id);
@@ -68,30 +65,30 @@ export class Stage {
     this.#changed();
   }
 
-  // ---- What scenes ask --------------------------------------------------------------------------------
+  // ---- Queries for scenes ----
 
-  /** Brings any of the groups on stage. */
+  /** Picks a random group for the next scene. */
   nextGroup(): void {
     const names = [...this.#groups.keys()];
     this.#group = names[this.random.integer(0, names.length - 1)] ?? '';
   }
 
-  /** The processes that clients are connected to. */
-  get doors(): readonly NodeId[] {
-    return [...this.#doors.keys()];
+  /** The front ends. */
+  get frontEnds(): readonly NodeId[] {
+    return [...this.#frontEnds.keys()];
   }
 
-  /** The servers on stage. */
+  /** The servers of the current group. */
   get servers(): readonly NodeId[] {
     return this.#groups.get(this.#group) ?? [];
   }
 
-  /** The one that leads them, as far as one is known. */
+  /** The current group's leader, if one is known. */
   get leader(): NodeId | undefined {
     return this.#leaders.get(this.#group)?.id;
   }
 
-  /** Any of the servers but these. */
+  /** Picks a random server other than these. */
   other(...ids: readonly (NodeId | undefined)[]): NodeId {
     const rest = this.servers.filter((id) => !ids.includes(id));
     return rest[this.random.integer(0, rest.length - 1)] ?? this.servers[0] ?? '';
@@ -101,7 +98,7 @@ export class Stage {
     return new Promise((resolve) => setTimeout(resolve, ms));
   }
 
-  /** Resolves once it is so, and tells whether it was in time. */
+  /** Waits for a condition. Returns false on a timeout. */
   async until(isSo: () => boolean, withinMs: number): Promise<boolean> {
     const deadline = performance.now() + withinMs;
     while (!isSo()) {
@@ -127,7 +124,7 @@ export class Stage {
     return this.#up.has(id);
   }
 
-  // ---- Faults -----------------------------------------------------------------------------------------
+  // ---- Faults ----
 
   kill(...ids: readonly NodeId[]): void {
     this.#note(`kill ${ids.join(' ')}`, 'kill');
@@ -150,15 +147,15 @@ export class Stage {
     this.#controls.signal(id, 'SIGCONT');
   }
 
-  /** These processes hear each other, and of all others nothing. */
+  /** Partitions these processes from all others. */
   isolate(...ids: readonly NodeId[]): void {
     this.#note(`cut off ${ids.join(' ')}`, 'cut');
-    const rest = [...this.#all(), ...this.doors].filter((id) => !ids.includes(id));
+    const rest = [...this.#all(), ...this.frontEnds].filter((id) => !ids.includes(id));
     for (const id of ids) this.#cut(id, rest);
     for (const id of rest) this.#cut(id, ids);
   }
 
-  /** Two servers do not hear each other; all others hear both. */
+  /** Cuts the link between two servers, and no others. */
   part(one: NodeId, other: NodeId): void {
     this.#note(`cut ${one} from ${other}`, 'cut');
     this.#cut(one, [other]);
@@ -171,14 +168,14 @@ export class Stage {
     this.#order(id);
   }
 
-  /** Ends all faults; who was killed is started again by itself. */
+  /** Ends all faults. Killed processes restart on their own. */
   heal(): void {
     this.#note('heal');
     this.#cuts.clear();
     this.#disks.clear();
     for (const id of this.#paused) this.#controls.signal(id, 'SIGCONT');
     this.#paused.clear();
-    for (const id of [...this.#all(), ...this.doors]) this.#order(id);
+    for (const id of [...this.#all(), ...this.frontEnds]) this.#order(id);
   }
 
   #all(): NodeId[] {

@@ -17,7 +17,7 @@ export interface RestoreOptions {
   readonly data?: string;
 }
 
-/** Writes a backup of a cluster that runs. */
+/** Backs up a running cluster. */
 export async function backup(io: Io, file: string, options: BackupOptions): Promise<number> {
   const { host, port } = options;
   const { kind, groups } = await refusing(takeBackup({ host, port, ...readPassword(options) }, file));

@@ -7,7 +7,7 @@ import { said, type Io } from '../shared/io.ts';
 import { demandUnix } from '../shared/real-processes.ts';
 import type { BackupOptions, RestoreOptions } from './backup.ts';
 
-/** Keeps a folder up to date with a cluster that runs, until Ctrl-C; a cluster that is started there takes over. */
+/** Keeps a folder in sync with a running cluster until Ctrl-C. */
 export async function standby(io: Io, options: BackupOptions & Required<RestoreOptions>): Promise<number> {
   demandUnix();
   const { host, port, data } = options;

@@ -30,7 +30,7 @@ export interface ChaosCommandOptions extends Pick<ImplementationOptions, 'impl' 
 const MAX_SEED = 999_999;
 const DEFAULT_GROUPS = 2;
 
-/** Causes faults in a store for a while, and says whether the history of its clients is linearizable. */
+/** Injects faults into a store, and reports whether the clients' history is linearizable. */
 export async function chaos(io: Io, labId: string, options: ChaosCommandOptions): Promise<number> {
   if (options.redis === undefined) demandUnix();
   const faults = faultsOf(options);
@@ -117,7 +117,7 @@ function addressOf(text: string): RedisAddress {
   return { host: host.replace(/^\[(.*)\]$/, '$1'), port: Number(port) };
 }
 
-/** Shows faults as they are caused, and how many operations were answered: on a terminal, in one line. */
+/** Shows the faults and the operation count. On a terminal, it uses a single line. */
 class ChaosView {
   readonly #io: Io;
   readonly #faults = new Map<CountedFault, number>();

@@ -5,7 +5,7 @@ import type { ChaosCommandOptions } from './chaos.ts';
 
 type Settle = (status: number) => void;
 
-/** Adds `lockstep chaos`, which causes faults in a store that runs for real. */
+/** Adds `lockstep chaos`, which injects faults into a running store. */
 export function addChaos(program: Command, io: Io, settle: Settle): void {
   program
     .command('chaos')

@@ -20,7 +20,7 @@ import { EXIT, UsageError } from '../shared/exit.ts';
 import { said, type Io } from '../shared/io.ts';
 import { textPieces } from './text-pieces.ts';
 
-/** The version of what `lockstep check --json` prints. */
+/** The format version of `lockstep check --json`. */
 export const CHECK_VERSION = 'lockstep-check/1';
 
 /** The options of `lockstep check`. */
@@ -28,7 +28,7 @@ export interface CheckOptions {
   readonly model: string;
   readonly limitMs?: number;
   readonly html?: string;
-  /** Nothing is drawn of a history that is linearizable. */
+  /** Skip the picture if the history is linearizable. */
   readonly drawsViolationsOnly?: true;
   readonly json?: true;
 }
@@ -37,12 +37,12 @@ type History = readonly Operation<unknown, unknown>[];
 
 /** How much of a file is read at once. */
 const PIECE_BYTES = 1 << 20;
-/** The configurations that the search may hold of one key: about a gigabyte, which every Node allows. */
+/** The search's memory limit per key. It is about a gigabyte, which every Node version allows. */
 const MAX_CONFIGURATIONS = 10_000_000;
 /** An unknown outcome is never a pass. */
 const STATUS = { linearizable: EXIT.ok, violated: EXIT.failed, unknown: EXIT.unknown } as const;
 
-/** Checks a recorded history, and says what it found. */
+/** Checks a recorded history and prints the result. */
 export async function checkHistory(io: Io, file: string, options: CheckOptions): Promise<number> {
   const format = formatNamed(options.model);
   if (format === undefined)
@@ -73,7 +73,7 @@ export async function checkHistory(io: Io, file: string, options: CheckOptions):
   return STATUS[verdict.verdict];
 }
 
-/** The file for the picture, if there is to be one. */
+/** The path for the picture, if one should be drawn. */
 function pictureFor({ html, drawsViolationsOnly }: CheckOptions, { verdict }: Verdict): string | undefined {
   return verdict === 'violated' || drawsViolationsOnly !== true ? html : undefined;
 }
@@ -96,7 +96,7 @@ async function readHistory(
   }
 }
 
-/** A picture shows times as the file has them, as nearly as a number can. */
+/** The picture shows the file's original times, rounded to numbers. */
 function withShownTimes(reader: HistoryReader, operation: History[number]): History[number] {
   const { call, ret } = operation;
   return {

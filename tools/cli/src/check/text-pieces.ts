@@ -27,7 +27,7 @@ export async function* textPieces(source: AsyncIterable<Uint8Array>): AsyncGener
   yield decodeLines(rest);
 }
 
-/** By the mark at the start, or by the zero that UTF-16 has beside each character of English. */
+/** Detects UTF-16 by its byte order mark, or by the zero byte in an ASCII character. */
 function utf16Decoder([first, second]: Uint8Array): TextDecoder | undefined {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0))
     return new TextDecoder('utf-16le');

@@ -2,7 +2,7 @@ import { SHIPPED_APPS } from '@lockstep/mr';
 import { EXIT } from '../shared/exit.ts';
 import { said, type Io } from '../shared/io.ts';
 
-/** Lists the applications that can be run by their names. */
+/** Lists the built-in applications. */
 export function mrApps(io: Io): number {
   const width = Math.max(...Object.keys(SHIPPED_APPS).map((name) => name.length));
   for (const [name, what] of Object.entries(SHIPPED_APPS))

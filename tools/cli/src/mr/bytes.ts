@@ -1,6 +1,6 @@
 const UNITS = ['B', 'kB', 'MB', 'GB', 'TB'];
 
-/** A number of bytes for people: `3.75 MB`. */
+/** Formats a size, as in `3.75 MB`. */
 export function formatBytes(bytes: number): string {
   let value = bytes;
   let unit = 0;

@@ -6,7 +6,7 @@ import type { MrRunOptions } from './run.ts';
 
 type Settle = (status: number) => void;
 
-/** Adds `lockstep mr`, which runs MapReduce jobs on processes of this machine. */
+/** Adds `lockstep mr`, which runs MapReduce jobs as local processes. */
 export function addMr(program: Command, io: Io, settle: Settle): void {
   const mr = program.command('mr').description('Run MapReduce jobs as real processes on this machine.');
   mr.hook('preAction', async () => {

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { UsageError } from '../shared/exit.ts';
 
 /**
- * Jobs run on our own MapReduce, which students of a course do not have before it is given out.
+ * Checks that this edition includes the reference MapReduce. The students' edition may leave it out.
  *
- * @throws {@link UsageError} there.
+ * @throws {@link UsageError} if it doesn't.
  */
 export function demandJobs(root: string = REPO_ROOT): void {
   if (existsSync(join(root, 'tools/mr'))) return;

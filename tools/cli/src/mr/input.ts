@@ -11,7 +11,7 @@ export interface MrInputOptions {
   readonly words: number;
 }
 
-/** Generates text, and says where it is. */
+/** Generates text and prints the file paths. */
 export async function mrInput(io: Io, folder: string, options: MrInputOptions): Promise<number> {
   let paths: readonly string[];
   try {

@@ -3,7 +3,7 @@ import { findLab } from '../shared/choose.ts';
 import { engine } from '../shared/harness.ts';
 import { loadImplementation } from '../shared/load.ts';
 
-/** A submission's coordinator and workers, to run in Node itself. */
+/** Builds a submission's coordinator and workers as a Node module. */
 export async function codeIn(impl: string): Promise<string> {
   const labs = await engine.discoverLabs();
   return toNodeModule((await loadImplementation(labs, findLab(labs, 'mapreduce'), { impl })).bundle);

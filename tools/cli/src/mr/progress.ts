@@ -3,24 +3,24 @@ import type { JobProgress } from '@lockstep/api';
 import { said, type Io } from '../shared/io.ts';
 import { formatBytes } from './bytes.ts';
 
-/** Time between two lines of progress where no bar can be drawn. */
+/** The interval between progress lines when there is no terminal. */
 const LINE_EVERY_MS = 5_000;
 
-/** How much of a job's work the map phase is taken to be, for the bar and the time that is left. */
+/** The assumed share of the map phase, for the progress bar and the time estimate. */
 const MAP_SHARE = 0.85;
 
 const STEPS = 1_000;
 
-/** A job without workers for so long is not one whose workers are just starting. */
+/** Workers should have started within this time. */
 const ALONE_AFTER_MS = 10_000;
 
-/** Shows how a job gets on: a bar on a terminal, now and then a line elsewhere. */
+/** Shows a job's progress: a bar on a terminal, or occasional lines otherwise. */
 export class MrProgress {
   readonly #io: Io;
   readonly #bar: SingleBar | undefined;
   readonly #beganAt = performance.now();
   #saidAt = performance.now();
-  /** How far the job was when it was first heard of: a resumed one does not begin at nothing. */
+  /** The progress at the first report. A resumed job doesn't start at zero. */
   #first: number | undefined;
   #aloneSince: number | undefined;
   #hasSaidAlone = false;
@@ -42,7 +42,7 @@ export class MrProgress {
     );
   }
 
-  /** The job has come further. */
+  /** Shows a new progress report. */
   show(progress: JobProgress): void {
     const share = shareDone(progress);
     this.#first ??= share;
@@ -58,7 +58,7 @@ export class MrProgress {
     else this.#bar.start(STEPS, Math.round(share * STEPS), { what });
   }
 
-  /** An endless loop in the application looks like workers that are gone. */
+  /** An infinite loop in the application looks as if the workers were gone. */
   #watchWorkers({ workers, state }: JobProgress, now: number): void {
     this.#aloneSince = workers > 0 || state !== 'running' ? undefined : (this.#aloneSince ?? now);
     if (this.#hasSaidAlone || this.#aloneSince === undefined || now - this.#aloneSince < ALONE_AFTER_MS)
@@ -69,7 +69,7 @@ export class MrProgress {
     );
   }
 
-  /** A line that stays. */
+  /** Prints a line that the bar won't overwrite. */
   line(text: string): void {
     this.#bar?.stop();
     this.#io.err(`mr: ${text}`);
@@ -83,17 +83,17 @@ export class MrProgress {
 /** How much of the work is done, from 0 to 1. */
 function shareDone({ map, reduce, inputBytes }: JobProgress): number {
   const part = (done: number, total: number): number => (total === 0 ? 0 : done / total);
-  // Bytes say more than tasks do: the last split of a file may be short.
+  // Bytes are more accurate than tasks, because a file's last split may be short.
   const mapped = inputBytes.total === 0 ? part(map.done, map.total) : part(inputBytes.done, inputBytes.total);
   return MAP_SHARE * mapped + (1 - MAP_SHARE) * part(reduce.done, reduce.total);
 }
 
-/** In milliseconds, as far as what is done says anything about it. */
+/** Estimates the remaining milliseconds, if there is enough progress to go on. */
 function timeLeft(done: number, rest: number, elapsedMs: number): number | undefined {
   return done < 0.02 ? undefined : (elapsedMs / done) * rest;
 }
 
-/** One line: tasks, stragglers, bytes, the time that is left. */
+/** Summarizes tasks, stragglers, bytes and remaining time in one line. */
 export function describeProgress(
   progress: JobProgress,
   leftMs: number | undefined,

@@ -8,7 +8,7 @@ import { demandUnix } from '../shared/real-processes.ts';
 import { formatBytes } from './bytes.ts';
 import { MrProgress } from './progress.ts';
 
-/** The version of what `lockstep mr run --json` prints. */
+/** The format version of `lockstep mr run --json`. */
 export const MR_RUN_VERSION = 'lockstep-mr-run/1';
 
 /** The options of `lockstep mr run`. */
@@ -31,7 +31,7 @@ const STATUS = {
   interrupted: EXIT.interrupted,
 } as const;
 
-/** Runs a job, shows how it gets on, and says what came of it. */
+/** Runs a job, and prints its progress and outcome. */
 export async function mrRun(
   io: Io,
   app: string,

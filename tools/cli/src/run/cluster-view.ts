@@ -2,10 +2,10 @@ import type { ClusterEvents, Ending, Leader } from '@lockstep/cluster';
 import { describeEnding } from '@lockstep/mr';
 import { said, type Io } from '../shared/io.ts';
 
-/** Time between two looks at how many commands there were. */
+/** How often the command rate is updated. */
 const RATE_EVERY_MS = 1_000;
 
-/** Shows a cluster: a line for each event, and on a terminal below them what it does at the moment. */
+/** Prints a line for each cluster event. On a terminal, it also shows a live status line. */
 export class ClusterView implements ClusterEvents {
   readonly #io: Io;
   readonly #data: string;
@@ -61,7 +61,7 @@ export class ClusterView implements ClusterEvents {
   }
 
   answered(commands: number, clients: number): void {
-    // The front end counts from its own start.
+    // The count restarts when the front end does.
     if (commands < this.#commands) this.#counted = 0;
     this.#commands = commands;
     this.#clients = clients;
@@ -99,17 +99,17 @@ export class ClusterView implements ClusterEvents {
     const clients = `${this.#clients} ${this.#clients === 1 ? 'client' : 'clients'}`;
     const parts = [`${rate} commands/s`, clients].map((part) => said(this.#io, part));
     const text = [...parts, ...(leaders.length === 0 ? [] : [leaders.join(', ')])].join(' · ');
-    // What does not fit would begin another line, which nothing takes away.
+    // Truncate the line, because a wrapped line couldn't be erased.
     process.stderr.write(this.#io.errColors.dim(text.slice(0, process.stderr.columns - 1)));
   }
 
-  /** Takes the line away that is written over itself. */
+  /** Erases the status line. */
   #clear(): void {
     if (this.#io.isLive) process.stderr.write('\r\u001B[K');
   }
 }
 
-/** Puts as many parts on each line as there is room for. */
+/** Fits as many parts on each line as possible. */
 function wrap(parts: readonly string[], columns: number): string[] {
   const lines: string[] = [];
   for (const [n, part] of parts.entries()) {

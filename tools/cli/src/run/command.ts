@@ -5,7 +5,7 @@ import type { RunOptions } from './run.ts';
 
 type Settle = (status: number) => void;
 
-/** Adds `lockstep run`, which runs a lab's system for real. */
+/** Adds `lockstep run`, which runs a lab's system as real processes. */
 export function addRun(program: Command, io: Io, settle: Settle): void {
   program
     .command('run')

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { UsageError } from '../shared/exit.ts';
 
-/** A password or a secret, from a file: the command line of a process is there for every user to read. */
+/** Reads a password or secret from a file. Command-line arguments would be visible to every user. */
 export function readFirstLine(what: string, file: string): string {
   let text: string;
   try {
@@ -16,7 +16,7 @@ export function readFirstLine(what: string, file: string): string {
   return line;
 }
 
-/** The password of a cluster's clients, when a file with it was named. */
+/** Reads the client password, if a file was given. */
 export function readPassword({ passwordFile }: { readonly passwordFile?: string }): {
   readonly password?: string;
 } {

@@ -26,7 +26,7 @@ export interface RunOptions extends Pick<ImplementationOptions, 'impl' | 'with'>
   readonly secretFile?: string;
 }
 
-/** The program that runs the system of each lab; replicated logs are all of one kind. */
+/** The system for each lab. All replicated logs run as `raft`. */
 const SYSTEMS: Readonly<Record<string, RunClusterOptions['system']>> = {
   kv: 'kv',
   shardkv: 'shardkv',
@@ -39,7 +39,7 @@ const SYSTEMS: Readonly<Record<string, RunClusterOptions['system']>> = {
 const DEFAULT_SERVERS = 3;
 const DEFAULT_GROUPS = 2;
 
-/** Runs a lab's system until Ctrl-C, and shows who leads. */
+/** Runs a lab's system until Ctrl-C, and reports leader changes. */
 export async function run(io: Io, labId: string, options: RunOptions): Promise<number> {
   demandUnix();
   const labs = await engine.discoverLabs();
@@ -84,7 +84,7 @@ export async function run(io: Io, labId: string, options: RunOptions): Promise<n
   }
 }
 
-/** The node that this command is, if it is one of several. */
+/** Reads the options for a multi-machine cluster, if there are any. */
 function readMachines({ node, peers, secretFile, servers }: RunOptions): Machines | undefined {
   if (node === undefined && peers === undefined) {
     if (secretFile !== undefined) throw new UsageError('--secret-file requires --node and --peers.');
@@ -100,10 +100,10 @@ function readMachines({ node, peers, secretFile, servers }: RunOptions): Machine
   return { node, peers, ...secret };
 }
 
-/** An implementation and the layers below it, as a cluster takes them. */
+/** Converts an implementation and its lower layers for `runCluster`. */
 export function codeOf(id: string, { bundle, source, layers }: Loaded): Record<string, Code> {
   const own = source.kind === 'folder' ? source.path : undefined;
-  // A log for itself is the layer that it would be below a store, whatever its algorithm.
+  // A bare log fills the `raft` layer, whatever its algorithm.
   const code: Record<string, Code> =
     SYSTEMS[id] === 'raft'
       ? { raft: { bundle, source: own ?? (id === 'raft' ? 'reference' : `reference of ${id}`) } }

@@ -9,25 +9,24 @@ import type { BackupHeader } from './file.ts';
 import { BACKUP } from './service.ts';
 import type { BackupRpc } from './service.ts';
 
-/** The answer to `LOCKSTEP BACKUP`, as JSON: what there is to be read. */
+/** The JSON reply to `LOCKSTEP BACKUP`, which lists the recordings to read. */
 export interface BackupOffer extends Omit<BackupHeader, 'groups'> {
   readonly groups: readonly GroupPin[];
 }
 
-/** The parts that the command works with. */
+/** The dependencies of the backup command. */
 export interface BackupCommandParts extends Pick<CutSource, 'groups' | 'settle'> {
   readonly host: Host;
-  /** The name that tells the cluster from all others; drawn by this front end unless given. */
+  /** Returns the cluster's unique id. By default, this front end generates one. */
   readonly history?: () => Promise<string>;
 }
 
-/** How long a server may take for one piece. */
+/** The timeout for reading one piece from a server. */
 const PIECE_WITHIN_MS = 10_000;
 
 /**
- * The command by which clients take a backup through the port that they use anyway. `LOCKSTEP BACKUP` has the servers
- * keep what they hold, or what came after the positions that are given as JSON; `LOCKSTEP READ server id offset` reads
- * it, piece by piece.
+ * Lets clients take a backup through the normal port. `LOCKSTEP BACKUP` makes the servers pin their data, or only the
+ * entries after the positions given as JSON. `LOCKSTEP READ server id offset` then reads it piece by piece.
  */
 export function backupCommand(
   { host, history, ...source }: BackupCommandParts,
@@ -61,7 +60,7 @@ export function backupCommand(
   };
 }
 
-/** Under this name a front end keeps what tells its cluster from all others. */
+/** The disk key for the cluster's unique id. */
 const HISTORY = 'history';
 
 async function historyOf({ disk }: Host): Promise<string> {
@@ -79,7 +78,7 @@ function readPositions(text: string | undefined): Positions {
     if (Object.values(positions).every(({ index, term }) => isFinite(index) && isFinite(term)))
       return positions;
   } catch {
-    // As if they were none.
+    // Fall through to the syntax error.
   }
   throw new RedisError('ERR syntax error: positions must be JSON');
 }

@@ -11,41 +11,44 @@ export interface GroupPin extends Pin {
   readonly server: NodeId;
 }
 
-/** The cluster that backups are taken of. */
+/** The cluster to back up. */
 export interface CutSource {
   readonly clock: Pick<Clock, 'sleep'>;
   readonly groups: readonly ReplicaGroup[];
   readonly peer: (id: NodeId) => Client<BackupRpc>;
-  /** Resolves once every group has applied all that was confirmed before the call. */
+  /** Resolves once every group has applied all writes that were acknowledged before the call. */
   readonly settle: () => Promise<unknown>;
 }
 
-/** By group: the last command that any server has already. */
+/** For each group, the last command that the reader already has. */
 export type Positions = Readonly<Record<string, Position>>;
 
-/** A server that does not answer within so many milliseconds counts as down. */
+/** A server that doesn't respond within this time counts as down. */
 const WITHIN = { timeoutMs: 1_000 };
 
-/** To copy what a server holds takes longer. */
+/** Pinning a large store takes longer. */
 const PIN_WITHIN = { timeoutMs: 10_000 };
 
-/** The pause before another attempt, and how many there are. */
+/** The delay between attempts, and their number. */
 const PAUSE_MS = 200;
 const ATTEMPTS = 40;
 
 type Sightings = ReadonlyMap<NodeId, Sighting>;
 
 /**
- * Has the servers of a cluster keep what they hold, at one moment: everything that was confirmed before, and of what
- * came later a part that no client could tell from a crash at that moment.
+ * Pins a consistent cut of a cluster. It has every acknowledged write, and looks to clients like the state after a
+ * crash.
  *
- * The beginning of one log is such a part. Several groups depend on each other: for them, no server may apply anything
- * between the first recording and the last, and none may be missing, because a server that is down may have told
- * another group what no other server of its own has applied yet.
+ * For one group, any long enough prefix of its log will do. Several groups depend on each other, so no server may
+ * apply anything between the first pin and the last. Every server must be up, too: a missing one may have sent
+ * another group a result that its own group hasn't applied yet.
  */
 export class Cuts {
   readonly #source: CutSource;
-  /** The boots that were up when the groups last settled: what only a dead one has told, others have applied since. */
+  /**
+   * The boots that were up when the groups last settled. The others have since applied anything that a dead boot
+   * revealed.
+   */
   #settled: Sightings = new Map();
 
   constructor(source: CutSource) {
@@ -53,8 +56,8 @@ export class Cuts {
   }
 
   /**
-   * @param after leaves out what is there already.
-   * @throws `Error` with a sentence for users when it can't be done.
+   * @param after leaves out what the reader already has.
+   * @throws `Error` with a message for the user if no cut is possible.
    */
   async take(after: Positions = {}): Promise<GroupPin[]> {
     const { clock, groups, settle } = this.#source;
@@ -83,7 +86,7 @@ export class Cuts {
     return areSame(before, now) ? this.#pinAll(now, after, undefined) : undefined;
   }
 
-  /** Records all groups while none of their servers applies anything. */
+  /** Pins all groups while their servers are on hold. */
   async #pinHeld(before: Sightings, after: Positions): Promise<GroupPin[] | undefined> {
     const hold = randomUUID();
     const servers = [...before.keys()];
@@ -95,7 +98,7 @@ export class Cuts {
     }
   }
 
-  /** Records each group on the server that has come furthest. */
+  /** Pins each group on its most up-to-date server. */
   async #pinAll(
     seen: Sightings,
     after: Positions,
@@ -114,7 +117,7 @@ export class Cuts {
     return pins.every((pin) => pin !== undefined) ? pins : undefined;
   }
 
-  /** The answers of those that have one. */
+  /** Asks all servers, and returns the replies that arrive. */
   async #ask<T>(
     servers: readonly NodeId[],
     ask: (server: Client<BackupRpc>) => Promise<T | undefined>,
@@ -126,7 +129,7 @@ export class Cuts {
           const answer = await ask(this.#source.peer(id));
           if (answer !== undefined) answers.set(id, answer);
         } catch {
-          // Down, or cut off.
+          // The server is down or unreachable.
         }
       }),
     );
@@ -134,7 +137,7 @@ export class Cuts {
   }
 }
 
-/** True if the same boots have answered: one that has died since may have confirmed what the others do not have yet. */
+/** True if the same boots replied. A boot that died in between may have acknowledged writes that the others lack. */
 function areSame(before: Sightings, now: Sightings): boolean {
   return [...before].every(([id, { boot }]) => now.get(id)?.boot === boot);
 }

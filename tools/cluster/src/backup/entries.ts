@@ -1,16 +1,16 @@
 import { decode, encode } from '@lockstep/api';
 import type { ApplyMessage } from '@lockstep/api';
 
-/** Bytes before each message: its length, big endian. */
+/** Each message is prefixed with its length, big endian. */
 const HEADER_BYTES = 4;
 
-/** A message of a log as bytes: they say all that a service needs to come to the same state. */
+/** Encodes a log message with everything that a service needs to reach the same state. */
 export function encodeMessage(message: ApplyMessage): Uint8Array {
   const { kind, index, term } = message;
   return encode([kind, index, term, kind === 'snapshot' ? message.data : message.command], 'entry');
 }
 
-/** @throws `RangeError` when the bytes are none of {@link encodeMessage}. */
+/** @throws `RangeError` if the bytes didn't come from {@link encodeMessage}. */
 export function decodeMessage(bytes: Uint8Array): ApplyMessage {
   const value = decode(bytes);
   const [kind, index, term, content] = Array.isArray(value) ? value : [];
@@ -21,7 +21,7 @@ export function decodeMessage(bytes: Uint8Array): ApplyMessage {
   throw new RangeError('an entry has an unknown kind');
 }
 
-/** Several pieces as one. */
+/** Concatenates byte arrays. */
 export function concatenate(pieces: readonly Uint8Array[]): Uint8Array {
   const joined = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
   let position = 0;
@@ -32,7 +32,7 @@ export function concatenate(pieces: readonly Uint8Array[]): Uint8Array {
   return joined;
 }
 
-/** Several messages as one piece, each behind its length. */
+/** Joins messages, each prefixed with its length. */
 export function joinEntries(entries: readonly Uint8Array[]): Uint8Array {
   const joined = new Uint8Array(entries.reduce((sum, { length }) => sum + HEADER_BYTES + length, 0));
   const view = new DataView(joined.buffer);
@@ -45,7 +45,7 @@ export function joinEntries(entries: readonly Uint8Array[]): Uint8Array {
   return joined;
 }
 
-/** The messages of a piece. */
+/** Reverses {@link joinEntries}. */
 export function splitEntries(joined: Uint8Array): Uint8Array[] {
   const view = new DataView(joined.buffer, joined.byteOffset, joined.byteLength);
   const entries: Uint8Array[] = [];

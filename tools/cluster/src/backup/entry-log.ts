@@ -1,6 +1,8 @@
 import { concatenate, joinEntries, splitEntries } from './entries.ts';
 
-/** So many entries make a block: hundreds of thousands of small arrays would keep the garbage collector busy. */
+/**
+ * Entries are merged into blocks, because hundreds of thousands of small arrays would slow down garbage collection.
+ */
 const BLOCK_ENTRIES = 1_024;
 
 interface Block {
@@ -10,14 +12,14 @@ interface Block {
   readonly bytes: Uint8Array;
 }
 
-/** The entries of a log without gaps, as bytes. */
+/** Consecutive log entries in encoded form. */
 export class EntryLog {
   #blocks: Block[] = [];
-  /** Those behind the last block. */
+  /** The entries after the last block, each prefixed with its length. */
   #recent: Uint8Array[] = [];
   #firstRecent = 1;
 
-  /** @param index follows that of the entry before, if there is one. */
+  /** @param index must follow the previous entry's index, if there is one. */
   push(index: number, entry: Uint8Array): void {
     if (this.#recent.length === 0) this.#firstRecent = index;
     this.#recent.push(joinEntries([entry]));
@@ -34,7 +36,7 @@ export class EntryLog {
     return block && splitEntries(block.bytes)[index - block.first];
   }
 
-  /** All that follow `index`, as one piece; all that there are if it is not given. */
+  /** Returns the entries after `index`. The pieces share memory with the log, so don't modify them. */
   after(index = 0): Uint8Array[] {
     const pieces = this.#blocks
       .filter(({ first, count }) => first + count > index + 1)
@@ -45,7 +47,7 @@ export class EntryLog {
     return [...pieces, ...recent];
   }
 
-  /** Puts one entry in the place of all up to its own. */
+  /** Replaces all entries up to `index` with one entry. */
   replace(index: number, entry: Uint8Array): void {
     const behind = this.after(index).flatMap(splitEntries);
     this.#blocks = [{ first: index, count: 1, bytes: joinEntries([entry]) }];

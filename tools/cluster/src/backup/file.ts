@@ -9,7 +9,7 @@ export interface BackupHeader {
   /** When it was taken, in ISO 8601. */
   readonly taken: string;
   readonly kind: BackupKind;
-  /** The cluster that it was taken of: another one's backups do not continue it. */
+  /** The id of the source cluster. Only its own incremental backups can continue this one. */
   readonly history: string;
   /** The parts that follow, in this order. */
   readonly groups: readonly BackupPart[];
@@ -18,7 +18,7 @@ export interface BackupHeader {
 /** One group's log. */
 export interface BackupPart {
   readonly group: string;
-  /** The last command that is left out, because an earlier backup has it; 0 when nothing is. */
+  /** The last command that an earlier backup already has, or 0 for a full backup. */
   readonly from: number;
   /** The last command in it. */
   readonly index: number;
@@ -27,15 +27,15 @@ export interface BackupPart {
 }
 
 /*
- * A backup is one file: this line, the header as a line of JSON, the bytes of each group, and the SHA-256 of all that
- * in hexadecimal digits, which end in a line feed.
+ * A backup file has this line, a JSON header line, each group's bytes, and a final line with the SHA-256 of all that
+ * in hex.
  */
 const FIRST_LINE = 'lockstep-backup/1\n';
 const SUM_BYTES = 65;
 const MAX_HEADER_BYTES = 1_048_576;
 const CHUNK_BYTES = 1_048_576;
 
-/** Writes a backup: it is there as a whole, and on the disk, or not at all. */
+/** Writes a backup atomically and durably. */
 export async function writeBackup(
   file: string,
   header: BackupHeader,
@@ -61,7 +61,7 @@ export async function writeBackup(
   }
 }
 
-/** Gives a finished file its name: after a crash it is there as a whole, or not at all. */
+/** Renames a finished file, so that it is either complete or absent after a crash. */
 export async function keepFile(unfinished: string, file: string): Promise<void> {
   await sync(unfinished);
   await rename(unfinished, file);
@@ -77,16 +77,16 @@ async function sync(path: string): Promise<void> {
   }
 }
 
-/** A backup that is whole. */
+/** A backup whose checksum matches. */
 export interface CheckedBackup {
   readonly file: string;
   readonly header: BackupHeader;
 }
 
 /**
- * Reads all of a backup, and compares its checksum.
+ * Reads a whole backup and verifies its checksum.
  *
- * @throws {@link ClusterRefused} when it is none, or damaged.
+ * @throws {@link ClusterRefused} if the file is damaged or isn't a backup.
  */
 export async function checkBackup(file: string): Promise<CheckedBackup> {
   return reading(file, async (input, size) => {
@@ -104,7 +104,7 @@ export async function checkBackup(file: string): Promise<CheckedBackup> {
   });
 }
 
-/** The part of a backup that is of one group. */
+/** Reads one group's entries from a backup. */
 export async function readGroup(file: string, group: string): Promise<Uint8Array[]> {
   return reading(file, async (input) => {
     const { header, start } = await readHeader(input, file);
@@ -145,12 +145,12 @@ async function readHeader(
     if (end > 0 && header.groups.every(({ bytes }) => Number.isSafeInteger(bytes) && bytes >= 0))
       return { header, start: end + 1 };
   } catch {
-    // Damaged, like one whose numbers make no sense.
+    // Fall through, and report the header as damaged.
   }
   throw new ClusterRefused(`${file} is damaged: its header can't be read.`);
 }
 
-/** Fewer bytes only at the end of the file. */
+/** Returns fewer bytes only at the end of the file. */
 async function readAt(input: FileHandle, position: number, size: number): Promise<Buffer> {
   const bytes = Buffer.alloc(size);
   let filled = 0;

@@ -10,28 +10,28 @@ import { BackupSource } from './take.ts';
 
 /** The options of `followCluster`. */
 export interface FollowOptions {
-  /** The address that the clients of the other cluster connect to. */
+  /** The client address of the cluster to follow. */
   readonly at: ClientAddress;
-  /** The folder that is to have the same. */
+  /** The folder to keep in sync. */
   readonly data: string;
-  /** Ends it; a cluster that is started in the folder then takes over. */
+  /** Stops following. A cluster that starts in the folder then takes over. */
   readonly signal: AbortSignal;
-  /** The folder has all that had been confirmed when it last asked. */
+  /** Called when the folder has every write that was acknowledged before the last poll. */
   readonly followed?: (header: BackupHeader) => void;
-  /** The other cluster does not answer; it is asked again. */
+  /** Called when a poll fails. Polling continues. */
   readonly lost?: (reason: string) => void;
 }
 
-/** The pause between two questions: what is confirmed meanwhile may be lost. */
+/** The polling interval. Writes acknowledged since the last poll can be lost. */
 const ASK_EVERY_MS = 200;
 
-/** After so many parts, one takes the place of all. */
+/** After this many incremental backups, a full one replaces them. */
 const MAX_PARTS = 1_000;
 
 /**
- * Follows a cluster that runs: a folder gets all that is confirmed there, a moment later.
+ * Keeps a folder in sync with a running cluster.
  *
- * @throws {@link ClusterRefused} when the folder is something else's.
+ * @throws {@link ClusterRefused} if the folder belongs to another cluster.
  */
 export async function followCluster(options: FollowOptions): Promise<void> {
   const { at, data, signal, followed, lost } = options;
@@ -60,7 +60,7 @@ export async function followCluster(options: FollowOptions): Promise<void> {
   }
 }
 
-/** Adds what is new, if anything is. */
+/** Downloads any new entries as the next part. */
 async function takePart(source: BackupSource, data: string, parts: Parts): Promise<Parts> {
   const { last, files, next } = parts;
   const known = files.length < MAX_PARTS ? last : undefined;
@@ -69,7 +69,7 @@ async function takePart(source: BackupSource, data: string, parts: Parts): Promi
     throw new ClusterRefused(`${data} is the standby of another cluster: choose another folder with --data.`);
   if (known !== undefined && offer.groups.every(({ index }, n) => index === known.groups[n]?.index))
     return parts;
-  // One group may have replaced what follows by a snapshot, and the others not.
+  // If only some groups have compacted their logs, take a full backup.
   if (!isWhole(offer) && !(known !== undefined && continues(known, offer))) offer = await source.offer();
   const file = partFile(data, next);
   const header = await source.write(offer, file);

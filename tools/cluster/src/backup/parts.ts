@@ -4,36 +4,36 @@ import { ClusterRefused } from '../messages.ts';
 import { checkBackup, readGroup, type BackupHeader } from './file.ts';
 
 /*
- * A backup that a cluster has begun with stays in its folder, and its servers read it at each start. It is one backup,
- * and behind it those that only have what came later, if the folder has followed another cluster.
+ * A restored backup stays in the cluster's folder, and the servers read it at every start. It consists of one full
+ * backup, followed by incremental ones if the folder was a standby.
  */
 const PART = /^restored-(\d{9})\.backup$/;
 
-/** The file of a part. */
+/** The path of a part. */
 export function partFile(folder: string, number: number): string {
   return join(folder, `restored-${String(number).padStart(9, '0')}.backup`);
 }
 
-/** The backups that a folder begins with: one after the other. */
+/** The backup files in a folder, in order. */
 export interface Parts {
   readonly files: readonly string[];
-  /** Of the first part; `undefined` when there is none. */
+  /** The first part's header, or `undefined` if there are no parts. */
   readonly first: BackupHeader | undefined;
-  /** Of the last part; `undefined` when there is none. */
+  /** The last part's header, or `undefined` if there are no parts. */
   readonly last: BackupHeader | undefined;
   /** The number of the next part. */
   readonly next: number;
 }
 
-/** True if a backup has everything from the beginning. */
+/** True for a full backup, false for an incremental one. */
 export function isWhole({ groups }: Pick<BackupHeader, 'groups'>): boolean {
   return groups.every(({ from }) => from === 0);
 }
 
 /**
- * Finds the last whole backup of a folder, and those that continue it.
+ * Finds a folder's last full backup and the incremental ones after it.
  *
- * @throws {@link ClusterRefused} when one of them is damaged or missing.
+ * @throws {@link ClusterRefused} if one of them is damaged or missing.
  */
 export async function findParts(folder: string): Promise<Parts> {
   const numbers = (await readdir(folder))
@@ -56,12 +56,12 @@ export async function findParts(folder: string): Promise<Parts> {
   return { files, first, last, next: (numbers.at(-1) ?? 0) + 1 };
 }
 
-/** True if a backup has just the entries that come after another one. */
+/** True if a backup starts exactly where `last` ends. */
 export function continues(last: BackupHeader, { groups }: Pick<BackupHeader, 'groups'>): boolean {
   return groups.every(({ from }, n) => from === last.groups[n]?.index);
 }
 
-/** The recordings of one group in all parts. */
+/** Reads one group's entries from all parts. */
 export async function readParts(files: readonly string[], group: string): Promise<Uint8Array[]> {
   const entries: Uint8Array[] = [];
   for (const file of files) for (const entry of await readGroup(file, group)) entries.push(entry);

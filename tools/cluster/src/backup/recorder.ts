@@ -2,29 +2,29 @@ import type { Apply, ApplyMessage, Raft, RaftOptions, StartRaft } from '@lockste
 import { decodeMessage, encodeMessage } from './entries.ts';
 import { EntryLog } from './entry-log.ts';
 
-/** The place of an entry in a log. */
+/** The position of an entry in a log. */
 export interface Position {
   readonly index: number;
   readonly term: number;
 }
 
-/** The messages that a service had been brought at one moment. */
+/** The messages that a service had applied at one moment. */
 export interface Recording extends Position {
-  /** The last command that is left out; 0 when nothing is. */
+  /** The last command that is left out, or 0 if none is. */
   readonly from: number;
-  /** The last snapshot, if there is one, and all commands behind it; or the commands behind `from`. */
+  /** The last snapshot, if any, and all later commands; or only the commands after `from`. */
   readonly pieces: readonly Uint8Array[];
 }
 
 const START: Position = { index: 0, term: 0 };
 
 /**
- * Stands between a replicated log and the service above it, whichever code these are. It keeps what the log has
- * brought since the last snapshot, so that there can be a backup at any moment; and it lets a service go on from a
- * backup, on a log that begins anew: the service sees one log, whose indexes and terms continue.
+ * Sits between any replicated log and the service above it. It keeps the messages since the last snapshot, so a
+ * backup is possible at any time. It also lets a service resume from a backup on a fresh log, by shifting indexes and
+ * terms so that the service sees one continuous log.
  */
 export class Recorder {
-  /** The position up to which data was restored: the log below begins there for the service. */
+  /** The end of the restored data. To the service, the fresh log starts here. */
   #base: Position = START;
   #last: Position = START;
   readonly #log = new EntryLog();
@@ -34,7 +34,7 @@ export class Recorder {
   /**
    * Starts the log for the service.
    *
-   * @param restored what the service had been brought before the log began; none unless it comes from a backup.
+   * @param restored the messages from a backup, which the service applies first.
    */
   async start(
     startRaft: StartRaft,
@@ -51,22 +51,22 @@ export class Recorder {
     return this.#above(raft);
   }
 
-  /** The position of the service. */
+  /** The last position that the service has applied. */
   get position(): Position {
     return this.#last;
   }
 
   /**
-   * All that the service has been brought so far.
+   * Returns everything that the service has applied so far.
    *
-   * @param after the last command that is known already: only what follows is wanted, if it is still there.
+   * @param after the last command that the reader has. If it is still in the log, only later ones are returned.
    */
   record(after: Position = START): Recording {
     const from = after.index > 0 && this.#termAt(after.index) === after.term ? after.index : 0;
     return { ...this.#last, from, pieces: this.#log.after(from) };
   }
 
-  /** Brings the service nothing more until {@link release}. */
+  /** Stops delivering messages to the service until {@link release}. */
   hold(): void {
     this.#held ??= new Promise((resolve) => (this.#release = resolve));
   }
@@ -79,7 +79,7 @@ export class Recorder {
   #take(apply: Apply, message: ApplyMessage): void | Promise<void> {
     if (this.#held !== undefined) return this.#held.then(() => this.#take(apply, message));
     const { kind, index, term } = message;
-    // Before the service has it: what it confirms is in every later recording.
+    // Record before applying, so that every later recording includes what the service acknowledges.
     const entry = encodeMessage(message);
     if (kind === 'snapshot') this.#log.replace(index, entry);
     else this.#log.push(index, entry);
@@ -88,7 +88,7 @@ export class Recorder {
   }
 
   #termAt(index: number): number | undefined {
-    // Most questions are about the last entry, and a snapshot takes long to decode.
+    // Most lookups are for the last entry, and decoding a snapshot is slow.
     if (index === this.#last.index) return this.#last.term;
     const entry = this.#log.at(index);
     return entry && decodeMessage(entry).term;
@@ -108,7 +108,7 @@ export class Recorder {
         return { ...status, term: status.term + earlier };
       },
       snapshot: (index, data) => {
-        // Restored data comes from its file at each start, until there is a snapshot of the log itself.
+        // Restored data is read from its file at every start, until the fresh log has its own snapshot.
         if (index > skipped) raft.snapshot(index - skipped, data);
         this.#compact(index, data);
       },
@@ -122,7 +122,7 @@ export class Recorder {
     };
   }
 
-  /** The service's state at `index` takes the place of what had made it. */
+  /** Replaces the commands up to `index` with the service's snapshot. */
   #compact(index: number, data: unknown): void {
     const term = this.#termAt(index);
     if (term !== undefined) this.#log.replace(index, encodeMessage({ kind: 'snapshot', index, term, data }));

@@ -5,9 +5,9 @@ import { checkBackup, keepFile, type BackupHeader } from './file.ts';
 import { findParts, isWhole, partFile } from './parts.ts';
 
 /**
- * Prepares a new folder so that a cluster which is started there begins with a backup.
+ * Prepares a new folder, so that a cluster started there begins with the backup's data.
  *
- * @throws {@link ClusterRefused} when the backup is damaged, or the folder has something in it.
+ * @throws {@link ClusterRefused} if the backup is damaged or the folder isn't empty.
  */
 export async function restoreBackup(file: string, data: string): Promise<BackupHeader> {
   const given = await checkBackup(file);
@@ -19,24 +19,24 @@ export async function restoreBackup(file: string, data: string): Promise<BackupH
   const target = partFile(data, 1);
   const copy = `${target}.unfinished`;
   await copyFile(file, copy, constants.COPYFILE_EXCL);
-  // Of the copy: what counts is what the servers will read.
+  // Verify the copy, since that is what the servers will read.
   const { header } = await checkBackup(copy);
   await keepFile(copy, target);
   return header;
 }
 
-/** The backup that a folder's cluster begins with. */
+/** The backup that a folder was restored from. */
 export interface Restored {
-  /** One backup after the other; none for an empty cluster. */
+  /** The backup files in order. Empty if the folder wasn't restored. */
   readonly files: readonly string[];
-  /** The same wherever the first of them was restored. */
+  /** Identifies the first backup, in whichever folder it was restored. */
   readonly id: string | undefined;
 }
 
 /**
- * The backups that a folder's cluster begins with, if there are any.
+ * Finds the backups that a folder was restored from, if any.
  *
- * @throws {@link ClusterRefused} when they are damaged by now, or of something else than is to run.
+ * @throws {@link ClusterRefused} if they are damaged, or come from a different system.
  */
 export async function findRestored(folder: string, kind: BackupKind): Promise<Restored> {
   const { files, first, last } = await findParts(folder);
@@ -48,7 +48,7 @@ export async function findRestored(folder: string, kind: BackupKind): Promise<Re
   );
 }
 
-/** Only the service above the log has made what is in a backup: it can be restored on any replicated log. */
+/** A backup depends only on the service, so it can be restored on any replicated log. */
 function describe({ system, servers, code }: BackupKind): string {
   if (system === 'raft') return 'a bare log';
   const which = code[system] === 'reference' ? 'the reference' : 'your own code';

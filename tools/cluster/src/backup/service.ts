@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { Pins } from './pins.ts';
 import type { Position, Recorder } from './recorder.ts';
 
-/** The position of a server, and the boot that has told it: another boot may have forgotten it. */
+/** A server's position, and the boot that reported it. A later boot may have lost that position. */
 export interface Sighting extends Position {
   readonly boot: string;
 }
@@ -11,42 +11,42 @@ export interface Sighting extends Position {
 /** A recording that a server keeps for a reader. */
 export interface Pin extends Position {
   readonly id: number;
-  /** The last command that is left out; 0 when it begins with the log, or with a snapshot. */
+  /** The last command that is left out, or 0 if the recording is complete. */
   readonly from: number;
   readonly bytes: number;
 }
 
 /** A request to keep a recording. */
 export interface PinRequest {
-  /** The hold under which the service has to be still, if any. */
+  /** The hold that must still be in force, if any. */
   readonly hold: string | undefined;
-  /** The position that the reader has already; ignored when the server no longer has all that follows it. */
+  /** The position that the reader already has. It is ignored if the log has been compacted past it. */
   readonly after: Position | undefined;
 }
 
-/** The methods of each server for those who take a backup. */
+/** The methods that each server offers for backups. */
 export interface BackupRpc {
   look(): Sighting;
   /**
-   * Brings the service nothing more until {@link release}, or for {@link HOLD_MS}.
+   * Pauses the service until {@link release}, or for {@link HOLD_MS}. Returns `undefined` if another backup holds it.
    *
-   * @param hold names the backup that is taken; `undefined` is the answer while there is another.
+   * @param hold identifies this backup.
    */
   hold(hold: string): Sighting | undefined;
   release(hold: string): void;
-  /** Keeps what the service has been brought; `undefined` is the answer when the hold is over. */
+  /** Keeps a recording for the reader. Returns `undefined` if the hold has ended. */
   pin(request: PinRequest): Pin | undefined;
-  /** Up to {@link PIECE_BYTES} of a recording; `undefined`: it is not kept any more. */
+  /** Returns up to {@link PIECE_BYTES} of a recording, or `undefined` if it was dropped. */
   read(piece: { readonly id: number; readonly offset: number }): Uint8Array | undefined;
 }
 
-/** The scope in which backups are taken. */
+/** The RPC scope for backups. */
 export const BACKUP = 'backup';
 
-/** A piece fits into one message, and into one answer to a client. */
+/** A piece fits into one message and one reply to a client. */
 export const PIECE_BYTES = 1_048_576;
 
-/** A backup may stop a server for so long, whatever becomes of the program that takes it. */
+/** The longest that a backup can pause a server, even if the backup client crashes. */
 const HOLD_MS = 3_000;
 
 /** How often the server looks for abandoned recordings. */

@@ -3,10 +3,10 @@ import { ClusterRefused, type ClientAddress } from '../messages.ts';
 import type { BackupOffer } from './command.ts';
 import { writeBackup, type BackupHeader } from './file.ts';
 
-/** How long a command may take: longer than any that the cluster itself gives up. */
+/** The timeout for a command. It is longer than any of the cluster's own timeouts. */
 const ANSWER_WITHIN_MS = 60_000;
 
-/** A cluster that runs, as one who takes backups sees it. All methods reject when it does not answer. */
+/** A backup client for a running cluster. All methods reject if the cluster doesn't respond. */
 export class BackupSource {
   readonly #redis: Redis;
   readonly #forget: () => void;
@@ -17,8 +17,8 @@ export class BackupSource {
   }
 
   /**
-   * @param at where the cluster's clients connect to.
-   * @param signal ends the connection, whatever is waited for.
+   * @param at the cluster's client address.
+   * @param signal closes the connection, even during a request.
    */
   static async connect(at: ClientAddress, signal?: AbortSignal): Promise<BackupSource> {
     const redis = new Redis({
@@ -44,9 +44,9 @@ export class BackupSource {
   }
 
   /**
-   * Has the servers keep what they hold.
+   * Makes the servers pin their data.
    *
-   * @param after leaves out what this backup has.
+   * @param after an earlier backup, whose entries are left out.
    */
   async offer(after?: BackupHeader): Promise<BackupOffer> {
     const positions = after?.groups.map(({ group, index, term }) => [group, { index, term }]);
@@ -58,7 +58,7 @@ export class BackupSource {
     }
   }
 
-  /** Writes what was offered. */
+  /** Downloads the offered recordings to a file. */
   async write({ groups, ...about }: BackupOffer, file: string): Promise<BackupHeader> {
     const parts = groups.map(({ group, from, index, term, bytes }) => ({ group, from, index, term, bytes }));
     const header: BackupHeader = { ...about, groups: parts };
@@ -83,7 +83,7 @@ export class BackupSource {
   }
 }
 
-/** The meaning of a server's error for the user who wants a backup. */
+/** Translates a server's error for the user. */
 function explained({ message }: Error): Error {
   if (/unknown command/i.test(message)) return new Error('that server was not started by "lockstep run"');
   if (message.startsWith('NOAUTH')) return new Error('it requires a password');
@@ -92,10 +92,10 @@ function explained({ message }: Error): Error {
 }
 
 /**
- * Writes a backup of a cluster that runs, with all that was confirmed before the call.
+ * Backs up a running cluster, including every write that was acknowledged before the call.
  *
- * @param at where its clients connect to.
- * @throws {@link ClusterRefused} when there is no such cluster, or it can't give one now.
+ * @param at the cluster's client address.
+ * @throws {@link ClusterRefused} if there is no such cluster, or it can't be backed up now.
  */
 export async function takeBackup(at: ClientAddress, file: string): Promise<BackupHeader> {
   let source: BackupSource | undefined;

@@ -4,13 +4,12 @@ import { SLOW_SYNC_MS, type DiskFault, type FaultOrder } from './orders.ts';
 type Change = (file: OpenFile) => Promise<void>;
 
 /**
- * A file system whose process can be killed as if the power had failed: what was not synced is in the memory of the
- * process alone, and goes with it. (The system's own page cache survives a killed process.) Besides, it has the faults
- * that it is told to have.
+ * A file system that keeps unsynced writes in the process's memory, so that a kill acts like a power cut. (The
+ * operating system's page cache would survive the kill.) It can also inject disk faults.
  */
 export class FaultyFiles implements Files {
   readonly #files: Files;
-  /** Renames that the folder has not been synced after. */
+  /** Renames since the last directory sync. */
   #renames: (readonly [from: string, to: string])[] = [];
   fault: DiskFault = 'none';
 
@@ -51,7 +50,7 @@ export class FaultyFiles implements Files {
     return Promise.resolve();
   }
 
-  /** Takes effect at once, which a crash may do as well as undo it. */
+  /** Takes effect at once, which is one of the valid outcomes after a crash. */
   async remove(name: string): Promise<void> {
     await this.#rename();
     await this.#files.remove(name);
@@ -123,7 +122,7 @@ function systemError(code: string, why: string): Error {
   return Object.assign(new Error(`${code}: ${why} (injected fault)`), { code });
 }
 
-/** The faults of a process, as its parent orders them, from before the process has a Host. */
+/** Applies the faults that the parent orders, including those that arrive before the Host has started. */
 export class TakenFaults {
   #files: FaultyFiles | undefined;
   #running: RunningHost | undefined;
@@ -141,7 +140,7 @@ export class TakenFaults {
     return this.#files;
   };
 
-  /** The Host is up, and takes part in what was ordered meanwhile. */
+  /** Applies the pending orders to the Host that has just started. */
   started(running: RunningHost): void {
     this.#running = running;
     running.cutOff(this.#cutOff);

@@ -1,34 +1,34 @@
 import type { NodeId } from '@lockstep/api';
 
-/** The behaviour of a disk from now on. */
+/** How a disk misbehaves from now on. */
 export type DiskFault =
-  /** Nothing. */
+  /** The disk works normally. */
   | 'none'
-  /** `fsync` takes {@link SLOW_SYNC_MS}: a kill in between finds much that is not on the disk yet. */
+  /** `fsync` takes {@link SLOW_SYNC_MS}, so a kill is likely to lose unsynced writes. */
   | 'slow'
-  /** The next `fsync` fails, and what it was for is not on the disk. */
+  /** The next `fsync` fails, and its writes are lost. */
   | 'fails'
-  /** There is no room for anything. */
+  /** The disk is full. */
   | 'full'
-  /** The next `fsync` writes a part of what was to be written, and then the process is killed. */
+  /** The next `fsync` writes only part of the data, and then the process is killed. */
   | 'tears'
-  /** `fsync` succeeds and writes nothing, as long as this lasts. No system that trusts its disk can survive it. */
+  /** `fsync` succeeds without writing anything. No system that trusts its disk can survive this. */
   | 'lies';
 
 /** How long `fsync` takes on a slow disk. */
 export const SLOW_SYNC_MS = 700;
 
-/** The faults that a process has from now on, in place of those that it had. */
+/** The faults of a process. They replace its previous faults. */
 export interface FaultOrder {
-  /** Processes that it cannot reach, nor they it. */
+  /** The processes that it is partitioned from. */
   readonly cutOff: readonly NodeId[];
   readonly disk: DiskFault;
 }
 
-/** Causes faults in the processes of a cluster that runs. */
+/** Injects faults into the processes of a running cluster. */
 export interface FaultControls {
-  /** `SIGKILL` ends a process, which is started again a second later; `SIGSTOP` halts it until `SIGCONT`. */
+  /** After `SIGKILL`, a process restarts a second later. `SIGSTOP` pauses it until `SIGCONT`. */
   signal(id: NodeId, signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): void;
-  /** A process that is started again has no faults until it is told. */
+  /** Sets a process's faults. A restart clears them. */
   order(id: NodeId, order: FaultOrder): void;
 }

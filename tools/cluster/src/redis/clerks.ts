@@ -1,36 +1,35 @@
-/** A request that was given up. If it was to write, that may yet happen. */
+/** A request timed out. If it was a write, it may still take effect. */
 export class Unanswered extends Error {
   override readonly name = 'Unanswered';
 }
 
-/** A clerk that can be ended: then it asks the servers for nothing more. */
+/** A clerk that can be stopped, after which it sends nothing. */
 export interface OpenedClerk<Clerk> {
   readonly clerk: Clerk;
   end(): void;
 }
 
 interface UsedClerk<Clerk> extends OpenedClerk<Clerk> {
-  /** Requests that are still waited for. */
+  /** The number of requests in flight. */
   waiting: number;
 }
 
 /**
- * Asks a store's servers for many clients. A clerk repeats each request until it is answered, for ever if need be, and
- * cannot be told that its client has given up. So after a request that was given up, the next ones go to a new
- * clerk, and the old one is ended as soon as its other requests are over.
+ * Sends the requests of many clients to a store. A clerk retries forever and can't cancel a request. So after a
+ * timeout, new requests go to a new clerk, and the old one is stopped once its other requests have finished.
  */
 export class Clerks<Clerk> {
   readonly #open: () => OpenedClerk<Clerk>;
   readonly #patienceMs: number;
   #current: UsedClerk<Clerk> | undefined;
 
-  /** @param patienceMs how long a request may take. */
+  /** @param patienceMs the timeout for each request. */
   constructor(open: () => OpenedClerk<Clerk>, patienceMs: number) {
     this.#open = open;
     this.#patienceMs = patienceMs;
   }
 
-  /** Rejects with {@link Unanswered} when there is no answer in time. */
+  /** Rejects with {@link Unanswered} on a timeout. */
   async ask<T>(request: (clerk: Clerk) => Promise<T>): Promise<T> {
     const used = (this.#current ??= { ...this.#open(), waiting: 0 });
     let timer: NodeJS.Timeout | undefined;

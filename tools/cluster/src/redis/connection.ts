@@ -4,27 +4,27 @@ import type { Protocol, Reply } from './reply.ts';
 import type { Request } from './request-reader.ts';
 import type { StoreCommand } from './store.ts';
 
-/** The version of Redis whose commands, answers and errors these are. */
+/** The Redis version whose commands, replies and errors we follow. */
 export const REDIS_VERSION = '7.0.15';
 
-/** The parts that the connections of all clients share. */
+/** The parts that all connections share. */
 export interface ConnectionParts {
-  /** The text that INFO answers. */
+  /** The reply to INFO. */
   readonly info: () => Promise<string>;
-  /** The password that clients have to give before anything else; absent when all who can connect may use the store. */
+  /** The password that clients must send first. Without it, anyone who can connect may use the store. */
   readonly password?: string;
-  /** Commands that are carried out elsewhere, for clients that ask what there is. */
+  /** The commands that are handled elsewhere, for the reply to COMMAND. */
   readonly others: Readonly<Record<string, StoreCommand | Arity>>;
 }
 
-/** How many words a command has, its name included; negative when that is the least number. */
+/** The number of words in a command, including its name. A negative number is a minimum. */
 interface Arity {
   readonly arity: number;
 }
 
-/** A command that is no business of the store. The arity of a subcommand counts its command's name, too. */
+/** A command that doesn't involve the store. A subcommand's arity includes the parent command's name. */
 export interface OwnCommand extends Arity {
-  /** @param args the words behind the name, or behind the subcommand. */
+  /** @param args the words after the command or subcommand. */
   readonly run: (args: Request) => Reply | Promise<Reply>;
 }
 
@@ -35,7 +35,7 @@ const HELLO_FIRST =
   'NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO AUTH <user> <pass> ' +
   'option can be used to authenticate the client and select the RESP protocol version at the same time';
 
-/** Redis's subcommands of CLUSTER by their arity. Without cluster mode it knows them, and refuses each. */
+/** The subcommands of CLUSTER, by arity. Outside cluster mode, Redis recognizes them and rejects each one. */
 const CLUSTER: readonly (readonly [arity: number, names: string])[] = [
   [2, 'bumpepoch flushslots help info links myid nodes saveconfig shards slots'],
   [3, 'count-failure-reports countkeysinslot forget keyslot replicas replicate set-config-epoch slaves'],
@@ -45,17 +45,17 @@ const CLUSTER: readonly (readonly [arity: number, names: string])[] = [
   [-4, 'addslotsrange delslotsrange meet setslot'],
 ];
 
-/** The settings that a client has chosen for its connection, and the commands that concern nothing else. */
+/** The state of one connection, and the commands that affect only that state. */
 export class Connection {
   protocol: Protocol = 2;
-  /** The client has said goodbye, or must not be answered any more. */
+  /** The client has quit, or must not get any more replies. */
   isOver = false;
   /** The client may use the store. */
   isTrusted: boolean;
   readonly #id: number;
   readonly #parts: ConnectionParts;
   #name = '';
-  /** By their names; a subcommand has a bar behind the name of its command. */
+  /** Subcommands are keyed as `command|subcommand`. */
   readonly #commands: Readonly<Record<string, OwnCommand>> = {
     ping: { arity: -1, run: ping },
     echo: { arity: 2, run: ([text = '']) => text },
@@ -83,7 +83,7 @@ export class Connection {
     ),
   };
 
-  /** @param id tells the connections of a front end apart. */
+  /** @param id the connection's number within its front end. */
   constructor(id: number, parts: ConnectionParts) {
     this.#id = id;
     this.#parts = parts;
@@ -91,10 +91,10 @@ export class Connection {
   }
 
   /**
-   * The effect of a command on the connection; undefined when it is none of these.
+   * Looks up a connection command. Returns undefined for any other command.
    *
-   * @param name in small letters.
-   * @throws `RedisError` when it is not written like that.
+   * @param name in lowercase.
+   * @throws `RedisError` if the subcommand or the number of arguments is wrong.
    */
   find(name: string, args: Request): (() => Reply | Promise<Reply>) | undefined {
     const [word] = args;
@@ -117,7 +117,7 @@ export class Connection {
     return Object.hasOwn(this.#commands, name) ? this.#commands[name] : undefined;
   }
 
-  /** A password, or the name of Redis's only user here and the password. */
+  /** Takes a password, optionally after the user name `default`. */
   #auth(args: Request): Reply {
     if (args.length > 2) throw new RedisError('ERR syntax error');
     const { password } = this.#parts;
@@ -173,7 +173,7 @@ export class Connection {
     return Object.keys({ ...this.#parts.others, ...this.#commands }).filter((name) => !name.includes('|'));
   }
 
-  /** `redis-cli` has help of its own for a server that has none. */
+  /** `redis-cli` falls back to its built-in help if the server has none. */
   #describe(names: readonly string[]): Reply {
     const { others } = this.#parts;
     return names.map((given) => {
@@ -183,13 +183,13 @@ export class Connection {
   }
 }
 
-/** True if a command has as many words as it should. */
+/** True if a command has a valid number of arguments. */
 export function hasArity({ arity }: Arity, args: Request): boolean {
   const words = args.length + 1;
   return arity >= 0 ? words === arity : words >= -arity;
 }
 
-/** Refuses a command with too many words, or too few. */
+/** Rejects a command with the wrong number of arguments. */
 export function checkArity(name: string, command: Arity, args: Request): void {
   if (!hasArity(command, args)) throw wrongNumber(name);
 }
@@ -218,13 +218,13 @@ function checkClientName(name: string): string {
   throw new RedisError('ERR Client names cannot contain spaces, newlines or special characters.');
 }
 
-/** Takes the same time wherever the two differ. */
+/** Compares in constant time. */
 function isSame(given: string, password: string): boolean {
   const digest = (text: string): Buffer => createHash('sha256').update(text, 'latin1').digest();
   return timingSafeEqual(digest(given), digest(password));
 }
 
-/** Name, arity, flags, first key, last key, and the words from one key to the next. */
+/** Returns the name, arity, flags, first key, last key and key step. */
 function describeCommand(name: string, command: Arity | StoreCommand | undefined): Reply {
   if (command === undefined) return null;
   const flags = (...texts: string[]): Reply => new Set(texts.map((text) => new Status(text)));

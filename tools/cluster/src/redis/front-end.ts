@@ -7,31 +7,31 @@ import type { Request } from './request-reader.ts';
 import { Session } from './session.ts';
 import type { SessionParts } from './session.ts';
 
-/** As many clients as Redis takes unless told otherwise. */
+/** The same default as in Redis. */
 const MAX_CLIENTS = 10_000;
 
-/** A connection that says nothing for so long is asked whether its client is still there; as Redis does. */
+/** Idle connections are probed after this long, as in Redis. */
 const KEEP_ALIVE_MS = 300_000;
 
-/** So many of the commands that came together are carried out together; more of them while answers are short. */
-const FIRST_TOGETHER = 32;
-const MAX_TOGETHER = 1_024;
+/** Pipelined commands run in batches of this size. Batches grow while replies are short. */
+const FIRST_BATCH = 32;
+const MAX_BATCH = 1_024;
 const SHORT_ANSWERS_BYTES = 262_144;
 
-/** How long a connection that is over waits for its client to see it. */
+/** How long a closing connection waits for the client. */
 const LINGER_MS = 3_000;
 
-/** A port that speaks Redis's protocol. */
+/** A server that speaks the Redis protocol. */
 export class FrontEnd {
   readonly #parts: SessionParts;
   readonly #maxClients: number;
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
   #sessions = 0;
-  /** Commands that were answered. */
+  /** The number of commands answered. */
   answered = 0;
 
-  /** @param maxClients so many may be connected at the same time; further ones get an error. */
+  /** @param maxClients the connection limit; further clients get an error. */
   constructor(parts: SessionParts, maxClients = MAX_CLIENTS) {
     this.#parts = parts;
     this.#maxClients = maxClients;
@@ -44,14 +44,14 @@ export class FrontEnd {
     this.#server = createServer(options, (socket) => void this.#serve(socket));
   }
 
-  /** Resolves with the port that is listened at. */
+  /** Starts listening, and resolves with the actual port. */
   async listen(host: string, port: number): Promise<number> {
     this.#server.listen(port, host);
     await once(this.#server, 'listening');
     return (this.#server.address() as AddressInfo).port;
   }
 
-  /** Clients that are connected. */
+  /** The number of connected clients. */
   get clients(): number {
     return this.#sockets.size;
   }
@@ -62,7 +62,7 @@ export class FrontEnd {
   }
 
   async #serve(socket: Socket): Promise<void> {
-    // A client that goes away in the middle of something is no event.
+    // Clients may disconnect at any time.
     socket.on('error', () => socket.destroy());
     if (this.#sockets.size >= this.#maxClients) {
       socket.write('-ERR max number of clients reached\r\n');
@@ -80,27 +80,27 @@ export class FrontEnd {
     finish(socket);
   }
 
-  /** Reading waits for the answers, so a client that only sends is slowed down by its own commands. */
+  /** Reads only after replying, which applies backpressure to a client that only sends. */
   async #converse(socket: Socket, session: Session): Promise<void> {
     const { connection } = session;
     const reader = new RequestReader();
-    let together = FIRST_TOGETHER;
+    let batchSize = FIRST_BATCH;
     for await (const chunk of socket.iterator({ destroyOnReturn: false })) {
       reader.push(chunk as Uint8Array);
       for (;;) {
         reader.isTrusted = connection.isTrusted;
-        // The bounds of what comes behind a password depend on whether it was right.
-        const requests = reader.take(connection.isTrusted ? together : 1);
+        // Parse one command at a time until the client is authenticated, because that changes the size limits.
+        const requests = reader.take(connection.isTrusted ? batchSize : 1);
         if (requests.length === 0) break;
         const bytes = await this.#answer(socket, session, requests);
         if (connection.isOver || socket.destroyed) return;
-        together = bytes > SHORT_ANSWERS_BYTES ? 1 : Math.min(2 * together, MAX_TOGETHER);
+        batchSize = bytes > SHORT_ANSWERS_BYTES ? 1 : Math.min(2 * batchSize, MAX_BATCH);
       }
       if (reader.isEmpty && socket.readableLength === 0) session.caughtUp();
     }
   }
 
-  /** Resolves with the length of the answers. */
+  /** Resolves with the size of the replies. */
   async #answer(socket: Socket, session: Session, requests: readonly Request[]): Promise<number> {
     let bytes = 0;
     for await (const answer of session.answers(requests)) {
@@ -112,17 +112,20 @@ export class FrontEnd {
   }
 }
 
-/** Lets a client have its last answers. What it still sends is dropped: it may read nothing before that is gone. */
+/**
+ * Sends the last replies and closes. Further input is discarded, since the client may not read until it has finished
+ * sending.
+ */
 function finish(socket: Socket): void {
   if (socket.destroyed) return;
   socket.end();
-  // Not at once: what has read the socket so far lets go of it in the next tick.
+  // The previous reader releases the socket in the next tick.
   setImmediate(() => socket.resume());
   const timer = setTimeout(() => socket.destroy(), LINGER_MS);
   socket.on('close', () => clearTimeout(timer));
 }
 
-/** The client has taken its answers, or is gone. */
+/** Resolves when the client has read its replies or disconnected. */
 function drained(socket: Socket): Promise<void> {
   return new Promise((resolve) => {
     const done = (): void => {

@@ -4,41 +4,41 @@ import type { SentCommand } from './store.ts';
 import type { Keyspace, StringCommand } from './string-commands.ts';
 
 /**
- * How a store of strings, in which every key holds one, tells a key that is there from one that is not: what is there
- * begins with this character. Behind it, each character is one byte.
+ * In the underlying store, every key holds a string, and missing keys hold "". So existing values get this prefix.
+ * Each character after it is one byte.
  */
 const PRESENT = '=';
 
 /**
- * The same for a long value with bytes that are no ASCII, which is kept as Base64. Each server turns what it is sent,
- * or stores, into UTF-8 and back, several times. For ASCII that is a copy; for other characters it takes a hundred
- * times as long, and a leader that is busy for so long is taken for dead.
+ * The prefix for long non-ASCII values, which are stored as Base64. Servers convert each value to and from UTF-8
+ * several times. That is a hundred times slower for non-ASCII text, and a leader that is busy for that long looks
+ * dead.
  */
 const PRESENT_AS_BASE64 = '*';
 
 const LONG_VALUE = 1_024;
 const NO_ASCII = /[\x80-\xff]/;
 
-/** The value as the store keeps it. */
+/** Encodes a value for the store. */
 export function toStored(value: string | undefined): string {
   if (value === undefined) return '';
   if (value.length < LONG_VALUE || !NO_ASCII.test(value)) return PRESENT + value;
   return PRESENT_AS_BASE64 + Buffer.from(value, 'latin1').toString('base64');
 }
 
-/** The value of what the store has. */
+/** Decodes a stored value. */
 export function fromStored(stored: string): string | undefined {
   if (stored.startsWith(PRESENT_AS_BASE64)) return Buffer.from(stored.slice(1), 'base64').toString('latin1');
   return stored.startsWith(PRESENT) ? stored.slice(1) : undefined;
 }
 
-/** A command depends on what a key holds, and that was not read. */
+/** A command needs the value of a key that wasn't read. */
 class NotRead extends Error {}
 
-/** Keys as they were read, and what commands have written over them. */
+/** The values that were read, overlaid with the commands' writes. */
 export class WorkingKeys implements Keyspace {
   readonly #read: ReadonlyMap<string, string | undefined>;
-  /** The values to write; a command that writes what was there before writes nonetheless. */
+  /** The values to write. A write counts even if it doesn't change the value. */
   readonly written = new Map<string, string | undefined>();
 
   constructor(read: ReadonlyMap<string, string | undefined>) {
@@ -56,14 +56,14 @@ export class WorkingKeys implements Keyspace {
   }
 }
 
-/** The outcome of commands. */
+/** The replies and writes of some commands. */
 export interface Result {
   readonly replies: readonly Reply[];
   readonly written: WorkingKeys['written'];
 }
 
-/** Carries out commands on what was read, and on what those before them have written. One that fails writes nothing. */
-export function carryOut(
+/** Runs commands in order on the values that were read. A command that fails writes nothing. */
+export function execute(
   commands: readonly SentCommand<StringCommand>[],
   read: ReadonlyMap<string, string | undefined>,
 ): Result {
@@ -79,10 +79,10 @@ export function carryOut(
   return { replies, written: keys.written };
 }
 
-/** The outcome of commands whatever the keys hold; undefined when it depends on that. */
-export function carryOutBlindly(commands: readonly SentCommand<StringCommand>[]): Result | undefined {
+/** Runs commands without reading any keys. Returns undefined if their result depends on a value. */
+export function executeWithoutReading(commands: readonly SentCommand<StringCommand>[]): Result | undefined {
   try {
-    return carryOut(commands, new Map());
+    return execute(commands, new Map());
   } catch (error) {
     if (error instanceof NotRead) return undefined;
     throw error;

@@ -1,7 +1,7 @@
 import type { KvClerk } from '@lockstep/api';
 import type { Clerks } from './clerks.ts';
 import { KeyQueues } from './key-queues.ts';
-import { carryOut, carryOutBlindly, fromStored, toStored } from './keyspace.ts';
+import { execute, executeWithoutReading, fromStored, toStored } from './keyspace.ts';
 import type { Result } from './keyspace.ts';
 import { RedisError } from './reply.ts';
 import type { Reply } from './reply.ts';
@@ -13,26 +13,26 @@ import type { StringCommand } from './string-commands.ts';
 
 type Sent = SentCommand<StringCommand>;
 
-/** Commands on one key that follow each other: they take effect at the same moment. */
+/** Consecutive commands on one key, which take effect atomically. */
 interface KeyTask {
   readonly key: string;
   readonly commands: readonly Sent[];
-  /** Their outcome, if that does not depend on what the key holds. */
+  /** Their result, if it doesn't depend on the key's value. */
   readonly blind: Result | undefined;
-  /** They replace what they have read. */
+  /** True if they read the key and then write it. */
   readonly isReplacing: boolean;
 }
 
 const REASON = 'this store has no atomic multi-key operations; use shardkv';
 
 /**
- * Commands on strings over the key/value store, whose contract knows one key at a time. What depends on the old value
- * replaces it only if no other client has changed it meanwhile, and is tried again otherwise.
+ * String commands on the key/value store, whose operations have one key each. A read-modify-write uses a conditional
+ * put, and retries if another client changed the key.
  */
 export class KvStrings implements Store<StringCommand> {
   readonly commands = STRING_COMMANDS;
   readonly #clerks: Clerks<KvClerk>;
-  /** By key: the last of the tasks that replace what they have read. At once, they would be in each other's way. */
+  /** Read-modify-writes of one key take turns, since they would otherwise keep invalidating each other. */
   readonly #queues = new KeyQueues();
 
   constructor(clerks: Clerks<KvClerk>) {
@@ -40,8 +40,8 @@ export class KvStrings implements Store<StringCommand> {
   }
 
   /**
-   * Commands on different keys go to the servers together. Only replacements wait for what is no replacement, and the
-   * other way round: they take two requests, and would be overtaken.
+   * Commands on different keys are sent together. A read-modify-write takes two requests and could be overtaken, so
+   * it never shares a step with plain reads and writes.
    */
   run(commands: readonly Sent[]): Promise<Reply>[] {
     const parts = commands.map(toParts);
@@ -63,26 +63,26 @@ export class KvStrings implements Store<StringCommand> {
     });
   }
 
-  /** Of one key alone. */
+  /** Supports transactions on a single key only. */
   transact(commands: readonly Sent[]): Promise<readonly Reply[]> {
     const [key = '', ...others] = new Set(commands.flatMap(({ command, args }) => keysOf(command, args)));
     if (others.length > 0) throw new RedisError(`EXECABORT Transaction discarded: ${REASON}`);
-    return this.#carryOut(toTask(commands.map((sent) => ({ ...sent, key }))));
+    return this.#execute(toTask(commands.map((sent) => ({ ...sent, key }))));
   }
 
   async #answer(task: KeyTask): Promise<readonly Reply[]> {
     try {
-      return await this.#carryOut(task);
+      return await this.#execute(task);
     } catch (error) {
       return task.commands.map(({ command }) => toError(error, command.isWrite));
     }
   }
 
-  async #carryOut({ key, commands, blind, isReplacing }: KeyTask): Promise<readonly Reply[]> {
+  async #execute({ key, commands, blind, isReplacing }: KeyTask): Promise<readonly Reply[]> {
     if (isReplacing) return this.#queues.run(key, () => this.#replace(key, commands));
     if (blind === undefined) {
       const { value } = await this.#clerks.ask((clerk) => clerk.get(key));
-      return carryOut(commands, new Map([[key, fromStored(value)]])).replies;
+      return execute(commands, new Map([[key, fromStored(value)]])).replies;
     }
     const { replies, written } = blind;
     if (written.has(key)) await this.#clerks.ask((clerk) => clerk.put(key, toStored(written.get(key))));
@@ -92,7 +92,7 @@ export class KvStrings implements Store<StringCommand> {
   async #replace(key: string, commands: readonly Sent[]): Promise<readonly Reply[]> {
     for (;;) {
       const { value, version } = await this.#clerks.ask((clerk) => clerk.get(key));
-      const { replies, written } = carryOut(commands, new Map([[key, fromStored(value)]]));
+      const { replies, written } = execute(commands, new Map([[key, fromStored(value)]]));
       if (!written.has(key)) return replies;
       const next = toStored(written.get(key));
       if ((await this.#clerks.ask((clerk) => clerk.putIf(key, next, version))) !== undefined) return replies;
@@ -102,7 +102,7 @@ export class KvStrings implements Store<StringCommand> {
 
 type OnOneKey = Sent & { readonly key: string };
 
-/** The command on each of its keys alone; none when it can't be parted. */
+/** Splits a command into one per key. Returns nothing if it can't be split. */
 function toParts(sent: Sent): OnOneKey[] {
   const { command, args } = sent;
   const keys = keysOf(command, args);
@@ -112,7 +112,7 @@ function toParts(sent: Sent): OnOneKey[] {
 }
 
 function toTask(commands: readonly OnOneKey[]): KeyTask {
-  const blind = carryOutBlindly(commands);
+  const blind = executeWithoutReading(commands);
   const isReplacing = blind === undefined && commands.some(({ command }) => command.isWrite);
   return { key: commands[0]?.key ?? '', commands, blind, isReplacing };
 }

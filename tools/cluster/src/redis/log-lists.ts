@@ -6,7 +6,7 @@ import { eachOf, inSteps, partition } from './steps.ts';
 import { toError, type SentCommand, type Store, type StoreCommand } from './store.ts';
 import { readInteger } from './string-commands.ts';
 
-/** A command on the lists of a log; `RPUSH`, unless it reads. */
+/** A list command. Without `read`, it is `RPUSH`. */
 interface ListCommand extends StoreCommand {
   readonly read?: (clerk: LogClerk, args: Request) => Promise<Reply>;
 }
@@ -15,7 +15,7 @@ type Sent = SentCommand<ListCommand>;
 
 const reading = { isWrite: false, keyStep: 0 } as const;
 
-/** All that a log can do with its end open and its past closed. */
+/** A log is append-only, so these are the only list commands. */
 const LIST_COMMANDS: Readonly<Record<string, ListCommand>> = {
   rpush: { arity: -3, keyStep: 0, isWrite: true },
   llen: { ...reading, arity: 2, read: (clerk, [key = '']) => lengthOf(clerk, key) },
@@ -40,7 +40,7 @@ const LIST_COMMANDS: Readonly<Record<string, ListCommand>> = {
   },
 };
 
-/** The lists that a replicated log is, for clients of Redis. */
+/** Exposes a replicated log as Redis lists. */
 export class LogLists implements Store<ListCommand> {
   readonly commands = LIST_COMMANDS;
   readonly #clerks: Clerks<LogClerk>;
@@ -49,7 +49,7 @@ export class LogLists implements Store<ListCommand> {
     this.#clerks = clerks;
   }
 
-  /** Reads go to the servers together, and lines that follow each other in one list are one entry. */
+  /** Reads are sent together, and consecutive pushes to one list become one log entry. */
   run(commands: readonly Sent[]): Promise<Reply>[] {
     const steps = partition(commands, ({ command, args }, [first]) =>
       command.isWrite
@@ -83,12 +83,12 @@ export class LogLists implements Store<ListCommand> {
   }
 }
 
-/** From the second line to the first: none at all, and the length comes with them. */
+/** Reads an empty range, because every reply includes the length. */
 async function lengthOf(clerk: LogClerk, key: string): Promise<number> {
   return (await clerk.read({ key, first: 1, last: 0 })).length;
 }
 
-/** Places beyond what a number holds exactly are beyond every list. */
+/** An index too large for an exact number is out of range anyway. */
 function toPlace(text: string): number {
   return Number(readInteger(text));
 }

@@ -100,7 +100,7 @@ async function change(key: MergedKey, kind: 'insert' | 'erase', given: Request):
   return members.filter((member) => key.members.includes(member) === (kind === 'erase')).length;
 }
 
-/** `LOCKSTEP CUT n2 n3` cuts a server off from others, as if a cable had been cut; `LOCKSTEP HEAL` mends it. */
+/** `LOCKSTEP CUT n2 n3` partitions this server from the named ones, and `LOCKSTEP HEAL` reconnects it. */
 export function cutCommand(
   running: Pick<RunningHost, 'cutOff'>,
   peers: readonly NodeId[],

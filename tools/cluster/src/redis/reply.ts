@@ -1,9 +1,9 @@
 /*
- * Strings are bytes here: each character is one byte (Latin-1), as it came from the client. So text of any encoding
- * comes back as it was, and so does what is no text.
+ * Strings are bytes here: each character is one byte from the client (Latin-1). So binary data and text in any
+ * encoding come back unchanged.
  */
 
-/** A short answer such as `OK`. */
+/** A simple string reply, such as `OK`. */
 export class Status {
   readonly text: string;
 
@@ -12,14 +12,14 @@ export class Status {
   }
 }
 
-/** An error as Redis words them: its kind in capitals, then a sentence. */
+/** A Redis error: an uppercase code followed by a message. */
 export class RedisError extends Error {
   override readonly name = 'RedisError';
 }
 
 /**
- * The answer to a command: a string of bytes, an integer, nothing (`null`), several answers, or answers by name. An
- * error is an answer like others where several commands are answered together.
+ * The reply to a command: bytes, an integer, null, an array, a set or a map. An error is a reply too, so that it can
+ * appear in an array.
  */
 export type Reply =
   | string
@@ -32,19 +32,19 @@ export type Reply =
   | ReadonlySet<Reply>
   | ReadonlyMap<string, Reply>;
 
-/** The protocol that a connection speaks: RESP2 until its client asks for RESP3. */
+/** A connection uses RESP2 until its client asks for RESP3. */
 export type Protocol = 2 | 3;
 
-/** The answer to commands that have nothing to say. */
+/** The reply to commands without a result. */
 export const OK = new Status('OK');
 
-/** The bytes of an answer, in the protocol that its connection speaks. */
+/** Encodes a reply for the given protocol version. */
 export function encodeReply(reply: Reply, protocol: Protocol): string {
   if (typeof reply === 'string') return `$${reply.length}\r\n${reply}\r\n`;
   if (typeof reply === 'number' || typeof reply === 'bigint') return `:${reply}\r\n`;
   if (reply === null) return protocol === 3 ? '_\r\n' : '$-1\r\n';
   if (reply instanceof Status) return `+${reply.text}\r\n`;
-  // A line ends the answer, so none may be inside.
+  // A line break would end the reply early.
   if (reply instanceof RedisError) return `-${reply.message.replace(/[\r\n]/g, ' ')}\r\n`;
   if (reply instanceof Map) return encodeMap(reply as ReadonlyMap<string, Reply>, protocol);
   const items = [...(reply as Iterable<Reply>)];
@@ -52,7 +52,7 @@ export function encodeReply(reply: Reply, protocol: Protocol): string {
   return `${type}${items.length}\r\n${items.map((item) => encodeReply(item, protocol)).join('')}`;
 }
 
-/** RESP2 has no maps: names and values follow each other there. */
+/** RESP2 has no maps, so it gets a flat array of names and values. */
 function encodeMap(map: ReadonlyMap<string, Reply>, protocol: Protocol): string {
   const head = protocol === 3 ? `%${map.size}` : `*${2 * map.size}`;
   const entries = [...map].map(([name, value]) => encodeReply(name, protocol) + encodeReply(value, protocol));

@@ -1,43 +1,43 @@
 import { RedisError } from './reply.ts';
 
-/** The largest key or value, in bytes. Redis's own bound is 512 MB; here each write is an entry of a replicated log. */
+/** The maximum size of a key or value. Redis allows 512 MB, but here each write is an entry in a replicated log. */
 export const MAX_STRING_BYTES = 1_048_576;
 
-/** The most strings that a command may have. */
+/** The maximum number of strings in a command. */
 const MAX_STRINGS = 1_048_576;
 
-/** The bytes of all strings of a command, or of a transaction. */
+/** The maximum total size of a command or transaction. */
 export const MAX_REQUEST_BYTES = 16 * 1_048_576;
 
-/** The same bounds for a client that has not given its password yet, as in Redis. */
+/** Lower limits apply before a client is authenticated, as in Redis. */
 const MAX_STRINGS_BEFORE_PASSWORD = 10;
 const MAX_STRING_BYTES_BEFORE_PASSWORD = 16_384;
 
-/** The longest line: a command in one line, or a length. */
+/** The maximum length of an inline command or a length line. */
 const MAX_LINE_BYTES = 65_536;
 
 const CR_LF = '\r\n';
 
-/** A command: its name and its arguments, each character one byte. */
+/** A command's name and arguments. Each character is one byte. */
 export type Request = readonly string[];
 
 /**
- * Finds the commands in what a client sends: arrays of strings, or lines as they are typed into `telnet`. Errors are
- * those of Redis; the connection has to be closed after one, for where the next command begins is unknown.
+ * Parses a client's commands, either arrays of strings or inline commands as typed into `telnet`. Its errors match
+ * those of Redis. Close the connection after an error, because the start of the next command is unknown.
  */
 export class RequestReader {
-  /** The text that has come and is not read yet. */
+  /** The received text that hasn't been parsed yet. */
   #text = '';
   #position = 0;
-  /** Strings of the command that is being read, and how many are still to come. */
+  /** The strings of the current command, and how many are still missing. */
   #strings: string[] = [];
   #missing = 0;
   #bytes = 0;
-  /** The length of the string that comes next, once it is known. */
+  /** The length of the next string, once it is known. */
   #length: number | undefined;
-  /** Why no more can be read. */
+  /** The error that stopped the parser. */
   #failure: RedisError | undefined;
-  /** The client may use the full bounds. */
+  /** True if the full limits apply. */
   isTrusted = true;
 
   /** True if no part of a command is waiting to be parsed. */
@@ -52,9 +52,9 @@ export class RequestReader {
   }
 
   /**
-   * Commands that have come already: up to so many, and no more once they have {@link MAX_STRING_BYTES} together.
+   * Returns up to `most` complete commands, stopping once they total {@link MAX_STRING_BYTES}.
    *
-   * @throws {@link RedisError} when the next one is none.
+   * @throws {@link RedisError} if the next command is malformed.
    */
   take(most: number): Request[] {
     const requests: Request[] = [];
@@ -68,7 +68,7 @@ export class RequestReader {
         bytes += request.reduce((sum, { length }) => sum + length, 0);
       }
     } catch (error) {
-      // Those before it are answered first.
+      // Answer the valid commands before reporting the error.
       if (requests.length === 0 || !(error instanceof RedisError)) throw error;
       this.#failure = error;
     }
@@ -76,9 +76,9 @@ export class RequestReader {
   }
 
   /**
-   * The next command; undefined when more has to come first.
+   * Returns the next command, or undefined if more data is needed.
    *
-   * @throws {@link RedisError} when what has come is none.
+   * @throws {@link RedisError} if the input is malformed.
    */
   next(): Request | undefined {
     for (;;) {
@@ -122,7 +122,7 @@ export class RequestReader {
     return length;
   }
 
-  /** A line without its end; undefined when the end has not come yet. */
+  /** Returns the next line without its terminator, or undefined if it is incomplete. */
   #readLine(tooLong: string): string | undefined {
     const end = this.#text.indexOf('\n', this.#position);
     if ((end < 0 ? this.#text.length : end) - this.#position > MAX_LINE_BYTES) throw protocolError(tooLong);
@@ -133,7 +133,7 @@ export class RequestReader {
   }
 }
 
-/** The number behind the first character. */
+/** Parses the number after the type character. */
 function readLength(line: string, most: number, what: 'bulk' | 'multibulk', isTrusted: boolean): number {
   const length = /^-?\d{1,10}$/.test(line.slice(1)) ? Number(line.slice(1)) : Infinity;
   if (length <= most) return length;
@@ -143,7 +143,7 @@ function readLength(line: string, most: number, what: 'bulk' | 'multibulk', isTr
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', a: '\x07' };
 const WORD = /\s*(?:"((?:[^"\\]|\\.)*)"(?=\s|$)|'((?:[^'\\]|\\.)*)'(?=\s|$)|([^\s"']+)(?=\s|$))/y;
 
-/** The words of a command that was typed; quotes hold them together as in `redis-cli`. */
+/** Splits an inline command into words, with the quoting rules of `redis-cli`. */
 function splitLine(line: string): string[] {
   const words: string[] = [];
   WORD.lastIndex = 0;

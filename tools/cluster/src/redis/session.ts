@@ -8,42 +8,42 @@ import type { Request } from './request-reader.ts';
 import { NotExecuted, toError } from './store.ts';
 import type { SentCommand, Store } from './store.ts';
 
-/** The parts that the sessions of all clients share. */
+/** The parts that all sessions share. */
 export interface SessionParts extends Omit<ConnectionParts, 'others'> {
   readonly store: Store;
-  /** Carries out `LOCKSTEP`, which is no command of Redis: it takes backups. */
+  /** Handles our own `LOCKSTEP` command, for backups and partitions. */
   readonly lockstep?: (args: Request) => Promise<Reply>;
 }
 
-/** How long a command of a backup may take; the program that asks waits a little longer. */
+/** The timeout for a backup command. The backup client waits a little longer. */
 const BACKUP_WITHIN_MS = 55_000;
 
 /** WATCH fails after this delay, so that a transaction sent right after it arrives first and is aborted. */
 const WATCH_DELAY_MS = 50;
 
-/** The commands that a client may send before it has given the password. */
+/** The commands that are allowed before authentication. */
 const BEFORE_PASSWORD = new Set(['auth', 'hello', 'quit']);
 
-/** The commands that are carried out at once after MULTI, too. */
+/** The commands that run immediately even after MULTI. */
 const UNQUEUED = new Set(['multi', 'exec', 'discard', 'watch', 'quit']);
 
 /**
- * A page can have a browser talk to any port. What it sends begins with one of these, and what follows them may be
- * commands that the user knows nothing of.
+ * A web page can make a browser send an HTTP request to any port, with commands hidden in its body. These words give
+ * such a request away.
  */
-const SIGNS_OF_A_BROWSER = new Set(['post', 'host:']);
+const HTTP_WORDS = new Set(['post', 'host:']);
 
-/** A command for the store, or what another one does. */
+/** A command for the store, or a function that runs any other command. */
 type Found = SentCommand | (() => Reply | Promise<Reply>);
 
-/** One client: its connection, and its commands one after the other. */
+/** Runs one client's commands in order. */
 export class Session {
   readonly connection: Connection;
   readonly #parts: SessionParts;
-  /** The commands since MULTI, which wait for EXEC. */
+  /** The commands queued since MULTI. */
   #queue: Found[] | undefined;
   #queuedBytes = 0;
-  /** Something was refused on which the transaction relies, so that EXEC has to be, too. */
+  /** A command that the transaction relies on was rejected, so EXEC must fail. */
   #mustAbort = false;
   readonly #own: Readonly<Record<string, OwnCommand>> = {
     multi: { arity: 1, run: () => this.#multi() },
@@ -54,13 +54,13 @@ export class Session {
     lockstep: { arity: -2, run: (args) => this.#lockstep(args) },
   };
 
-  /** @param id tells the connections of a front end apart. */
+  /** @param id the connection's number within its front end. */
   constructor(id: number, parts: SessionParts) {
     this.#parts = parts;
     this.connection = new Connection(id, { ...parts, others: { ...parts.store.commands, ...this.#own } });
   }
 
-  /** The bytes of the answers, in the order of the requests. What the store can do together, it is given together. */
+  /** Yields the encoded replies in request order. Consecutive store commands go to the store as one batch. */
   async *answers(requests: readonly Request[]): AsyncGenerator<string> {
     const { connection } = this;
     // go-redis resends a whole pipeline, writes included, if the first reply is an error that it can retry.
@@ -80,7 +80,7 @@ export class Session {
         continue;
       }
       const [word = '', ...args] = requests[place++] ?? [];
-      if (SIGNS_OF_A_BROWSER.has(word.toLowerCase())) connection.isOver = true;
+      if (HTTP_WORDS.has(word.toLowerCase())) connection.isOver = true;
       else yield encode(await this.#answer(word, args));
     }
   }
@@ -90,7 +90,7 @@ export class Session {
     if (this.#queue === undefined) this.#mustAbort = false;
   }
 
-  /** The requests up to the first one that the store can't be given, or not now. */
+  /** Returns the leading requests that can go straight to the store. */
   #forStore(requests: readonly Request[]): SentCommand[] {
     const commands: SentCommand[] = [];
     if (this.#queue !== undefined || !this.connection.isTrusted) return commands;
@@ -136,7 +136,7 @@ export class Session {
     return found;
   }
 
-  /** The answer to a command that is not for the store, be it an error. */
+  /** Runs a command that isn't for the store. Errors become replies. */
   async #run(found: Found): Promise<Reply> {
     try {
       return typeof found === 'function' ? await found() : null;
@@ -154,7 +154,7 @@ export class Session {
   }
 
   #multi(): Reply {
-    // As in Redis, this mistake alone does not spoil the transaction.
+    // As in Redis, this error doesn't abort the transaction.
     if (this.#queue !== undefined) throw new RedisError('ERR MULTI calls can not be nested');
     this.#queue = [];
     this.#queuedBytes = 0;
@@ -191,7 +191,7 @@ export class Session {
     return OK;
   }
 
-  /** Gives the commands that have waited. */
+  /** Ends the transaction, and returns the queued commands. */
   #endTransaction(name: string): readonly Found[] {
     const queue = this.#queue;
     if (queue === undefined) throw new RedisError(`ERR ${name} without MULTI`);
@@ -202,7 +202,7 @@ export class Session {
     return queue;
   }
 
-  /** The transaction that follows relies on it, and the client may have sent that already. */
+  /** Rejects WATCH. The client may already have sent a transaction that relies on it, which must not run. */
   async #watch(): Promise<Reply> {
     if (this.#queue !== undefined) throw new RedisError('ERR WATCH inside MULTI is not allowed');
     this.#mustAbort = true;
@@ -215,7 +215,7 @@ export class Session {
     return OK;
   }
 
-  /** To find out why there can be no backup takes longer than a command on data. */
+  /** This has a longer timeout, because a backup retries for a while before it reports why it failed. */
   async #lockstep(args: Request): Promise<Reply> {
     let timer: NodeJS.Timeout | undefined;
     const late = new Promise<never>((_, reject) => {

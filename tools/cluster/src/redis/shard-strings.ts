@@ -1,6 +1,6 @@
 import type { ShardClerk } from '@lockstep/api';
 import type { Clerks } from './clerks.ts';
-import { carryOut, carryOutBlindly, fromStored, toStored } from './keyspace.ts';
+import { execute, executeWithoutReading, fromStored, toStored } from './keyspace.ts';
 import { KvStrings } from './kv-strings.ts';
 import type { Reply } from './reply.ts';
 import { eachOf, inSteps, partition } from './steps.ts';
@@ -11,7 +11,7 @@ import type { StringCommand } from './string-commands.ts';
 
 type Sent = SentCommand<StringCommand>;
 
-/** Commands on strings over the sharded store, whose transactions make one step of what concerns several keys. */
+/** String commands on the sharded store. Its transactions make multi-key commands atomic. */
 export class ShardStrings implements Store<StringCommand> {
   readonly commands = STRING_COMMANDS;
   readonly #clerks: Clerks<ShardClerk>;
@@ -23,8 +23,9 @@ export class ShardStrings implements Store<StringCommand> {
   }
 
   /**
-   * Groups have no order among them. So what only reads, or only writes, becomes one transaction; what replaces the
-   * values that it has read does not, for other clients would keep it from coming to an end.
+   * Groups don't order requests among each other, so consecutive reads, or consecutive writes, become one
+   * transaction. Read-modify-writes don't, because conflicts with other clients could make the transaction retry
+   * forever.
    */
   run(commands: readonly Sent[]): Promise<Reply>[] {
     const kinds = new Map(commands.map((sent) => [sent, kindOf(sent)]));
@@ -41,9 +42,11 @@ export class ShardStrings implements Store<StringCommand> {
     });
   }
 
-  /** Carries out all commands as one step. One that fails writes nothing, and the others take effect, as in Redis. */
+  /**
+   * Runs the commands atomically. As in Redis, a failing command writes nothing, and the others still take effect.
+   */
   async transact(commands: readonly Sent[]): Promise<readonly Reply[]> {
-    const blind = carryOutBlindly(commands);
+    const blind = executeWithoutReading(commands);
     if (blind !== undefined) {
       const writes = [...blind.written].map(([key, value]) => ({ key, value: toStored(value) }));
       if (writes.length > 0) await this.#clerks.ask((clerk) => clerk.transact([], writes));
@@ -53,9 +56,9 @@ export class ShardStrings implements Store<StringCommand> {
     for (;;) {
       const { entries } = await this.#clerks.ask((clerk) => clerk.transact(names, []));
       const read = new Map(names.map((key, n) => [key, fromStored(entries[n]?.value ?? '')]));
-      const { replies, written } = carryOut(commands, read);
+      const { replies, written } = execute(commands, read);
       if (written.size === 0) return replies;
-      // Values that were only read are written as they were: the transaction must not commit if they have changed.
+      // Write back the values that were only read, so that the transaction aborts if they have changed.
       const writes = names.map((key, n) => ({
         key,
         value: toStored(written.has(key) ? written.get(key) : read.get(key)),
@@ -73,6 +76,6 @@ function namesOf(commands: readonly Sent[]): string[] {
 
 function kindOf(sent: Sent): 'reads' | 'writes' | 'replaces' | 'several' {
   if (!sent.command.isWrite) return 'reads';
-  if (carryOutBlindly([sent]) !== undefined) return 'writes';
+  if (executeWithoutReading([sent]) !== undefined) return 'writes';
   return namesOf([sent]).length === 1 ? 'replaces' : 'several';
 }

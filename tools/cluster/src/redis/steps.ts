@@ -1,16 +1,16 @@
 import type { Reply } from './reply.ts';
 import { NotExecuted, Unavailable } from './store.ts';
 
-/** Commands that are begun together. */
+/** Commands that start together. */
 export interface Step {
   readonly commands: readonly unknown[];
 }
 
 /**
- * Carries out steps, each when those before it are over. Gives the answer of each command, in their order. After a
- * command that no server has answered, which may yet take effect, no step is begun: it would be overtaken.
+ * Runs steps one after another, and returns each command's reply in order. If a command times out, no further step
+ * starts, because that command could still take effect after it.
  *
- * @param begin gives the answer of each command of a step; none of the promises may reject.
+ * @param begin returns the replies of one step; the promises must not reject.
  */
 export function inSteps<S extends Step>(
   steps: readonly S[],
@@ -28,12 +28,12 @@ export function inSteps<S extends Step>(
   });
 }
 
-/** The answer of each command, where there is one promise for all of them. */
+/** Splits one promise for all replies into a promise per command. */
 export function eachOf(commands: readonly unknown[], answers: Promise<readonly Reply[]>): Promise<Reply>[] {
   return commands.map(async (_, place) => (await answers)[place] ?? null);
 }
 
-/** Parts a list where an item does not go with those before it. */
+/** Splits a list into runs, starting a new run at each item that doesn't go with the current one. */
 export function partition<T>(
   items: readonly T[],
   goesWith: (item: T, group: readonly T[]) => boolean,

@@ -3,37 +3,37 @@ import { RedisError } from './reply.ts';
 import type { Reply } from './reply.ts';
 import type { Request } from './request-reader.ts';
 
-/** The properties of a command on data that are needed before it is carried out. */
+/** What the front end needs to know about a data command before running it. */
 export interface StoreCommand {
-  /** How many words it has, its name included; negative when that is the least number. */
+  /** The number of words, including the name. A negative number is a minimum. */
   readonly arity: number;
-  /** Its keys are each so many words apart; 0 when it has one. */
+  /** The distance between its keys, or 0 if it has only one. */
   readonly keyStep: 0 | 1 | 2;
-  /** True if it writes at all. */
+  /** True if it can write. */
   readonly isWrite: boolean;
 }
 
-/** A command as a client has sent it. */
+/** A command that a client sent. */
 export interface SentCommand<Command extends StoreCommand = StoreCommand> {
   readonly name: string;
   readonly command: Command;
-  /** The words behind the command's name. */
+  /** The words after the command's name. */
   readonly args: Request;
 }
 
-/** The store behind a port that speaks Redis's protocol: it carries out the commands on data. */
+/** The store behind the Redis port, which runs the data commands. */
 export interface Store<Command extends StoreCommand = StoreCommand> {
-  /** The commands that it knows, by their names. */
+  /** The supported commands, by name. */
   readonly commands: Readonly<Record<string, Command>>;
   /**
-   * Carries out commands that a client has sent without waiting for answers: each as if those before it were over.
-   * Gives the answer of each, in their order; none of the promises rejects.
+   * Runs pipelined commands as if they ran one after another. Returns the replies in order. The promises never
+   * reject.
    */
   run(commands: readonly SentCommand<Command>[]): Promise<Reply>[];
   /**
-   * Carries out several commands as one step; absent where the store can't promise that.
+   * Runs several commands atomically. Absent if the store has no transactions.
    *
-   * @throws `RedisError` when it is refused; nothing was done then.
+   * @throws `RedisError` if the transaction is rejected, in which case it has no effect.
    */
   transact?(commands: readonly SentCommand<Command>[]): Promise<readonly Reply[]>;
 }

@@ -4,25 +4,25 @@ import { MAX_STRING_BYTES } from './request-reader.ts';
 import type { Request } from './request-reader.ts';
 import type { StoreCommand } from './store.ts';
 
-/** The values of a command's keys while it is carried out; undefined when there is no such key. */
+/** The keys that a command works on. A missing key is undefined. */
 export interface Keyspace {
   get(key: string): string | undefined;
   set(key: string, value: string | undefined): void;
 }
 
-/** A command on strings, as a pure function: it may be carried out again, on other values. */
+/** A string command. It is a pure function, so it can be retried with other values. */
 export interface StringCommand extends StoreCommand {
-  /** Its answer is the sum of what it answers for each key alone. */
+  /** Its reply is the sum of the replies for the individual keys. */
   readonly isSum?: true;
-  /** @param args the words behind the command's name. */
+  /** @param args the words after the command's name. */
   readonly run: (keyspace: Keyspace, args: Request) => Reply;
 }
 
-/** The integers of Redis have 64 bits. */
+/** Redis integers have 64 bits. */
 const LEAST_INTEGER = -(2n ** 63n);
 const LARGEST_INTEGER = 2n ** 63n - 1n;
 
-/** Commands by their names, which clients may write in letters of any case. */
+/** The commands by lowercase name. Clients may use any case. */
 export const STRING_COMMANDS: Readonly<Record<string, StringCommand>> = {
   get: { arity: 2, keyStep: 0, isWrite: false, run: (keys, [key = '']) => keys.get(key) ?? null },
   getrange: { arity: 4, keyStep: 0, isWrite: false, run: getRange },
@@ -59,7 +59,7 @@ export const STRING_COMMANDS: Readonly<Record<string, StringCommand>> = {
   decrby: { arity: 3, keyStep: 0, isWrite: true, run: subtract },
 };
 
-/** The keys that a command names, each once. */
+/** The distinct keys of a command. */
 export function keysOf({ keyStep }: StringCommand, args: Request): string[] {
   return keyStep === 0 ? args.slice(0, 1) : [...new Set(args.filter((_, place) => place % keyStep === 0))];
 }
@@ -107,7 +107,7 @@ function getAndDelete(keys: Keyspace, [key = '']: Request): Reply {
   return old ?? null;
 }
 
-/** Both ends belong to it, and count from the end if they are negative. One before the first byte is the first byte. */
+/** Both ends are inclusive. Negative indexes count from the end, and are clamped to the first byte. */
 function getRange(keys: Keyspace, [key = '', first = '', last = '']: Request): Reply {
   const [from, to] = [Number(readInteger(first)), Number(readInteger(last))];
   const value = keys.get(key) ?? '';
@@ -157,12 +157,12 @@ function add(keys: Keyspace, key: string, change: bigint): Reply {
 
 function subtract(keys: Keyspace, [key = '', change = '']: Request): Reply {
   const amount = readInteger(change);
-  // It has no opposite.
+  // The smallest integer can't be negated.
   if (amount === LEAST_INTEGER) throw new RedisError('ERR decrement would overflow');
   return add(keys, key, -amount);
 }
 
-/** An integer as Redis itself would write it: no sign in front of a positive one, no zeros, no spaces. */
+/** Parses an integer as strictly as Redis does: no plus sign, leading zeros or spaces. */
 export function readInteger(text: string): bigint {
   const value = /^(?:0|-?[1-9]\d{0,18})$/.test(text) ? BigInt(text) : undefined;
   if (value === undefined || value < LEAST_INTEGER || value > LARGEST_INTEGER)

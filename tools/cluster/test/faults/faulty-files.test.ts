@@ -4,7 +4,7 @@ import { FaultyFiles } from '../../src/faults/faulty-files.ts';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-/** A device that holds what a killed process leaves: every change that reached the system. */
+/** A device that keeps every change that reached the operating system, as after a kill. */
 class Device implements Files {
   readonly files = new Map<string, string>();
 

@@ -1,6 +1,6 @@
 /**
- * The losses when servers, disks or whole clusters go, and how long there is no answer: `npx nx run cluster:losses`.
- * One client counts with INCR, one command after the other, while it happens.
+ * Measures lost writes and downtime when servers, disks or whole clusters fail: `npx nx run cluster:losses`. One
+ * client sends INCR in a loop throughout.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,13 +10,13 @@ import { Redis } from 'ioredis';
 import { followCluster, referenceCode, restoreBackup, takeBackup } from '../../src/index.ts';
 import { RunningCluster } from '../support/running-cluster.ts';
 
-/** The time before something fails, and after it has recovered. */
+/** How long to run before the failure and after the recovery. */
 const USUAL_MS = 2_000;
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-losses-'));
 const code = await referenceCode('kv', 'raft');
 
-/** A client that counts, and remembers when each number was confirmed. */
+/** A client that increments a counter, and records when each value was acknowledged. */
 class Counter {
   readonly #redis: Redis;
   readonly confirmedAt: number[] = [];
@@ -44,7 +44,7 @@ class Counter {
     await this.#done;
   }
 
-  /** The longest time without a confirmation. */
+  /** The longest gap between acknowledgements. */
   get pause(): number {
     const times = this.confirmedAt.filter((time) => time !== undefined);
     return Math.max(...times.map((time, n) => time - (times[n - 1] ?? time)));
@@ -57,7 +57,7 @@ async function start(data: string): Promise<RunningCluster> {
   return cluster;
 }
 
-/** Something fails while the cluster goes on. */
+/** Injects a failure that the cluster survives. */
 async function duringWork(
   data: string,
   fail: (cluster: RunningCluster) => Promise<unknown>,
@@ -73,7 +73,7 @@ async function duringWork(
   return result;
 }
 
-/** The whole cluster ends while it works, and another one takes over. */
+/** Stops the whole cluster under load, and lets another one take over. */
 async function takeOver(
   data: string,
   next: string,

@@ -1,6 +1,6 @@
 /**
- * The examples of Redis's documentation for the commands on strings, each page on an empty store: what is typed, and
- * what `redis-cli` prints. Left out are the steps with commands that this store does not know.
+ * The examples from the Redis documentation for string commands, with the output of `redis-cli`. Each page starts
+ * with an empty store. Steps with unsupported commands are left out.
  */
 export const EXAMPLES: Readonly<Record<string, readonly (readonly [typed: string, printed: string])[]>> = {
   APPEND: [
@@ -104,7 +104,7 @@ export const EXAMPLES: Readonly<Record<string, readonly (readonly [typed: string
   ],
 };
 
-/** The answers of Redis to a command that is none, or not like that. */
+/** Redis's replies to unknown or malformed commands. */
 export const MISTAKES: readonly (readonly [typed: string, printed: string])[] = [
   ['NOSUCH a b', "(error) ERR unknown command 'NOSUCH', with args beginning with: 'a' 'b' "],
   ['GET', "(error) ERR wrong number of arguments for 'get' command"],

@@ -28,7 +28,7 @@ function client(port: number): Redis {
   return redis;
 }
 
-/** All that the port answers to some bytes, until it closes the connection. */
+/** Sends bytes, and returns everything that the server replies before it closes the connection. */
 async function exchange(port: number, ...pieces: (string | Buffer)[]): Promise<string> {
   const socket = connect(port, '127.0.0.1');
   for (const piece of pieces) socket.write(piece);
@@ -46,7 +46,7 @@ describe("Redis's documentation", () => {
     const steps = [...(EXAMPLES['SET'] ?? []), ...MISTAKES];
     const { port } = await start();
     const typed = steps.map(([line]) => line);
-    // A line of its own is left empty below each error.
+    // redis-cli prints an empty line after each error.
     const printed = (await redisCli(port, typed, ['-3'])).filter((line) => line !== '');
     expect(printed).toEqual(steps.map(([, answer]) => answer));
   });
@@ -75,7 +75,7 @@ test('a client that has closed its side gets all answers, and one that sends too
   for await (const chunk of half) answers += String(chunk);
   expect(answers).toBe('+OK\r\n$1\r\n1\r\n');
 
-  // It reads nothing before all that it has to say is gone.
+  // This client reads nothing until it has sent everything.
   const size = 16 * 1_048_576;
   const greedy = connect(port, '127.0.0.1');
   greedy.pause();
@@ -216,7 +216,7 @@ test.runIf(existsSync('/proc/net/tcp'))(
         local === own && state === '01' ? timer?.slice(0, 2) : [],
       );
     };
-    // The kernel's number for the timer after which it asks whether the other side is there.
+    // 02 is the kernel's code for the keepalive timer.
     await expect.poll(findTimers).toEqual(['02']);
   },
 );

@@ -6,7 +6,7 @@ import { MemoryClerk, through } from '../support/memory-clerk.ts';
 import { MemoryShardClerk } from '../support/memory-shard-clerk.ts';
 import { send, type } from '../support/typing.ts';
 
-/** Notes what is asked for; nothing is answered before all that can be asked for has been. */
+/** Records requests in rounds, and replies only once no more requests are coming. */
 class SlowClerk extends MemoryClerk {
   readonly rounds: string[][] = [];
   #round: Promise<void> | undefined;

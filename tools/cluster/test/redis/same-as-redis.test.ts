@@ -19,7 +19,7 @@ afterEach(async () => {
 /** Debian has Redis's server in the package redis-server; .ci/run installs it. */
 const HAS_REDIS_SERVER = spawnSync('redis-server', ['--version']).status === 0;
 
-/** The lines that are typed for the other commands: the examples of their pages, and what clients do at their start. */
+/** More commands to compare: documentation examples, and what clients send on connecting. */
 const MORE: readonly (readonly string[])[] = [
   ['MSET key1 "Hello" key2 "World"', 'GET key1', 'GET key2', 'MGET key1 key2 nonexisting', 'MSET a 1 b'],
   ['MULTI', 'INCR foo', 'INCR bar', 'EXEC', 'MULTI', 'INCR a b c', 'EXEC', 'EXEC', 'DISCARD'],
@@ -60,7 +60,7 @@ const MORE: readonly (readonly string[])[] = [
   ['MULTI', 'WATCH k', 'EXEC', 'UNWATCH', 'WATCH'],
 ];
 
-/** Redis's own server, at a socket in a folder of its own. */
+/** Starts a real Redis server on a Unix socket in a temporary folder. */
 async function startRedis(): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-redis-'));
   const socket = join(folder, 'redis.sock');
@@ -77,12 +77,12 @@ async function startRedis(): Promise<string> {
   return socket;
 }
 
-/** Numbers of connections are not compared. */
+/** Connection ids may differ. */
 function withoutIds(answer: string): string {
   return answer.replace(/(\$2\r\nid\r\n):\d+/g, '$1:n').trimEnd();
 }
 
-/** All that Redis answers to what is typed. */
+/** Returns Redis's replies to these lines. */
 async function ask(path: string, lines: readonly string[]): Promise<string> {
   const socket = connect(path);
   socket.write([...lines, 'QUIT', ''].join('\r\n'));

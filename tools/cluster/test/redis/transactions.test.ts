@@ -17,7 +17,7 @@ test('a transaction that the store cannot promise is not carried out, though all
     '+OK',
   ]);
   expect([...clerk.entries.keys()]).toEqual(['after']);
-  // It can for one key.
+  // A transaction on one key works.
   expect(await type({ store }, 'MULTI', 'INCR n', 'PING', 'INCR n', 'EXEC')).toContain(
     '*3\r\n:1\r\n+PONG\r\n:2',
   );

@@ -6,7 +6,7 @@ import { afterAll } from 'vitest';
 import { referenceCode } from '../../src/index.ts';
 import { RunningCluster, type ClusterSize } from './running-cluster.ts';
 
-/** A cluster, a client of it, and the address that the client has. */
+/** A cluster, a client, and the client's address. */
 export interface Started {
   readonly cluster: RunningCluster;
   readonly redis: Redis;
@@ -14,7 +14,7 @@ export interface Started {
   stop(): Promise<unknown>;
 }
 
-/** The clusters of a file's tests, in a folder of their own: all that is open ends with the last test. */
+/** The clusters of one test file, in a temporary folder. Everything is closed after the last test. */
 export class Clusters {
   readonly folder = mkdtempSync(join(tmpdir(), 'lockstep-clusters-'));
   readonly #open: (() => unknown)[] = [];
@@ -30,12 +30,12 @@ export class Clusters {
     return join(this.folder, path);
   }
 
-  /** Is ended after the tests. */
+  /** Registers a cleanup function. */
   opened(close: () => unknown): void {
     this.#open.push(close);
   }
 
-  /** Begins with a cluster of the references; its servers are all in this process. */
+  /** Starts an embedded cluster of the reference implementations. */
   async begin(data: string, size: ClusterSize): Promise<RunningCluster> {
     const code = await referenceCode(
       ...new Set([size.system, ...(size.system === 'dynamo' ? [] : ['raft'])]),
@@ -45,7 +45,7 @@ export class Clusters {
     return cluster;
   }
 
-  /** The same, once it answers a client. */
+  /** Starts a cluster, and waits until clients can connect. */
   async start(data: string, size: ClusterSize = { system: 'kv', servers: 1 }): Promise<Started> {
     const cluster = await this.begin(data, size);
     const at = { host: '127.0.0.1', port: (await cluster.ready()).port };

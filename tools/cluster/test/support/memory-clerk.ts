@@ -1,12 +1,12 @@
 import type { KvClerk, KvEntry } from '@lockstep/api';
 import { Clerks } from '../../src/redis/clerks.ts';
 
-/** Has all requests made through this clerk, for as long as a test may take. */
+/** Sends all requests through this clerk, with a generous timeout. */
 export function through<Clerk>(clerk: Clerk, patienceMs = 60_000): Clerks<Clerk> {
   return new Clerks(() => ({ clerk, end: () => undefined }), patienceMs);
 }
 
-/** A store in memory that keeps the clerk's contract. */
+/** An in-memory store that implements the clerk's contract. */
 export class MemoryClerk implements KvClerk {
   readonly entries = new Map<string, KvEntry>();
 

@@ -1,9 +1,9 @@
 import type { ShardClerk, ShardWrite, TransactionOutcome } from '@lockstep/api';
 import { MemoryClerk } from './memory-clerk.ts';
 
-/** A store in memory that keeps the contract of the sharded store's clerk. */
+/** An in-memory store that implements the sharded clerk's contract. */
 export class MemoryShardClerk extends MemoryClerk implements ShardClerk {
-  /** Is called before each transaction, once. */
+  /** Runs once before the next transaction. */
   interfere: () => Promise<unknown> = () => Promise.resolve();
 
   async transact(reads: readonly string[], writes: readonly ShardWrite[]): Promise<TransactionOutcome> {

@@ -3,7 +3,7 @@ import { spawn, spawnSync } from 'node:child_process';
 /** True if Redis's own client is installed; Debian has it in the package redis-tools. */
 export const HAS_REDIS_CLI = spawnSync('redis-cli', ['--version']).status === 0;
 
-/** The output of `redis-cli` for commands, as a user sees it who types them. */
+/** Returns what `redis-cli` prints when a user types these commands. */
 export async function redisCli(port: number, commands: readonly string[], options: readonly string[] = []) {
   const child = spawn('redis-cli', ['--no-raw', '-p', String(port), ...options]);
   let output = '';

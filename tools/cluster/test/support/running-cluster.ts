@@ -4,17 +4,17 @@ import type { ClusterOutcome, Code, Leader, RunClusterOptions, Size } from '../.
 /** How large a cluster is, and where it runs. */
 export type ClusterSize = Size & Pick<RunClusterOptions, 'machines' | 'isEmbedded'>;
 
-/** A cluster that runs, and what it has told. */
+/** A running cluster and the events that it has reported. */
 export class RunningCluster {
   readonly #controller = new AbortController();
-  /** How it has ended, once it has. */
+  /** Settles when the cluster stops. */
   readonly outcome: Promise<ClusterOutcome>;
   readonly pids = new Map<string, number>();
   readonly deaths: string[] = [];
   readonly lostDisks: string[] = [];
   port = 0;
   leader: Leader | undefined;
-  /** Those that have had a leader. */
+  /** The groups that have had a leader. */
   readonly groups = new Set<string>();
   #changed: (news?: undefined) => void = () => undefined;
 
@@ -50,7 +50,7 @@ export class RunningCluster {
     this.outcome.catch(() => this.#changed());
   }
 
-  /** Resolves once it is so; rejects if the cluster ends before. */
+  /** Resolves once `look` returns a value. Rejects if the cluster stops first. */
   async until<T>(look: () => T | undefined): Promise<T> {
     for (;;) {
       const found = look();
@@ -61,7 +61,7 @@ export class RunningCluster {
     }
   }
 
-  /** The leader, once clients can connect as well, and where. */
+  /** Waits for a leader and an open port, and returns both. */
   ready(): Promise<Leader & { readonly port: number }> {
     const look = (): Leader | undefined => (this.port === 0 ? undefined : this.leader);
     return this.until(look).then((leader) => ({ ...leader, port: this.port }));

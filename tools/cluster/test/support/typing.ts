@@ -5,7 +5,7 @@ import type { SessionParts } from '../../src/redis/session.ts';
 
 type Parts = Partial<SessionParts> & Pick<SessionParts, 'store'>;
 
-/** The answers to a new client of a store for commands that it sends together. */
+/** Sends a pipeline in a new session, and returns the replies. */
 export async function send(parts: Parts, requests: readonly Request[]): Promise<string[]> {
   const session = new Session(1, { info: () => Promise.resolve(''), ...parts });
   const answers: string[] = [];
@@ -13,7 +13,7 @@ export async function send(parts: Parts, requests: readonly Request[]): Promise<
   return answers;
 }
 
-/** The same for lines, as they are typed. */
+/** Like {@link send}, for inline commands. */
 export function type(parts: Parts, ...lines: string[]): Promise<string[]> {
   const reader = new RequestReader();
   reader.push(Buffer.from(`${lines.join('\r\n')}\r\n`, 'latin1'));

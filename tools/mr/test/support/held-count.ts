@@ -4,19 +4,19 @@ import type { JobFolder } from './job-folder.ts';
 
 const WORD_COUNT = fileURLToPath(new URL('../../apps/word-count.ts', import.meta.url));
 
-/** The word at which the application waits. No generated text has it. */
+/** The word at which the application blocks. Generated text never contains it. */
 const HELD = 'held';
 
 /**
- * The word count, but one of its tasks waits until it is let go. A job with it cannot be over before a test has done
- * to it what the test is about, however fast or slow the machine is.
+ * A word count in which one task blocks until it is released. The job can't finish before the test has injected its
+ * fault, however fast the machine is.
  */
 export class HeldCount {
   /** The application's file. */
   readonly app: string;
   readonly #released: string;
 
-  /** @param phase whether a map or a reduce task waits; `inputs` gets a file for it, the last one. */
+  /** @param phase whether a map or a reduce task blocks. A file for it is appended to `inputs`. */
   constructor(folder: JobFolder, phase: 'map' | 'reduce', inputs = 'text') {
     this.#released = folder.in('released');
     rmSync(this.#released, { force: true });
@@ -37,7 +37,7 @@ export class HeldCount {
     );
   }
 
-  /** Lets the task go on, in this job and in all later ones. */
+  /** Unblocks the task, in this job and all later ones. */
   release(): void {
     writeFileSync(this.#released, '');
   }

@@ -9,13 +9,13 @@ import { toPlainText } from '../../src/plain-text.ts';
 import { findInputs, sampleLines, shippedApp } from '../../src/prepare.ts';
 import { runSequentialJob } from '../../src/sequential.ts';
 
-/** The facts about a job that runs in the test's own process. */
+/** The options for a job that runs in the test's process. */
 export interface OwnProcess {
   readonly options?: Readonly<Record<string, string>>;
   readonly encoding?: string;
 }
 
-/** A folder with inputs and the outputs of jobs, a new one for every test. */
+/** A fresh folder for each test's inputs and outputs. */
 export class JobFolder {
   path = '';
 
@@ -42,12 +42,12 @@ export class JobFolder {
     return this.in('text');
   }
 
-  /** Runs a job with two workers and three outputs, unless told otherwise. */
+  /** Runs a job, by default with two workers and three outputs. */
   run(app: string, inputs: readonly string[], options: Partial<RunJobOptions> = {}): Promise<JobOutcome> {
     return runJob({ app, inputs, out: this.in('out'), reduceTasks: 3, workers: 2, ...options });
   }
 
-  /** Runs a shipped application on small splits in this process, and gives the lines of its three outputs. */
+  /** Runs a shipped application with small splits in this process, and returns the output lines. */
   async runHere(app: string, typed: readonly string[], how: OwnProcess = {}): Promise<string[]> {
     const out = mkdtempSync(this.in('out-'));
     const folder = mkdtempSync(this.in('plain-'));
@@ -61,12 +61,12 @@ export class JobFolder {
     return linesIn(out);
   }
 
-  /** The files in the folder of the outputs, hidden ones aside. */
+  /** The names of the output files, without hidden ones. */
   outputs(out = 'out'): string[] {
     return outputsIn(this.in(out));
   }
 
-  /** The lines of all outputs, one after the other. */
+  /** The lines of all outputs, in order. */
   lines(out = 'out'): string[] {
     return linesIn(this.in(out));
   }
@@ -83,7 +83,7 @@ function linesIn(folder: string): string[] {
   return texts.join('').split('\n').slice(0, -1);
 }
 
-/** The output of the system's own tools, as bytes. */
+/** Runs a shell script and returns its output. */
 export function shell(script: string, ...args: readonly string[]): Buffer {
   const { status, stdout, stderr } = spawnSync('sh', ['-c', script, 'sh', ...args], {
     env: { PATH: process.env['PATH'], LC_ALL: 'C' },
@@ -93,7 +93,7 @@ export function shell(script: string, ...args: readonly string[]): Buffer {
   return stdout;
 }
 
-/** Word counts by other means: the text has nothing but words between spaces. */
+/** Counts words independently with awk. The text must contain only words and spaces. */
 export const awkCount = (folder: string): Buffer =>
   shell(
     `awk '{ for (i = 1; i <= NF; i++) n[$i]++ } END { for (w in n) print w, n[w] }' "$1"/* | sort`,

@@ -1,7 +1,7 @@
 import type { JobProgress } from '@lockstep/api';
 import type { JobEvents } from '../../src/index.ts';
 
-/** Does something once, as soon as the job reports that it is so far. */
+/** Runs an action once, as soon as the job's progress meets a condition. */
 export function when(
   isSoFar: (progress: JobProgress) => boolean,
   act: (pids: ReadonlyMap<string, number>) => void,
@@ -18,7 +18,7 @@ export function when(
   };
 }
 
-/** Ends a process as nothing else does. */
+/** Kills a process with SIGKILL. */
 export function kill(pid: number | undefined): void {
   if (pid === undefined) throw new Error('there is no such process');
   process.kill(pid, 'SIGKILL');
