@@ -3,7 +3,13 @@ import { strFromU8, unzipSync } from 'fflate/browser';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { readArchive } from '../../../test-harness/runner/src/submission/archive.ts';
 import { makeTgz, makeZip } from '../../../test-harness/runner/test/submission/make-archive.ts';
-import { exportResults, type ExportFormat, type ExportInput, type Results } from '../src/index.ts';
+import {
+  comparePoints,
+  exportResults,
+  type ExportFormat,
+  type ExportInput,
+  type Results,
+} from '../src/index.ts';
 import { makeLab, makeTest, ToyClass, TOY, type How } from './helpers.ts';
 
 let toy: ToyClass;
@@ -93,6 +99,14 @@ describe('a student who needs review', () => {
       expect(exportResults(format, { results, env: {} }).notes).toEqual([
         expect.stringMatching(/2\. .*toy\.rar/),
       ]);
+  });
+
+  test('is explained in a comparison with a grading that gave them 0', () => {
+    const before = {
+      ...results,
+      submissions: results.submissions.map((row) => ({ ...row, status: 'graded' as const })),
+    };
+    expect(comparePoints(before, results)).toMatchObject([{ name: '2', causes: ['now needs review'] }]);
   });
 
   test('sees no 0 on their page', () => {

@@ -1,4 +1,4 @@
-import type { Person } from '../class/submissions.ts';
+import type { Person } from '../class/submission.ts';
 import { parseMoment, withPlainDates } from '../points/moments.ts';
 import * as usual from './roster-columns.ts';
 import type { RosterColumns } from './schema.ts';

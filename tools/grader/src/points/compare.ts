@@ -76,6 +76,8 @@ function causesOf(before: SubmissionResult, after: SubmissionResult): string[] {
       ? [`${lab.lab} was not graded before`]
       : [...labCauses(old, lab), ...ceilingCauses(old, lab), ...overrideCauses(old, lab)];
   });
+  if (before.status === 'graded' && after.status !== 'graded' && after.labs.some((lab) => lab.needsReview))
+    causes.push('now needs review');
   const factor = ({ late }: SubmissionResult): string =>
     late === undefined ? 'on time' : `${late.days} d late, keeps ${Math.round(late.factor * 100)} %`;
   if (factor(before) !== factor(after)) causes.push(`${factor(after)} (before: ${factor(before)})`);
