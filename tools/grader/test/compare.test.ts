@@ -67,6 +67,18 @@ describe('two gradings of a class', () => {
     ]);
   });
 
+  test("quote the test's note if the same runs now earn other points", () => {
+    const before = row('ann', 1);
+    const rescored = { points: 10, note: 'This bound was already charged.' };
+    const labs = before.labs.map((lab) => ({
+      ...lab,
+      tests: lab.tests.map((one) => ({ ...one, ...rescored })),
+    }));
+    expect(comparePoints(results(before), results({ ...before, points: 10, labs }))[0]?.causes).toEqual([
+      'toy/A/one: 5 → 10. This bound was already charged.',
+    ]);
+  });
+
   test('are equal if only the last decimals of a sum differ', () => {
     const before = results(row('ann', 2, { points: 10.000001 }));
     expect(comparePoints(before, results(row('ann', 2)))).toEqual([]);

@@ -139,6 +139,7 @@ function testCause(
   if (before.possible !== after.possible)
     return `${change}, now worth ${after.possible} instead of ${before.possible}`;
   const seeds = (test: TestResult): string => `${test.passed} of ${test.runs + test.skipped}`;
+  if (seeds(after) === seeds(before)) return `${change}. ${after.note ?? 'The runs are scored differently.'}`;
   const failure = after.failure ?? before.failure;
   const why =
     failure === undefined ? '' : ` (${after.failure === undefined ? 'before: ' : ''}${failure.property})`;
