@@ -26,6 +26,7 @@ export default defineLab<Driver, Cluster, DynamoSeen>({
   firstSteps,
   searched,
   boot,
+  sample: (driver) => driver.sample(),
   judges,
   script: (world) => new Cluster(world),
 });

@@ -40,7 +40,7 @@ export default defineLab<Driver, Cluster, KvSeen>({
     Array.from({ length: clientsOf(test) }, (_, i) => ({ id: `c${i + 1}`, role: 'client' })),
   boot,
   sample: (driver) => {
-    if (driver.role === 'server') driver.below.sample();
+    if (driver.role === 'server') driver.sample();
   },
   judges,
   script: (world) => new Cluster(world),

@@ -50,7 +50,7 @@ export default defineLab<Driver, Cluster, ShardSeen>({
   extraNodes: machinesOf,
   boot,
   sample: (driver) => {
-    if (driver.role === 'server') driver.below.sample();
+    if (driver.role === 'server') driver.sample();
   },
   judges,
   script: (world) => new Cluster(world),

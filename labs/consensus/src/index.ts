@@ -13,7 +13,7 @@ import { mixture } from '../suite/mixture.ts';
 import { snapshots } from '../suite/snapshots.ts';
 import { partOf } from './shared.ts';
 
-/** The differences between the labs of two algorithms. */
+/** What differs from one algorithm's lab to another's. */
 export interface Algorithm {
   readonly id: string;
   readonly title: string;
@@ -23,12 +23,12 @@ export interface Algorithm {
 }
 
 /**
- * The lab of an algorithm that keeps the contract of a replicated log: one suite for all of them. Service, script and
- * judges are those of the Raft lab, which look at nothing but that contract.
+ * Defines the lab for an algorithm that implements the replicated-log contract. All such labs share one suite. They
+ * use the Raft lab's service, script and judges, which rely only on that contract.
  */
 export function replicatedLogLab(algorithm: Algorithm): Lab<Driver, Cluster, RaftSeen> {
   const parts = [leaders, agreement, durability, snapshots, mixture];
-  // By name: what else the Raft lab has, such as its place in the course, is its own.
+  // Pick the members by name: others, such as the place in the course, apply only to Raft.
   const {
     contract,
     layers,

@@ -2,12 +2,12 @@ import raft from '@lockstep/lab-raft';
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import type { Part, Test } from '@lockstep/test-harness/suite';
 
-/** The title and points of a test of the Raft lab, for any algorithm. */
+/** A test from the Raft lab, with a title and points that suit any algorithm. */
 export interface Shared {
-  /** Its id in the Raft lab; the last part of it is its name here, too. */
+  /** Its id in the Raft lab. The last segment is also its name here. */
   readonly from: string;
   readonly title: string;
-  /** The purpose of the test, without a word of Raft. */
+  /** The test's purpose, without any mention of Raft. */
   readonly about: string;
   readonly points: number;
   /** See `Test.replacedBy`, without the lab. */
@@ -18,14 +18,14 @@ const ofRaft = new Map(
   [raft.firstSteps, ...raft.parts].flatMap((part) => part?.tests ?? []).map((test) => [test.id, test]),
 );
 
-/** Part of a suite for any replicated log; the ids of its tests begin with the part's letter. */
+/** A part of the suite for any replicated log. Its test ids start with the part's letter. */
 export interface SharedPart {
   readonly id: string;
   readonly title: string;
   readonly tests: readonly (Shared | Test<Cluster>)[];
 }
 
-/** The part as the lab with this id has it. */
+/** Instantiates a part for one lab. */
 export function partOf(lab: string, { id, title, tests }: SharedPart): Part<Cluster> {
   return {
     id,

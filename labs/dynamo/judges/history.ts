@@ -1,4 +1,4 @@
-import type { Moment } from '@lockstep/test-harness/suite';
+import type { Moment, Violation } from '@lockstep/test-harness/suite';
 import type { DynamoSeen, Writing } from '../src/seen.ts';
 
 /** Where and when a write was asked for. */
@@ -6,6 +6,11 @@ type Asked = Pick<Moment, 'node' | 'atMs'>;
 
 /** So many writes are named as those that may have replaced too much. */
 const SUSPECTS = 2;
+
+/** The lead to a value on the disks. A value's padding is left out. */
+export function leadOf(kind: 'lost' | 'stale', value: string): NonNullable<Violation['lead']> {
+  return { kind, text: value.replace(/\.+$/, '') };
+}
 
 /** The requests of clients, and the writes that each write can have known of. */
 export class History {

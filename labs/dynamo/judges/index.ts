@@ -3,7 +3,7 @@ import type { DynamoSeen, Read } from '../src/seen.ts';
 import { broken } from '../src/words.ts';
 import { convergence } from './convergence.ts';
 import { dataTypes } from './data-types.ts';
-import { History } from './history.ts';
+import { History, leadOf } from './history.ts';
 
 /** The size that a context may have for each server. */
 const CONTEXT_BYTES = 100;
@@ -36,7 +36,8 @@ function needlessConflicts(): Judge<DynamoSeen> {
     if (twice !== undefined) return broken('causality/twice', { node, value: twice, key });
     for (const value of values) {
       const replaced = values.find((other) => history.knew(value, other));
-      if (replaced !== undefined) return broken('causality/seen', { node, replaced, value, key });
+      if (replaced !== undefined)
+        return broken('causality/seen', { node, replaced, value, key }, { lead: leadOf('stale', replaced) });
     }
     return undefined;
   });
@@ -57,9 +58,10 @@ function removal(): Judge<DynamoSeen> {
     for (const value of values) {
       const successor = history.confirmedSuccessor(value);
       if (successor === undefined) continue;
+      const facts = { lead: leadOf('stale', value) };
       return successor.isRemoval
-        ? broken('no resurrection/removed', { node, value, key })
-        : broken('no resurrection/replaced', { node, value, key, successor: successor.id });
+        ? broken('no resurrection/removed', { node, value, key }, facts)
+        : broken('no resurrection/replaced', { node, value, key, successor: successor.id }, facts);
     }
     return undefined;
   });
@@ -71,7 +73,11 @@ function durability(): Judge<DynamoSeen> {
     if (settled === undefined) return undefined;
     const value = history.confirmedPuts(key).findLast((id) => !history.isAccountedFor(id, values));
     if (value === undefined) return undefined;
-    return broken('durability/lost', { node, value, key }, { events: history.suspects(key, value) });
+    return broken(
+      'durability/lost',
+      { node, value, key },
+      { events: history.suspects(key, value), lead: leadOf('lost', value) },
+    );
   });
 }
 

@@ -8,7 +8,14 @@ import type {
   NodeId,
   Value,
 } from '@lockstep/api';
-import { anotherContract, ClientMachine, refused, TRACE, whenMade } from '@lockstep/test-harness/services';
+import {
+  anotherContract,
+  ClientMachine,
+  inspector,
+  refused,
+  TRACE,
+  whenMade,
+} from '@lockstep/test-harness/services';
 import type { BootContext, Sentence } from '@lockstep/test-harness/suite';
 import { showData } from './seen.ts';
 import type { DynamoSeen, Updating, Writing } from './seen.ts';
@@ -39,11 +46,14 @@ export class Driver extends ClientMachine {
   readonly #context: BootContext<DynamoSeen>;
   readonly #store: Dynamo;
   #asked = 0;
+  /** Shows the store's `inspect()` on the page of a run. */
+  readonly sample: () => void;
 
   constructor(context: BootContext<DynamoSeen>, store: Dynamo) {
     super(context.host.clock);
     this.#context = context;
     this.#store = store;
+    this.sample = inspector(store, context.show);
   }
 
   /** Gives the versions of a key; `settled` says that all servers have to hold the same. */
@@ -59,6 +69,7 @@ export class Driver extends ClientMachine {
         contextBytes: sizeOf(look.context),
         ...(settled === undefined ? {} : { settled }),
       });
+      this.#context.show?.(`returned/${key}`, show(look.values));
       return look;
     });
   }
@@ -97,6 +108,7 @@ export class Driver extends ClientMachine {
       const data = readData(this.#context.copy(given, 'what read() gave'));
       const text = TRACE.say('gives', { operation: `read(${key})`, answer: showData(data) });
       this.#context.observe({ kind: 'data', text, key, data, ...(settled === undefined ? {} : { settled }) });
+      this.#context.show?.(`returned/${key}`, showData(data));
       return data;
     });
   }
@@ -110,6 +122,7 @@ export class Driver extends ClientMachine {
         text: say('confirmed', { operation: seen.text }),
         id: seen.id,
       });
+      this.#context.show?.(`confirmed/${seen.key}`, seen.text);
     });
   }
 

@@ -2,35 +2,44 @@ import { violations } from '@lockstep/test-harness/suite';
 import { HASHED_WORDS } from './hashed-words.ts';
 
 const ENGLISH = {
-  'integrity/foreign': '{node} gives "{value}" for {key}, which no client has written there.',
-  'causality/twice': '{node} gives {value} twice for {key}: one write is one version.',
-  'causality/seen':
-    '{node} gives {replaced} beside {value} for {key}, though the client that wrote {value} had seen it.',
-  'size of metadata/context':
-    '{node} gives a context of {bytes} bytes for {key}; {enough} for each of {servers} servers are enough.',
+  'integrity/foreign': '{node} returned "{value}" for {key}, but no client wrote that value there.',
+  'causality/twice': '{node} returned {value} twice for {key}. One write creates one version.',
+  'causality/seen': [
+    '{node} returned both {replaced} and {value} for {key}. The client that wrote {value} had seen ',
+    '{replaced}, so its write should have replaced it.',
+  ],
+  'size of metadata/context': [
+    '{node} returned a context of {bytes} bytes for {key}. The limit is {enough} bytes for each of the ',
+    '{servers} servers.',
+  ],
   'no resurrection/removed':
-    '{node} still or again gives {value} for {key}, which was removed by a client that had seen it.',
+    '{node} returned {value} for {key}, although a client had read that value and removed it.',
   'no resurrection/replaced':
-    '{node} still or again gives {value} for {key}, which was replaced by {successor} that had seen it.',
-  'durability/lost':
-    '{node} lacks {value} for {key}, which was confirmed; no write that had seen it has replaced it.',
+    '{node} returned {value} for {key}, although a client had read that value and replaced it with {successor}.',
+  'durability/lost': [
+    '{node} is missing {value} for {key}. The write was confirmed, and no client that had seen it has ',
+    'replaced it.',
+  ],
   'convergence/differs':
-    '{node} gives {given} for {key}, but {other} gave {before} when all servers had to give the same.',
-  'counter/wrong': '{node}: {key} counts {count}, but what was added makes {expected}.',
+    '{node} returned {given} for {key}, but {other} returned {before}. The replicas should have converged by now.',
+  'counter/wrong': '{node}: the counter {key} is {count}, but the increments add up to {expected}.',
   range: '{least} to {most}',
-  'set/lacking': '{node}: {key} lacks "{member}", which was inserted after every erase of it.',
-  'set/foreign':
-    '{node}: {key} has "{member}", which was never inserted, or erased where every insert of it was known.',
-  'register/empty': '{node}: {key} has no value, though one was assigned.',
-  'register/foreign': '{node}: {key} has "{value}", which was never assigned.',
+  'set/lacking': '{node}: the set {key} is missing "{member}", which was inserted after it was last erased.',
+  'set/foreign': [
+    '{node}: the set {key} contains "{member}". It was never inserted, or a server that knew of every insert ',
+    'erased it.',
+  ],
+  'register/empty': '{node}: the register {key} is empty, although a client assigned a value.',
+  'register/foreign': '{node}: the register {key} holds "{value}", which no client assigned.',
   'register/replaced':
-    '{node}: {key} has "{value}", though a server that knew it has assigned another value.',
-  'boot/late': 'Not all servers have booted {waited} ms after the last fault.',
-  'availability/no answer': '{node} has not answered {what} within {limit} ms. It reaches enough servers.',
-  after: '{operation} after {seen}',
+    '{node}: the register {key} holds "{value}", although a server that knew this value has assigned a newer one.',
+  'boot/late': 'Some servers are still booting {waited} ms after the last fault.',
+  'availability/no answer':
+    "{node} didn't answer {what} within {limit} ms, although it can reach enough servers.",
+  after: '{operation} after reading {seen}',
   confirmed: '{operation}: confirmed',
   nothing: 'nothing',
-  lacks: 'what the factory in dynamo.ts gave lacks {method}()',
+  lacks: 'the object returned by the factory in dynamo.ts has no {method}() method',
 } as const;
 
 /** All that this lab says of a run. */

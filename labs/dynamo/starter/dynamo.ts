@@ -61,6 +61,11 @@ class Store implements Dynamo {
     throw new NotImplemented('Dynamo part A: remove()');
   }
 
+  /** Returns the fields that the page of a failed run shows for this node, such as `{ keys: this.keys }`. */
+  inspect(): Record<string, unknown> {
+    return {};
+  }
+
   /** Another server tells what it knows. */
   async tell(news: News): Promise<void> {
     void news;

@@ -2,7 +2,7 @@ import { misused } from '@lockstep/test-harness/suite';
 import type { Judge } from '@lockstep/test-harness/suite';
 import type { KvSeen } from '../src/seen.ts';
 
-/** The contract's rules on the shape of answers. */
+/** Fails a run in which the implementation returns something that the contract forbids. */
 export function contract(): Judge<KvSeen> {
   return {
     property: 'contract',

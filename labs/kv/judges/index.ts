@@ -11,7 +11,7 @@ import { contract } from './contract.ts';
 import { majorities } from './majorities.ts';
 import { reads } from './reads.ts';
 
-/** Fresh judges for one run. */
+/** Creates the judges for one run. */
 export function judges(
   world: Pick<WorldView, 'servers' | 'causality'> & Partial<Pick<WorldView, 'settings'>>,
 ): readonly Judge<KvSeen>[] {
@@ -26,7 +26,7 @@ export function judges(
   ];
 }
 
-/** An operation of unknown outcome is one that never returned: it may take effect later. */
+/** An operation with an unknown outcome counts as one that never returned: it may still take effect. */
 function historyOf(seen: KvSeen): HistoryEvent<StoreInput, StoreOutput> | undefined {
   return seen.kind === 'called' || seen.kind === 'returned' ? historyEventOf(seen) : undefined;
 }
@@ -39,7 +39,7 @@ function appendEventOf(seen: KvSeen): AppendEvent | undefined {
 function callOf({ id, client, input }: Called<StoreInput>): AppendEvent | undefined {
   const { key } = input;
   if (input.op === 'get') return { kind: 'get', id, client, key };
-  // An append of nothing leaves no trace in a value.
+  // Appending an empty string doesn't change the value.
   if (input.op === 'append' && input.value === '') return undefined;
   return input.op === 'append'
     ? { kind: 'append', id, client, key, token: input.value }

@@ -5,8 +5,8 @@ import type { KvSeen } from '../src/seen.ts';
 import { say } from '../src/words.ts';
 
 /**
- * No client is told that its write took effect before a majority of the servers can have stored it (Raft §5.3, §8), on
- * their disks; a server that is alone need not. Reads are left out: under a lease, one server answers them alone.
+ * A write must not be acknowledged before a majority of the servers can have it on disk (Raft §5.3, §8). A lone
+ * server needs no disk. Reads aren't checked, because a leader with a lease answers them on its own.
  */
 export function majorities(world: Pick<WorldView, 'servers' | 'causality'>): Judge<KvSeen> {
   const isDurable = world.servers.length > 1;
@@ -15,7 +15,7 @@ export function majorities(world: Pick<WorldView, 'servers' | 'causality'>): Jud
 
 function read(seen: KvSeen, isDurable: boolean): MajorityEvent | undefined {
   if (seen.kind === 'called' && seen.input.op !== 'get') return { kind: 'proposed', id: seen.id };
-  // A version is what a write gives that took effect.
+  // A write that took effect returns a version.
   if (seen.kind !== 'returned' || typeof seen.output !== 'number') return undefined;
   return { kind: 'committed', id: seen.id, what: say('told', { what: seen.text ?? '' }), isDurable };
 }

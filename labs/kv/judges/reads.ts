@@ -3,9 +3,9 @@ import type { KvSeen } from '../src/seen.ts';
 import { broken } from '../src/words.ts';
 
 /**
- * No read is answered before a majority of the servers has been asked for it, or for one that began later: those that
- * were asked before may have elected another leader since (Raft dissertation §6.4). Under a lease, one server answers
- * alone.
+ * A read must not be answered until a majority of the servers has been contacted since it began. Servers that were
+ * contacted earlier may have elected a new leader since (Raft dissertation §6.4). This doesn't apply to leases, where
+ * the leader answers on its own.
  */
 export function reads(world: Pick<WorldView, 'servers' | 'causality'>): Judge<KvSeen> {
   const causality = world.causality();

@@ -1,28 +1,36 @@
 import { KV_CONTRACT } from '@lockstep/api';
 import type { Disk, KvImplementation, KvServer } from '@lockstep/api';
 import type { BootContext } from '@lockstep/test-harness/suite';
-import { anotherContract, noFunction, RaftBelow, refused } from '@lockstep/test-harness/services';
+import { anotherContract, inspector, noFunction, RaftBelow, refused } from '@lockstep/test-harness/services';
 import { Client } from './client.ts';
 import type { KvSeen } from './seen.ts';
 import { STORE_SCOPE } from './scopes.ts';
 import type { KvSettings } from './settings.ts';
 
-/** One boot of one server, as this lab holds it. */
+/** The lab's handle on one boot of a server. */
 export class Server {
   readonly role = 'server';
   readonly below: RaftBelow;
-  /** The state that it keeps over a planned restart is on the lab's own part of the disk. */
+  /** True once the state for a planned restart is on disk. */
   isSaved = false;
   readonly #server: KvServer;
   readonly #disk: Disk;
+  readonly #inspect: () => void;
 
-  constructor(below: RaftBelow, server: KvServer, disk: Disk) {
+  constructor(below: RaftBelow, server: KvServer, disk: Disk, show: BootContext['show']) {
     this.below = below;
     this.#server = server;
     this.#disk = disk;
+    this.#inspect = inspector(server, show);
   }
 
-  /** Begins to write down what the server would have to know after a planned restart. */
+  /** Samples the server after each of its events. */
+  sample(): void {
+    this.below.sample();
+    this.#inspect();
+  }
+
+  /** Starts writing the state that the server needs after a planned restart. */
   save(): void {
     void this.#disk.write({ [SAVED]: this.#server.save() }).then(() => {
       this.isSaved = true;
@@ -30,13 +38,13 @@ export class Server {
   }
 }
 
-/** One boot of one machine. */
+/** The lab's handle on one boot of a server or a client. */
 export type Driver = Server | Client;
 
-/** The lab's own scope on a server's disk, and its one name there: what a planned restart takes over. */
+/** The disk scope and key under which the lab stores a server's state for a planned restart. */
 export const SAVED = 'saved';
 
-/** Starts the implementation on one machine. While the server's promise is pending, it is booting. */
+/** Starts the implementation on one machine. A server counts as booting until its promise resolves. */
 export function boot(context: BootContext<KvSeen>): Driver | Promise<Driver> {
   const implementation = readImplementation(context.exports);
   return context.role === 'client'
@@ -62,10 +70,10 @@ async function bootServer(context: BootContext<KvSeen>, { server }: KvImplementa
   if (typeof made !== 'object' || made === null || typeof (made as KvServer).save !== 'function') {
     throw refused('what server() in kv.ts gave has no method save()');
   }
-  return new Server(below, made as KvServer, disk);
+  return new Server(below, made as KvServer, disk, context.show);
 }
 
-/** The entry file's default export; throws one clear sentence when it cannot be one. */
+/** Returns the entry file's default export. Throws a one-sentence error if it doesn't fit the contract. */
 export function readImplementation(exports: Readonly<Record<string, unknown>>): KvImplementation {
   const { default: given, contract = KV_CONTRACT } = exports;
   if (contract !== KV_CONTRACT) throw anotherContract('kv.ts', KV_CONTRACT);

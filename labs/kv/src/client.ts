@@ -10,10 +10,10 @@ import { STORE_SCOPE } from './scopes.ts';
 import type { KvSettings } from './settings.ts';
 import { say } from './words.ts';
 
-/** A task of a client: it uses the store, and ends. */
+/** A piece of work that a client does with the store. */
 export type Task = TaskOf<Client>;
 
-/** One boot of one client machine: everything that is asked there is recorded. */
+/** One boot of a client machine. It records every operation. */
 export class Client extends ClientMachine {
   readonly #context: BootContext<KvSeen>;
   readonly #implementation: KvImplementation;
@@ -30,17 +30,17 @@ export class Client extends ClientMachine {
     this.#recorder = new Recorder(name, (seen) => context.observe(seen), describe, context.show);
   }
 
-  /** Operations that have returned. */
+  /** The number of operations that have returned. */
   get returned(): number {
     return this.#recorder.returned;
   }
 
-  /** Another client of the store on this machine. */
+  /** Creates another clerk on this machine. */
   makeClerk(): RecordedClerk {
     const name = this.#name();
     const { isDrawn }: KvSettings = this.#context.settings;
     const { servers } = this.#context;
-    // Their order says nothing, so it may be another one for each clerk.
+    // The order of the servers has no meaning, so each clerk may get a different one.
     const from = isDrawn === true ? this.#made % servers.length : 0;
     const clerk = this.#implementation.clerk(this.#scope, [
       ...servers.slice(from),
@@ -49,19 +49,22 @@ export class Client extends ClientMachine {
     return new RecordedClerk(clerk, (input, ask) => this.#record(name, input, ask));
   }
 
-  /** A handle of a lock that is built on `clerk`. */
+  /** Creates a lock handle that uses `clerk`. */
   makeLock(clerk: KvClerk, name: string): Locker {
     const holder = this.#name();
     const lock = this.#implementation.lock(this.#scope, this.#clerkOfLock(clerk, name), name);
     return new Locker(lock, name, holder, (seen) => this.#context.observe(seen));
   }
 
-  /** The contract is broken; the judges end the run. */
+  /** Reports a breach of the contract, which ends the run. */
   misused(what: string | Sentence): void {
     this.#context.observe({ kind: 'misused', what });
   }
 
-  /** An operation whose outcome is unknown never returns. Where no clerk may be forgotten there is none such. */
+  /**
+   * An operation with an unknown outcome is recorded as never returning. That's only allowed if clerks may be
+   * forgotten.
+   */
   async #record<Output extends StoreOutput>(
     client: string,
     input: StoreInput,
@@ -78,9 +81,7 @@ export class Client extends ClientMachine {
     }
   }
 
-  /**
-   * A lock gets a clerk of its own: through the object that we ask and record with, it could change what we see.
-   */
+  /** Wraps the clerk for a lock. With the recording clerk itself, the lock could tamper with what the judges see. */
   #clerkOfLock(clerk: KvClerk, name: string): KvClerk {
     const { isDrawn }: KvSettings = this.#context.settings;
     const own = (key: string): string => {
@@ -115,7 +116,7 @@ function show(output: StoreOutput): Sentence {
     : say('value', { value: brief(output.value), version: output.version });
 }
 
-/** A value by its end, where the latest append is. */
+/** Abbreviates a value to its end, where the latest append is. */
 function brief(value: string): string {
   return value.length <= 40 ? `"${value}"` : `"…${value.slice(-38)}"`;
 }

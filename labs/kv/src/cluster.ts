@@ -11,13 +11,10 @@ import type { Task } from './client.ts';
 import * as N from './numbers.ts';
 import { broken, say } from './words.ts';
 
-/** A task that has begun on a client machine. */
+/** A task that has started on a client machine. */
 export type Begun = BegunOn<Client>;
 
-/**
- * The servers and clients of a test, as its script drives them. Nothing here judges safety; that is the judges'
- * business, who watch all the time.
- */
+/** Lets a test's script drive the servers and clients. The judges check safety; this class doesn't. */
 export class Cluster {
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
@@ -39,7 +36,7 @@ export class Cluster {
     return this.world.network;
   }
 
-  /** The server at a position, going round. */
+  /** Returns the server at a position, wrapping around. */
   at(position: number): NodeId {
     const node = this.servers[position % this.servers.length];
     if (node === undefined) throw new RangeError(`there is no server ${position}`);
@@ -60,19 +57,19 @@ export class Cluster {
     this.world.reached(situation);
   }
 
-  /** A token that nobody can guess and that occurs nowhere else. */
+  /** Returns a unique token that can't be guessed. */
   token(): string {
     return tokenOf(this.world.nonce());
   }
 
-  // Tasks of clients.
+  // Client tasks.
 
-  /** Operations of all clients that have returned. */
+  /** The number of operations that have returned, over all clients. */
   get answers(): number {
     return this.clients.reduce((sum, client) => sum + (this.returnedOf(client) ?? 0), 0);
   }
 
-  /** Operations that have returned since a client booted; `undefined` while it is down. */
+  /** How many operations have returned since a client booted, or `undefined` while it's down. */
   returnedOf(client: NodeId): number | undefined {
     const driver = this.world.driver(client);
     return driver instanceof Client ? driver.returned : undefined;
@@ -86,18 +83,18 @@ export class Cluster {
     return driver.hasEnded(number);
   }
 
-  /** Waits until tasks are over; those of machines that have crashed meanwhile are. */
+  /** Waits for tasks to end. A task also ends when its machine crashes. */
   ended(tasks: readonly Begun[], withinMs: number, why: string | Sentence): Promise<void> {
     return this.#tasks.ended(tasks, withinMs, why);
   }
 
-  /** Runs one task, within the time that any ordinary operation takes. */
+  /** Runs one task, with the time limit of an ordinary operation. */
   async run(client: NodeId, what: string, task: Task, withinMs: number = N.SETTLE_MS): Promise<void> {
     const begun = await this.begin(client, what, task);
     await this.ended([begun], withinMs, say('a majority in reach', { what }));
   }
 
-  /** Has the endless tasks of all clients come to their end. */
+  /** Stops the endless tasks of all clients. */
   stop(): Promise<void> {
     return this.#tasks.stop(this.clients);
   }
@@ -112,12 +109,12 @@ export class Cluster {
     for (const node of nodes) if (!this.world.isUp(node)) this.world.restart(node);
   }
 
-  /** Cuts all links between two sets of machines, both ways; other links stay as they are. */
+  /** Cuts all links between two sets of machines, in both directions. Other links don't change. */
   cut(some: readonly NodeId[], others: readonly NodeId[]): void {
     cut(this.network, some, others);
   }
 
-  /** Puts each server on one of two sides that do not hear each other; clients hear both. */
+  /** Partitions the servers into two sides. Clients can reach both. */
   splitServers(isLeft: (server: NodeId, place: number) => boolean): void {
     this.network.heal();
     const left = this.servers.filter(isLeft);
@@ -129,7 +126,7 @@ export class Cluster {
 
   // Leaders.
 
-  /** A server that says that it leads, of the latest term. */
+  /** Returns the server that claims to be leader with the highest term. */
   leader(among: readonly NodeId[] = this.servers): NodeId | undefined {
     let best: { node: NodeId; term: number } | undefined;
     for (const node of among) {
@@ -150,37 +147,37 @@ export class Cluster {
     });
   }
 
-  // Measures.
+  // Measurements.
 
-  /** Raft's bytes on a server's disk, its snapshot apart. */
+  /** The bytes that Raft has on a server's disk, excluding the snapshot. */
   logBytes(node: NodeId): number {
     return this.world.diskBytes(node, RAFT_SCOPE) - this.snapshotBytes(node);
   }
 
-  /** Bytes of what the service has last handed to Raft, or got from it. */
+  /** The size of the latest snapshot that the service passed to Raft or got from it. */
   snapshotBytes(node: NodeId): number {
     return this.below(node)?.snapshotBytes ?? 0;
   }
 
-  /** Bytes of the largest snapshot on any server. */
+  /** The size of the largest snapshot on any server. */
   get largestSnapshot(): number {
     return Math.max(...this.servers.map((server) => this.snapshotBytes(server)));
   }
 
-  /** The Raft below a server; `undefined` while it is down or boots. */
+  /** Returns a server's Raft, or `undefined` while the server is down or booting. */
   below(node: NodeId): RaftBelow | undefined {
     const driver = this.world.driver(node);
     return driver instanceof Server ? driver.below : undefined;
   }
 
-  /** Bytes that a server without Raft takes over a planned restart. */
+  /** The bytes that a server without Raft saves for a planned restart. */
   savedBytes(node: NodeId): number {
     return this.world.diskBytes(node, SAVED);
   }
 
   /**
-   * Has a server without Raft write down what it would need, and restarts it. Nobody can reach it from before it
-   * writes: what it answered after that would be lost.
+   * Saves the state of a server without Raft, and restarts it. The server is disconnected first, because anything it
+   * executed after saving would be lost.
    */
   async plannedRestart(node: NodeId): Promise<void> {
     this.network.disconnect(node);

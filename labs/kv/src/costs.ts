@@ -4,16 +4,16 @@ import type { Cluster } from './cluster.ts';
 import * as N from './numbers.ts';
 import type { KvSettings } from './settings.ts';
 
-/** Operations that are measured: one after the other, and then so many at a time. */
+/** How many operations are measured in sequence, and how many at once. */
 const OPERATIONS = 10;
 const WIDTH = 64;
 const KEY = 'k1';
-/** The size that a server may keep of the measured clerk: it cannot know which of the results have arrived. */
+/** How much a server may keep for the measured clerk. It can't know which results the clerk has received. */
 export const MEASURED_BYTES = N.CLIENT_BYTES + WIDTH * N.RESULT_BYTES;
-/** The growth of servers by a hundred puts of a clerk: less than two bytes for each. */
+/** How much a server may grow during a hundred puts by one clerk: less than two bytes per put. */
 const GROWTH_BYTES = 200;
 
-/** The cost of an operation: its own time, and calls and writes of all machines. */
+/** The cost of an operation: its duration, and the calls and disk writes of all machines. */
 interface Cost {
   readonly ms: number;
   readonly calls: number;
@@ -21,7 +21,7 @@ interface Cost {
   readonly diskWrites: number;
 }
 
-/** Measures operations of one clerk. */
+/** Measures the operations of one clerk. */
 class Meter {
   readonly #cluster: Cluster;
   #clerk: KvClerk | undefined;
@@ -45,7 +45,7 @@ class Meter {
       `${count} operations, ${width} at a time`,
       async (machine) => {
         const clerk = (this.#clerk ??= machine.makeClerk());
-        // It may have to find the leader first.
+        // Warm up: the clerk may have to find the leader.
         await operate(clerk);
         before = this.#spent();
         let left = count;
@@ -72,7 +72,9 @@ class Meter {
   }
 }
 
-/** Bounds what operations cost while nothing fails: gets, where they take no place in the log, and puts elsewhere. */
+/**
+ * Checks the cost of operations while nothing fails. It measures gets if reads bypass the log, and puts otherwise.
+ */
 export async function checkCosts(
   cluster: Cluster,
   { reads = 'log', maxLogBytes }: KvSettings,
@@ -86,28 +88,29 @@ async function checkPuts(cluster: Cluster, meter: Meter, isCompacted: boolean): 
   const { world } = cluster;
   const peers = cluster.servers.length - 1;
   const many = await meter.put(WIDTH, WIDTH);
-  world.bound('Raft’s calls for a put, 64 at a time', many.raftCalls, { atMost: peers / 2 });
+  world.bound('Raft’s calls for a put, 64 at a time', many.raftCalls, { atMost: peers / 2, of: 'calls' });
   const puts = await meter.put(1, OPERATIONS);
   world.bound('ms for a put', puts.ms, { atMost: N.PUT_MS });
-  world.bound('calls for a put', puts.calls, { atMost: 1 + 4 * peers });
+  world.bound('calls for a put', puts.calls, { atMost: 1 + 4 * peers, of: 'calls' });
   if (!isCompacted) return;
   const before = cluster.largestSnapshot;
   await meter.put(WIDTH, 80);
-  // Enough for a snapshot that has no more of these than the last one.
+  // Force a snapshot that holds no more pending results than the previous one.
   await meter.put(1, 20);
   const growth = cluster.largestSnapshot - before;
-  world.bound('bytes of the snapshot for 100 more puts', growth, { atMost: GROWTH_BYTES });
+  world.bound('bytes of the snapshot for 100 more puts', growth, { atMost: GROWTH_BYTES, of: 'disk' });
 }
 
 async function checkGets(cluster: Cluster, meter: Meter, reads: 'index' | 'lease'): Promise<void> {
   const { world } = cluster;
   const peers = cluster.servers.length - 1;
   const many = await meter.get(WIDTH, WIDTH);
-  world.bound('Raft’s calls for a get, 64 at a time', many.raftCalls, { atMost: peers / 4 });
+  world.bound('Raft’s calls for a get, 64 at a time', many.raftCalls, { atMost: peers / 4, of: 'calls' });
   const gets = await meter.get(1, OPERATIONS);
-  world.bound('writes to disks for a get', gets.diskWrites, { atMost: 0.05 });
+  world.bound('writes to disks for a get', gets.diskWrites, { atMost: 0.05, of: 'writes' });
   world.bound('Raft’s calls for a get', gets.raftCalls, {
-    // Heartbeats go on meanwhile.
+    // Allow for heartbeats during the measurement.
     atMost: reads === 'lease' ? 0.25 * peers : 2.25 * peers,
+    of: 'calls',
   });
 }

@@ -8,13 +8,13 @@ import type { Begun, Cluster } from './cluster.ts';
 import { ELECTION_MS, SETTLE_MS } from './numbers.ts';
 
 /*
- * Runs of `lockstep demo`: as few clients and operations as it takes to show one thing. No suite has them, and they
- * count nothing; a store without faults passes them all.
+ * The runs for `lockstep demo`. Each uses as few clients and operations as it needs to show one thing. They aren't
+ * part of any suite and earn no points. A correct store passes them all.
  */
 
 const KEY = 'x';
 
-/** The work of a client. */
+/** A client's operations. */
 type Work = (clerk: KvClerk) => Promise<unknown>;
 
 function begins(cluster: Cluster, client: NodeId, what: Work): Promise<Begun> {
@@ -25,7 +25,7 @@ async function does(cluster: Cluster, client: NodeId, what: Work): Promise<void>
   await cluster.ended([await begins(cluster, client, what)], SETTLE_MS, 'a majority was in reach');
 }
 
-/** A client is left alone with the leader, while the other servers elect another one. */
+/** Isolates one client with the leader, and lets the other servers elect a new one. */
 async function leftWithOldLeader(cluster: Cluster): Promise<{ inside: NodeId; outside: NodeId }> {
   const [inside, outside] = [cluster.client(0), cluster.client(1)];
   const leader = await cluster.waitForLeader();
@@ -99,7 +99,7 @@ const ownWrite = defineTest<Cluster>({
   },
 });
 
-/** Loses the second answer, and nothing else. The first one says that the server knows the client. */
+/** Drops only the second reply. The first one establishes the client's session. */
 function losingOneAnswer(): NetworkModel {
   const prompt = labrpc();
   let answers = 0;

@@ -2,14 +2,14 @@ import { OutcomeUnknown } from '@lockstep/api';
 import type { KvClerk, KvEntry } from '@lockstep/api';
 import type { Lcg } from '@lockstep/test-harness/services';
 
-/** How late a write may take effect whose clerk has given up. */
+/** How long after its clerk has given up a write may still take effect. */
 const LATE_MS = 300;
-/** How long the clerk asks before it gives up; whatever it freed may have another holder by then. */
-const PATIENCE_MS = 60;
+/** How long the clerk waits before it gives up. By then, a lock that it released may have a new holder. */
+const TIMEOUT_MS = 60;
 
 /**
- * A clerk that often does not know what became of a write: it may have happened, may never happen, or may happen
- * later. It keeps the contract's promises to the letter, as one does that the servers have forgotten.
+ * A clerk whose writes often end with an unknown outcome: they may have happened, may happen later, or may never
+ * happen. The contract allows this for a clerk that the servers have forgotten.
  */
 export class DoubtfulClerk implements KvClerk {
   readonly #clerk: KvClerk;
@@ -43,7 +43,7 @@ export class DoubtfulClerk implements KvClerk {
     if (fate > 3) return write();
     if (fate === 1) await write();
     if (fate > 1) void this.#late(write);
-    await this.#sleep(this.#random.below(PATIENCE_MS));
+    await this.#sleep(this.#random.below(TIMEOUT_MS));
     throw new OutcomeUnknown('nobody knows what became of this write');
   }
 

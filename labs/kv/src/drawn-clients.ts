@@ -7,18 +7,18 @@ import type { Cluster } from './cluster.ts';
 import { forgiving } from './load.ts';
 import { CLIENT_BYTES, RESULT_BYTES } from './numbers.ts';
 
-/** The clients of a drawn world. */
+/** The choices for the clients of a randomized test. */
 export const CLIENTS = {
   clients: [2, 2, 3, 5],
   keys: [2, 3, 17],
-  /** What keys and values look like; see {@link ODD_KEYS}. */
+  /** The style of keys and values; see {@link ODD_KEYS}. */
   texts: ['plain', 'plain', 'odd'],
-  /** Operations of one clerk that are under way together, and the time in which it begins two of them. */
+  /** How many operations a clerk has in flight, and how long it waits between them. */
   width: [1, 1, 2, 4],
   restMs: [20, 50, 200, 400],
-  /** Every other client may only read: none of its operations waits where no write can be done. */
+  /** Whether every second client only reads. Such a client keeps going while writes are blocked. */
   hasReaders: [false, true, true],
-  /** After so many operations another clerk takes its place on the same machine; 0: it stays. */
+  /** After this many operations, a new clerk replaces the old one on the same machine. 0 means never. */
   visits: [0, 1, 1, 6],
 } as const;
 
@@ -26,7 +26,7 @@ type Habits = Omit<Drawn<typeof CLIENTS>, 'clients'>;
 
 const READER_REST_MS = 50;
 
-/** Keys that are taken for others, or for none: by what splits, trims or compares them, or has them as names. */
+/** Keys that break code which splits, trims or compares them, or uses them as property names. */
 const ODD_KEYS = [
   'constructor',
   '',
@@ -42,15 +42,15 @@ const ODD_KEYS = [
   'k:0',
   'é',
 ];
-/** The key of those that write one after the other. */
+/** The key to which clients append in turn. */
 const TURNS = 'turns';
 const ODD_VALUE = '"\\\n, |:é ';
 
-/** The size that a server may need beside the values: a key's name and version, and a token in it. */
+/** How much a server may need beyond the values: for a key's name and version, and for each token. */
 const KEY_BYTES = 60;
 const TOKEN_BYTES = 40;
 
-/** The clients of a run. A clerk that stays is the same in all loads, and so is its session. */
+/** The clients of a run. A long-lived clerk keeps its session across all loads. */
 export class DrawnClients {
   readonly #cluster: Cluster;
   readonly #drawn: Habits;
@@ -64,7 +64,7 @@ export class DrawnClients {
     this.#drawn = drawn;
   }
 
-  /** A bit of everything until the machine is to stop, or reads alone. */
+  /** Runs mixed operations, or only reads, until the machine is stopped. */
   load(seed: number, place: number): Task {
     const { width, hasReaders } = this.#drawn;
     const isReader = hasReaders && place % 2 === 0;
@@ -75,7 +75,7 @@ export class DrawnClients {
     };
   }
 
-  /** Reads every key once, for the judges to compare with what has been done before. */
+  /** Reads every key once, so that the judges can check the values against the history. */
   readonly look: Task = async (machine) => {
     const clerk = this.staying(machine);
     const keys = [TURNS, ...Array.from({ length: this.#drawn.keys }, (_, place) => this.#key(place))];
@@ -83,7 +83,7 @@ export class DrawnClients {
     this.#valueBytes = entries.reduce((sum, { value }) => sum + sizeOf(value), 0);
   };
 
-  /** The size of all that a server needs to know as of the last look. */
+  /** How many bytes of state a server needs, as of the last {@link look}. */
   get stateBytes(): number {
     const { keys, width } = this.#drawn;
     return (
@@ -94,31 +94,31 @@ export class DrawnClients {
     );
   }
 
-  /** The clerk that stays on a machine. */
+  /** Returns a machine's long-lived clerk. */
   staying(machine: Client): KvClerk {
     const clerk = this.#staying.get(machine) ?? this.make(machine);
     this.#staying.set(machine, clerk);
     return clerk;
   }
 
-  /** Reads what {@link news} writes, as one who has read before. */
+  /** Reads the key of {@link news} with a clerk that has read before. */
   readonly glance: Task = async (machine) => {
     await this.staying(machine).get(`news ${this.#news}`);
   };
 
-  /** New clients read it. */
+  /** Reads the same key with new clerks. */
   readonly meet: Task = async (machine) => {
     const key = `news ${this.#news}`;
     await Promise.all([1, 2].map(() => this.make(machine).get(key)));
   };
 
-  /** New clients, of which one at least may ask the right server first, append to a key of their own. */
+  /** Appends to a fresh key with new clerks, at least one of which may try the leader first. */
   readonly news: Task = async (machine) => {
     const key = `news ${++this.#news}`;
     await Promise.all([1, 2].map(() => forgiving(() => this.make(machine).append(key, this.#token()))));
   };
 
-  /** Appends to a key that is only ever appended to. */
+  /** Appends to an append-only key. */
   append(clerk: KvClerk): Promise<number> {
     return clerk.append(TURNS, this.#token());
   }
@@ -129,7 +129,7 @@ export class DrawnClients {
 
   #token(): string {
     const token = this.#cluster.token();
-    // Judges tell tokens apart in a value by their first and last character.
+    // The judges find tokens in a value by their first and last characters.
     return this.#drawn.texts === 'odd' ? `<${ODD_VALUE}${token.slice(1)}` : token;
   }
 
@@ -152,7 +152,7 @@ export class DrawnClients {
     }
   }
 
-  /** Keys with an even number are only ever appended to, so that nothing hides what happened to them. */
+  /** Even-numbered keys are append-only, so no put can hide a lost or repeated write. */
   async #operate(clerk: KvClerk, key: string, isAppendOnly: boolean, random: Lcg): Promise<unknown> {
     const choice = random.below(10);
     const value = isAppendOnly || random.below(4) > 0 ? this.#token() : '';
@@ -160,7 +160,7 @@ export class DrawnClients {
     if (isAppendOnly || choice < 6) return clerk.append(key, value);
     if (choice < 7) return clerk.put(key, value);
     const { version } = await clerk.get(key);
-    // Some want a version that the key has left behind, or comes to later.
+    // Sometimes ask for a version that is too old or too new.
     return clerk.putIf(key, value, Math.max(0, version + random.below(4) - 1));
   }
 }

@@ -6,24 +6,24 @@ import type { MixedLoad } from '@lockstep/test-harness/services';
 import type { Task } from './client.ts';
 import type { Cluster } from './cluster.ts';
 
-/** The work of clients until they are stopped. */
+/** Options for a load that runs until it's stopped. */
 export interface LoadOptions extends Pick<MixedLoad, 'restMs' | 'width'> {
   readonly keys: number;
 }
 
-/** Numbers that the loads of clients are made from. */
+/** Draws one seed for each client's load. */
 export function drawLoad(draw: Draw, clients: number): number[] {
   return Array.from({ length: clients }, () => draw.integer(0, 2_147_483_647));
 }
 
-/** A client that does a bit of everything to shared keys, `k0` and the next; see `mixedLoad` of the services. */
+/** Runs mixed operations on the shared keys `k0`, `k1`, …; see the simulator's `mixedLoad`. */
 export function mixedLoad(cluster: Cluster, seed: number, { keys, ...options }: LoadOptions): Task {
   const names = Array.from({ length: keys }, (_, i) => `k${i}`);
   const load = { ...options, keys: names, token: () => cluster.token() };
   return (client) => sharedLoad(client.makeClerk(), client, seed, load);
 }
 
-/** Goes on where a clerk does not learn what became of an operation: the judges have seen it. */
+/** Ignores an unknown outcome. The judges have already seen it. */
 export async function forgiving(operation: () => Promise<unknown>): Promise<void> {
   try {
     await operation();
@@ -32,7 +32,7 @@ export async function forgiving(operation: () => Promise<unknown>): Promise<void
   }
 }
 
-/** Reads every key once, for the judges to compare with what has been done before. */
+/** Reads every key once, so that the judges can check the values against the history. */
 export function readAll(keys: number): Task {
   return async (client) => {
     const clerk = client.makeClerk();
@@ -40,7 +40,7 @@ export function readAll(keys: number): Task {
   };
 }
 
-/** Asks again and again, `width` times side by side with a rest in between, until the machine is to stop. */
+/** Repeats an operation in `width` parallel loops, with pauses, until the machine is stopped. */
 export function again(
   ask: (clerk: KvClerk) => Promise<unknown>,
   { width, restMs }: { readonly width: number; readonly restMs: number },

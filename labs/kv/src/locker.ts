@@ -2,7 +2,7 @@ import type { KvLock } from '@lockstep/api';
 import type { Locked } from './seen.ts';
 import { say } from './words.ts';
 
-/** A client's handle of a lock, watched by the judges. */
+/** A lock handle that reports to the judges. */
 export class Locker {
   readonly #lock: KvLock;
   readonly #name: string;
@@ -22,7 +22,7 @@ export class Locker {
   }
 
   async release(): Promise<void> {
-    // It is over for the client when it asks: others may acquire the lock before the answer.
+    // Report before the call: another client may acquire the lock before the reply arrives.
     this.#show('releasing');
     await this.#lock.release();
   }

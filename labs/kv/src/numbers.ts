@@ -1,21 +1,21 @@
-/** The course's numbers, in ms of virtual time, and its bounds; every test uses them. */
+/** The course's time limits, in ms of virtual time, and its size limits. All tests share them. */
 
-/** Time within which an election certainly ends when nothing fails. */
+/** An election ends within this time if nothing fails. */
 export const ELECTION_MS = 1000;
-/** About five seconds to elect a leader. */
+/** The time limit for electing a leader. */
 export const LEADER_MS = 5000;
-/** Within this any operation ends that a majority of servers is there for. */
+/** Any operation ends within this time if a majority of the servers is reachable. */
 export const SETTLE_MS = 5000;
-/** Within this so do some dozens of them, one after the other. */
+/** The time limit for a few dozen operations in sequence. */
 export const SEQUENCE_MS = 20_000;
-/** Puts, one after the other, take a third of a heartbeat each at most. */
+/** Sequential puts may take a third of a heartbeat interval each. */
 export const PUT_MS = 100 / 3;
-/** When servers are to hand Raft a snapshot; its log may take eight times as much. */
+/** The log size at which servers should take a snapshot. The log may grow to eight times this size. */
 export const LOG_BYTES = 1000;
 export const LOG_FACTOR = 8;
-/** The size that a snapshot of one key may have. */
+/** The maximum size of a snapshot with one key. */
 export const SNAPSHOT_BYTES = 500;
-/** The size that a server may keep of a client for ever. */
+/** How many bytes a server may keep per client indefinitely. */
 export const CLIENT_BYTES = 200;
-/** The size of a result that its client may not have heard of yet, under names of its own. */
+/** The allowance for a result that its client may not have received yet, including field names. */
 export const RESULT_BYTES = 50;

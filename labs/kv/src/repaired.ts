@@ -12,35 +12,37 @@ import { boundLog } from './storm.ts';
 import { say } from './words.ts';
 
 /*
- * The contract's promises for times in which nothing fails: the cost of operations, the size of servers, and whom they
- * remember.
+ * Checks what the contract promises while nothing fails: the cost of operations, the size of the servers' state, and
+ * which clerks they remember.
  */
 
-/** Every message comes again so soon, and the next client to write waits for so long. */
+/** The delay of each message's duplicate, and the pause between one client's write and the next one's. */
 const AGAIN_MS = 3;
 const APART_MS = 8;
-/** So many commands take more than a log may. */
+/** Enough commands to exceed the log's size limit. */
 const PUTS = 40;
 
-/** Answers to a leader are so late that a lease is over before they come, if clocks are as wrong as they may be. */
+/** With the maximum clock drift, replies that take this long arrive after the leader's lease has expired. */
 const LATE_MS = 150;
 
-/** Clerks of which the servers must know some: each time the one writes that wrote longest ago, and then a new one. */
+/**
+ * Tracks the clerks that the servers must remember. In each round the least recent clerk writes, and then a new one.
+ */
 class Recent {
   readonly #clients: DrawnClients;
   readonly #count: number;
-  /** As many as must be remembered, in the order in which they wrote last. */
+  /** The clerks that must be remembered, least recent writer first. */
   readonly #clerks: KvClerk[] = [];
-  /** The first one that may be forgotten. */
+  /** The first clerk that may be forgotten. */
   #gone: KvClerk | undefined;
 
-  /** @param count so many clerks must be remembered. */
+  /** @param count how many clerks the servers must remember. */
   constructor(clients: DrawnClients, count: number) {
     this.#clients = clients;
     this.#count = count;
   }
 
-  /** Each of them writes once, or is forgotten. */
+  /** Makes each clerk write once, or drops it from the list. */
   readonly write: Task = async (machine) => {
     for (let i = 0; i < this.#count; i++) {
       const oldest = this.#clerks.shift();
@@ -49,14 +51,14 @@ class Recent {
     }
   };
 
-  /** The last one writes enough for new snapshots. */
+  /** Makes the most recent clerk write enough to trigger new snapshots. */
   readonly fill: Task = async () => {
     const clerk = this.#clerks.at(-1);
     if (clerk === undefined) return;
     await Promise.all(Array.from({ length: PUTS }, (_, i) => clerk.put('filled', `${i}`)));
   };
 
-  /** One that may have been forgotten is a new one from the moment at which it hears of it. */
+  /** A clerk that learns it was forgotten counts as a new clerk from then on. */
   readonly comeBack: Task = async (machine) => {
     const clerk = this.#gone ?? this.#clients.make(machine);
     await forgiving(() => this.#clients.append(clerk));
@@ -81,12 +83,12 @@ class Recent {
   }
 }
 
-/** Holds a cluster that is whole again to its promises, whichever server leads, and after a power failure. */
+/** Checks the contract's promises on a repaired cluster, under different leaders and after a power failure. */
 export async function checkRepaired(cluster: Cluster, clients: DrawnClients): Promise<void> {
   const { maxClerks = 2, ...settings }: KvSettings = cluster.world.settings;
   const one = cluster.client(0);
   await cluster.run(one, 'a look', clients.look);
-  // The last copy has come by then.
+  // Wait for the last duplicate to arrive.
   await cluster.sleep(3 * N.ELECTION_MS);
   await checkCosts(cluster, settings);
   boundState(cluster, clients);
@@ -99,7 +101,7 @@ export async function checkRepaired(cluster: Cluster, clients: DrawnClients): Pr
   for (const fault of ['pause', 'crash'] as const) {
     const leader = await succeed(cluster, fault, last, settings.clockDriftBound);
     await cluster.run(one, 'clients that write in turn', recent.write);
-    // What a server that was paused has missed comes to it in a snapshot, and it leads next.
+    // The paused server catches up from a snapshot, and then becomes the leader.
     if (settings.maxLogBytes !== undefined && last === undefined)
       await cluster.run(one, 'enough for a snapshot', recent.fill);
     await cluster.run(one, 'a look at what the next leader has', clients.look);
@@ -115,7 +117,7 @@ export async function checkRepaired(cluster: Cluster, clients: DrawnClients): Pr
   boundState(cluster, clients);
 }
 
-/** Reads have to ask where no lease lasts. */
+/** Without a valid lease, reads must contact the other servers. */
 async function lookWithoutLease(cluster: Cluster, clients: DrawnClients): Promise<void> {
   const leader = await cluster.waitForLeader();
   const late = cluster.servers.map((server) => slowDirection(server, leader, LATE_MS));
@@ -124,16 +126,19 @@ async function lookWithoutLease(cluster: Cluster, clients: DrawnClients): Promis
   cluster.network.use(labrpc());
 }
 
-/** Has another server lead, most often `heir`, whose clock is fast. The last leader is away; gives its name. */
+/**
+ * Forces a new leader, usually `favourite`, whose clock runs fast. Returns the old leader, which is left unavailable.
+ */
 async function succeed(
   cluster: Cluster,
   fault: 'pause' | 'crash',
-  heir: NodeId | undefined,
+  favourite: NodeId | undefined,
   drift = 0.4,
 ): Promise<NodeId> {
   const { world, servers } = cluster;
   const leader = await cluster.waitForLeader();
-  for (const server of servers) world.bendClock(server, { rate: server === heir ? 1 + drift : 1 - drift });
+  for (const server of servers)
+    world.bendClock(server, { rate: server === favourite ? 1 + drift : 1 - drift });
   await cluster.sleep(N.ELECTION_MS / 5);
   if (fault === 'pause') world.pause(leader);
   else cluster.crash(leader);
@@ -143,13 +148,13 @@ async function succeed(
 }
 
 /**
- * Bounds what servers hold, in Raft's log and in its snapshot. Other ways to read are for those, too, who have done
- * without snapshots so far.
+ * Checks the size of Raft's log and snapshot. Tests of other read modes also accept stores that take no snapshots
+ * yet.
  */
 function boundState(cluster: Cluster, clients: DrawnClients): void {
   const { maxLogBytes, reads = 'log' }: KvSettings = cluster.world.settings;
   if (maxLogBytes === undefined || reads !== 'log') return;
   boundLog(cluster);
   const atMost = clients.stateBytes + MEASURED_BYTES;
-  cluster.world.bound('bytes of the snapshot', cluster.largestSnapshot, { atMost });
+  cluster.world.bound('bytes of the snapshot', cluster.largestSnapshot, { atMost, of: 'disk' });
 }

@@ -1,16 +1,16 @@
 import type { Sentence, StoreInput, StoreOutput } from '@lockstep/linearizability';
 import type { Called, Returned, StatusChanged } from '@lockstep/test-harness/services';
 
-/** The observations of this lab's judges: requests and answers of clients, and nothing from inside. */
+/** What this lab's judges observe: clients' requests and answers, but no internal state. */
 export type KvSeen = Called<StoreInput> | Returned<StoreOutput> | Unknown | Locked | StatusChanged | Misused;
 
-/** An operation has ended with `OutcomeUnknown`: for the judges it goes on, and may take effect later. */
+/** An operation threw `OutcomeUnknown`. The judges treat it as still running: it may take effect later. */
 export interface Unknown {
   readonly kind: 'unknown';
   readonly text: string | Sentence;
 }
 
-/** A client has a lock, or is about to give it back. */
+/** A client has acquired a lock, or is about to release it. */
 export interface Locked {
   readonly kind: 'acquired' | 'releasing';
   readonly text: string | Sentence;
@@ -18,7 +18,7 @@ export interface Locked {
   readonly holder: string;
 }
 
-/** The implementation handed over something that the contract rules out; `what` says it in a sentence. */
+/** The implementation returned something that the contract forbids. `what` describes it. */
 export interface Misused {
   readonly kind: 'misused';
   readonly what: string | Sentence;

@@ -5,10 +5,10 @@ export interface KvSettings extends Pick<
   KvOptions,
   'maxLogBytes' | 'maxClerks' | 'reads' | 'clockDriftBound'
 > {
-  /** Machines for clients, `c1`, `c2`, … Default 1. */
+  /** The number of client machines, named `c1`, `c2`, … Default 1. */
   readonly clients?: number;
-  /** A single server, without Raft below it. */
+  /** True for a single server without Raft. */
   readonly isAlone?: boolean;
-  /** The seed has drawn the world: judges watch, too, that released tests do without. */
+  /** True in randomized tests, which use more judges than the fixed tests do. */
   readonly isDrawn?: boolean;
 }

@@ -5,37 +5,37 @@ import { drawLoad, mixedLoad, readAll } from './load.ts';
 import type { LoadOptions } from './load.ts';
 import * as N from './numbers.ts';
 
-/** The faults while clients work; see {@link storm}. */
+/** The faults to cause while clients work; see {@link storm}. */
 export interface StormOptions extends LoadOptions {
   readonly clients: number;
   readonly servers: number;
-  /** Servers are put on two sides at random, again and again, from the first operation to the last. */
+  /** Repartition the servers at random for as long as the load runs. */
   readonly isPartitioned?: boolean;
-  /** All servers lose power between the rounds, at a random event. */
+  /** Crash all servers at a random event in each round. */
   readonly isCrashing?: boolean;
-  /** Raft's log is bounded. */
+  /** Check the size of Raft's log. */
   readonly isCompacted?: boolean;
 }
 
-/** A seed's draws for a storm. */
+/** The random choices of a storm. */
 export interface StormPlan {
   readonly seeds: readonly number[];
   readonly rounds: readonly Round[];
 }
 
 interface Round {
-  /** One partition after the other: which servers are on the left, as bits, and how long it stays. */
+  /** The partitions in order: a bit mask of the servers on the left side, and a duration. */
   readonly partitions: readonly { readonly left: number; readonly ms: number }[];
-  /** When the power fails, after so many effects of some server. */
+  /** The power fails after this many effects of one server. */
   readonly effects: number;
 }
 
 const ROUNDS = 2;
 const PARTITIONS = 4;
-/** How long a round without partitions takes. */
+/** The length of a round without partitions. */
 const ROUND_MS = 900;
 
-/** Draws a storm. */
+/** Draws the plan of a storm. */
 export function drawStorm(draw: Draw, { clients, servers }: StormOptions): StormPlan {
   return {
     seeds: drawLoad(draw, clients),
@@ -50,8 +50,8 @@ export function drawStorm(draw: Draw, { clients, servers }: StormOptions): Storm
 }
 
 /**
- * The script of most of the course's tests of a replicated store: clients work, servers fail, everything heals, and
- * whatever was under way comes to its end. The partitions last as long as the load does; the power fails in its middle.
+ * The script for most of the course's tests of a replicated store: clients work, servers fail, everything heals, and
+ * pending operations finish. Partitions last as long as the load, and the power fails in the middle of it.
  */
 export async function storm(
   cluster: Cluster,
@@ -73,7 +73,7 @@ export async function storm(
   }
 }
 
-/** Has every client begin its load. */
+/** Starts a load on every client. */
 export async function beginLoad(
   cluster: Cluster,
   seeds: readonly number[],
@@ -95,8 +95,8 @@ async function partitions(cluster: Cluster, { partitions: all }: Round): Promise
 }
 
 /**
- * In the middle of some server's work, or after a second in which it does not do that much, all of them stop dead;
- * they boot a second later.
+ * Crashes all servers in the middle of one server's work, or after a second if that server is too idle. They restart
+ * a second later.
  */
 async function powerFailure(cluster: Cluster, { effects }: Round): Promise<void> {
   const { world } = cluster;
@@ -107,8 +107,11 @@ async function powerFailure(cluster: Cluster, { effects }: Round): Promise<void>
   cluster.restart(...cluster.servers);
 }
 
-/** Raft's log is to stay below a multiple of the size at which the service is to compact it. */
+/** Checks that Raft's log stays below a multiple of the size at which the service must compact it. */
 export function boundLog(cluster: Cluster): void {
   const largest = Math.max(...cluster.servers.map((server) => cluster.logBytes(server)));
-  cluster.world.bound('bytes of Raft state on disk', largest, { atMost: N.LOG_FACTOR * N.LOG_BYTES });
+  cluster.world.bound('bytes of Raft state on disk', largest, {
+    atMost: N.LOG_FACTOR * N.LOG_BYTES,
+    of: 'disk',
+  });
 }

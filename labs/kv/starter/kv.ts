@@ -58,6 +58,11 @@ class StoreServer implements KvServer {
     throw new NotImplemented('Key/value part A: executing an operation');
   }
 
+  /** Returns the fields that the page of a failed run shows for this node, such as `{ keys: this.keys }`. */
+  inspect(): Record<string, unknown> {
+    return {};
+  }
+
   /** Everything that the next boot has to know after a planned restart. */
   save(): unknown {
     throw new NotImplemented('Key/value part A: save()');

@@ -1,6 +1,6 @@
-import type { Judge } from '@lockstep/test-harness/suite';
+import type { Judge, Value } from '@lockstep/test-harness/suite';
 import type { Seen } from '../src/seen.ts';
-import { broken } from '../src/words.ts';
+import { broken, say } from '../src/words.ts';
 
 /** Map sees whole records, as they are in the input: none cut at the end of a split or of a block. */
 export function validity(): Judge<Seen> {
@@ -15,7 +15,19 @@ export function validity(): Judge<Seen> {
       const lines = records.get(seen.path);
       if (lines === undefined) return broken('whole records/foreign', { path: seen.path }, { node });
       if (lines.has(seen.line)) return undefined;
-      return broken('whole records/cut', { line: seen.line.slice(0, 60), path: seen.path }, { node });
+      const values = {
+        line: seen.line.slice(0, 60),
+        path: seen.path,
+        cause: blameCut(seen.line, [...lines]),
+      };
+      return broken('whole records/cut', values, { node });
     },
   };
+}
+
+/** Says at which end a line was cut, if it's a piece of a real one. */
+function blameCut(piece: string, lines: readonly string[]): Value {
+  if (piece === '') return say('cut to nothing', {});
+  if (lines.some((line) => line.endsWith(piece))) return say('cut at the start', {});
+  return lines.some((line) => line.startsWith(piece)) ? say('cut at the end', {}) : '';
 }

@@ -262,6 +262,15 @@ export class Cluster {
       const { total, done, running, attempts } = progress[phase];
       return say('phase', { done, total, phase, running, attempts });
     });
-    return say('progress', { phases, workers: progress.workers });
+    return say('progress', { phases, workers: progress.workers, stuck: this.#describeStuck() });
+  }
+
+  /** Names a call of the application that began long ago, never returned, and wasn't repeated elsewhere. */
+  #describeStuck(): Sentence | '' {
+    const calls = [...this.watch.unfinished.values()];
+    const call = calls.find(({ atMs }) => this.#world.now - atMs > N.PER_FAILURE_MS);
+    if (call === undefined) return '';
+    const { node, phase, of, atMs } = call;
+    return say(this.#world.isUp(node) ? 'stuck' : 'stuck, down', { node, phase, of, at: atMs.toFixed(1) });
   }
 }

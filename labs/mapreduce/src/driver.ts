@@ -1,5 +1,6 @@
 import type { Coordinator, JobProgress, MapReduceWorker, PhaseProgress } from '@lockstep/api';
 import type { BootContext, Sentence } from '@lockstep/test-harness/suite';
+import { inspector } from '@lockstep/test-harness/services';
 import { textOf } from '@lockstep/test-harness/suite';
 import type { HeldBytes } from './held-bytes.ts';
 import type { Seen } from './seen.ts';
@@ -14,14 +15,17 @@ export class CoordinatorDriver {
   progress: JobProgress | undefined;
   readonly #coordinator: Coordinator;
   readonly #context: BootContext<Seen>;
+  readonly #inspect: () => void;
   #shown = '';
 
   constructor(coordinator: Coordinator, context: BootContext<Seen>) {
     this.#coordinator = coordinator;
+    this.#inspect = inspector(coordinator, context.show);
     this.#context = context;
   }
 
   sample(): void {
+    this.#inspect();
     // What it throws is the implementation's crash, or says that it is not written yet.
     const said = this.#coordinator.progress();
     let progress: JobProgress;
@@ -78,12 +82,14 @@ export class WorkerDriver {
   readonly #context: BootContext<Seen>;
   readonly #speed: { pace: number };
   readonly #held: HeldBytes;
+  readonly #inspect: () => void;
 
   constructor(worker: MapReduceWorker, context: BootContext<Seen>, speed: { pace: number }, held: HeldBytes) {
     this.#worker = worker;
     this.#context = context;
     this.#speed = speed;
     this.#held = held;
+    this.#inspect = inspector(worker, context.show);
   }
 
   /** The most bytes of intermediate data that it has had in memory between two writes to its disk. */
@@ -97,6 +103,7 @@ export class WorkerDriver {
   }
 
   sample(): void {
+    this.#inspect();
     const status: unknown = this.#worker.status();
     if (status !== 'working' && status !== 'finished') {
       this.#context.observe({ kind: 'misused', what: 'status() gave neither "working" nor "finished"' });

@@ -28,6 +28,11 @@ export class Watch implements Judge<Seen> {
   readonly committed = new Set<string>();
   /** How often each machine has called map. */
   readonly mappers = new Map<NodeId, number>();
+  /** Calls of map and reduce that haven't returned, by record or key. A later call replaces an earlier one. */
+  readonly unfinished = new Map<
+    string,
+    MapCall & { readonly phase: 'map' | 'reduce'; readonly of: string }
+  >();
 
   observe(seen: Seen, { node = '', atMs }: Pick<Moment, 'node' | 'atMs'>): undefined {
     switch (seen.kind) {
@@ -36,19 +41,23 @@ export class Watch implements Judge<Seen> {
       case 'mapping':
         this.mapped.set(`${seen.path} ${seen.line}`, (this.mapped.get(`${seen.path} ${seen.line}`) ?? 0) + 1);
         this.#called(seen, { node, atMs });
+        this.unfinished.set(`map ${seen.path} ${seen.line}`, { node, atMs, phase: 'map', of: seen.path });
         this.mapping.add(node);
         this.mappers.set(node, (this.mappers.get(node) ?? 0) + 1);
         this.mostMapping = Math.max(this.mostMapping, this.mapping.size);
         return undefined;
       case 'mapped':
+        this.unfinished.delete(`map ${seen.path} ${seen.line}`);
         this.mapping.delete(node);
         return undefined;
       case 'reducing':
         this.reduced.set(seen.key, (this.reduced.get(seen.key) ?? 0) + 1);
+        this.unfinished.set(`reduce ${seen.key}`, { node, atMs, phase: 'reduce', of: seen.key });
         this.reducing.add(node);
         this.mostReducing = Math.max(this.mostReducing, this.reducing.size);
         return undefined;
       case 'reduced':
+        this.unfinished.delete(`reduce ${seen.key}`);
         this.reducing.delete(node);
         return undefined;
       case 'file-changed':
@@ -76,6 +85,7 @@ export class Watch implements Judge<Seen> {
 
   #reset(): undefined {
     this.mapped.clear();
+    this.unfinished.clear();
     this.#first.clear();
     this.again = undefined;
     this.reduced.clear();

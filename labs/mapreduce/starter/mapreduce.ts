@@ -63,6 +63,11 @@ class JobCoordinator implements Coordinator {
     throw new NotImplemented('MapReduce part A: progress()');
   }
 
+  /** Returns the fields that the page of a failed run shows for this node, such as `{ tasks: this.tasks }`. */
+  inspect(): Record<string, unknown> {
+    return {};
+  }
+
   requestTask(args: RequestTaskArgs): RequestTaskReply {
     void args;
     throw new NotImplemented('MapReduce part A: giving tasks to workers');
@@ -84,6 +89,11 @@ class Worker implements MapReduceWorker {
 
   status(): 'working' | 'finished' {
     return 'working';
+  }
+
+  /** Returns the fields that the page of a failed run shows for this node, such as `{ task: this.task }`. */
+  inspect(): Record<string, unknown> {
+    return {};
   }
 
   /** Asks for tasks, and executes them, until the job is over. */

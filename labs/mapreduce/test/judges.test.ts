@@ -92,7 +92,7 @@ describe('atomic commit (paper §3.3)', () => {
   });
 
   it('fires when an output is written in place', () => {
-    expect(verdict(file('w1', 'append', 0))?.message).toContain('half of an output');
+    expect(verdict(file('w1', 'append', 0))?.message).toContain('a partial output');
   });
 
   it.each(['append', 'remove', 'rename'] as const)('fires when a committed output is touched: %s', (how) => {
@@ -111,7 +111,7 @@ describe('files of others', () => {
     ];
     expect(verdictOf(commit(), [posted, removes('out/part-00000')])).toBeUndefined();
     expect(verdictOf(commit(), [posted, removes('out-2/part-00000')])?.message).toContain(
-      'none of its files',
+      'belong to this job',
     );
   });
 });
@@ -132,7 +132,7 @@ describe('output', () => {
 
   it('names the output to which a line belongs', () => {
     const violation = verdict(posted, file('w1', 'rename', 0, 'a 1\nc 1\n'));
-    expect(violation?.message).toMatch(/has "c 1" in line 2, which a sequential run has in \S+part-00001/);
+    expect(violation?.message).toMatch(/has "c 1" in line 2, but that line belongs in \S+part-00001/);
   });
 
   it('waits with what an output only lacks, for another one may have it', () => {
@@ -142,7 +142,9 @@ describe('output', () => {
       /part-00000 has "c 1"/,
     );
     const over = verdict(...lacking, file('w2', 'rename', 0, 'a 1\n'), progress('succeeded'));
-    expect(over?.message).toMatch(/part-00001 lacks "c 1", and no other output has it: 1 of 3 .* for in\/0/);
+    expect(over?.message).toMatch(
+      /"c 1" is missing from \S+part-00001 and from every other .* 1 of the job's 3 .* for in\/0/,
+    );
   });
 
   it('shows of long lines where they differ', () => {
@@ -152,7 +154,7 @@ describe('output', () => {
   });
 
   it('names a file that is no output of the job', () => {
-    expect(verdict(posted, file('w1', 'rename', 7, ''))?.message).toContain('none of the job');
+    expect(verdict(posted, file('w1', 'rename', 7, ''))?.message).toContain("isn't one of the job");
   });
 
   it('accepts any one execution of each map task, where executions differ', () => {
@@ -163,11 +165,11 @@ describe('output', () => {
 
   it('fires when something is missing, whatever the tags, or in the wrong order', () => {
     const lacking = verdict(postedDrawn, file('w1', 'rename', 0, 'a in/0 1 x\nb in/0 0 y\n'));
-    expect(lacking?.message).toContain('has "a in/0 1" in line 1, where a sequential run has "a in/0 0"');
+    expect(lacking?.message).toContain('has "a in/0 1" in line 1, but a sequential run has "a in/0 0"');
     const turned = verdict(postedDrawn, file('w1', 'rename', 0, 'b in/0 0 y\na in/0 0 y\na in/0 1 x\n'));
     expect(turned?.message).toContain('has "b in/0 0" in line 1');
     const longer = verdict(postedDrawn, file('w1', 'rename', 0, 'a in/0 1 x\na in/0 0 y\nb in/0 0 y\nc'));
-    expect(longer?.message).toContain('has "c" in line 4, where a sequential run has nothing');
+    expect(longer?.message).toContain('has "c" in line 4, but a sequential run has nothing');
   });
 
   it('fires when pairs of two executions of a map task are in one output', () => {
@@ -187,13 +189,13 @@ describe('completion', () => {
 
   it('fires when the job succeeds without an output', () => {
     expect(verdict(file('w1', 'rename', 0), progress('succeeded'))?.message).toContain(
-      'without out/part-00001',
+      "out/part-00001 doesn't exist",
     );
   });
 
   it('fires when more reduce tasks are called done than outputs are there', () => {
     expect(verdict(file('w1', 'rename', 0), progress('running'))?.message).toContain(
-      '2 are done, 1 committed',
+      '2 reduce tasks as done, but only 1',
     );
   });
 
@@ -212,8 +214,8 @@ describe('whole records', () => {
   });
 
   it('fires for half a line, and for a file that is no input', () => {
-    expect(verdict('in/0', 'a')?.message).toContain('no line of in/0');
-    expect(verdict('in/1', 'a b')?.message).toContain('no input of the job');
+    expect(verdict('in/0', 'a')?.message).toContain("a line of in/0. It's the start of a line");
+    expect(verdict('in/1', 'a b')?.message).toContain("isn't an input of the job");
   });
 });
 
@@ -222,16 +224,16 @@ describe('counters (paper §4.9)', () => {
 
   it('fires when an execution counts twice, or not at all', () => {
     expect(verdict(progress('succeeded'))).toBeUndefined();
-    expect(verdict(progress('succeeded', { counters: { words: 4 } }))?.message).toContain(
-      'has counted 4 words',
-    );
-    expect(verdict(progress('succeeded', { counters: {} }))?.message).toContain('has counted 0 words');
+    expect(verdict(progress('succeeded', { counters: { words: 4 } }))?.message).toContain('"words" is 4');
+    expect(verdict(progress('succeeded', { counters: {} }))?.message).toContain('"words" is 0');
   });
 
   it('lets a coordinator that has restarted lack what was counted, and never have more', () => {
     const before = progress('running');
     expect(verdict(before, progress('succeeded', { counters: {} }, 2))).toBeUndefined();
-    expect(verdict(before, progress('running', { counters: { words: 4 } }, 2))?.message).toContain('4 words');
+    expect(verdict(before, progress('running', { counters: { words: 4 } }, 2))?.message).toContain(
+      '"words" is 4',
+    );
   });
 });
 
@@ -260,16 +262,16 @@ describe('contract', () => {
   it('fires when a task is not done any more, or not begun', () => {
     const before = progress('running');
     expect(verdict(before, progress('running', { reduce: { ...done(2), done: 1 } }))?.message).toContain(
-      'what is committed stays',
+      'a committed output stays committed',
     );
     expect(verdict(before, progress('running', { map: { ...done(1), attempts: 0 } }, 2))).toBeUndefined();
     const more = progress('running', { map: { ...done(1), attempts: 2 } });
-    expect(verdict(more, before)?.message).toContain('fewer attempts');
+    expect(verdict(more, before)?.message).toContain('attempts or backups went down');
   });
 
   it('fires when a job that is over goes on', () => {
     expect(verdict(progress('succeeded'), progress('running'))?.message).toContain(
-      'a job that has succeeded is running',
+      'changed from succeeded to running',
     );
   });
 

@@ -1,5 +1,15 @@
 import { NotImplemented, RAFT_CONTRACT } from '@lockstep/api';
-import type { Apply, Client, Host, NodeId, Raft, RaftOptions, RaftStatus, StartResult } from '@lockstep/api';
+import type {
+  Apply,
+  Client,
+  Host,
+  NodeId,
+  Raft,
+  RaftInspection,
+  RaftOptions,
+  RaftStatus,
+  StartResult,
+} from '@lockstep/api';
 import type { AcceptArgs, AcceptReply, PaxosRpc, PrepareArgs, PrepareReply } from './rpc.ts';
 
 /** The version of the contract that this file is written for: that of every replicated log. */
@@ -34,7 +44,16 @@ class PaxosServer implements Raft, PaxosRpc {
   readonly apply: Apply;
   readonly options: RaftOptions;
 
-  // Part A: the latest ballot that this server has promised, and whether it leads that ballot.
+  role: RaftInspection['role'] = 'follower';
+  /** Part A: the highest ballot that this server has promised. */
+  promised = 0;
+  /** Part B: the chosen commands after the snapshot, as you pass them to `apply`. */
+  chosen: { readonly term: number; readonly command: unknown }[] = [];
+  commitIndex = 0;
+  lastApplied = 0;
+  /** Part D: the last entry that the snapshot covers. */
+  lastIncludedIndex = 0;
+  lastIncludedTerm = 0;
 
   constructor(host: Host, peers: readonly NodeId[], apply: Apply, options: RaftOptions) {
     this.host = host;
@@ -59,6 +78,21 @@ class PaxosServer implements Raft, PaxosRpc {
   snapshot(index: number, data: unknown): void {
     // Until part D nothing is forgotten.
     void [index, data];
+  }
+
+  /** The page of a failed run shows this. Keep it in step with your fields. */
+  inspect(): RaftInspection {
+    return {
+      role: this.role,
+      currentTerm: this.promised,
+      votedFor: undefined,
+      commitIndex: this.commitIndex,
+      lastApplied: this.lastApplied,
+      lastIncludedIndex: this.lastIncludedIndex,
+      lastIncludedTerm: this.lastIncludedTerm,
+      lastIndex: this.lastIncludedIndex + this.chosen.length,
+      entry: (index) => this.chosen[index - this.lastIncludedIndex - 1],
+    };
   }
 
   // ---- What the other servers call -----------------------------------------------------------------

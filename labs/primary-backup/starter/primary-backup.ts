@@ -4,11 +4,12 @@ import type {
   Host,
   Replica,
   ReplicaDevices,
+  ReplicaInspection,
   ReplicaOptions,
   ReplicaStatus,
   VirtualMachine,
 } from '@lockstep/api';
-import type { ChannelRpc, LogArgs, LogReply } from './rpc.ts';
+import type { ChannelRpc, LogArgs, LogEntry, LogReply } from './rpc.ts';
 
 /** The version of the contract that this file is written for. */
 export const contract = PRIMARY_BACKUP_CONTRACT;
@@ -38,7 +39,10 @@ class ServerReplica implements Replica {
   readonly devices: ReplicaDevices;
   readonly options: ReplicaOptions;
 
-  // Part A: add the log here.
+  /** Part A: the log. The primary appends to it, and the backup receives it. */
+  entries: LogEntry[] = [];
+  /** Part B: how many entries the backup has acknowledged. */
+  acknowledged = 0;
 
   constructor(host: Host, machine: VirtualMachine, devices: ReplicaDevices, options: ReplicaOptions) {
     this.host = host;
@@ -50,6 +54,11 @@ class ServerReplica implements Replica {
   /** For the timeline of a failure. Part C changes role and epoch. */
   status(): ReplicaStatus {
     return { role: this.options.role, epoch: 1 };
+  }
+
+  /** The page of a failed run shows this. Keep it in step with your fields. */
+  inspect(): ReplicaInspection {
+    return { logged: this.entries.length, acknowledged: this.acknowledged };
   }
 
   /** The primary's loop: runs the guest, and answers what it stops for. */

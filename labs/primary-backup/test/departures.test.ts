@@ -24,11 +24,16 @@ test.for<Case>([
     past: knownBy(),
     liveSinceMs: 20,
     isCopy: false,
-    why: 'before n2 can have known that the guest had come so far',
+    why: 'before n2 could know that the guest had run that far',
   },
-  { past: knownBy('n3'), liveSinceMs: 20, isCopy: true, why: 'n1 did not wait for n2, which had a copy' },
-  { past: knownBy('n2'), liveSinceMs: 20, isCopy: false, why: 'left the log at instruction 300, before 500' },
-  { past: knownBy(), liveSinceMs: 5, isCopy: false, why: 'n1 sent it when n2 had won the next epoch' },
+  { past: knownBy('n3'), liveSinceMs: 20, isCopy: true, why: "n1 didn't wait for n2, which had a copy" },
+  {
+    past: knownBy('n2'),
+    liveSinceMs: 20,
+    isCopy: false,
+    why: 'instruction 300, and the packet is sent at 500',
+  },
+  { past: knownBy(), liveSinceMs: 5, isCopy: false, why: 'n1 sent it after n2 had won the next epoch' },
 ])('a packet that the successor lacks is explained: $why', ({ past, liveSinceMs, isCopy, why }) => {
   const on = { kind: 'machine-on', guest: 'kv', maxLag: 1 } as const;
   const [first, successor] = [new MachineRecord('n1.1', on), new MachineRecord('n2.1', on)];

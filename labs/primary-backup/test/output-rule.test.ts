@@ -27,7 +27,7 @@ test.for([
   {
     title: 'has a backup again',
     seen: [won, hasBackup, ...answered],
-    violation: 'n2 sent packet 5 before n3 can have said that it has what led to it',
+    violation: 'n2 sent packet 5 before n3 had acknowledged the log up to that packet',
   },
   { title: 'has won the next epoch since', seen: [hasBackup, won, ...answered], violation: undefined },
 ])('a successor that $title holds its packets back as it must', ({ seen, violation }) => {

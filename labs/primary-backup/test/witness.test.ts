@@ -31,7 +31,7 @@ describe('what the world sees (§2.2)', () => {
     backup.packet(2);
     expect(servers.violation).toMatchObject({ kind: 'safety', property: 'single-machine equivalence' });
     expect(servers.violation?.message).toContain(
-      'packet 1 (01), which the machine that is live now never sends',
+      'packet 1 (01) went out, but the machine that is live now never sends',
     );
   });
 
@@ -108,7 +108,7 @@ describe('who is live (§2.3)', () => {
     primary.packet(1);
     backup.inject({ kind: 'packet', packet: Uint8Array.of(1) });
     backup.send(1);
-    expect(servers.violation?.message).toBe('n2 sent packet 1, and has never been live');
+    expect(servers.violation?.message).toBe('n2 sent packet 1, but it has never been live');
   });
 
   it('is nobody who takes the address for an epoch of another', () => {
@@ -141,7 +141,7 @@ describe('who is live (§2.3)', () => {
     backup.save();
     primary.restore(backup);
     primary.send(1);
-    expect(servers.violation?.message).toBe('n1 sent packet 1, and is live no more');
+    expect(servers.violation?.message).toBe("n1 sent packet 1, but it's no longer live");
   });
 });
 
@@ -154,7 +154,7 @@ describe('replay (§2.1)', () => {
 
     const more = two();
     more.backup.packet(1);
-    expect(more.servers.violation?.message).toContain('where the one it follows has had no further input');
+    expect(more.servers.violation?.message).toContain('but the primary has had no such input');
 
     const elsewhere = two();
     elsewhere.primary.packet(1);
@@ -167,7 +167,7 @@ describe('replay (§2.1)', () => {
     const { servers, primary, backup } = two();
     primary.see({ kind: 'checkpoint', count: 500, outputs: 0, hash: 'a' });
     backup.see({ kind: 'checkpoint', count: 500, outputs: 0, hash: 'b' });
-    expect(servers.violation?.message).toBe('n2 is in another state at 500 than the machine that it follows');
+    expect(servers.violation?.message).toBe("at instruction 500, the state of n2 differs from the primary's");
   });
 
   it('restores only states in which a machine of the service was, and never one that is live', () => {
@@ -178,7 +178,7 @@ describe('replay (§2.1)', () => {
     const live = two();
     live.backup.save();
     live.primary.restore(live.backup);
-    expect(live.servers.violation?.message).toBe('n1 is live, and set its machine to another state');
+    expect(live.servers.violation?.message).toBe("n1 replaced its machine's state while it was live");
   });
 
   it('is done again in the end, and nobody’s word taken for what the guest did', () => {
@@ -186,7 +186,7 @@ describe('replay (§2.1)', () => {
     primary.see({ kind: 'output-made', count: primary.count, number: 1, packet: '07' });
     primary.send(1, '07');
     expect(servers.violation).toBeUndefined();
-    expect(servers.verdict()?.message).toBe('n1: a machine with its inputs does not send packet 1 as it did');
+    expect(servers.verdict()?.message).toBe('n1: a machine with the same inputs sends a different packet 1');
   });
 
   it('keeps the backup near', () => {
@@ -200,19 +200,19 @@ describe('replay (§2.1)', () => {
 
 describe('genuine inputs', () => {
   const faults: Readonly<Record<string, (server: Server) => void>> = {
-    'a packet that was not delivered to it': (server) =>
+    'a packet that it never received': (server) =>
       server.inject({ kind: 'packet', packet: Uint8Array.of(1) }),
-    'a random word that its hardware has not drawn for it': (server) =>
+    'a random word that didn’t come from its hardware': (server) =>
       server.see({ kind: 'input', count: 1, input: { kind: 'entropy', word: 4 } }),
-    'a disk completion that the storage has not given it': (server) =>
+    'a disk completion that didn’t come from the storage': (server) =>
       server.see({ kind: 'input', count: 1, input: { kind: 'disk', id: 1, ok: true } }),
-    'the guest’s timer fire 50 ms early': (server) => {
+    'fired the guest’s timer 50 ms early': (server) => {
       server.see({ kind: 'timer-armed', count: 1, delayUs: 50_000 });
       server.see({ kind: 'input', count: 1, input: { kind: 'timer' } });
     },
-    'told its guest a time that is 1200 ms off': (server) =>
+    'a time that is off by 1200 ms': (server) =>
       server.see({ kind: 'input', count: 1, input: clockAt(0, 1_200) }),
-    'clock run back by 1000 µs': (server) => {
+    'clock back by 1000 µs': (server) => {
       server.see({ kind: 'input', count: 1, input: clockAt(0, 500) });
       server.see({ kind: 'input', count: 2, input: clockAt(0, 499) });
     },
@@ -231,7 +231,7 @@ describe('genuine inputs', () => {
     backup.see({ kind: 'input', count: 1, input: clockAt(0, 900) });
     servers.won('n2', 2);
     backup.see({ kind: 'input', count: 2, input: clockAt(0, -900) });
-    expect(servers.violation?.message).toBe("n2 let its guest's clock run back by 1800000 µs");
+    expect(servers.violation?.message).toBe("n2 set its guest's clock back by 1800000 µs");
   });
 
   it('are not used twice', () => {
@@ -274,6 +274,6 @@ describe('the shared disk (§4.1)', () => {
     servers.see(done('n1', 1, 7));
     servers.won('n2', 2);
     backup.see({ kind: 'request-made', count: 1, request: write(1, 8) });
-    expect(servers.violation?.message).toContain('the disk holds write 1 of a machine that is gone');
+    expect(servers.violation?.message).toContain('the disk holds write 1 from a previous primary');
   });
 });

@@ -1,7 +1,8 @@
 import type { NodeId } from '@lockstep/api';
+import type { Value } from '@lockstep/linearizability';
 import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
 import type { RaftSeen } from '../src/seen.ts';
-import { broken } from '../src/words.ts';
+import { broken, say } from '../src/words.ts';
 
 /**
  * Election safety (Raft, Figure 3): at most one leader can be elected in a given term.
@@ -14,6 +15,7 @@ export function electionSafety(): Judge<RaftSeen> {
   const leaders = new Map<number, Claim>();
   /** The term that each server led at its last status. */
   const leading = new Map<NodeId, { readonly boot: number; readonly term: number }>();
+  const restarts = new Restarts();
 
   function claim(term: number, { node, boot, atMs }: Moment, before?: number): Violation | undefined {
     if (node === undefined) return undefined;
@@ -30,7 +32,11 @@ export function electionSafety(): Judge<RaftSeen> {
     if (before !== undefined)
       return broken('election safety/kept', { node, before, term, leader }, { events });
     return first.before === undefined
-      ? broken('election safety/two leaders', { node, term, leader, since }, { events })
+      ? broken(
+          'election safety/two leaders',
+          { node, term, leader, since, cause: restarts.blame(term) },
+          { events },
+        )
       : broken(
           'election safety/kept',
           { node: leader, before: first.before, term, leader: node },
@@ -41,6 +47,7 @@ export function electionSafety(): Judge<RaftSeen> {
   function observeStatus(term: number, isLeader: boolean, moment: Moment): Violation | undefined {
     const { node = '', boot } = moment;
     const last = leading.get(node);
+    restarts.note(term, node, boot);
     if (!isLeader) {
       leading.delete(node);
       return undefined;
@@ -63,6 +70,25 @@ export function electionSafety(): Judge<RaftSeen> {
       }
     },
   };
+}
+
+/** Finds the servers that restarted during a term, and so may have voted twice in it. */
+class Restarts {
+  /** For each term, the boot in which each server entered it. */
+  readonly #entered = new Map<number, Map<NodeId, number>>();
+  readonly #boots = new Map<NodeId, number>();
+
+  note(term: number, node: NodeId, boot: number): void {
+    this.#boots.set(node, boot);
+    const members = this.#entered.get(term) ?? new Map<NodeId, number>();
+    if (!members.has(node)) this.#entered.set(term, members.set(node, boot));
+  }
+
+  blame(term: number): Value {
+    const members = [...(this.#entered.get(term) ?? [])];
+    const nodes = members.flatMap(([node, boot]) => (this.#boots.get(node) === boot ? [] : [node]));
+    return nodes.length === 0 ? '' : say('restarted in the term', { nodes, term });
+  }
 }
 
 /** The first claim to lead a term. */

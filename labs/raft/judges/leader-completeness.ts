@@ -1,8 +1,9 @@
 import type { NodeId } from '@lockstep/api';
-import type { Judge, Moment, Occurrence, Violation } from '@lockstep/test-harness/suite';
+import type { Judge, Moment, Occurrence, Violation, WorldView } from '@lockstep/test-harness/suite';
 import { show } from '../src/commands.ts';
 import type { RaftSeen } from '../src/seen.ts';
 import { broken } from '../src/words.ts';
+import { Terms } from './terms.ts';
 
 /** The server that applied an index in the lowest term so far. */
 interface Witness extends Occurrence {
@@ -19,7 +20,8 @@ interface Witness extends Occurrence {
  * to overwrite it. And as leaders only append (Figure 3, leader append-only), one leadership hands out
  * indexes that grow, without a gap, since Raft adds no entries of its own: that is checked here, too.
  */
-export function leaderCompleteness(): Judge<RaftSeen> {
+export function leaderCompleteness(settings: WorldView['settings'] = {}): Judge<RaftSeen> {
+  const terms = new Terms(settings);
   const committed: Witness[] = [];
   const sampled = new Map<NodeId, { readonly boot: number; readonly applied: number }>();
   const lastStart = new Map<
@@ -49,7 +51,10 @@ export function leaderCompleteness(): Judge<RaftSeen> {
       const witness = committed[i];
       if (witness === undefined || witness.term > term) continue;
       const applied = { other: witness.node, last: i + 1, before: witness.term };
-      return broken('leader completeness/lacks', { ...place, ...applied }, { events: [witness] });
+      const entry = terms.at(i + 1);
+      const cause = entry === undefined ? '' : terms.blameOldTerm(entry);
+      const facts = entry === undefined ? { events: [witness] } : terms.factsOfLoss(entry, node);
+      return broken('leader completeness/lacks', { ...place, ...applied, cause }, facts);
     }
     if (previous?.boot !== boot || previous.term !== term || index === previous.index + 1) return undefined;
     return index > previous.index
@@ -60,6 +65,7 @@ export function leaderCompleteness(): Judge<RaftSeen> {
   return {
     property: 'leader completeness',
     observe(seen, moment) {
+      terms.observe(seen, moment);
       if (seen.kind === 'status') learn(seen, moment);
       return seen.kind === 'proposed' ? check(seen, moment) : undefined;
     },

@@ -1,19 +1,12 @@
 import type { NodeId } from '@lockstep/api';
 import type { Value } from '@lockstep/linearizability';
-import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
+import type { Judge, Moment, Violation, WorldView } from '@lockstep/test-harness/suite';
 import { show } from '../src/commands.ts';
 import type { Command } from '../src/commands.ts';
 import type { RaftSeen } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
 import { rounded } from './election-safety.ts';
-
-interface Entry {
-  readonly command: Command;
-  readonly term: number;
-  readonly node: NodeId;
-  readonly boot: number;
-  readonly atMs: number;
-}
+import { Terms, type FirstApplied } from './terms.ts';
 
 /**
  * State machine safety (Raft, Figure 3): if a server has applied a log entry at a given index, no other
@@ -21,23 +14,21 @@ interface Entry {
  * server has restarted: what was applied once is committed, and committed entries are durable (§5.4).
  * A snapshot stands for the entries that it replaces, so it is held against them too (§7).
  */
-export function stateMachineSafety(): Judge<RaftSeen> {
-  const log: Entry[] = [];
+export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<RaftSeen> {
+  const terms = new Terms(settings);
   const boots = new Map<NodeId, number>();
 
   function checkEntry(index: number, term: number, command: Command, moment: Moment): Violation | undefined {
-    const { node = '', boot, atMs } = moment;
-    const first = log[index - 1];
-    if (first === undefined) {
-      log[index - 1] = { command, term, node, boot, atMs };
-      return undefined;
-    }
+    const { node = '' } = moment;
+    const first = terms.at(index);
+    if (first === undefined) return undefined;
     const entries = { command: show(command), index, other: first.node, before: show(first.command) };
     const values = { node, ...entries, since: rounded(first.atMs) };
     const events = { events: [first] };
     if (first.command !== command) {
       const restarted = since(first, boots);
-      return broken('state machine safety/other', { ...values, restarted }, events);
+      const both = { ...values, term, first: first.term, restarted, cause: terms.blameOldTerm(first) };
+      return broken('state machine safety/different', both, terms.factsOfLoss(first, node));
     }
     if (first.term === term) return undefined;
     return broken('state machine safety/term', { ...values, term, first: first.term }, events);
@@ -50,7 +41,7 @@ export function stateMachineSafety(): Judge<RaftSeen> {
       return broken('state machine safety/snapshot of another index', { node, index, made });
     }
     for (const [i, command] of data.commands.entries()) {
-      const entry = log[i];
+      const entry = terms.at(i + 1);
       const place = i + 1;
       if (entry === undefined)
         return broken('state machine safety/snapshot too early', { node, index, missing: place });
@@ -60,10 +51,10 @@ export function stateMachineSafety(): Judge<RaftSeen> {
       return broken(
         'state machine safety/snapshot differs',
         { node, index, ...entries, restarted },
-        { events: [entry] },
+        terms.factsOfLoss(entry, node),
       );
     }
-    const last = log[index - 1];
+    const last = terms.at(index);
     if (last === undefined || last.term === term) return undefined;
     const values = { node, index, term, first: last.term };
     return broken('state machine safety/snapshot of another term', values, { events: [last] });
@@ -73,6 +64,7 @@ export function stateMachineSafety(): Judge<RaftSeen> {
     property: 'state machine safety',
     observe(seen, moment) {
       if (moment.node !== undefined) boots.set(moment.node, moment.boot);
+      terms.observe(seen, moment);
       if (seen.kind === 'applied') return checkEntry(seen.index, seen.term, seen.command, moment);
       if (seen.kind === 'restored') return checkSnapshot(seen, moment.node ?? '');
       return undefined;
@@ -81,6 +73,6 @@ export function stateMachineSafety(): Judge<RaftSeen> {
 }
 
 /** Says that the first one to apply the entry has restarted meanwhile: the entry may have been lost with its memory. */
-function since({ node, boot }: Entry, boots: ReadonlyMap<NodeId, number>): Value {
+function since({ node, boot }: FirstApplied, boots: ReadonlyMap<NodeId, number>): Value {
   return (boots.get(node) ?? boot) > boot ? say('restarted', {}) : '';
 }

@@ -1,6 +1,5 @@
 import type { Raft, RaftStatus, StartResult } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
-import { RaftStates } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { asCommand, change, show } from './commands.ts';
 import type { Command } from './commands.ts';
@@ -33,16 +32,11 @@ export class Driver {
   #applied = -1;
   #inspection = '';
   #entries: InspectedEntry[] = [];
-  readonly #states: RaftStates | undefined;
 
   constructor(raft: Raft, service: Service, context: BootContext<RaftSeen>) {
     this.#raft = raft;
     this.service = service;
     this.#context = context;
-    this.#states =
-      context.show === undefined
-        ? undefined
-        : new RaftStates(context.show, (command) => show(asCommand(command)));
   }
 
   /** The server's own view at the end of its last event. */
@@ -118,7 +112,7 @@ export class Driver {
       });
     }
     if (this.#context.peek !== undefined) this.#inspect(this.#context.peek);
-    this.#states?.look(this.#raft);
+    this.service.states?.look(this.#raft);
   }
 
   #readStatus(): RaftStatus {

@@ -1,6 +1,7 @@
 import { sizeOf } from '@lockstep/api';
 import type { ApplyMessage, Raft } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
+import { RaftStates } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { asCommand, change, makeCommand, show } from './commands.ts';
 import type { Command } from './commands.ts';
@@ -48,6 +49,8 @@ export class Service {
   /** Bytes that the data of the newest snapshot takes, taken or delivered. */
   snapshotBytes = 0;
   snapshotIndex = 0;
+  /** Present when the run is recorded. */
+  readonly states: RaftStates | undefined;
   readonly #context: BootContext<RaftSeen>;
   readonly #settings: ServiceSettings;
   #raft: Raft | undefined;
@@ -60,6 +63,10 @@ export class Service {
   constructor(context: BootContext<RaftSeen>) {
     this.#context = context;
     this.#settings = context.settings;
+    this.states =
+      context.show === undefined
+        ? undefined
+        : new RaftStates(context.show, (command) => show(asCommand(command)));
   }
 
   get lastApplied(): number {
@@ -116,6 +123,7 @@ export class Service {
       term,
       command: applied,
     });
+    this.states?.applied(index, applied);
     if (index !== this.lastApplied + 1) return; // out of order: the judges have ended the run
     this.commands.push(applied);
     const { snapshots = false, snapshotLag = 0 } = this.#settings;
@@ -151,6 +159,7 @@ export class Service {
       term,
       data: snapshot,
     });
+    this.states?.restored(index);
     if (this.lastApplied > 0 && index > this.lastApplied) this.installed++;
     this.commands.splice(0, this.commands.length, ...snapshot.commands);
     this.#remember(snapshot);

@@ -72,6 +72,7 @@ export async function snapshotRounds(
     const largest = Math.max(...cluster.servers.map((node) => cluster.stateBytes(node)));
     cluster.world.bound('bytes of Raft state on disk', largest, {
       atMost: STATE_BYTES - 1,
+      of: 'disk',
     });
     // The log is short because the snapshot is there in its place.
     const kept = Math.min(...cluster.servers.map((node) => cluster.shareOfSnapshotKept(node)));

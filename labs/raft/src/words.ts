@@ -3,92 +3,103 @@ import { HASHED_WORDS } from './hashed-words.ts';
 
 const ENGLISH = {
   // What the judges say.
-  'contract/onLeader twice': '{node} calls onLeader({term}) twice; it comes once for each term won',
+  'contract/onLeader twice':
+    '{node} called onLeader({term}) twice; call it once for each term that the server wins',
   'contract/accepts in another term':
-    '{node} accepts {command} in term {term}, but its status() says that it leads term {other}',
+    '{node} accepted {command} in term {term}, but its status() says it leads term {other}',
   'contract/accepts as no leader':
-    '{node} accepts {command} in term {term}, but its status() says that it leads nobody in term {other}',
-  'contract/two leaders': '{node} says that it leads term {term}, and that {leader} does',
-  'contract/no onLeader': '{node} says that it leads term {term}, but has not called options.onLeader for it',
+    "{node} accepted {command} in term {term}, but its status() says it's in term {other} and isn't the leader",
+  'contract/two leaders': '{node} claims to lead term {term}, but its leaderHint names {leader}',
+  'contract/no onLeader':
+    "{node} claims to lead term {term}, but hasn't called options.onLeader for that term",
   'contract/gap': [
-    '{node}, leader of term {term}, puts {command} at index {index} after index {last}, but Raft adds no entries of ',
-    'its own',
+    '{node}, leader of term {term}, put {command} at index {index} right after index {last}. Raft must not ',
+    'add entries of its own.',
   ],
   'election safety/two leaders': [
-    '{node} claims to lead term {term}, which {leader} has led since {since} ms: a term has at most one leader, so ',
-    'nobody may vote twice in a term, not even after a restart',
+    '{node} claims to lead term {term}, but {leader} has led it since {since} ms. A term has at most one ',
+    'leader, so no server may vote twice in a term, even after a restart.{cause}',
   ],
+  'restarted in the term': ' {nodes and } restarted during term {term} and may have forgotten a vote.',
   'election safety/kept': [
-    '{node}, leader of term {before}, still says that it leads in term {term}, which {leader} leads: a server that ',
-    'goes on to a later term leads no more, until it is elected again',
+    '{node}, leader of term {before}, still claims to be leader in term {term}, which {leader} leads. A ',
+    'leader must step down when it moves to a later term.',
   ],
   'election safety/again': [
-    '{node} leads term {term} again after a restart; it already led it at {since} ms: a term has at most one leader, ',
-    'so nobody may vote twice in a term, not even after a restart',
+    '{node} leads term {term} again after a restart; it already led that term at {since} ms. A term has at ',
+    'most one leader, so no server may vote twice in a term, even after a restart.',
   ],
   'term monotonicity/back':
-    "{node} went back from term {before} to term {term}; a server's term only ever increases",
+    "{node} went back from term {before} to term {term}; a server's term never decreases",
   'term monotonicity/applied':
-    "{node} is in term {term}, and has applied an entry of term {before}; a server's term only ever increases",
-  'term monotonicity/led': [
-    '{node} is in term {term} after its restart, though it has led term {before}: currentTerm was not on its disk; ',
-    "a server's term only ever increases",
-  ],
+    "{node} is in term {term}, but has applied an entry of term {before}; a server's term never decreases",
+  'term monotonicity/led':
+    "{node} restarted in term {term}, although it led term {before} earlier: currentTerm wasn't on its disk",
   'term monotonicity/first':
-    'A leader was elected, and the servers are in term {term}: a candidate increments its term first.',
+    'A leader was elected, but the servers are still in term {term}. A candidate must increment its term first.',
   'leader completeness/lacks': [
-    '{node}, leader of term {term}, puts {command} at index {index}, though {other} has applied index {last} already ',
-    '(in term {before}): the leader lacks committed entries',
+    '{node}, leader of term {term}, put {command} at index {index}, but {other} had already applied index ',
+    '{last} in term {before}. The leader is missing committed entries.{cause}',
   ],
   'leader append-only/back': [
-    '{node}, leader of term {term}, puts {command} at index {index}, though it has given out index {last} before: a ',
-    'leader only appends',
+    '{node}, leader of term {term}, put {command} at index {index} after it had already used index {last}. A ',
+    'leader only appends.',
   ],
-  'apply order/twice': '{node} applies index {index} twice; each entry is applied once, in log order',
+  'apply order/twice': '{node} applied index {index} twice; apply each entry once, in log order',
   'apply order/again':
-    '{node} applies index {index} again, after index {last}; each entry is applied once, in log order',
-  'apply order/first': '{node} applies index {index} as its first entry; index {next} has to come next',
-  'apply order/gap': '{node} applies index {index} right after index {last}; index {next} has to come next',
+    '{node} applied index {index} again after index {last}; apply each entry once, in log order',
+  'apply order/first': '{node} applied index {index} first; expected index {next}',
+  'apply order/gap': '{node} applied index {index} right after index {last}; expected index {next}',
   'apply order/terms': [
-    '{node} applies an entry of term {term} at index {index}, after one of term {before}; terms never decrease along ',
-    'a log',
+    '{node} applied an entry of term {term} at index {index}, after an entry of term {before}; terms in a ',
+    'log never decrease',
   ],
-  'apply order/restored':
-    '{node} restores a snapshot up to index {index}, though it has applied index {last}: the state goes back',
-  'state machine safety/other':
-    '{node} applies {command} at index {index}, but {other} applied {before} there at {since} ms{restarted}',
+  'apply order/restored': [
+    '{node} restored a snapshot up to index {index} after it had applied index {last}, which rolls the ',
+    'service back',
+  ],
   'state machine safety/term': [
-    '{node} applies {command} at index {index} as an entry of term {term}, but {other} applied {before} there at ',
-    '{since} ms as one of term {first}; an entry keeps the term in which a leader created it',
+    '{node} applied {command} at index {index} with term {term}, but {other} applied {before} there at ',
+    '{since} ms with term {first}. An entry keeps the term in which a leader created it.',
+  ],
+  'state machine safety/different': [
+    '{node} applied {command} (term {term}) at index {index}, but {other} applied {before} (term {first}) ',
+    'there at {since} ms{restarted}.{cause}',
+  ],
+  'old term': [
+    ' {node} applied that entry of term {term} while in term {inTerm}, but no entry of term {inTerm} was ',
+    'ever applied. A leader may count replicas only for entries of its own term (Figure 8, §5.4.2).',
   ],
   'state machine safety/snapshot of another index':
-    '{node} restores a snapshot for index {index} that the service made for index {made}',
+    '{node} restored a snapshot as index {index}, but the service took it at index {made}',
   'state machine safety/snapshot too early':
-    '{node} restores a snapshot for index {index}, but nobody has applied index {missing} yet',
+    '{node} restored a snapshot for index {index}, but no server has applied index {missing} yet',
   'state machine safety/snapshot differs': [
-    '{node} restores a snapshot for index {index} with {command} at index {place}, where {other} applied ',
+    '{node} restored a snapshot for index {index} that has {command} at index {place}, where {other} applied ',
     '{before}{restarted}',
   ],
   'state machine safety/snapshot of another term':
-    '{node} restores a snapshot for index {index} as of term {term}, but the entry at that index is of term {first}',
-  restarted: ' (and has restarted since): a committed entry was lost',
+    '{node} restored a snapshot for index {index} with term {term}, but the entry at that index has term {first}',
+  restarted: ' and has restarted since, so a committed entry was lost',
   'validity/invented':
-    '{node} applies {command} at index {index}, which nobody has proposed; Raft adds no entries of its own',
+    '{node} applied {command} at index {index}, but no client proposed it. Raft must not add entries of its own.',
   'validity/refused':
-    '{node} applies {command} at index {index}, though start() on {other} said that it was not the leader',
+    '{node} applied {command} at index {index}, although start() on {other} had rejected it',
   'validity/elsewhere': [
-    '{node} applies {command} at index {index} (term {term}), but start() on {other} had answered index {answered} in ',
-    'term {before}',
+    '{node} applied {command} at index {index} (term {term}), but start() on {other} returned index ',
+    '{answered} and term {before}',
   ],
   'validity/before others': [
-    '{node} applies {command} at index {index} before any other server could have stored it: {other} took it only ',
-    'just now',
+    '{node} applied {command} at index {index} before any other server could have stored it: {other} has ',
+    'only just accepted it',
   ],
-  'validity/before it heard':
-    '{node} applies {command} at index {index} before it could have heard of it: {other} took it only just now',
+  'validity/before it heard': [
+    '{node} applied {command} at index {index} before a message could have delivered it: {other} has only ',
+    'just accepted it',
+  ],
   applies: 'applies {command} at index {index}',
   // What a server and its service do.
-  takes: 'takes {command} for index {index} in term {term}',
+  takes: 'accepts {command} for index {index} in term {term}',
   'becomes leader': 'becomes leader of term {term}',
   'steps down': 'steps down; {role}',
   'enters term': 'enters term {term}',
@@ -96,39 +107,41 @@ const ENGLISH = {
   follows: 'follows {leader} in term {term}',
   wins: 'wins the election of term {term}',
   'applies an entry': 'applies {command} at index {index} (term {term})',
-  'hands over a snapshot': 'hands Raft a snapshot up to index {index}',
+  'hands over a snapshot': 'takes a snapshot up to index {index}',
   restores: 'restores the snapshot up to index {index} (term {term})',
   // What inspect() shows.
   'log matching/commands':
-    '{node} holds {command} and {other} {before} at index {index}, both of term {term}',
+    '{node} has {command} at index {index} and {other} has {before}, both with term {term}',
   'log matching/before': [
-    '{node} and {other} hold the same entry at index {index} (term {term}), but before it entries of terms {own} and ',
-    '{theirs}',
+    '{node} and {other} have the same entry at index {index} (term {term}), but the entries before it have ',
+    'terms {own} and {theirs}',
   ],
   'leader completeness/elected without': [
-    '{node} leads term {term} without the entry at index {index} (term {before}) that {other} knows as committed',
+    '{node} became leader of term {term} without the entry at index {index} (term {before}), which {other} ',
+    'had committed',
   ],
   'persistent state/committed too far':
-    '{node} has committed up to index {index}, and its log ends at {last}',
-  'persistent state/voted twice': '{node} voted for {before} in term {term}, and now for {now}',
+    '{node} has committed up to index {index}, but its log ends at {last}',
+  'persistent state/voted twice': '{node} changed its vote in term {term} from {before} to {now}',
   'persistent state/commit index': 'the commit index of {node} went back from {before} to {index}',
   nobody: 'nobody',
   // What the contract rules out.
-  'no default export': '{entry} has no default export; it must be a function that makes a Raft',
-  'no Raft': 'the factory in {entry} gave {given} instead of a Raft object',
-  'no method': 'the object that the factory in {entry} gave has no method {method}()',
-  'apply in apply': 'apply was called for index {index} while the promise for {pending} was pending',
+  'no default export': '{entry} has no default export; export a function that creates a Raft',
+  'no Raft': 'the factory in {entry} returned {given} instead of a Raft object',
+  'no method': 'the object returned by the factory in {entry} has no method {method}()',
+  'apply in apply':
+    'apply was called for index {index} while its promise for index {pending} was still pending',
   'term of onLeader': "onLeader was called with {term}; a leader's term is an integer from 1",
-  'foreign snapshot': "a snapshot for index {index} was delivered that is not the service's: {why}",
+  'foreign snapshot': "apply got a snapshot for index {index} that the service didn't create: {why}",
   'no message': 'apply was called with something that is neither a command nor a snapshot',
   'index of apply': 'apply was called with index {index}; the first entry of a log has index 1',
   'term of apply': 'apply was called with term {term}; a term is an integer from 0',
-  'answer of start': 'start() answered {answer}; both are integers, and indexes begin at 1',
-  'answer of status': 'status() answered {answer}; expected an integer and a boolean',
+  'answer of start': 'start() returned {answer}; both must be integers, and indexes start at 1',
+  'answer of status': 'status() returned {answer}; expected an integer and a boolean',
   'answer of status, with a hint':
-    'status() answered {answer}; expected an integer and a boolean, and the id of a server',
+    "status() returned {answer}; expected an integer, a boolean and a server's id",
   // What the tests say.
-  waited: 'Waited {waited} ms for {awaited}, in vain. {servers; }',
+  waited: 'Timed out after {waited} ms waiting for {awaited}. {servers; }',
   server: '{id}: {state}',
   crashed: 'crashed{link}',
   booting: 'still booting{link}',
@@ -144,42 +157,45 @@ const ENGLISH = {
   index: 'index {index}',
   'a leader to accept': 'a leader to accept {command}',
   'to apply': '{node} to apply index {index}',
-  'to go on leading': '{node} to go on leading',
-  'to accept a command': '{node}, which had not noticed yet, to accept a command',
-  'to be sent a snapshot': '{node} to be sent a snapshot',
-  'one to lead': 'one of {nodes, } to lead',
-  'to give up': '{node}, whose heartbeats are answered with a later term, to give up the lead of term {term}',
-  'to lead undisturbed': '{node} to lead term {term} undisturbed, but {other} began term {later}',
-  'a quiet term': 'a leader that keeps term {term} while nothing fails',
+  'to go on leading': '{node} to stay leader',
+  'to accept a command': "{node}, which didn't know yet that it was deposed, to accept a command",
+  'to be sent a snapshot': '{node} to receive a snapshot',
+  'one to lead': 'one of {nodes, } to become leader',
+  'to give up':
+    '{node} to step down as leader of term {term}, since its heartbeats get replies with a later term',
+  'to lead undisturbed': '{node} to stay leader of term {term}, but {other} started term {later}',
+  'a quiet term': 'a leader that stays in term {term} while nothing fails',
   'election needs a majority/claims': [
-    '{node} says that it leads term {term}, but can reach no majority: of {size} servers only {count} can be reached. ',
+    '{node} claims to lead term {term} without a majority: only {count} of {size} servers are reachable. ',
     '{servers; }',
   ],
-  'election needs a majority/of four': '{node} says that it leads term {term}, and reaches one other of four',
+  'election needs a majority/of four':
+    '{node} claims to lead term {term}, but it can reach only one other server out of four',
   'commitment needs a majority/applied':
-    '{node} has applied index {index}, though no majority can be reached. {servers; }',
+    '{node} applied index {index}, although no majority is reachable. {servers; }',
   'log indexes/elsewhere': [
-    '{node} put {command} at index {index}, where only {expected or } can be: a leader appends behind its last entry, ',
-    'and Raft adds no entries of its own',
+    '{node} put {command} at index {index}; expected {expected or }. A leader appends right after its last ',
+    'entry, and Raft must not add entries of its own.',
   ],
   'log indexes/first': [
-    'Command number {number} was put at index {index}. The first entry of a log has index 1, and Raft adds no entries ',
-    'of its own (leave a no-op to the service, which onLeader tells of the new term).',
+    'Command number {number} was put at index {index}. The first entry of a log has index 1, and Raft must ',
+    'not add entries of its own. Leave the no-op to the service: onLeader tells it about the new term.',
   ],
   'leader stability/deposed': [
-    '{leader} led term {term}; two seconds later {successor} leads term {later}, though nothing had failed. {why}',
+    '{leader} led term {term}, but two seconds later {successor} leads term {later}, although nothing ',
+    'failed. {why}',
   ],
-  'leader stability/later term': '{node} is in term {later} after term {term}, though {why}. {servers; }',
+  'leader stability/later term': '{node} moved from term {term} to term {later}, although {why}. {servers; }',
   'leader began a term': [
-    'At {at} ms, {node} began term {term} though it led: a leader does not stand for election, and steps down for a ',
-    'later term alone.',
+    "At {at} ms, {node} started term {term} while it was leader. A leader doesn't start elections, and steps ",
+    'down only when it sees a later term.',
   ],
   'follower began a term': [
-    'At {at} ms, {node} began term {term}: heartbeats have to come often enough, and each has to restart the election ',
-    'timer.',
+    'At {at} ms, {node} started term {term}. Heartbeats must arrive often enough, and each one must reset ',
+    'the election timer.',
   ],
   'snapshot kept/gone':
-    'a server that was handed a snapshot has next to nothing on its disk, where Raft is to keep it',
+    'a server took a snapshot, but its disk is nearly empty; Raft must persist the snapshot',
 } as const;
 
 /** All that this lab says of a run. Other languages have a table of their own, by the same ids. */

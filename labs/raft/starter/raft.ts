@@ -1,10 +1,21 @@
 import { NotImplemented, RAFT_CONTRACT } from '@lockstep/api';
-import type { Apply, Client, Host, NodeId, Raft, RaftOptions, RaftStatus, StartResult } from '@lockstep/api';
+import type {
+  Apply,
+  Client,
+  Host,
+  NodeId,
+  Raft,
+  RaftInspection,
+  RaftOptions,
+  RaftStatus,
+  StartResult,
+} from '@lockstep/api';
 import type {
   AppendEntriesArgs,
   AppendEntriesReply,
   InstallSnapshotArgs,
   InstallSnapshotReply,
+  LogEntry,
   RaftRpc,
   RequestVoteArgs,
   RequestVoteReply,
@@ -43,7 +54,17 @@ class RaftServer implements Raft, RaftRpc {
   readonly apply: Apply;
   readonly options: RaftOptions;
 
-  // Part A: add the state of Figure 2 here, as far as elections need it.
+  // Part A: the state from Figure 2. Add what candidates and leaders need.
+  role: RaftInspection['role'] = 'follower';
+  currentTerm = 0;
+  votedFor: NodeId | undefined = undefined;
+  /** Part B: the entries after the snapshot. Until part D, index 1 is `log[0]`. */
+  log: LogEntry[] = [];
+  commitIndex = 0;
+  lastApplied = 0;
+  /** Part D: the last entry that the snapshot covers. */
+  lastIncludedIndex = 0;
+  lastIncludedTerm = 0;
 
   constructor(host: Host, peers: readonly NodeId[], apply: Apply, options: RaftOptions) {
     this.host = host;
@@ -69,6 +90,21 @@ class RaftServer implements Raft, RaftRpc {
     void index;
     void data;
     throw new NotImplemented('Raft part D: snapshot()');
+  }
+
+  /** The page of a failed run shows this. Keep it in step with your fields. */
+  inspect(): RaftInspection {
+    return {
+      role: this.role,
+      currentTerm: this.currentTerm,
+      votedFor: this.votedFor,
+      commitIndex: this.commitIndex,
+      lastApplied: this.lastApplied,
+      lastIncludedIndex: this.lastIncludedIndex,
+      lastIncludedTerm: this.lastIncludedTerm,
+      lastIndex: this.lastIncludedIndex + this.log.length,
+      entry: (index) => this.log[index - this.lastIncludedIndex - 1],
+    };
   }
 
   // ---- What the other servers call -----------------------------------------------------------------

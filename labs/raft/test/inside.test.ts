@@ -47,12 +47,12 @@ describe('log matching (Raft, Figure 3)', () => {
 
   it('fires on two commands at the same index of the same term', () => {
     const violation = verdict(inspected('n1', '1:a 2:b'), inspected('n2', '1:a 2:c'));
-    expect(violation?.message).toContain('at index 2, both of term 2');
+    expect(violation?.message).toContain('at index 2 and n1 has "b", both with term 2');
   });
 
   it('fires when the same entry has different entries before it', () => {
     const violation = verdict(inspected('n1', '1:a 3:c'), inspected('n2', '2:b 3:c'));
-    expect(violation?.message).toContain('but before it entries of terms 2 and 1');
+    expect(violation?.message).toContain('the entries before it have terms 2 and 1');
   });
 
   it('is only told what has changed, and remembers the rest', () => {
@@ -94,7 +94,7 @@ describe('a server’s own state (Raft, Figure 2)', () => {
   it('fires on a second vote in a term, in one boot', () => {
     const first = inspected('n1', '', { currentTerm: 2, votedFor: 'n2' });
     expect(verdict(first, inspected('n1', '', { currentTerm: 2, votedFor: 'n3' }))?.message).toContain(
-      'and now for n3',
+      'from n2 to n3',
     );
     expect(verdict(first, inspected('n1', '', { currentTerm: 3, votedFor: 'n3' }))).toBeUndefined();
   });

@@ -27,6 +27,11 @@ describe('election safety (Raft, Figure 3)', () => {
     expect(verdict(...rows)).toBeUndefined();
   });
 
+  it('names a server that restarted between the two elections', () => {
+    const rows = [status('n3', 1), won('n1', 1), status('n3', 1, { boot: 2 }), won('n2', 1)];
+    expect(verdict(...rows)?.message).toContain('n3 restarted during term 1');
+  });
+
   it('names the second server that claims a term, however it does', () => {
     const claims = [
       won('n2', 1),
@@ -36,7 +41,7 @@ describe('election safety (Raft, Figure 3)', () => {
     for (const claim of claims) {
       const violation = verdict(status('n1', 1, { isLeader: true }), claim);
       expect(violation).toMatchObject({ kind: 'safety', property: 'election safety', node: 'n2' });
-      expect(violation?.message).toContain('n1 has led since');
+      expect(violation?.message).toContain('n1 has led it since');
     }
   });
 
@@ -50,7 +55,9 @@ describe('election safety (Raft, Figure 3)', () => {
       [old, kept, elected],
       [old, elected, kept],
     ]) {
-      expect(verdict(...rows)?.message).toContain('n1, leader of term 1, still says that it leads in term 3');
+      expect(verdict(...rows)?.message).toContain(
+        'n1, leader of term 1, still claims to be leader in term 3',
+      );
     }
   });
 
@@ -85,8 +92,8 @@ describe('term monotonicity (Raft §5.1)', () => {
       won('n1', 9),
       proposed('n1', 'a#1', { index: 1, term: 9 }),
     ]) {
-      expect(verdict(led, status('n1', 2, { boot: 2 }))?.message).toContain('though it has led term 9');
-      expect(verdict(led, status('n1', 2, { boot: 3 }))?.message).toContain('not on its disk');
+      expect(verdict(led, status('n1', 2, { boot: 2 }))?.message).toContain('although it led term 9');
+      expect(verdict(led, status('n1', 2, { boot: 3 }))?.message).toContain("wasn't on its disk");
       expect(verdict(led, status('n1', 9, { boot: 2 }))).toBeUndefined();
     }
   });
@@ -121,17 +128,26 @@ describe('state machine safety (Raft, Figure 3)', () => {
   it('fires when two servers apply different commands at one index', () => {
     const violation = verdict(applied('n1', 1, 'a#1', { atMs: 12.34 }), applied('n2', 1, 'b#2'));
     expect(violation).toMatchObject({ kind: 'safety', property: 'state machine safety', node: 'n2' });
-    expect(violation?.message).toBe('n2 applies "b" at index 1, but n1 applied "a" there at 12.3 ms');
+    expect(violation?.message).toBe(
+      'n2 applied "b" (term 1) at index 1, but n1 applied "a" (term 1) there at 12.3 ms.',
+    );
   });
 
   it('says that a committed entry was lost when its first server has restarted since', () => {
     const violation = verdict(applied('n1', 1, 'a#1'), applied('n1', 1, 'b#2', { boot: 2 }));
-    expect(violation?.message).toContain('has restarted since): a committed entry was lost');
+    expect(violation?.message).toContain('has restarted since, so a committed entry was lost');
+  });
+
+  it('points to Figure 8 only if no entry of the later term was applied', () => {
+    const old = [won('n1', 4), applied('n1', 1, 'a#1', { term: 2 })];
+    const lost = applied('n5', 1, 'b#2', { term: 3 });
+    expect(verdict(...old, lost)?.message).toContain('n1 applied that entry of term 2 while in term 4');
+    expect(verdict(...old, applied('n1', 2, 'c#3', { term: 4 }), lost)?.message).not.toContain('Figure 8');
   });
 
   it('fires when the same command comes with another term', () => {
     const violation = verdict(applied('n1', 1, 'a#1', { term: 1 }), applied('n2', 1, 'a#1', { term: 2 }));
-    expect(violation?.message).toContain('as an entry of term 2');
+    expect(violation?.message).toContain('at index 1 with term 2');
   });
 
   it('holds a snapshot against what it replaces', () => {
@@ -140,15 +156,13 @@ describe('state machine safety (Raft, Figure 3)', () => {
     expect(verdict(...log, restored('n2', 2, ['a#1', 'c#3'], { term: 2 }))?.message).toContain(
       '"c" at index 2',
     );
-    expect(verdict(...log, restored('n2', 2, ['a#1', 'b#2'], { term: 1 }))?.message).toContain(
-      'is of term 2',
-    );
-    expect(verdict(...log, restored('n2', 2, ['a#1'], { term: 2 }))?.message).toContain('made for index 2');
+    expect(verdict(...log, restored('n2', 2, ['a#1', 'b#2'], { term: 1 }))?.message).toContain('has term 2');
+    expect(verdict(...log, restored('n2', 2, ['a#1'], { term: 2 }))?.message).toContain('took it at index 2');
     const other = restored('n2', 2, ['a#1'], { data: { lastIncludedIndex: 1 } });
     expect(verdict(...log, other)?.message).toContain(
-      'a snapshot for index 2 that the service made for index 1',
+      'a snapshot as index 2, but the service took it at index 1',
     );
-    expect(verdict(restored('n2', 1, ['a#1']))?.message).toContain('nobody has applied index 1');
+    expect(verdict(restored('n2', 1, ['a#1']))?.message).toContain('no server has applied index 1');
   });
 });
 
@@ -170,21 +184,17 @@ describe('apply order (Raft §5.3, §7)', () => {
   });
 
   it('fires on a gap', () => {
-    expect(verdict(applied('n1', 2, 'b#2'))?.message).toContain(
-      'as its first entry; index 1 has to come next',
-    );
+    expect(verdict(applied('n1', 2, 'b#2'))?.message).toContain('first; expected index 1');
     expect(verdict(applied('n1', 1, 'a#1'), applied('n1', 3, 'c#3'))?.message).toContain(
       'right after index 1',
     );
-    expect(verdict(restored('n1', 9, []), applied('n1', 11, 'c#3'))?.message).toContain(
-      'index 10 has to come next',
-    );
+    expect(verdict(restored('n1', 9, []), applied('n1', 11, 'c#3'))?.message).toContain('expected index 10');
   });
 
   it('fires on an entry that is applied again', () => {
     expect(verdict(applied('n1', 1, 'a#1'), applied('n1', 1, 'a#1'))?.message).toContain('index 1 twice');
     const back = verdict(applied('n1', 1, 'a#1'), applied('n1', 2, 'b#2'), applied('n1', 1, 'a#1'));
-    expect(back?.message).toContain('again, after index 2');
+    expect(back?.message).toContain('again after index 2');
   });
 
   it('fires when a snapshot takes the service back', () => {
@@ -194,7 +204,7 @@ describe('apply order (Raft §5.3, §7)', () => {
 
   it('fires when terms decrease along the log', () => {
     const violation = verdict(applied('n1', 1, 'a#1', { term: 3 }), applied('n1', 2, 'b#2', { term: 2 }));
-    expect(violation?.message).toContain('terms never decrease');
+    expect(violation?.message).toContain('terms in a log never decrease');
   });
 });
 
@@ -215,13 +225,13 @@ describe('validity (Raft §5.3)', () => {
 
   it('fires on a command that nobody has proposed', () => {
     expect(verdict(applied('n1', 1, 'a#1'))?.message).toBe(
-      'n1 applies "a" at index 1, which nobody has proposed; Raft adds no entries of its own',
+      'n1 applied "a" at index 1, but no client proposed it. Raft must not add entries of its own.',
     );
   });
 
   it('fires on a command that start() refused', () => {
     const violation = verdict(offered('n2', 'a#1'), refused('n2', 'a#1'), applied('n1', 1, 'a#1'));
-    expect(violation?.message).toContain('start() on n2 said that it was not the leader');
+    expect(violation?.message).toContain('start() on n2 had rejected it');
   });
 
   it('allows anything for a command whose server died in the call', () => {
@@ -230,9 +240,9 @@ describe('validity (Raft §5.3)', () => {
 
   it('fires on a command at another place than start() answered', () => {
     const rows = [offered('n1', 'a#1'), proposed('n1', 'a#1', place)];
-    expect(verdict(...rows, applied('n2', 2, 'a#1'))?.message).toContain('had answered index 1 in term 1');
+    expect(verdict(...rows, applied('n2', 2, 'a#1'))?.message).toContain('returned index 1 and term 1');
     expect(verdict(...rows, applied('n2', 1, 'a#1', { term: 2 }))?.message).toContain(
-      'had answered index 1 in term 1',
+      'returned index 1 and term 1',
     );
   });
 
@@ -241,7 +251,7 @@ describe('validity (Raft §5.3)', () => {
     const own = verdict(...rows, applied('n1', 1, 'a#1', { atMs: 10.099 }));
     expect(own?.message).toContain('before any other server could have stored it');
     const other = verdict(...rows, applied('n2', 1, 'a#1', { atMs: 10.049 }));
-    expect(other?.message).toContain('before it could have heard of it');
+    expect(other?.message).toContain('before a message could have delivered it');
   });
 
   it('lets a cluster of one commit at once', () => {
@@ -269,7 +279,7 @@ describe('leader completeness, seen from outside (Raft, Figure 3)', () => {
     const rows = [status('n1', 1, { applied: 2 }), proposed('n2', 'c#3', { index: 2, term: 2 })];
     expect(verdict(...rows)).toMatchObject({ property: 'leader completeness', node: 'n2' });
     const further = [status('n1', 1, { applied: 5 }), proposed('n2', 'c#3', { index: 2, term: 2 })];
-    expect(verdict(...further)?.message).toContain('n1 has applied index 2 already (in term 1)');
+    expect(verdict(...further)?.message).toContain('n1 had already applied index 2 in term 1');
   });
 
   it('takes the lowest term in which an index was applied, from whichever server', () => {
@@ -278,7 +288,7 @@ describe('leader completeness, seen from outside (Raft, Figure 3)', () => {
       status('n2', 3, { applied: 1 }),
       proposed('n3', 'c#3', { index: 1, term: 4 }),
     ];
-    expect(verdict(...rows)?.message).toContain('n2 has applied index 1');
+    expect(verdict(...rows)?.message).toContain('n2 had already applied index 1');
   });
 
   it('forgives a leader of an earlier term, who need not know what later ones commit', () => {
@@ -300,11 +310,11 @@ describe('leader completeness, seen from outside (Raft, Figure 3)', () => {
     const first = proposed('n1', 'a#1', { index: 1, term: 1 });
     expect(verdict(first, proposed('n1', 'b#2', { index: 1, term: 1 }))).toMatchObject({
       property: 'leader append-only',
-      message: expect.stringContaining('has given out index 1 before: a leader only appends') as string,
+      message: expect.stringContaining('already used index 1. A leader only appends') as string,
     });
     expect(verdict(first, proposed('n1', 'b#2', { index: 3, term: 1 }))).toMatchObject({
       property: 'contract',
-      message: expect.stringContaining('Raft adds no entries of its own') as string,
+      message: expect.stringContaining('Raft must not add entries of its own') as string,
     });
     expect(verdict(first, proposed('n1', 'b#2', { index: 1, term: 5 }))).toBeUndefined();
   });
@@ -335,7 +345,7 @@ describe('the contract', () => {
   it('fires when a server accepts a command and says that it does not lead', () => {
     const where = { status: { term: 1, isLeader: false } };
     const violation = verdict(proposed('n1', 'a#1', { index: 1, term: 1 }, where));
-    expect(violation?.message).toContain('it leads nobody in term 1');
+    expect(violation?.message).toContain("in term 1 and isn't the leader");
     const other = verdict(
       proposed('n1', 'a#1', { index: 1, term: 1 }, { status: { term: 2, isLeader: true } }),
     );
@@ -343,7 +353,9 @@ describe('the contract', () => {
   });
 
   it('fires when a leader names another one', () => {
-    expect(verdict(status('n1', 1, { isLeader: true, hint: 'n2' }))?.message).toContain('and that n2 does');
+    expect(verdict(status('n1', 1, { isLeader: true, hint: 'n2' }))?.message).toContain(
+      'leaderHint names n2',
+    );
   });
 
   it('fires when onLeader is called twice for one term', () => {

@@ -1,7 +1,7 @@
 import { SHARDKV_CONTRACT } from '@lockstep/api';
 import type { NodeId, ShardKvImplementation } from '@lockstep/api';
 import type { BootContext } from '@lockstep/test-harness/suite';
-import { anotherContract, noFunction, RaftBelow } from '@lockstep/test-harness/services';
+import { anotherContract, inspector, noFunction, RaftBelow } from '@lockstep/test-harness/services';
 import { Client } from './client.ts';
 import { STORE_SCOPE } from './scopes.ts';
 import type { ShardSeen } from './seen.ts';
@@ -12,9 +12,17 @@ import type { ShardSettings, Topology } from './settings.ts';
 export class Server {
   readonly role = 'server';
   readonly below: RaftBelow;
+  readonly #inspect: () => void;
 
-  constructor(below: RaftBelow) {
+  constructor(below: RaftBelow, inspect: () => void) {
     this.below = below;
+    this.#inspect = inspect;
+  }
+
+  /** Looks at the server after each of its events. */
+  sample(): void {
+    this.below.sample();
+    this.#inspect();
   }
 }
 
@@ -45,9 +53,10 @@ async function bootServer(
   const peers = others(group?.servers ?? controllerOf);
   const below = new RaftBelow(context, peers);
   const deps = { raft: below.start };
-  if (group === undefined) await controller(scope, peers, deps, options);
-  else await server(scope, { group: group.id, peers, controllers: [...controllers] }, deps, options);
-  return new Server(below);
+  const made = await (group === undefined
+    ? controller(scope, peers, deps, options)
+    : server(scope, { group: group.id, peers, controllers: [...controllers] }, deps, options));
+  return new Server(below, inspector(made, context.show));
 }
 
 /** The entry file's default export; throws one clear sentence when it cannot be one. */

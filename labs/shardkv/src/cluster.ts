@@ -248,7 +248,10 @@ export class Cluster {
   boundLogs(maxLogBytes = N.LOG_BYTES): void {
     const nodes = [...this.controllers, ...this.groups.flatMap(({ servers }) => servers)];
     const largest = Math.max(...nodes.map((node) => this.logBytes(node)));
-    this.world.bound('bytes of Raft state on disk', largest, { atMost: N.LOG_FACTOR * maxLogBytes });
+    this.world.bound('bytes of Raft state on disk', largest, {
+      atMost: N.LOG_FACTOR * maxLogBytes,
+      of: 'disk',
+    });
   }
 }
 

@@ -29,5 +29,5 @@ export async function forgetting(
   };
   const few = await after(FIRST);
   const many = await after(further);
-  cluster.world.bound('bytes kept of what is over', many - few, { atMost: LONGER_NUMBERS });
+  cluster.world.bound('bytes kept of what is over', many - few, { atMost: LONGER_NUMBERS, of: 'disk' });
 }

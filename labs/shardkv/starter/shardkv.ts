@@ -73,6 +73,11 @@ class Controller {
     throw new NotImplemented('Sharded store part A: the controller');
   }
 
+  /** Returns the fields that the page of a failed run shows for this node, such as `{ latest: this.latest }`. */
+  inspect(): Record<string, unknown> {
+    return {};
+  }
+
   /** An administrator, a group or a clerk asks. */
   async execute(command: ControllerCommand): Promise<ShardConfiguration> {
     void command;
@@ -134,6 +139,11 @@ class GroupServer {
   /** Starts the Raft below, and asks the controller for the next configuration from time to time. */
   async start(): Promise<void> {
     throw new NotImplemented('Sharded store part B: the server of a group');
+  }
+
+  /** Returns the fields that the page of a failed run shows for this node, such as `{ shards: this.shards }`. */
+  inspect(): Record<string, unknown> {
+    return {};
   }
 
   /** A clerk asks for an operation on a key. */

@@ -59,7 +59,9 @@ describe('the next configuration', () => {
   it('is refused when a shard moves between groups that stay', () => {
     const before = configuration(1, owned(6, 6));
     const swapped = configuration(2, [2, 1, 1, 1, 3, 3, 1, 2, 2, 2, 3, 3]);
-    expect(String(complaintAbout(before, swapped, join(3)))).toContain('moves 6 shards, though 4 would do');
+    expect(String(complaintAbout(before, swapped, join(3)))).toContain(
+      'moves 6 shards, although 4 would be enough',
+    );
   });
 
   it('lets those keep the remainder that have the most', () => {
@@ -79,14 +81,14 @@ describe('the next configuration', () => {
     const leave = { op: 'leave', groups: [1] } as const;
     expect(complaintAbout(before, { ...EMPTY, number: 2 }, leave)).toBeUndefined();
     expect(String(complaintAbout(before, { ...before, number: 2, groups: {} }, leave))).toContain(
-      'not there',
+      "doesn't exist",
     );
   });
 
   it('lists the groups that there are, with the servers that they joined with', () => {
     const wrong = { ...configuration(1, owned(12)), groups: { '1': ['g1', 'g2'] } };
     expect(String(complaintAbout(EMPTY, wrong, join(1)))).toContain('which joined with g1');
-    expect(String(complaintAbout(EMPTY, { ...wrong, groups: {} }, join(1)))).toContain('lacks group 1');
+    expect(String(complaintAbout(EMPTY, { ...wrong, groups: {} }, join(1)))).toContain('is missing group 1');
   });
 
   it('moves one shard by hand, and no other', () => {
@@ -147,7 +149,7 @@ describe('configurations', () => {
   it('are refused when they are the work of nobody', () => {
     const asked = { op: 'query', number: 0 } as const;
     expect(verdictOf(['a', join(7)], ['b', query], ['b', one], ['c', asked], ['c', EMPTY])).toContain(
-      'no operation',
+      'No operation',
     );
     expect(verdictOf(['b', query], ['b', one])).toContain('only 0 changes');
   });
@@ -155,7 +157,7 @@ describe('configurations', () => {
   it('are refused when two ask for the same and get something else', () => {
     const other = configuration(1, owned(12).toReversed().with(0, 9));
     expect(verdictOf(['a', join(1)], ['b', query], ['b', one], ['c', query], ['c', other])).toContain(
-      'for another',
+      'Two queries disagree',
     );
   });
 
@@ -167,7 +169,7 @@ describe('configurations', () => {
   it('are refused when one operation makes two, or two make one', () => {
     expect(verdictOf(['a', join(1)], ['b', join(2)], ['a', 1], ['b', 1])).toContain('Two operations');
     expect(verdictOf(['a', join(1)], ['a', 1], ['b', join(2)], ['b', 1])).toContain(
-      'before it was asked for',
+      'already existed when it was called',
     );
   });
 });
@@ -213,19 +215,20 @@ describe('conservation', () => {
     );
     const returned = { kind: 'returned', id: 'a', output: { hasCommitted: true, entries } } as const;
     expect(judge.observe(returned, moment(3))?.message).toBe(
-      `All accounts, read at once by c1 (2.0 to 3.0 ms), hold 1195 together, not 1200: ${from} at 95 is seen, but ` +
-        `not ${to} at 105, though c2 wrote both in one transaction (from 1.0 ms, no answer)`,
+      `c1 read all accounts in one transaction (2.0 to 3.0 ms), and they add up to 1195 instead of 1200: ` +
+        `the read shows ${from} at 95 but ` +
+        `not ${to} at 105, although c2 wrote both in one transaction (from 1.0 ms, no answer)`,
     );
   });
 
   it('names the accounts that hold something else than when the sum was right', () => {
     const [first = '', second = ''] = ACCOUNTS;
     expect(audited(`${TOTAL - 5}`)?.message).toContain(
-      `read at once by c (0.0 to 1.5 ms), hold ${TOTAL - 5} together, not ${TOTAL}: since the accounts were opened, ` +
-        `they went ${first} from 100 to ${TOTAL - 5}, ${second} from 100 to 0, `,
+      `(0.0 to 1.5 ms), and they add up to ${TOTAL - 5} instead of ${TOTAL}: since the accounts were opened, ` +
+        `these have changed: ${first} from 100 to ${TOTAL - 5}, ${second} from 100 to 0, `,
     );
     expect(auditedInTurn([`${TOTAL}`], [`${TOTAL - 4}`, '1'])?.message).toContain(
-      ': since c (0.0 to 1.5 ms) found the right sum, they went ' +
+      ': since c read the correct sum (0.0 to 1.5 ms), these have changed: ' +
         `${first} from ${TOTAL} to ${TOTAL - 4}, ${second} from 0 to 1`,
     );
   });
@@ -258,7 +261,7 @@ describe('what took effect', () => {
     expect(verdictOf([...joined, ...written], ['n1', 'n3', 'g1a', 'g1b'])).toBeUndefined();
     expect(verdictOf(joined, ['n1', 'g1a', 'g1b'])).toContain('of 3 servers only n1 can have stored it');
     expect(verdictOf([...joined, ...written], ['n1', 'n3', 'g1b'])).toMatch(
-      /^c1 is told that put\(k, v\) gives version 1, but of 3 servers only g1b/,
+      /^c1 gets an answer \(put\(k, v\) gives version 1\), but of 3 servers only g1b/,
     );
   });
 });

@@ -1,6 +1,24 @@
 import { NotImplemented, RAFT_CONTRACT } from '@lockstep/api';
-import type { Apply, Client, Host, NodeId, Raft, RaftOptions, RaftStatus, StartResult } from '@lockstep/api';
-import type { AckReply, NewEpochArgs, NewEpochReply, NewLeaderArgs, ProposeArgs, ZabRpc } from './rpc.ts';
+import type {
+  Apply,
+  Client,
+  Host,
+  NodeId,
+  Raft,
+  RaftInspection,
+  RaftOptions,
+  RaftStatus,
+  StartResult,
+} from '@lockstep/api';
+import type {
+  AckReply,
+  NewEpochArgs,
+  NewEpochReply,
+  NewLeaderArgs,
+  ProposeArgs,
+  Transaction,
+  ZabRpc,
+} from './rpc.ts';
 
 /** The version of the contract that this file is written for: that of every replicated log. */
 export const contract = RAFT_CONTRACT;
@@ -35,7 +53,17 @@ class ZabServer implements Raft, ZabRpc {
   readonly apply: Apply;
   readonly options: RaftOptions;
 
-  // Part A: the epoch that this server has accepted, whose it is, and the phase that it is in.
+  role: RaftInspection['role'] = 'follower';
+  /** Part A: the highest epoch that this server has accepted, and that epoch's leader. Add the phase, too. */
+  acceptedEpoch = 0;
+  leader: NodeId | undefined = undefined;
+  /** Part B: the transactions after the snapshot. */
+  history: Transaction[] = [];
+  commitIndex = 0;
+  lastApplied = 0;
+  /** Part D: the last entry that the snapshot covers. */
+  lastIncludedIndex = 0;
+  lastIncludedTerm = 0;
 
   constructor(host: Host, peers: readonly NodeId[], apply: Apply, options: RaftOptions) {
     this.host = host;
@@ -60,6 +88,24 @@ class ZabServer implements Raft, ZabRpc {
   snapshot(index: number, data: unknown): void {
     // Until part D nothing is forgotten.
     void [index, data];
+  }
+
+  /** The page of a failed run shows this. Keep it in step with your fields. */
+  inspect(): RaftInspection {
+    return {
+      role: this.role,
+      currentTerm: this.acceptedEpoch,
+      votedFor: this.leader,
+      commitIndex: this.commitIndex,
+      lastApplied: this.lastApplied,
+      lastIncludedIndex: this.lastIncludedIndex,
+      lastIncludedTerm: this.lastIncludedTerm,
+      lastIndex: this.lastIncludedIndex + this.history.length,
+      entry: (index) => {
+        const entry = this.history[index - this.lastIncludedIndex - 1];
+        return entry === undefined ? undefined : { term: entry.epoch, command: entry.command };
+      },
+    };
   }
 
   // ---- What the other servers call -----------------------------------------------------------------

@@ -46,6 +46,8 @@ export interface Dynamo {
   put(key: string, value: string, context?: Value): Promise<void>;
   /** Removes the versions that were returned along with `context`. */
   remove(key: string, context: Value): Promise<void>;
+  /** Optional. Returns fields to show on the page of a failed run. Must be cheap and free of side effects. */
+  inspect?(): Readonly<Record<string, unknown>>;
   /**
    * Part C: sets the new list of members. An administrator calls this on one server, which must inform the others.
    * Changes are numbered from 1, and the highest number wins.

@@ -76,6 +76,8 @@ export interface KvServer {
    * number of past requests. Only called on a server that runs without Raft.
    */
   save(): unknown;
+  /** Optional. Returns fields to show on the page of a failed run. Must be cheap and free of side effects. */
+  inspect?(): Readonly<Record<string, unknown>>;
 }
 
 /**

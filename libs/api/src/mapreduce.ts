@@ -110,6 +110,8 @@ export interface Coordinator {
    * Returns the job's progress. The harness calls it after every event, so it must be cheap and have no side effects.
    */
   progress(): JobProgress;
+  /** Optional. Returns fields to show on the page of a failed run. Must be cheap and free of side effects. */
+  inspect?(): Readonly<Record<string, unknown>>;
 }
 
 /** The progress of a job. */
@@ -156,6 +158,8 @@ export interface MapReduceWorker {
    * have no side effects.
    */
   status(): 'working' | 'finished';
+  /** Optional. Returns fields to show on the page of a failed run. Must be cheap and free of side effects. */
+  inspect?(): Readonly<Record<string, unknown>>;
 }
 
 /** A JSON value. Map functions may emit only these. Numbers must be finite. */

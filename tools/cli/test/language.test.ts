@@ -96,7 +96,10 @@ describe('in Chinese', () => {
   });
 
   test('are violations, with their values and the phrases in them', () => {
-    const { message, phrase } = RAFT.broken('state machine safety/other', {
+    const { message, phrase } = RAFT.broken('state machine safety/different', {
+      term: 2,
+      first: 1,
+      cause: '',
       node: 'n1',
       command: '"a"',
       index: 3,

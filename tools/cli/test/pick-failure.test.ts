@@ -3,6 +3,7 @@ import type { Failure } from '@lockstep/test-harness/trace';
 import { describe, expect, test } from 'vitest';
 import type { WrittenFailure } from '../src/test/failures.ts';
 import { pickFailure, shortestFailures } from '../src/test/pick-failure.ts';
+import { firstUnwritten } from '../src/test/unwritten.ts';
 import { showFurther } from '../src/test/further-failures.ts';
 import { quietIo } from './run-cli.ts';
 
@@ -55,9 +56,9 @@ function failing(id: string, seed: string, events?: number, verdict: object = {}
 }
 
 /** The failure file of a run, with a recording unless the run took its process down. */
-function written({ test: id, seed, verdict, traceHash, counters }: Row, recorded?: number): WrittenFailure {
+function written({ test: id, seed, verdict, traceHash, counters }: Row): WrittenFailure {
   if (verdict.status === 'pass') throw new Error('That run passes.');
-  const total = recorded ?? (traceHash === '' ? undefined : counters.events);
+  const total = traceHash === '' ? undefined : counters.events;
   const failure: Failure = {
     version: 'lockstep-failure/1',
     lab: 'raft',
@@ -79,16 +80,6 @@ function written({ test: id, seed, verdict, traceHash, counters }: Row, recorded
     trace: total === undefined ? null : { nodes: [], total, events: [] },
   };
   return { failure, file: `.lockstep/failures/${id.replaceAll('/', '-')}-${seed}.json` };
-}
-
-function shownOf(rows: readonly Row[], failures = rows.map((row) => written(row))): [string, string?] {
-  const telling = pickFailure(LAB, rows, failures);
-  if (telling === undefined) throw new Error('Nothing is shown.');
-  const { test: about, seed } = telling.shown.failure;
-  return [`${about.id} ${seed}`, ...(telling.which === undefined ? [] : [telling.which])] as [
-    string,
-    string?,
-  ];
 }
 
 describe('the failure of a test that is recorded', () => {
@@ -113,51 +104,51 @@ describe('the failure of a test that is recorded', () => {
 });
 
 describe('the failure that is shown in full', () => {
-  test('is the shortest of the first part that has one, and is said to be', () => {
+  const tests = Object.values(PARTS).flat();
+
+  test('is the first in the handout, even if a later one is shorter', () => {
     const rows = [
-      failing('raft/A/one', '1', 500),
-      failing('raft/A/two', '1', 300),
-      failing('raft/A/two', '2', 400),
-      failing('raft/B/three', '1', 20),
+      failing('raft/B/three', '1', 2),
+      failing('raft/A/two', '1', 30),
+      failing('raft/A/one', '4', 500),
     ];
-    const recorded = [rows[0], rows[1], rows[3]].flatMap((row) => (row === undefined ? [] : [written(row)]));
-    expect(shownOf(rows, recorded)).toEqual([
-      'raft/A/two 1',
-      'Shown: the shortest of the 3 runs of part A that failed.',
-    ]);
-  });
-
-  test('is the first of two that are as short', () => {
-    expect(shownOf([failing('raft/A/one', '1', 7), failing('raft/A/two', '1', 7)])[0]).toBe('raft/A/one 1');
-  });
-
-  test('needs no such sentence when there is no other', () => {
-    expect(shownOf([failing('raft/B/four', '1', 7)])).toEqual(['raft/B/four 1']);
-  });
-
-  test('is said to be the only one of its part when others failed in later parts', () => {
-    expect(shownOf([failing('raft/A/two', '1', 7), failing('raft/B/three', '1', 7)])[1]).toBe(
-      'Shown: the only run of part A that failed.',
+    const picked = pickFailure(
+      tests,
+      rows.map((row) => written(row)),
     );
+    expect(picked?.shown.failure.test.id).toBe('raft/A/one');
+    expect(picked?.which).toBe('Showing the first of 3 failed tests.');
   });
 
-  test('has a recording if any has, which may be that of a run that hung', () => {
-    const [lost, hung, long] = [
-      failing('raft/A/one', '1'),
-      failing('raft/A/two', '1', undefined, { kind: 'hang' }),
-      failing('raft/A/two', '2', 900),
-    ];
-    expect(shownOf([lost, long])).toEqual([
-      'raft/A/two 2',
-      'Shown: of the 2 runs of part A that failed, the only one whose length is known.',
-    ]);
-    expect(shownOf([lost, hung, long], [written(lost), written(hung, 30), written(long)])).toEqual([
-      'raft/A/two 1',
-      'Shown: of the 3 runs of part A that failed, the shortest of the 2 whose length is known.',
-    ]);
-    expect(shownOf([lost, hung])[1]).toBe(
-      'Shown: the first of the 2 runs of part A that failed; the length of none is known.',
-    );
+  test('needs no introduction if it is the only one', () => {
+    expect(pickFailure(tests, [written(failing('raft/B/four', '1', 7))])?.which).toBeUndefined();
+  });
+});
+
+describe('the first part that is not written', () => {
+  const unwritten = (id: string): Row => failing(id, '1', 5, { notImplemented: true });
+  const passing = (id: string): Row => ({ ...failing(id, '1', 5), verdict: { status: 'pass' } });
+
+  test('hides the tests of later parts', () => {
+    const rows = [unwritten('raft/A/one'), failing('raft/A/two', '1', 5), unwritten('raft/B/three')];
+    expect(firstUnwritten(LAB, rows)).toEqual({ part: 'A', later: PARTS.B });
+  });
+
+  test('is not a part in which a test passes', () => {
+    expect(firstUnwritten(LAB, [passing('raft/A/one'), unwritten('raft/A/two')])).toBeUndefined();
+  });
+
+  test('is not a part that merely fails', () => {
+    expect(
+      firstUnwritten(
+        LAB,
+        PARTS.A.map(({ id }) => failing(id, '1', 5)),
+      ),
+    ).toBeUndefined();
+  });
+
+  test('hides nothing if it is the last part', () => {
+    expect(firstUnwritten(LAB, [passing('raft/A/one'), unwritten('raft/B/three')])).toBeUndefined();
   });
 });
 

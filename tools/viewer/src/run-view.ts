@@ -44,6 +44,8 @@ export interface FailureView extends Told {
   /** Absent when the process died: then no time is known. */
   readonly atMs?: number;
   readonly node?: string;
+  /** What had gone wrong before the violation. The page shows it first. */
+  readonly earlier?: readonly Told[];
   /** Further sentences that help to understand it. */
   readonly hints: readonly Told[];
   readonly stack?: string;

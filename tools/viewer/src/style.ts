@@ -79,6 +79,11 @@ summary { cursor: pointer; color: var(--soft); }
 .node dt { color: var(--soft); flex: none; } .node dt:empty { display: none; }
 .node dd { margin: 0; min-width: 0; white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
 .node .changed dd, .node dd:hover { white-space: normal; overflow-wrap: anywhere; }
+.long > summary { cursor: pointer; white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
+.long > pre { margin: .2rem 0; white-space: pre-wrap; overflow-wrap: anywhere; max-height: 24rem; overflow: auto; }
+.node dl > div:has(.long[open]) { display: block; } .node dt { max-width: 60%; overflow-wrap: anywhere; }
+.node ul { margin: 0; padding: 0; list-style: none; font-size: .88em; }
+.node .link { display: block; max-width: 100%; white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
 .changed { background: var(--news); }
 @media (prefers-reduced-motion: no-preference) { .cursor { transition: left .08s; } }
 `;

@@ -1,7 +1,6 @@
 import {
+  causesOf,
   emptyReplies,
-  firstBroken,
-  handlersThrew,
   headline,
   nodesOf,
   Phrases,
@@ -74,18 +73,16 @@ export function viewOf(
 }
 
 function failureView({ verdict, threw, traceHash }: ShownFailure, trace: readonly TraceEvent[]): FailureView {
-  const { message, phrase, atMs, node, explanation, stack } = verdict;
-  const hints = [
-    explanation === undefined ? undefined : firstBroken(explanation),
-    threw === undefined ? undefined : handlersThrew({ threw }),
-    emptyReplies(verdict.kind, trace),
-  ];
+  const { message, phrase, atMs, node, stack } = verdict;
+  const { before, after } = causesOf({ verdict, ...(threw === undefined ? {} : { threw }) });
+  const hints = [...after, emptyReplies(verdict.kind, trace)];
   return {
     headline: headline(verdict),
     message,
     ...(phrase === undefined ? {} : { phrase }),
     ...(traceHash === '' && node === undefined ? {} : { atMs }),
     ...(node === undefined ? {} : { node }),
+    earlier: before.map(toldBy),
     hints: hints.flatMap((hint) => (hint === undefined ? [] : [toldBy(hint)])),
     ...(stack === undefined ? {} : { stack }),
   };

@@ -72,12 +72,16 @@ const BUGS: readonly (readonly [lab: string, bug: string, says: RegExp])[] = [
     'ack-before-fsync',
     /^n\d→(n\d): raft\.appendEntries reply[^]*commits index.*$[^]*^\1: commitment needs/m,
   ],
-  ['kv', 'refusal-not-kept', /gives another version$[^]*^c\d→n1: kv\.submit: comes a second time, with </m],
-  ['kv', 'lock-believes-in-doubt', /^(c\d+): \1\S* has acquired the lock[^]* has acquired the lock/m],
+  [
+    'kv',
+    'refusal-not-kept',
+    /gives a version mismatch$[^]*^c\d→n1: kv\.submit: comes a second time, with </m,
+  ],
+  ['kv', 'lock-believes-in-doubt', /^(c\d+): \1\S* acquires the lock[^]* acquires the lock/m],
   [
     'kv',
     'no-duplicate-detection',
-    /^c\d→n\d: kv\.submit: stores .*append.*(<\w{9})[^]*: stores .*append.*\1|append\(.*: its outcome is unknown$/m,
+    /^c\d→n\d: kv\.submit: stores .*append.*(<\w{9})[^]*: stores .*append.*\1|append\(.*: outcome unknown$/m,
   ],
   ['kv', 'local-reads', /^cut (n\d) ↔[^]*^n\d→(?!\1)n\d: .*becomes leader[^]*^\1→c\d: kv\.get reply/m],
   [
@@ -99,7 +103,7 @@ const BUGS: readonly (readonly [lab: string, bug: string, says: RegExp])[] = [
   [
     'primary-backup',
     'output-before-ack',
-    /^n2→n1: replica\.append reply [^]*^n1: output rule: n1 sent packet \d+ before n2 can have said/m,
+    /^n2→n1: replica\.append reply [^]*^n1: output rule: n1 sent packet \d+ before n2 had acknowledged/m,
   ],
   [
     'primary-backup',

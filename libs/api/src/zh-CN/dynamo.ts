@@ -44,6 +44,8 @@ export interface Dynamo {
   put(key: string, value: string, context?: Value): Promise<void>;
   /** 删除 `context` 所属的那次读取给出的版本。 */
   remove(key: string, context: Value): Promise<void>;
+  /** 可选。返回要在失败运行的页面上显示的字段。必须开销很小，且没有副作用。 */
+  inspect?(): Readonly<Record<string, unknown>>;
   /**
    * C 部分：管理员告诉一台服务器，从现在起哪些服务器是成员；由它告诉其他服务器。
    * 改变从 1 开始编号，以最新的为准。不再是成员的服务器交出它保存的内容。

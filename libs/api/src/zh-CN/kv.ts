@@ -68,6 +68,8 @@ export interface KvServer {
    * 它的大小不得随着处理过的请求增长。
    */
   save(): unknown;
+  /** 可选。返回要在失败运行的页面上显示的字段。必须开销很小，且没有副作用。 */
+  inspect?(): Readonly<Record<string, unknown>>;
 }
 
 /**

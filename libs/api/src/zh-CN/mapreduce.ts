@@ -101,6 +101,8 @@ export function outputPath(output: string, task: number): string {
 export interface Coordinator {
   /** 作业的进展。必须开销很小，而且没有副作用：测试框架在每个事件之后都会读取它。 */
   progress(): JobProgress;
+  /** 可选。返回要在失败运行的页面上显示的字段。必须开销很小，且没有副作用。 */
+  inspect?(): Readonly<Record<string, unknown>>;
 }
 
 /** 一个作业的进展。 */
@@ -141,6 +143,8 @@ export interface PhaseProgress {
 export interface MapReduceWorker {
   /** 协调者说作业已经结束（成功或失败）之后为 `finished`，在此之前不得如此。必须开销很小，而且没有副作用。 */
   status(): 'working' | 'finished';
+  /** 可选。返回要在失败运行的页面上显示的字段。必须开销很小，且没有副作用。 */
+  inspect?(): Readonly<Record<string, unknown>>;
 }
 
 /** JSON 能表达的内容：map 函数可以输出的值。数字都是有限的。 */

@@ -51,8 +51,8 @@ const traceSchema = z.array(traceEventSchema);
 const phrasesSchema = z.array(z.tuple([text, phraseSchema]).readonly());
 
 const stateSchema = z.union([
-  z.tuple([count, count, name, name, name.nullable()]).readonly(),
-  z.tuple([count, count, name, name, name.nullable(), name]).readonly(),
+  z.tuple([count, count, name, name, text.nullable()]).readonly(),
+  z.tuple([count, count, name, name, text.nullable(), name]).readonly(),
 ]);
 
 const resultSchema: z.ZodType<RunResult> = z.strictObject({

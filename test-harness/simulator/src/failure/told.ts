@@ -33,6 +33,21 @@ export function firstBroken(explanation: NonNullable<Failure['verdict']['explana
   });
 }
 
+/** Sentences about the cause of a failure: those to read before the violation, and those to read after it. */
+export function causesOf({ verdict, threw }: Pick<Failure, 'verdict' | 'threw'>): {
+  readonly before: readonly Sentence[];
+  readonly after: readonly Sentence[];
+} {
+  const { explanation } = verdict;
+  const thrown = threw === undefined ? undefined : handlersThrew({ threw });
+  const before = thrown === undefined ? [] : [thrown];
+  if (explanation === undefined) return { before, after: [] };
+  if (explanation.property === verdict.property && explanation.atMs === verdict.atMs)
+    return { before, after: [textOf(worded(explanation.message, explanation.phrase))] };
+  const isFirst = explanation.atMs <= (threw?.atMs ?? Infinity);
+  return { before: before.toSpliced(isFirst ? 0 : 1, 0, firstBroken(explanation)), after: [] };
+}
+
 /** The handlers that threw, for readers who look for the cause; `undefined` when none did. */
 export function handlersThrew({ threw }: Pick<Failure, 'threw'>): Sentence | undefined {
   if (threw === undefined) return undefined;

@@ -165,7 +165,8 @@ function lacking(
   const append = returned.find(({ token }) => !found.has(token));
   if (append === undefined) return undefined;
   const values = { ...read, token: append.token, append: nameOf(append) };
-  return broken('exactly once/lacking', values, { events: [...events, ...momentsOf(append)] });
+  const lead = { kind: 'lost', text: append.token } as const;
+  return broken('exactly once/lacking', values, { events: [...events, ...momentsOf(append)], lead });
 }
 
 /** When an append was called, and when it returned. */

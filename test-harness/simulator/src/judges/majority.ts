@@ -132,12 +132,13 @@ class MajorityWatch {
       if (isMajority(holders, group)) return undefined;
       if (holders.length <= most) continue;
       most = holders.length;
-      const few = isMajority(heard, group) ? 'few disks' : 'few';
-      violation = broken(`commitment needs a majority/${few}`, {
-        node,
-        what,
-        few: onlyThese(holders, group),
-      });
+      const values = { node, what, few: onlyThese(holders, group) };
+      violation = isMajority(heard, group)
+        ? broken('commitment needs a majority/too early', {
+            ...values,
+            culprit: blameEarly(node, heard, holders),
+          })
+        : broken('commitment needs a majority/few', values);
     }
     return violation;
   }
@@ -155,6 +156,16 @@ class MajorityWatch {
   #firstIn(term: number, node: NodeId): Mark | undefined {
     return this.#terms.get(node)?.find((entry) => entry.term >= term)?.mark;
   }
+}
+
+/** Names the servers that counted toward the majority before the value was on their disks. */
+function blameEarly(node: NodeId, heard: readonly NodeId[], holders: readonly NodeId[]): Sentence {
+  const servers = heard.filter((server) => server !== node && !holders.includes(server));
+  const [first] = servers;
+  if (first === undefined) return say('counted itself early', { node });
+  return servers.length === 1
+    ? say('acknowledged early', { node: first })
+    : say('all acknowledged early', { servers });
 }
 
 function isMajority(some: readonly NodeId[], among: readonly NodeId[]): boolean {

@@ -11,6 +11,7 @@ export type { MajorityRound, MajorityRounds, Replicas } from './bare-majority.ts
 export { drawEach } from './drawn.ts';
 export type { Drawn, Table } from './drawn.ts';
 export { cut, mend } from './cuts.ts';
+export { inspector } from './inspected.ts';
 export { kindOf } from '../world/kind-of.ts';
 export { Lcg } from './lcg.ts';
 export { mixedLoad, mixedOperation } from './mixed-load.ts';

@@ -105,9 +105,11 @@ export class RaftBelow {
   #cameUp(message: ApplyMessage): void {
     if (message.kind === 'command') {
       this.#commands++;
+      this.#states?.applied(message.index, message.command);
       return;
     }
     this.snapshotBytes = sizeOf(message.data, 'the snapshot');
+    this.#states?.restored(message.index);
     if (this.#commands > 0) this.installed++;
   }
 

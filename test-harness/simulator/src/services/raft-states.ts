@@ -7,6 +7,9 @@ import { say } from '../trace/words.ts';
 /** Only this many entries at the end of a log are shown. */
 const MAX_ENTRIES = 400;
 
+/** How many applied entries a page shows: the last ones. */
+const MAX_APPLIED = 50;
+
 /**
  * Records a server's Raft state for the failure page, from `inspect()` if it exists and otherwise from `status()`.
  */
@@ -27,7 +30,8 @@ export class RaftStates {
   /** Call this after each event of the server, while its Host rejects all calls. */
   look(raft: Raft): void {
     const inside = raft.inspect?.();
-    if (inside === undefined) return this.#lookAtStatus(raft);
+    // The starter's inspect() goes stale if its author keeps the term in another field.
+    if (inside === undefined || inside.currentTerm < raft.status().term) return this.#lookAtStatus(raft);
     const { role, currentTerm, votedFor, commitIndex, lastApplied, lastIncludedIndex, lastIndex } = inside;
     const lastTerm = inside.entry(lastIndex)?.term ?? inside.lastIncludedTerm;
     const key = [
@@ -63,6 +67,18 @@ export class RaftStates {
       lastIncludedIndex === 0 ? undefined : say('up to index', { index: lastIncludedIndex }),
     );
     this.#showLog(inside, isBoot);
+  }
+
+  /** Raft has handed a command to the service. */
+  applied(index: unknown, command: unknown): void {
+    if (typeof index !== 'number') return;
+    this.#show(`applied/${index}`, typeof command === 'string' ? this.#describe(command) : command);
+    this.#show(`applied/${index - MAX_APPLIED}`, undefined);
+  }
+
+  /** Raft has handed a snapshot to the service. */
+  restored(index: unknown): void {
+    if (typeof index === 'number') this.#show(`applied/${index}`, say('snapshot', {}));
   }
 
   /** Records that the service asked for a read index under a lease. */

@@ -4,7 +4,7 @@ import type { NetworkModel } from '../faults/network-model.ts';
 import type { DiskModel } from '../faults/disk-model.ts';
 import type { TraceHints } from '../trace/hints.ts';
 import type { Counters } from './counters.ts';
-import type { Violation } from './verdict.ts';
+import type { Unit, Violation } from './verdict.ts';
 
 /**
  * Everything that the runner needs to know about a lab. `Driver` is the lab's handle on one boot of one node.
@@ -425,8 +425,16 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
   note(text: string | Sentence): void;
   /** Ends the run. */
   fail(violation: Violation): never;
-  /** Records a measured value, and fails with kind `budget` if it is out of bounds. Reports show the headroom. */
-  bound(name: string, value: number, bound: { readonly atLeast?: number; readonly atMost?: number }): void;
+  /**
+   * Records a measured value, and fails with kind `budget` when it is outside its bound. The headroom is shown in
+   * reports. With `of`, a failure also lists the messages or keys behind the amount: the messages between the test's
+   * last calls of `counters`, or the keys on the fullest disk.
+   */
+  bound(
+    name: string,
+    value: number,
+    bound: { readonly atLeast?: number; readonly atMost?: number; readonly of?: Unit },
+  ): void;
 }
 
 /** See {@link ScriptWorld.event}. */

@@ -22,6 +22,26 @@ export interface Occurrence {
   readonly needed?: { readonly from: NodeId; readonly sinceMs: number };
 }
 
+/** What a bound counts. `writes` are batches submitted to a disk; `disk` is the bytes stored on one. */
+export type Unit = 'calls' | 'messages' | 'bytes' | 'writes' | 'disk';
+
+/** Where to look for the cause of a violation. The harness follows the lead when it records the failing run. */
+export type Lead =
+  | {
+      /** The value is missing though it should exist, or it exists though it should be gone. */
+      readonly kind: 'lost' | 'stale';
+      /** Occurs in every copy of the value, and nowhere else. */
+      readonly text: string;
+      /** The value's name in sentences. Default: the text. */
+      readonly name?: string;
+    }
+  | {
+      readonly kind: 'amount';
+      readonly unit: Unit;
+      /** The result of the test's latest measurement. Without it, the whole run counts. */
+      readonly measured?: number;
+    };
+
 /** A broken property, as reported by a judge or a script. `violations` creates them from a table of sentences. */
 export interface Violation {
   readonly kind: FailureKind;
@@ -34,13 +54,14 @@ export interface Violation {
   readonly node?: NodeId;
   /** Earlier events that the current one contradicts. The explanation of the failure starts from them too. */
   readonly events?: readonly Occurrence[];
+  readonly lead?: Lead;
 }
 
 /** Truncates a violation's texts, which may quote the code under test, so that it fits into a row. */
 export function boundedViolation<V extends Violation & { readonly stack?: string }>(
   seen: V,
-): Omit<V, 'events'> {
-  const { events: _, ...violation } = seen;
+): Omit<V, 'events' | 'lead'> {
+  const { events: _, lead: __, ...violation } = seen;
   const { property, message, phrase, node, stack } = violation;
   return {
     ...violation,

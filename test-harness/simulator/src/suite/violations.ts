@@ -6,7 +6,7 @@ import type { Violation } from './verdict.ts';
 /**
  * The facts of a violation besides its sentence. The defaults are `safety`, the first part of the id, and `{node}`.
  */
-type Facts = Partial<Pick<Violation, 'kind' | 'property' | 'node' | 'events'>>;
+type Facts = Partial<Pick<Violation, 'kind' | 'property' | 'node' | 'events' | 'lead'>>;
 
 /** Creates a violation from a sentence in a table. */
 export type Broken<English extends Readonly<Record<string, Words>>> = <Id extends keyof English & string>(

@@ -58,8 +58,10 @@ const ENGLISH = {
   'exactly once/append': "{client}'s append of {what} {span}",
   'exactly once/some append': 'an append',
   'exactly once/it': 'it',
-  'exactly once/twice':
-    '"{key}", read by {client} {span}, holds {token} twice: {append} took effect more than once',
+  'exactly once/twice': [
+    '"{key}", read by {client} {span}, contains {token} twice: {append} took effect more than once. The ',
+    'servers applied a retry without recognizing it as a duplicate.',
+  ],
   'exactly once/order': [
     '"{key}", read by {client} {span}, holds {token} behind {other}, though {later} was called only after {earlier} ',
     'had returned',
@@ -70,10 +72,10 @@ const ENGLISH = {
     '{node} leads term {term}, but {few} can have voted for it: {node} has heard of no other that was in that term',
   'commitment needs a majority/few':
     '{node} {what}, but {few} can have stored it: no message that could acknowledge it has come from any other',
-  'commitment needs a majority/few disks': [
-    '{node} {what}, but {few} can have stored it: no other disk holds anything that was written since its server ',
-    'could know it',
-  ],
+  'commitment needs a majority/too early': '{node} {what}, but {few} can have it on disk: {culprit}',
+  'acknowledged early': '{node} acknowledged it before its own write had finished',
+  'all acknowledged early': '{servers, } acknowledged it before their own writes had finished',
+  'counted itself early': '{node} counted its own copy before its write had finished',
   none: 'none of {count} servers',
   only: 'of {count} servers only {servers, }',
 } as const;

@@ -1,8 +1,11 @@
 import type { TraceEvent } from './event.ts';
-import type { StateChange } from './states.ts';
+import { shortenOldValues, type StateChange } from './states.ts';
 
 /** Changes that are kept at most with what is on disk; more, and that is left out. */
 const MAX_CHANGES = 4_000;
+
+/** Characters of long values that a failure file keeps. A class's results hold thousands of these files. */
+const LONG_VALUES = 100_000;
 
 /** Names of values that change with nearly every event, and say little later. */
 const PASSING = /^(timers|writing)\//;
@@ -16,9 +19,12 @@ export function condensedStates(
   events: readonly Pick<TraceEvent, 'sequence' | 'atUs'>[],
 ): StateChange[] {
   const all = condense(states, events, PASSING);
-  return all.length <= MAX_CHANGES
-    ? all
-    : condense(states, events, /^(timers|writing|disk)\//).slice(-MAX_CHANGES);
+  const kept =
+    all.length <= MAX_CHANGES
+      ? all
+      : condense(states, events, /^(timers|writing|disk|applied)\//).slice(-MAX_CHANGES);
+  shortenOldValues(kept, LONG_VALUES);
+  return kept;
 }
 
 function condense(

@@ -13,6 +13,7 @@ export type { Phrase, Sentence } from '@lockstep/linearizability';
 export { Phrases } from './phrases.ts';
 export type { PhraseOfText } from './phrases.ts';
 export { shownTexts } from './shown-texts.ts';
+export { RECEIVED } from './states.ts';
 export type { StateChange } from './states.ts';
 export { MAX_STEPS, whyPath } from './why/path.ts';
 export type { WhyStep } from './why/step.ts';

@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { Sentence } from '@lockstep/linearizability';
 import { cut } from './bounded.ts';
+import { detailOf, MAX_DETAIL } from './detail.ts';
 import type { TraceEvent } from './event.ts';
 import { preview } from './preview.ts';
 import type { Recorder } from './recorder.ts';
@@ -25,8 +26,14 @@ export type StateChange = readonly [
 /** Changes that a recording keeps at most; twice as many before the oldest are folded into one state. */
 const CAPACITY = 400_000;
 
-/** Characters of a value, and of its name. */
+/** Characters of a name, of news, and of a value that has been shortened. */
 const MAX_VALUE = 200;
+
+/** Characters that all longer values of a recording may add up to. The oldest are shortened first. */
+const LONG_VALUES = 2_000_000;
+
+/** The name under which a node holds the whole content of its latest message, if the trace abbreviates it. */
+export const RECEIVED = 'message/received';
 
 /** Names of values that survive a crash. */
 const DURABLE = /^(disk|network|storage)\//;
@@ -41,6 +48,8 @@ export class StateRecorder {
   #changes: StateChange[] = [];
   /** The last trace event before the present event of the simulation. */
   #before = 0;
+  /** Characters of long values since the last shortening, and the first change that may still have one. */
+  #long = { characters: 0, from: 0 };
 
   readonly #nowUs: () => number;
 
@@ -60,13 +69,19 @@ export class StateRecorder {
     this.#setText(
       node,
       cut(name, MAX_VALUE),
-      value === undefined ? undefined : this.#kept(isSaid(value) ? value : preview(value)),
+      value === undefined ? undefined : this.#kept(isSaid(value) ? value : detailOf(value), MAX_DETAIL),
       news === undefined ? undefined : this.#kept(news),
     );
   }
 
-  #kept(text: string | Sentence): string {
-    return this.#recorder.phrases.add(text, cut(String(text), MAX_VALUE));
+  /** The node starts to handle a message with this content. */
+  received(node: NodeId, content: unknown): void {
+    const detail = detailOf(content);
+    this.#setText(node, RECEIVED, detail === preview(content) ? undefined : detail);
+  }
+
+  #kept(text: string | Sentence, characters = MAX_VALUE): string {
+    return this.#recorder.phrases.add(text, cut(String(text), characters));
   }
 
   /** The node has crashed: all is gone but what is durable, until `boot`. */
@@ -100,8 +115,35 @@ export class StateRecorder {
     this.#changes.push(news === undefined ? change : [...change, news]);
     if (this.#changes.length > 2 * CAPACITY) {
       this.#changes = folded(this.#changes, this.#changes[CAPACITY]?.[0] ?? 0);
+      this.#long.from = 0;
     }
+    if (text !== undefined && text.length > MAX_VALUE) this.#long.characters += text.length;
+    if (this.#long.characters > LONG_VALUES)
+      this.#long = { characters: 0, from: shortenOldValues(this.#changes, LONG_VALUES, this.#long.from) };
   }
+}
+
+/**
+ * Shortens long values in place, except for the newest ones that fit into `characters`. Returns the index of the first
+ * change that may still be long.
+ *
+ * @param from the changes before this index are short already.
+ */
+export function shortenOldValues(changes: StateChange[], characters: number, from = 0): number {
+  let [left, first] = [characters, changes.length];
+  for (let i = changes.length - 1; i >= from; i--) {
+    const [sequence = 0, atUs = 0, node = '', name = '', value = null, news] = changes[i] ?? [];
+    if (value === null || value.length <= MAX_VALUE) continue;
+    left -= value.length;
+    if (left >= 0) {
+      first = i;
+      continue;
+    }
+    // A mere slice would keep the long string in memory.
+    const short = [sequence, atUs, node, name, cut(value, MAX_VALUE).split('').join('')] as const;
+    changes[i] = news === undefined ? short : [...short, news];
+  }
+  return first;
 }
 
 function isSaid(value: unknown): value is string | Sentence {

@@ -83,6 +83,7 @@ const ENGLISH = {
   'votes for none': 'votes for nobody',
   commits: 'commits index {index}',
   'commits of another term': 'commits index {index}, whose entry is of term {term}',
+  snapshot: 'a snapshot up to here',
   'up to index': 'up to index {index}',
   'no lease': 'has no lease',
   lease: 'reads at index {index} under its lease',

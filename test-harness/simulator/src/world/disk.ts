@@ -1,6 +1,7 @@
 import { DiskError } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import { SITE } from './chooser.ts';
+import type { Write } from '../evidence/disk-history.ts';
 import { preview } from '../trace/preview.ts';
 import { say } from '../trace/words.ts';
 import { copyValue } from './copy.ts';
@@ -46,6 +47,8 @@ interface PendingWrite {
   endUs: number;
   /** The node's knowledge when it submitted the batch; see `HappenedBefore`. */
   readonly past: Past | undefined;
+  /** The same batch in the run's evidence, if that is collected. */
+  readonly noted: Write | undefined;
   readonly resolve: () => void;
   readonly reject: (error: DiskError) => void;
 }
@@ -93,7 +96,8 @@ export class SimDisk {
       const entries = toEntries(copied);
       const past = world.happenedBefore?.sent(this.#node.index);
       const { bytes } = copied;
-      const write = { scope, entries, incarnation, operation, bytes, endUs: 0, past, resolve, reject };
+      const noted = world.evidence?.submitted(this.#node.id, scope, valuesOf(entries), bytes);
+      const write = { scope, entries, incarnation, operation, bytes, endUs: 0, past, noted, resolve, reject };
       this.#account(scope, incarnation, copied);
       apply(this.#visible, write);
       this.#pending.push(write);
@@ -181,7 +185,8 @@ export class SimDisk {
   /** The write is durable. */
   #keep(write: PendingWrite): void {
     apply(this.#durable, write);
-    const { states, happenedBefore } = this.#node.world;
+    const { states, happenedBefore, evidence } = this.#node.world;
+    if (write.noted !== undefined) evidence?.kept(write.noted, write.bytes);
     if (write.past !== undefined) happenedBefore?.wrote(this.#node.index, write.past);
     if (states === undefined) return;
     for (const [name, entry] of write.entries)
@@ -206,6 +211,8 @@ export class SimDisk {
         if (this.#model.order === 'ordered') break;
       }
     }
+    for (const { noted, bytes } of lost)
+      if (noted !== undefined) this.#node.world.evidence?.lost(noted, bytes);
     this.#rebuildVisible();
     const tells = this.#node.world.recorder !== undefined;
     return {
@@ -332,6 +339,10 @@ function toEntries(batch: Copied): PendingWrite['entries'] {
     name,
     value === undefined ? undefined : new Entry(name, value),
   ]);
+}
+
+function valuesOf(entries: PendingWrite['entries']): Write['entries'] {
+  return entries.map(([name, entry]) => [name, entry?.value]);
 }
 
 function apply(disk: Map<string, Contents>, write: PendingWrite): void {

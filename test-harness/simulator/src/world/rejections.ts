@@ -1,7 +1,10 @@
+import { say } from '../evidence/words.ts';
 import type { StateChange } from '../trace/states.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { RejectionListener } from './engine.ts';
 import { boundedViolation } from '../suite/verdict.ts';
+import type { Violation } from '../suite/verdict.ts';
+import { describeThrown } from './thrown.ts';
 import { describeViolation, Scheduled } from './world.ts';
 import type { Failure, Running, World } from './world.ts';
 
@@ -16,6 +19,18 @@ interface Place {
   /** The event in the recording that it came of. */
   readonly cause: number;
 }
+
+/** A rejection that nothing has handled so far. */
+interface Uncaught {
+  readonly incarnation: Running;
+  readonly reason: unknown;
+  readonly atMs: number;
+  /** True once its node has survived the grace period without handling it. */
+  isOverdue: boolean;
+}
+
+/** Failed calls and writes. Correct code often handles these a little later. */
+const ROUTINE = /^(RpcError|DiskError)\b/;
 
 /** A crash that shows later than it happened. */
 export class LateCrash {
@@ -60,6 +75,8 @@ export class LateCrash {
  */
 export class Rejections implements RejectionListener {
   readonly #open = new Map<Promise<unknown>, Running>();
+  /** Only kept when the run should explain its failure. */
+  readonly #uncaught = new Map<Promise<unknown>, Uncaught>();
   #world: World | undefined;
   /** The first rejection that its node has not handled in time. */
   crash: LateCrash | undefined;
@@ -73,6 +90,31 @@ export class Rejections implements RejectionListener {
     return this.crash === undefined && [...this.#open.values()].some(({ alive }) => alive);
   }
 
+  /**
+   * The first exception that nothing caught before the run ended. If its node crashed or the run ended within the
+   * grace period, it's not the verdict, but it's the likely cause.
+   */
+  firstUncaught(): (Violation & { readonly atMs: number }) | undefined {
+    if (this.#world === undefined) return undefined;
+    for (const { incarnation, reason, atMs, isOverdue } of this.#uncaught.values()) {
+      const { text: error } = describeThrown(reason, this.#world.isProxy);
+      if (!isOverdue && ROUTINE.test(error)) continue;
+      const { id: node } = incarnation.node;
+      const [frame] = incarnation.crashOf(reason, 'rejected').stack?.split('\n') ?? [];
+      const place = frame === undefined ? '' : say('place', { frame: frame.trim() });
+      const phrase = say('uncaught', { node, error, place });
+      const violation = {
+        kind: 'crash',
+        property: 'uncaught exception',
+        message: String(phrase),
+        phrase,
+        node,
+      } as const;
+      return { ...boundedViolation(violation), atMs };
+    }
+    return undefined;
+  }
+
   unhandled(reason: unknown, promise: Promise<unknown>): void {
     const world = this.#world;
     const incarnation = world?.running;
@@ -81,10 +123,13 @@ export class Rejections implements RejectionListener {
       return;
     }
     this.#open.set(promise, incarnation);
+    const uncaught = { incarnation, reason, atMs: world.nowUs / 1000, isOverdue: false };
+    if (world.evidence !== undefined && world.ending === undefined) this.#uncaught.set(promise, uncaught);
     const place = { atUs: world.nowUs, sequence: world.recorder?.sequence ?? 0, cause: world.cause };
     const when = world.sequence === incarnation.bootSequence ? 'rejected at its start' : 'rejected';
     const check = new GraceEnd(() => {
       if (!this.#open.delete(promise) || !incarnation.alive) return;
+      uncaught.isOverdue = true;
       this.crash ??= new LateCrash(incarnation.crashOf(reason, when), place);
       world.fail(this.crash.failure);
     });
@@ -93,6 +138,7 @@ export class Rejections implements RejectionListener {
 
   handled(promise: Promise<unknown>): void {
     this.#open.delete(promise);
+    this.#uncaught.delete(promise);
   }
 }
 

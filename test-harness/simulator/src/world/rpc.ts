@@ -127,6 +127,13 @@ function transmit(
   from.account.bytes += bytes;
   scopeAccount.messages++;
   scopeAccount.bytes += bytes;
+  world.evidence?.sent({
+    kind: message.isRequest ? 'request' : 'reply',
+    node: from.id,
+    scope: call.scope,
+    name: call.name,
+    bytes,
+  });
   checkBudget(world, from);
   world.hash.add(from.index * MAX_NODES + to.index, CODE.send, message.hash ^ bytes);
   resetFate(fate, draw);
@@ -174,7 +181,8 @@ function checkBudget(world: World, node: SimNode): void {
     : node.account.messages > messages
       ? (['messages', messages] as const)
       : (['bytes', bytes] as const);
-  world.fail(broken(`bounded traffic/${what}`, { node: node.id, limit }, { kind: 'budget' }));
+  const lead = { kind: 'amount', unit: what === 'bytes' ? what : 'messages' } as const;
+  world.fail(broken(`bounded traffic/${what}`, { node: node.id, limit }, { kind: 'budget', lead }));
 }
 
 abstract class Message extends NodeWork {
@@ -254,7 +262,10 @@ abstract class Message extends NodeWork {
 
   /** Makes the delivery the cause of what the node does. */
   traceDelivery(world: World): void {
-    if (world.recorder !== undefined) world.cause = this.record(world, 'deliver');
+    if (world.recorder === undefined) return;
+    world.cause = this.record(world, 'deliver');
+    world.evidence?.received(this.call.name, this.from.id, this.isRequest);
+    world.states?.received(this.node.id, this.content);
   }
 
   /** Adds an event for this message to the recording, if there is one, and returns its sequence number. */

@@ -217,7 +217,11 @@ function makeNodeControl(world: SimWorld, party: ScriptParty, options: ScriptOpt
       const { incarnation } = world.node(id);
       return incarnation?.isBooted === true ? incarnation.driver : undefined;
     },
-    diskBytes: (id, scope) => world.node(id).disk.usedBytes(scope),
+    diskBytes: (id, scope) => {
+      const bytes = world.node(id).disk.usedBytes(scope);
+      world.evidence?.readDisk(id, bytes);
+      return bytes;
+    },
     ...options.cuts.faults(makeNodeFaults(world, options)),
   };
 }
@@ -279,6 +283,7 @@ function countersOf(
   scope: string | undefined,
 ): ReturnType<ScriptWorld['counters']> {
   const nodes = id === undefined ? world.nodes : [world.node(id)];
+  world.evidence?.readCounters(scope);
   return Account.sum(nodes.map((node) => (scope === undefined ? node.account : node.scopeAccount(scope))));
 }
 
@@ -368,7 +373,7 @@ function checkBound(
   bounds: BoundResult[],
   name: string,
   value: number,
-  bound: { atLeast?: number; atMost?: number },
+  { of: unit, ...bound }: Parameters<ScriptWorld['bound']>[2],
 ): void {
   // A share of nothing is no number: no row can have it, and it is within no bound.
   if (Number.isFinite(value)) bounds.push({ name, value, ...bound });
@@ -377,6 +382,8 @@ function checkBound(
   if (!isLow && !isHigh) return;
   const limit = (isLow ? bound.atLeast : bound.atMost) ?? 0;
   const id = isLow ? 'bound/at least' : 'bound/at most';
-  const facts = { kind: 'budget', property: name } as const;
+  const lead =
+    unit === undefined || isLow ? {} : ({ lead: { kind: 'amount', unit, measured: value } } as const);
+  const facts = { kind: 'budget', property: name, ...lead } as const;
   throw new ViolationError(broken(id, { value, limit }, facts));
 }

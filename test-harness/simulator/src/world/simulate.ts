@@ -4,7 +4,7 @@ import { Sentence, worded } from '@lockstep/linearizability';
 import type { BootContext, Judge, Lab, Moment, NodeSpec, Observation, Test } from '../suite/types.ts';
 import { firstStepsOf } from '../suite/define.ts';
 import { boundedViolation, ViolationError } from '../suite/verdict.ts';
-import type { Verdict, Violation } from '../suite/verdict.ts';
+import type { Violation } from '../suite/verdict.ts';
 import { broken, textOf } from '../suite/words.ts';
 import type {
   BoundResult,
@@ -22,6 +22,7 @@ import { say } from '../trace/words.ts';
 import { Account } from './accounts.ts';
 import { OverridingChooser, RecordingChooser, SeedChooser, sharesDeviceSites, SITE } from './chooser.ts';
 import type { Choice, Chooser } from './chooser.ts';
+import { isCodeFree } from './code-free.ts';
 import { copyValue } from './copy.ts';
 import { crossing } from './crossing.ts';
 import { Deadlines } from './deadlines.ts';
@@ -34,6 +35,7 @@ import { Incarnation, NodeWork, SimNode } from './node.ts';
 import type { SimWorld } from './node.ts';
 import { Network } from './network.ts';
 import { Novelty } from './novelty.ts';
+import { mayHideCrash, toVerdict, withException } from './outcome.ts';
 import { Rejections } from './rejections.ts';
 import { makeScriptWorld, reach, ScriptParty } from './script.ts';
 import { Cuts, isCutShort } from './cuts.ts';
@@ -94,6 +96,8 @@ class Simulation {
   #explanation: (Violation & { readonly atMs: number }) | undefined;
   /** Known once the run has ended. */
   #result: RunResult | undefined;
+  /** True if the verdict is final, and the run continues only to see whether a rejection gets handled. */
+  #isVerdictFinal = false;
 
   constructor(options: RunOptions, engine: Engine) {
     this.#options = options;
@@ -130,8 +134,13 @@ class Simulation {
     });
     const world = this.#world;
     if (world?.ending === undefined) return true;
-    this.#result ??= this.#resultOf(world);
-    return mayHideCrash(this.#result.verdict) && this.#rejections.areOpen;
+    if (this.#result === undefined) {
+      this.#result = this.#resultOf(world);
+      this.#isVerdictFinal = !mayHideCrash(this.#result.verdict) && this.#rejections.crash === undefined;
+    }
+    const { verdict } = this.#result;
+    const explains = world.evidence !== undefined && verdict.status === 'fail' && verdict.kind === 'safety';
+    return (mayHideCrash(verdict) || explains) && this.#rejections.areOpen;
   }
 
   #position(): RunPosition {
@@ -149,7 +158,8 @@ class Simulation {
     const result = this.#result;
     if (result === undefined) throw new Error('the simulation has not been run');
     const { crash } = this.#rejections;
-    if (crash === undefined) return result;
+    if (crash === undefined || this.#isVerdictFinal)
+      return withException(result, this.#rejections.firstUncaught());
     const { trace, states = [], verdict } = result;
     const explanation = verdict.status === 'fail' ? verdict.explanation : undefined;
     return {
@@ -191,6 +201,7 @@ class Simulation {
       chooser: this.#chooser,
       engine: this.#engine,
       recorder: this.#options.record === true ? new Recorder() : undefined,
+      explains: this.#options.inspect === true,
       limits: this.#limits(),
       onNodeEvent: this.#options.onNodeEvent,
       onNodeLook: this.#options.onNodeLook,
@@ -342,6 +353,7 @@ class Simulation {
     if (this.#result !== undefined) return;
     if (incarnation !== undefined) world.novelty?.observed(incarnation.node.id, copy);
     if (copy.text !== undefined) world.trace('observe', incarnation?.node.id, copy.text);
+    if (copy.text !== undefined) world.evidence?.observed(copy.text);
     const moment = momentAt(world, incarnation);
     for (const judge of this.#judges) this.#heed(world, judge, judge.observe(copy, moment));
   }
@@ -444,7 +456,7 @@ function showState(
   news?: string | Sentence,
 ): void {
   const isPlain = typeof value !== 'object' || value === null || Sentence.isOne(value);
-  states?.set(node, name, isPlain ? value : previewOf(value, isProxy), news);
+  states?.set(node, name, isPlain || isCodeFree(value, isProxy) ? value : previewOf(value, isProxy), news);
 }
 
 function recordingOf(
@@ -469,28 +481,6 @@ function explorationOf(world: SimWorld, drawn: readonly Choice[]): Exploration {
 function makeTotals(world: SimWorld): RunResult['counters'] {
   // The script's and the devices' events count, too.
   return { ...Account.sum(world.nodes.map(({ account }) => account)), events: world.sequence };
-}
-
-/**
- * True if the cause of the verdict may be a rejected promise that a node can still handle: then the run goes on until
- * that is known. No run passes with one outstanding, and nodes that do nothing may have died of it.
- */
-function mayHideCrash(verdict: Verdict): boolean {
-  return verdict.status === 'pass' || verdict.kind === 'liveness';
-}
-
-function toVerdict(
-  world: SimWorld,
-  explanation: (Violation & { readonly atMs: number }) | undefined,
-): Verdict {
-  const violation = world.ending?.violation;
-  if (violation === undefined) return { status: 'pass' };
-  return {
-    status: 'fail',
-    ...violation,
-    atMs: world.nowUs / 1000,
-    ...(explanation === undefined ? {} : { explanation }),
-  };
 }
 
 function tookTooLong(limitMs: number): Violation {

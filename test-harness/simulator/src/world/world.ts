@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
+import { Evidence } from '../evidence/evidence.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import { StateRecorder } from '../trace/states.ts';
 import { cut } from '../trace/bounded.ts';
@@ -86,6 +87,8 @@ export function describeViolation(violation: Violation): Pick<TraceEvent, 'text'
 /** Why and with what a run ended. */
 export interface Ending {
   readonly violation?: Failure;
+  /** What the evidence adds to the violation. */
+  readonly finding?: Sentence;
 }
 
 /** Deterministic limits of a run; see `Budget`. */
@@ -149,6 +152,8 @@ export class World<Node extends Member = Member> {
   readonly recorder: Recorder | undefined;
   /** The states of each node; kept beside the recording. */
   readonly states: StateRecorder | undefined;
+  /** Present when a recorded run should explain its failure. */
+  readonly evidence: Evidence | undefined;
   readonly limits: WorldLimits;
   /** See `RunOptions`. */
   readonly onNodeEvent: ((node: NodeId, atMs: number) => void) | undefined;
@@ -162,6 +167,7 @@ export class World<Node extends Member = Member> {
     chooser: Chooser;
     engine: Engine;
     recorder?: Recorder | undefined;
+    explains?: boolean;
     limits: WorldLimits;
     onNodeEvent?: ((node: NodeId, atMs: number) => void) | undefined;
     onNodeLook?: (() => void) | undefined;
@@ -172,6 +178,8 @@ export class World<Node extends Member = Member> {
     this.recorder = options.recorder;
     this.states =
       options.recorder === undefined ? undefined : new StateRecorder(options.recorder, () => this.nowUs);
+    this.evidence =
+      options.recorder !== undefined && options.explains === true ? new Evidence(this) : undefined;
     this.limits = options.limits;
     this.onNodeEvent = options.onNodeEvent;
     this.onNodeLook = options.onNodeLook;
@@ -254,7 +262,8 @@ export class World<Node extends Member = Member> {
     this.cause = parent;
     this.hash.add(this.nowUs, (code << 16) ^ source, detail);
     if (this.sequence > this.limits.events) {
-      this.fail(broken('bounded work/events', { limit: this.limits.events }, { kind: 'budget' }));
+      const lead = { kind: 'amount', unit: 'messages' } as const;
+      this.fail(broken('bounded work/events', { limit: this.limits.events }, { kind: 'budget', lead }));
     }
   }
 
@@ -262,14 +271,17 @@ export class World<Node extends Member = Member> {
   fail(seen: Failure): void {
     if (this.ending !== undefined) return;
     const violation = boundedViolation(seen);
-    this.ending = { violation };
+    const finding = seen.lead === undefined ? undefined : this.evidence?.follow(seen.lead);
+    this.ending = { violation, ...(finding === undefined ? {} : { finding: finding.sentence }) };
     const { node } = violation;
     const us = (ms: number): number => Math.round(ms * 1000);
-    const contradicts = (seen.events ?? []).map(({ node: where, atMs, needed }) => ({
-      ...(where === undefined ? {} : { node: where }),
-      atUs: us(atMs),
-      ...(needed === undefined ? {} : { needed: { from: needed.from, sinceUs: us(needed.sinceMs) } }),
-    }));
+    const contradicts = [...(seen.events ?? []), ...(finding?.events ?? [])].map(
+      ({ node: where, atMs, needed }) => ({
+        ...(where === undefined ? {} : { node: where }),
+        atUs: us(atMs),
+        ...(needed === undefined ? {} : { needed: { from: needed.from, sinceUs: us(needed.sinceMs) } }),
+      }),
+    );
     this.recorder?.add({
       atUs: this.nowUs,
       kind: 'violation',

@@ -9,6 +9,7 @@ export type Tables = Translations['tables'];
 
 /** The files with English tables, apart from those of the labs. */
 const FILES = {
+  evidence: 'test-harness/simulator/src/evidence/words.ts',
   history: 'libs/linearizability/src/words.ts',
   runner: 'test-harness/runner/src/run/words.ts',
   trace: 'test-harness/simulator/src/trace/words.ts',

@@ -5,8 +5,8 @@ import type { Io } from '../shared/io.ts';
 export function addDemo(program: Command, io: Io, settle: (status: number) => void): void {
   program
     .command('demo')
-    .description('Show a famous failure of distributed systems, on one of our systems with a small fault.')
-    .argument('[name]', 'which one, e.g. split-brain; without it, all are listed')
+    .description('Show a classic distributed-systems failure, using one of our systems with a small bug.')
+    .argument('[name]', 'the demo to run, e.g. split-brain; omit it to list them all')
     .action(async (name: string | undefined) => {
       const { demo } = await import('./demo.ts');
       settle(await demo(io, name));

@@ -18,7 +18,7 @@ import { writeFailures } from '../test/failures.ts';
 import { DEMOS, type Demo } from './demos.ts';
 import { drawOperations } from './operations.ts';
 
-/** Runs a demonstration, or lists them. A failure that was to be shown is a success. */
+/** Runs a demo, or lists them all. The expected failure counts as success. */
 export async function demo(io: Io, name: string | undefined): Promise<number> {
   if (name === undefined) {
     list(io, await engine.discoverLabs());
@@ -32,7 +32,7 @@ export async function demo(io: Io, name: string | undefined): Promise<number> {
   return interruptible((signal) => run(io, chosen, signal));
 }
 
-/** The bug that a demonstration shows, and the lab that it is in, if both are in this edition. */
+/** Finds a demo's bug and lab, if this edition includes them. */
 function findBug(labs: readonly LabInfo[], { test, bug }: Demo): { lab: LabInfo; patch: string } | undefined {
   const lab = labs.find(({ id }) => test.startsWith(`${id}/`));
   const patch = join(lab?.folder ?? '', 'bugs', `${bug}.json`);
@@ -40,7 +40,9 @@ function findBug(labs: readonly LabInfo[], { test, bug }: Demo): { lab: LabInfo;
 }
 
 function notHere(): UsageError {
-  return new UsageError('Demonstrations run on our own systems, which are not in this edition of Lockstep.');
+  return new UsageError(
+    "The demos run on our reference systems, which aren't included in this edition of Lockstep.",
+  );
 }
 
 function list(io: Io, labs: readonly LabInfo[]): void {
@@ -49,7 +51,7 @@ function list(io: Io, labs: readonly LabInfo[]): void {
   const rows = demos.map(({ name, title }) => [`  ${name}`, said(io, title)]);
   io.out(renderTable(io, [{ title: said(io, 'demonstration') }, { title: said(io, 'what it shows') }], rows));
   io.out('');
-  io.out(said(io, `Each takes seconds: ${ownCommand()} demo ${demos[0]?.name ?? ''}`));
+  io.out(said(io, `Each takes a few seconds: ${ownCommand()} demo ${demos[0]?.name ?? ''}`));
 }
 
 async function run(io: Io, chosen: Demo, signal: AbortSignal): Promise<number> {
@@ -74,8 +76,8 @@ async function run(io: Io, chosen: Demo, signal: AbortSignal): Promise<number> {
   showMoral(io, chosen, sound);
   if (written?.file === undefined) return EXIT.ok;
   const change = `${replayCommand(io, written.file).replace(' replay ', ' view ')} --serve`;
-  io.out(`  ${said(io, `All of it, as a page: ${io.colors.bold(written.page ?? '')}`)}`);
-  io.out(`  ${said(io, `To change it there: ${change}`)}`);
+  io.out(`  ${said(io, `The whole run, as a page: ${io.colors.bold(written.page ?? '')}`)}`);
+  io.out(`  ${said(io, `To experiment with it: ${change}`)}`);
   return EXIT.ok;
 }
 
@@ -108,7 +110,7 @@ function showMoral(io: Io, { moral, isOfClients }: Demo, sound: Row): void {
   paragraph(io, moral);
   io.out('');
   if (isOfClients !== true) return;
-  paragraph(io, 'The same without the fault:');
+  paragraph(io, 'The same run without the bug:');
   io.out('');
   showOperations(io, sound);
   io.out('');

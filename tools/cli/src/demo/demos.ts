@@ -1,22 +1,22 @@
-/** A run that shows something worth knowing of distributed systems. */
+/** A run that illustrates a classic failure. */
 export interface Demo {
-  /** As it is typed. */
+  /** The name on the command line. */
   readonly name: string;
   readonly title: string;
-  /** The test whose run it is; its first part names the lab. */
+  /** The test to run. Its id starts with the lab. */
   readonly test: string;
   readonly seed: string;
-  /** The fault of the lab's catalogue that our system runs with. */
+  /** The bug from the lab's catalogue that is applied to the reference. */
   readonly bug: string;
-  /** The operations of clients tell it all: they are drawn, and those of the same run without the fault. */
+  /** True if the clients' operations show the failure. They are then drawn with and without the bug. */
   readonly isOfClients?: true;
-  /** The story, for people who have not read the lab. */
+  /** What happens, for readers who don't know the lab. */
   readonly story: string;
-  /** The means that keeps the rule, and its cost. */
+  /** How to prevent the failure, and what that costs. */
   readonly moral: string;
 }
 
-/** All demonstrations, in the order in which the course speaks of them. */
+/** All demos, in the order of the course. */
 export const DEMOS: readonly Demo[] = [
   {
     name: 'stale-read',
@@ -26,26 +26,25 @@ export const DEMOS: readonly Demo[] = [
     bug: 'local-reads',
     isOfClients: true,
     story:
-      'The network is cut in two. Client c1 is left with the old leader. On the other side a majority ' +
-      'elects another one, and client c2 writes. The old leader knows nothing of that, and answers from ' +
-      'its memory.',
+      'The network splits in two, and client c1 is left with the old leader. On the other side, a majority ' +
+      "elects a new leader and client c2 writes. The old leader doesn't know that, and answers from memory.",
     moral:
-      'A leader has to ask a majority whether it still leads, before it answers. Where it cannot reach ' +
-      'one, clients wait: consistent, and not available.',
+      "Before it answers, a leader must confirm with a majority that it's still the leader. If it can't " +
+      'reach a majority, clients wait: the store is consistent, but not available.',
   },
   {
     name: 'own-write',
-    title: 'A client does not find what it has written itself',
+    title: "A client can't read its own write",
     test: 'kv/Z/own-write',
     seed: '1',
     bug: 'follower-reads',
     isOfClients: true,
     story:
-      'Any server answers reads from its memory. A client writes through the leader, loses it, and asks ' +
-      'another server, which was cut off meanwhile.',
+      'Every server answers reads from memory. A client writes through the leader, loses its connection to ' +
+      'the leader, and reads from a server that was cut off during the write.',
     moral:
-      'Copies that answer without asking are quick, and may be behind. Whoever allows that has to live ' +
-      'with less than sequential consistency, or to remember for each client how much it has seen.',
+      'Replicas that answer on their own are fast, but may be stale. Either accept less than sequential ' +
+      'consistency, or track how much each client has seen.',
   },
   {
     name: 'half-a-transfer',
@@ -55,64 +54,64 @@ export const DEMOS: readonly Demo[] = [
     bug: 'reads-through-locks',
     isOfClients: true,
     story:
-      'Client c1 moves 100 from account k2 to account k16 in one transaction. The accounts are with ' +
-      'different groups of servers. Client c2 reads one after the other, while the second group has not ' +
-      'heard yet that the transaction has committed. For c2 the money is gone.',
-    moral: 'Reads of a single key have to wait for a transaction that has locked it.',
+      'Client c1 moves 100 from account k2 to account k16 in one transaction. The accounts belong to ' +
+      'different groups of servers. Client c2 reads one and then the other, before the second group has ' +
+      'learned that the transaction committed. To c2, the money is gone.',
+    moral: 'A read of a single key must wait for any transaction that has locked the key.',
   },
   {
     name: 'back-in-the-cart',
-    title: 'A thing that was taken out of the cart is in it again',
+    title: 'An item that was removed from the cart comes back',
     test: 'dynamo/Z/cart',
     seed: '1',
     bug: 'merge-keeps-all',
     isOfClients: true,
     story:
-      'The network is cut in two, and the cart is changed on both sides: on n1 the book is taken out, on n2 a pen ' +
-      'is put in. When the servers hear each other again, each takes in what the other one has.',
+      'The network splits in two, and the cart changes on both sides: n1 removes the book, and n2 adds a ' +
+      'pen. When the network heals, each server merges in everything that the other has.',
     moral:
-      'What only one copy has is new to the other, or was removed there. Copies have to remember what they have ' +
-      'seen to tell one from the other, and a removal until all of them know it.',
+      'If only one replica has an item, the other has either never seen it or removed it. To tell which, ' +
+      'replicas must track what they have seen, and remember a removal until all of them know about it.',
   },
   {
     name: 'lost-write',
-    title: 'A client is told that its write is done, and it is not',
+    title: 'A write is acknowledged, then lost',
     test: 'kv/Z/lost-write',
     seed: '1',
     bug: 'answers-at-start',
     isOfClients: true,
     story:
-      'The network is cut in two. The old leader takes the write of client c1, and says at once that it is ' +
-      'done. When the network heals, the others have another log, and the write is dropped.',
-    moral: 'A write is done when a majority has it, and not before.',
+      'The network splits in two. The old leader accepts a write from client c1 and acknowledges it at ' +
+      'once. When the network heals, the other servers have a different log, and the write is dropped.',
+    moral: 'Acknowledge a write only after a majority has stored it.',
   },
   {
     name: 'done-twice',
-    title: 'A client asks again, and is served twice',
+    title: 'A client retries, and its request runs twice',
     test: 'kv/Z/lost-answer',
     seed: '1',
     bug: 'no-duplicate-detection',
     isOfClients: true,
     story:
-      'A client appends something. The server does it, but the answer is lost. The client cannot know ' +
-      'that, and sends the same request again.',
+      "A client appends to a key. The server executes the append, but the reply is lost. The client can't " +
+      'know that, so it sends the same request again.',
     moral:
-      'The client numbers its requests, and the server remembers what it has done, and what it has ' +
-      'answered. That memory has to survive whatever the data survives.',
+      'The client numbers its requests, and the server remembers which ones it has executed and what it ' +
+      'replied. That record must be as durable as the data.',
   },
   {
     name: 'split-brain',
-    title: 'Two machines both believe that the other one is dead',
+    title: 'Two machines each believe that the other is dead',
     test: 'primary-backup/C/split',
     seed: '3',
     bug: 'no-test-and-set',
     story:
-      'n1 serves clients, and n2 is its backup. Both are well, but n2 cannot reach n1 any more. Each hears ' +
-      'nothing from the other one, and goes on alone: n2 takes the address of the service, which n1 is ' +
-      'still serving.',
+      'n1 serves clients, and n2 is its backup. Both are healthy, but the link between them fails. Each ' +
+      "stops getting messages from the other and continues alone: n2 takes over the service's address " +
+      'while n1 is still serving.',
     moral:
-      'Silence does not tell a dead machine from a dead network. A third party has to decide who goes on: ' +
-      'here an atomic test-and-set on storage that both can reach; in Raft, a majority.',
+      "A timeout can't distinguish a dead machine from a dead network. A third party must decide which one " +
+      "continues. Here that's an atomic test-and-set on shared storage; in Raft, it's a majority.",
   },
   {
     name: 'two-leaders',
@@ -121,23 +120,22 @@ export const DEMOS: readonly Demo[] = [
     seed: '3',
     bug: 'vote-not-persisted',
     story:
-      'n3 votes for n2, which becomes leader of term 2. Then n3 crashes and comes back, and n1 asks for ' +
-      'its vote in the same term. The vote was in memory only.',
-    moral:
-      'What a server has promised to others has to be on its disk before the promise leaves the machine.',
+      'n3 votes for n2, which becomes leader of term 2. Then n3 crashes and restarts, and n1 asks for its ' +
+      'vote in the same term. n3 had kept its vote only in memory.',
+    moral: 'A server must write a promise to disk before it sends that promise to anyone.',
   },
   {
     name: 'figure-8',
-    title: 'An entry lies on a majority of the servers, and is lost all the same',
+    title: 'An entry is stored on a majority, and is still lost',
     test: 'raft/E/figure-8-exact',
     seed: '3',
     bug: 'figure-8-commit',
     story:
-      'The case of Figure 8 in the Raft paper. n4 brings an entry of an old term to a majority, counts the ' +
-      'copies, and takes it for committed. But n1 has a later entry at the same place, so it may still be ' +
-      'elected, and overwrites it.',
+      'This is Figure 8 of the Raft paper. n4 replicates an entry from an old term to a majority, counts ' +
+      'the replicas, and treats it as committed. But n1 has an entry with a later term at the same index, ' +
+      'so n1 can still win an election and overwrite it.',
     moral:
-      'A leader counts copies for entries of its own term alone. Those before them are committed along ' +
-      'with them (§5.4.2).',
+      'A leader counts replicas only for entries of its own term. Committing one of those commits all ' +
+      'earlier entries too (§5.4.2).',
   },
 ];

@@ -2,31 +2,31 @@ import type { Sentence } from '@lockstep/linearizability';
 import { TRACE } from '@lockstep/test-harness/services';
 import { displayWidth, fit, type StateChange, type TraceEvent } from '@lockstep/test-harness/trace';
 
-/** Something that took a while: an operation of a client, or a cut in the network. */
+/** A period of time: a client's operation, or a network partition. */
 interface Span {
   readonly who: string;
   readonly what: string;
   readonly fromUs: number;
-  /** Absent while it is under way. */
+  /** Absent if it hasn't ended. */
   readonly toUs?: number;
 }
 
-/** How {@link drawOperations} draws. */
+/** Options for {@link drawOperations}. */
 export interface Canvas {
   readonly columns: number;
   readonly ascii: boolean;
-  /** Puts a label into the language of the people who read it. */
+  /** Translates a label into the user's language. */
   readonly say: (text: string | Sentence) => string;
 }
 
 const LABEL_SHARE = 0.45;
 const INDENT = '  ';
-/** Columns for how long something took. */
+/** The width of the duration column. */
 const DURATION = 9;
 
 /**
- * The operations of clients, a row for each, and when the network was cut. Moments are equally far apart: what
- * counts is their order, and beside each row stands how long it took.
+ * Draws one row for each client operation and each partition. Events are evenly spaced, because only their order
+ * matters. Each row ends with its duration.
  */
 export function drawOperations(
   trace: readonly TraceEvent[],
@@ -53,7 +53,7 @@ export function drawOperations(
   });
 }
 
-/** Without versions, which tell nothing here, and with short names for what no client can guess. */
+/** Shortens an operation: drops versions, and gives random values short names. */
 function brief(text: string): string | Sentence {
   const [operation = '', answer] = text
     .replace(/( (at|gives) version \d+|: confirmed)$/, '')
@@ -63,7 +63,7 @@ function brief(text: string): string | Sentence {
   return answer === undefined ? operation : TRACE.say('gives', { operation, answer });
 }
 
-/** Operations of clients: what a client has under way is among its states, and the answer is in the trace. */
+/** Finds the clients' operations. Their calls are in the node states, and their answers are in the trace. */
 function operationsOf(trace: readonly TraceEvent[], states: readonly StateChange[]): Span[] {
   const begun = new Map<string, Span>();
   for (const [sequence, atUs, node, name, value] of states) {
@@ -80,7 +80,7 @@ function operationsOf(trace: readonly TraceEvent[], states: readonly StateChange
   return [...begun.values()];
 }
 
-/** The time from the first cut to the next healing, and so on. */
+/** Finds the periods during which the network was partitioned. */
 function cutsOf(trace: readonly TraceEvent[]): Span[] {
   const spans: Span[] = [];
   for (const { kind, atUs, text } of trace) {
@@ -88,7 +88,7 @@ function cutsOf(trace: readonly TraceEvent[]): Span[] {
     const last = spans.at(-1);
     const isOpen = last !== undefined && last.toUs === undefined;
     if (text.startsWith('cut') && !isOpen) {
-      // Healed and cut again in the same moment, it was never whole.
+      // If the network heals and is cut again at the same instant, that's one partition.
       const fromUs = last?.toUs === atUs ? (spans.pop()?.fromUs ?? atUs) : atUs;
       spans.push({ who: '', what: 'the network is cut', fromUs });
     }

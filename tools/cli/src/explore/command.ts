@@ -8,27 +8,27 @@ export function addExplore(program: Command, io: Io, settle: (status: number) =>
   program
     .command('explore')
     .description(
-      'Look for failures that no test describes: in tiny scenarios at every crash point and in many orders of ' +
-        'delivery, or with --minutes in drawn worlds.',
+      'Look for failures that no test covers: try every crash point and many delivery orders in tiny ' +
+        'scenarios, or search random runs with --minutes.',
     )
     .argument('<lab>', 'the lab, e.g. raft')
     .option(
       '--minutes <n>',
-      'search for so long instead: vary the worlds and faults of runs that have shown something new',
+      'search for this long instead, by varying the settings and faults of runs that did something new',
       parseMinutes,
     )
-    .option('--scenario <name>', 'only this scenario; may be repeated', collect)
-    .option('--max-schedules <n>', 'runs of each scenario at the most', parseCount, 1000)
+    .option('--scenario <name>', 'explore only this scenario; may be repeated', collect)
+    .option('--max-schedules <n>', 'the most runs per scenario', parseCount, 1000)
     .option('--impl <folder>', 'the implementation to explore (default: the reference)')
     .option('--patch <file>', 'explore the reference with this bug file applied')
     .option(
       '--bug <id>',
-      "look for this bug of the lab's catalogue, and say when it is found; may be repeated",
+      "look for this bug from the lab's catalogue, and report when it's found; may be repeated",
       collect,
     )
-    .option('--seed <seed>', "the seed of the nodes' own randomness", '1')
-    .option('--jobs <n>', 'children at the same time (default: one a core)', parseCount)
-    .option('--all', 'go on after the first violation')
+    .option('--seed <seed>', "the seed for the nodes' own random numbers", '1')
+    .option('--jobs <n>', 'how many processes to run at once (default: one per core)', parseCount)
+    .option('--all', 'continue after the first violation')
     .action(async (lab: string, options: ExploreOptions) => {
       const { explore } = await import('./explore.ts');
       settle(await explore(io, lab, options));

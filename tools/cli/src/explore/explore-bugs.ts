@@ -10,12 +10,12 @@ import { loadImplementation, type ImplementationOptions } from '../shared/load.t
 import { count, renderTable } from '../shared/table.ts';
 import { exploreOne, type ExploringOptions } from './explore-scenario.ts';
 
-/** Which bugs are looked for, and how. */
+/** The options of a search for catalogued bugs. */
 interface HuntOptions extends ImplementationOptions, ExploringOptions {
   readonly bug: readonly string[];
 }
 
-/** The scenario in which a bug has shown itself, and what was explored of it. */
+/** The scenario that exposed a bug, and its report. */
 interface Find {
   readonly scenario: TestInfo;
   readonly report: ExploreReport;
@@ -23,8 +23,8 @@ interface Find {
 }
 
 /**
- * Looks for each of these bugs in one scenario after the other, until one of the properties breaks that the bug says it
- * breaks. Status 1 when one of them is not found.
+ * Explores the scenarios for each bug until a run violates one of the properties that the bug lists. Returns status 1
+ * if a bug isn't found.
  */
 export async function exploreBugs(
   io: Io,
@@ -35,7 +35,7 @@ export async function exploreBugs(
 ): Promise<number> {
   if (options.impl !== undefined || options.patch !== undefined) {
     throw new UsageError(
-      '--bug takes the reference with that bug in it, so it cannot be used with --impl or --patch.',
+      "--bug tests the reference with that bug applied, so it can't be combined with --impl or --patch.",
     );
   }
   const bugs = readCatalogue(lab, options.bug);

@@ -11,28 +11,28 @@ import { said, type Io } from '../shared/io.ts';
 import { defaultJobs } from '../shared/options.ts';
 import { count } from '../shared/table.ts';
 
-/** How a scenario is explored. */
+/** Options for exploring a scenario. */
 export interface ExploringOptions {
   readonly maxSchedules: number;
   readonly seed: string;
   readonly jobs?: number;
-  /** Go on after the first violation. */
+  /** Continue after the first violation. */
   readonly all?: true;
 }
 
-/** Progress is told each time that so many schedules more have been run. */
+/** Progress is printed after this many schedules. */
 const SCHEDULES_BETWEEN_LINES = 500;
 
-/** If all violations are wanted, no schedule is given up because others have taken their process down. */
+/** To find all violations, run every schedule, even if earlier ones killed their process. */
 const EACH_COUNTS: Partial<Limits> = {
   lostRuns: Number.MAX_SAFE_INTEGER,
   lostMs: Number.MAX_SAFE_INTEGER,
 };
 
 /**
- * Explores one scenario; `undefined` when it was interrupted.
+ * Explores one scenario. Returns `undefined` if interrupted.
  *
- * @param isWanted tells the violations that end it; default: any.
+ * @param isWanted selects the violations that end the exploration. By default, any violation does.
  */
 export async function exploreOne(
   io: Io,
@@ -78,16 +78,16 @@ async function runSchedules(
   );
   const fault = outcomes.find(({ internalError }) => internalError !== undefined)?.internalError;
   if (fault !== undefined && !signal.aborted) throw asInternalError(fault);
-  // A schedule that was given up, because others have taken their process down, has shown nothing.
+  // A skipped schedule has no result.
   return outcomes.flatMap(({ rows }) => rows.map((row) => (row.notRun === true ? undefined : row)));
 }
 
-/** The run that a schedule is. */
+/** Returns the run that follows a schedule. */
 export function askedRun(scenario: TestInfo, seed: string, schedule: Schedule): AskedRun {
   return { test: scenario.id, seed, plan: schedule.plan, overrides: overridesOf(schedule) };
 }
 
-/** The report of a search in a line. */
+/** Summarizes an exploration in one line. */
 export function describeReport(
   io: Io,
   { schedules, classes, crashPoints, deviations, found, isCut }: ExploreReport,
@@ -100,5 +100,5 @@ export function describeReport(
     found.length === 0 ? 'no violation' : count(found.length, 'violation'),
   ];
   const all = parts.map((part) => said(io, part)).join(said(io, ', '));
-  return isCut ? all + said(io, ' (the budget is spent)') : all;
+  return isCut ? all + said(io, ' (stopped at the limit)') : all;
 }

@@ -3,7 +3,7 @@ import { describeSchedule, type ExploreReport } from '@lockstep/test-harness/exp
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { findLab } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
-import { engine } from '../shared/harness.ts';
+import { engine, ownCommand } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { loadImplementation, type ImplementationOptions } from '../shared/load.ts';
@@ -16,13 +16,13 @@ import { askedRun, describeReport, exploreOne, type ExploringOptions } from './e
 /** The options of `lockstep explore`. */
 export interface ExploreOptions extends ImplementationOptions, ExploringOptions {
   readonly scenario?: readonly string[];
-  /** Bugs of the catalogue, each of which is to be found. */
+  /** Bugs from the catalogue that the exploration must find. */
   readonly bug?: readonly string[];
-  /** Search the lab's drawn worlds for so long, in place of its scenarios. */
+  /** Search random runs for this long instead of exploring scenarios. */
   readonly minutes?: number;
 }
 
-/** Explores a lab's scenarios: crash points and delivery orders, one after the other, within a budget. */
+/** Explores a lab's scenarios by trying crash points and delivery orders, within a budget. */
 export async function explore(io: Io, labId: string, options: ExploreOptions): Promise<number> {
   const labs = await engine.discoverLabs();
   const lab = findLab(labs, labId);
@@ -46,7 +46,12 @@ export async function explore(io: Io, labId: string, options: ExploreOptions): P
 
 function chooseScenarios(lab: LabInfo, names: readonly string[] | undefined): readonly TestInfo[] {
   const short = (id: string): string => id.split('/').at(-1) ?? id;
-  if (lab.scenarios.length === 0) throw new UsageError(`${lab.title} has no scenarios to explore.`);
+  if (lab.scenarios.length === 0) {
+    const search = `${ownCommand()} explore ${lab.id} --minutes 5`;
+    throw new UsageError(
+      `${lab.title} has no scenarios to explore. To search random runs instead: ${search}`,
+    );
+  }
   return (names ?? lab.scenarios.map(({ id }) => id)).map((name) => {
     const found = lab.scenarios.find(({ id }) => id === name || short(id) === name);
     if (found !== undefined) return found;
@@ -64,7 +69,7 @@ async function showFirst(
 ): Promise<void> {
   const [first] = found;
   if (first === undefined) return;
-  io.out(`  ${said(io, `The first of them: ${describeSchedule(first.schedule)}`)}`);
+  io.out(`  ${said(io, `First violation: ${describeSchedule(first.schedule)}`)}`);
   io.out('');
   await showFound(io, loaded, scenario, askedRun(scenario, seed, first.schedule), first.result);
 }

@@ -7,16 +7,16 @@ const VERSION = 'lockstep-search/3';
 
 const count = z.int().min(0);
 const overrides = z.record(z.string(), z.number());
-/** The columns of a choice: its site, its domain, its value. */
+/** A choice is stored as its site, domain and value. */
 const choice = z.tuple([z.string(), count, count]);
 
 const schema = z.strictObject({
   version: z.literal(VERSION),
-  /** Hash of all code that the runs were made with. */
+  /** A hash of all the code that the runs used. */
   code: z.string(),
   runs: count,
   news: count,
-  /** Each with the number of runs that have shown it. */
+  /** Each feature, with the number of runs that had it. */
   features: z.array(z.tuple([count, count])),
   kept: z.array(
     z.strictObject({
@@ -30,7 +30,7 @@ const schema = z.strictObject({
   ),
 });
 
-/** The state of an earlier search of the same code; nothing when the code is another one, or the file is damaged. */
+/** Loads the state of an earlier search. Returns `undefined` if the code has changed or the file is damaged. */
 export function readSearchState(path: string, code: string): SearchState | undefined {
   if (!existsSync(path)) return undefined;
   try {
@@ -46,7 +46,7 @@ export function readSearchState(path: string, code: string): SearchState | undef
   }
 }
 
-/** Keeps what a search knows, so that the next one of the same code goes on from there. */
+/** Saves a search's state, so that the next search of the same code can resume. */
 export function writeSearchState(
   path: string,
   code: string,

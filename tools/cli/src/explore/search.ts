@@ -24,24 +24,24 @@ export interface SearchForOptions extends ImplementationOptions {
   readonly bug?: readonly string[];
 }
 
-/** Time between two lines that say how the search fares. */
+/** The time between two progress lines. */
 const LINE_EVERY_MS = 15_000;
 
-/** Searches a lab's drawn worlds for a violation, and shows the first one. */
+/** Searches a lab's random runs for a violation, and prints the first one. */
 export async function searchFor(
   io: Io,
   labs: readonly LabInfo[],
   lab: LabInfo,
   options: SearchForOptions,
 ): Promise<number> {
-  if (lab.searched === undefined) throw new UsageError(`${lab.title} has no drawn worlds to search.`);
+  if (lab.searched === undefined) throw new UsageError(`${lab.title} has no randomized tests to search.`);
   if (options.bug !== undefined) return searchForBugs(io, labs, lab, options, options.bug);
   const loaded = await loadImplementation(labs, lab, options);
   const path = resolve('.lockstep', 'search', `${lab.id}.json`);
   const code = await codeOf(loaded, options.seed);
   const from = readSearchState(path, code);
   if (from !== undefined)
-    io.err(`${lab.id}: ${said(io, `goes on after ${count(from.runs, 'run')} of an earlier search`)}`);
+    io.err(`${lab.id}: ${said(io, `resuming after ${count(from.runs, 'run')} of an earlier search`)}`);
   const { isInterrupted, report } = await searchOnce(io, loaded, options, from);
   writeSearchState(path, code, report.state);
   const { found, state } = report;
@@ -85,7 +85,7 @@ async function searchOnce(
   });
 }
 
-/** Looks for each of these bugs, so many minutes at the most. Status 1 when one of them is not found. */
+/** Searches for each bug until the time limit. Returns status 1 if a bug isn't found. */
 async function searchForBugs(
   io: Io,
   labs: readonly LabInfo[],
@@ -95,7 +95,7 @@ async function searchForBugs(
 ): Promise<number> {
   if (options.impl !== undefined || options.patch !== undefined)
     throw new UsageError(
-      '--bug takes the reference with that bug in it, so it cannot be used with --impl or --patch.',
+      "--bug tests the reference with that bug applied, so it can't be combined with --impl or --patch.",
     );
   let found = 0;
   const catalogue = readCatalogue(lab, wanted);
@@ -117,7 +117,7 @@ function describeState({ runs, news }: SearchState): string {
   return `${count(runs, 'run')}, ${news} with something new`;
 }
 
-/** Everything that the outcome of a run depends on, besides its seed and its plan. */
+/** Hashes everything that a run depends on, apart from its plan. */
 async function codeOf({ lab, bundle, layers, suites }: Loaded, seed: string): Promise<string> {
   const below = Object.values(layers).map((layer) => layer.bundle.hash);
   const parts = [await engine.runIdentity(lab, suites), nodeMajor(), bundle.hash, ...below, seed];

@@ -7,7 +7,7 @@ import { engine } from '../shared/harness.ts';
 import type { Io } from '../shared/io.ts';
 import { keepCode } from '../shared/recorded-code.ts';
 
-/** Makes a failing run again, records it, writes its failure file, and shows it. */
+/** Repeats a failing run with recording, writes its failure file, and prints it. */
 export async function showFound(
   io: Io,
   loaded: Loaded,

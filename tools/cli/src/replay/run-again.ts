@@ -3,23 +3,23 @@ import { runJob, type AskedRun, type Row } from '@lockstep/test-harness/runner';
 import type { Failure, FailureContext } from '@lockstep/test-harness/trace';
 import { asInternalError } from '../shared/internal-error.ts';
 
-/** The part of a failure file that says what has run, as it is now. */
+/** The part of a failure file that identifies the code and the suite. */
 export type Context = Omit<FailureContext, 'test'>;
 
-/** The place at which a debugger stops. */
+/** Where the debugger stops. */
 export interface DebuggerStop {
   readonly node?: string;
   readonly fromMs?: number;
 }
 
-/** How {@link runAgain} goes about it. */
+/** Options for {@link runAgain}. */
 export interface RunAgainOptions {
   readonly signal?: AbortSignal;
   /** Waits for a debugger first. */
   readonly debug?: DebuggerStop;
 }
 
-/** Makes the run that a failure file is about once more, with full recording; `undefined` when it was interrupted. */
+/** Repeats the run of a failure file, with full recording. Returns `undefined` if interrupted. */
 export async function runAgain(
   failure: Failure,
   loaded: Loaded,
@@ -32,7 +32,7 @@ export async function runAgain(
   return unseen?.traceHash === failure.traceHash ? changedByLooks(unseen) : row;
 }
 
-/** Makes one run with full recording; `undefined` when it was interrupted. */
+/** Executes one run with full recording. Returns `undefined` if interrupted. */
 export function runRecorded(loaded: Loaded, asked: AskedRun, signal?: AbortSignal): Promise<Row | undefined> {
   return runOnce(asked, loaded, signal === undefined ? {} : { signal }, true);
 }
@@ -57,7 +57,7 @@ async function runOnce(
   return rows[0];
 }
 
-/** The run that an artefact is about. */
+/** Returns the run that a failure file describes. */
 export function askedRun(failure: Failure): AskedRun {
   return {
     test: failure.test.id,
@@ -67,7 +67,7 @@ export function askedRun(failure: Failure): AskedRun {
   };
 }
 
-/** The facts of a failure file beyond the run, with the code as it is now. */
+/** Returns a failure file's context, updated to the current code. */
 export function contextOf(failure: Failure, now: Context): FailureContext {
   const { contract, nodeMajor, runIdentity, implementation, layers } = now;
   return { ...failure, contract, nodeMajor, runIdentity, implementation, layers };

@@ -16,16 +16,18 @@ import { said, type Io } from '../shared/io.ts';
 import { defaultJobs } from '../shared/options.ts';
 import { contextOf, runAgain } from './run-again.ts';
 
-/** A line of progress comes after so many runs, or ms, whichever is first. */
+/** Progress is printed after this many runs or milliseconds, whichever comes first. */
 const SAY_EVERY = { runs: 200, ms: 10_000 };
 
-/** Rows of the shrunk run's timeline; one with more is no run to be read from its beginning to its end. */
+/** The most rows that a shrunk run may have to be printed in full. */
 const ROWS = 60;
 
-/** After so long, the smallest run so far is shown, in ms. */
-const PATIENCE_MS = 60_000;
+/** The time limit for shrinking, in ms. */
+const TIME_LIMIT_MS = 60_000;
 
-/** Writes the smaller failure beside the whole one, and shows it. An interrupt makes do with what has been found. */
+/**
+ * Shrinks a failure, writes the result next to the original, and prints it. An interrupt keeps the best run so far.
+ */
 export async function shrinkAndShow(
   io: Io,
   failure: Failure,
@@ -35,15 +37,15 @@ export async function shrinkAndShow(
 ): Promise<number> {
   if (!isShrinkable(failure)) {
     throw new UsageError(
-      'A run that hangs, or takes its process down, cannot be shrunk: each try would cost seconds.',
+      "Can't shrink a run that hangs or kills its process: each attempt would take seconds.",
     );
   }
-  io.err(said(io, 'shrinking, for a minute at the most; Ctrl-C ends it, and keeps the smallest run so far.'));
-  const limit = AbortSignal.timeout(PATIENCE_MS);
+  io.err(said(io, 'shrinking for up to a minute; Ctrl-C stops early and keeps the smallest run so far.'));
+  const limit = AbortSignal.timeout(TIME_LIMIT_MS);
   const shrunk = await shrinkFailure(
     loaded,
     { ...failure, test: failure.test.id },
-    { jobs: defaultJobs(), signal: AbortSignal.any([signal, limit]), onProgress: progressTeller(io) },
+    { jobs: defaultJobs(), signal: AbortSignal.any([signal, limit]), onProgress: progressPrinter(io) },
   );
   const isInterrupted = signal.aborted;
   if (isInterrupted && (shrunk === undefined || !isSmaller(shrunk))) {
@@ -58,19 +60,17 @@ export async function shrinkAndShow(
   }
   if (shrunk === undefined) {
     const what = visibleText(failure.verdict.property);
-    io.out(said(io, `The run does not break "${what}" any more, so there is nothing to shrink.`));
+    io.out(said(io, `The run no longer violates "${what}", so there is nothing to shrink.`));
     return EXIT.ok;
   }
   const target = file.replace(/(\.shrunk)?(\.json)?$/, '.shrunk.json');
   await writeAndShow(io, failure, loaded, shrunk, target, isInterrupted || limit.aborted);
   if (!isInterrupted) return EXIT.failed;
-  io.err(
-    `lockstep: interrupted; ${target} has the smallest run so far, and shrinking that goes on from there.`,
-  );
+  io.err(`lockstep: interrupted; the smallest run so far is in ${target}. Shrink that file to continue.`);
   return EXIT.interrupted;
 }
 
-/** Two more runs, which an interrupt does not end: the second Ctrl-C ends the process anyway. */
+/** Takes two more runs and ignores an interrupt. A second Ctrl-C still ends the process. */
 async function writeAndShow(
   io: Io,
   failure: Failure,
@@ -100,17 +100,17 @@ async function writeAndShow(
 }
 
 const UNREADABLE =
-  'No run that is short enough to be read as a whole was found: these are the events that led to the failure.';
+  'The smallest run is still too long to print in full. These are the events that led to the failure.';
 
-/** The found run is never larger, and may be as large. */
+/** The result is never larger than the original, but may be the same size. */
 function isSmaller({ before, after }: Shrunk): boolean {
   return (
     after.events < before.events || after.faults < before.faults || after.simulatedMs < before.simulatedMs
   );
 }
 
-/** Tells now and then how far the shrinking has come. */
-function progressTeller(io: Pick<Io, 'err' | 'say'>): (progress: ShrinkProgress) => void {
+/** Returns a function that prints progress from time to time. */
+function progressPrinter(io: Pick<Io, 'err' | 'say'>): (progress: ShrinkProgress) => void {
   let told = { runs: 0, atMs: performance.now() };
   return (progress) => {
     const now = { runs: progress.runs, atMs: performance.now() };
@@ -120,7 +120,7 @@ function progressTeller(io: Pick<Io, 'err' | 'say'>): (progress: ShrinkProgress)
   };
 }
 
-/** The sizes before and after, for people. */
+/** Describes the sizes before and after shrinking. */
 function describeShrunk(before: ReadingSize, after: ReadingSize, runs: number): string {
   return `${describeReading(before)} before; ${describeReading(after)} now (${runs} runs).`;
 }

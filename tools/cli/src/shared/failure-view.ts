@@ -1,9 +1,8 @@
 import type { RunResult } from '@lockstep/test-harness/suite';
 import {
+  causesOf,
   emptyReplies,
   failedAt,
-  firstBroken,
-  handlersThrew,
   headline,
   nodesOf,
   Phrases,
@@ -16,30 +15,32 @@ import { nextCommand, shellWord } from './harness.ts';
 import { said, type Io } from './io.ts';
 import { showListing, showWhy, showWindow, type Window } from './listing.ts';
 
-/** How a failure is shown. */
+/** Options for printing a failure. */
 export interface FailureViewOptions {
-  /** The file that `replay` takes, as it would be typed. */
+  /** The failure file, as a user would type it. */
   readonly file?: string;
-  /** The page that shows it. */
+  /** The path of its page. */
   readonly page?: string;
-  /** The code to replay it with, if the file does not know it. */
+  /** The implementation to replay it with, if the file doesn't name it. */
   readonly impl?: string;
-  /** Rows of the end of the timeline; without it, the way from the cause to the failure is listed where it is known. */
+  /**
+   * How many of the timeline's last rows to print. By default, only the events that led to the failure are printed.
+   */
   readonly rows?: number;
-  /** Lists this stretch of virtual time instead of the end. */
+  /** Prints this range of virtual time instead of the end. */
   readonly window?: Window;
-  /** The whole recording, where there is more than the file keeps. */
+  /** The full recording, if it has more events than the file. */
   readonly recorded?: Pick<RunResult, 'trace' | 'phrases'>;
-  /** There is nothing left to shrink. */
+  /** True if the run can't be shrunk any further. */
   readonly isSmallest?: boolean;
 }
 
 const INDENT = '  ';
 
-/** Rows of a timeline, unless told otherwise. */
+/** The default number of timeline rows. */
 const ROWS = 40;
 
-/** Everything that helps to understand a failure: what broke, the events before it, how to see it again. */
+/** Prints a failure: its cause, the violation, the events that led to it, and how to reproduce it. */
 export function showFailure(io: Io, failure: Failure, options: FailureViewOptions): void {
   const { colors } = io;
   const { verdict, test } = failure;
@@ -50,14 +51,11 @@ export function showFailure(io: Io, failure: Failure, options: FailureViewOption
       ),
     ),
   );
-  paragraph(io, failedAt(failure));
-  if (verdict.explanation !== undefined) paragraph(io, firstBroken(verdict.explanation));
-  for (const hint of [
-    handlersThrew(failure),
-    emptyReplies(verdict.kind, options.recorded?.trace ?? failure.trace?.events),
-  ])
-    if (hint !== undefined) paragraph(io, hint);
+  const { before, after } = causesOf(failure);
+  for (const sentence of [...before, failedAt(failure)]) paragraph(io, sentence);
   for (const line of verdict.stack?.split('\n') ?? []) io.out(`${INDENT}${INDENT}${visibleText(line)}`);
+  const empty = emptyReplies(verdict.kind, options.recorded?.trace ?? failure.trace?.events);
+  for (const sentence of [...after, ...(empty === undefined ? [] : [empty])]) paragraph(io, sentence);
   showTimeline(io, failure, options);
   showWhatNext(io, failure, options);
 }
@@ -65,7 +63,7 @@ export function showFailure(io: Io, failure: Failure, options: FailureViewOption
 function showTimeline(io: Io, failure: Failure, { rows, recorded, window }: FailureViewOptions): void {
   const events = recorded?.trace ?? failure.trace?.events ?? [];
   if (events.length === 0) {
-    if (window !== undefined) paragraph(io, 'There is no recording of this run, so nothing can be listed.');
+    if (window !== undefined) paragraph(io, 'This run has no recording, so there are no events to list.');
     return;
   }
   io.out('');
@@ -80,24 +78,24 @@ function showTimeline(io: Io, failure: Failure, { rows, recorded, window }: Fail
 function showWhatNext(io: Io, failure: Failure, { file, page, impl, isSmallest }: FailureViewOptions): void {
   io.out('');
   const facts: [string, string][] = [['Seed', visibleText(failure.seed)]];
-  if (page !== undefined) facts.push(['What each node held when, as a page', io.colors.bold(page)]);
+  if (page !== undefined) facts.push(["Each node's state over time", io.colors.bold(page)]);
   if (file !== undefined) {
     const again = replayCommand(io, file, impl);
-    facts.push(['The same run again', io.colors.bold(again)]);
-    if (isSmallest !== true && isShrinkable(failure)) facts.push(['Smaller', `${again} --shrink`]);
+    facts.push(['Replay it', io.colors.bold(again)]);
+    if (isSmallest !== true && isShrinkable(failure)) facts.push(['Shrink it', `${again} --shrink`]);
     if (failure.verdict.kind === 'hang')
-      facts.push(['In a debugger, just before', debugCommand(io, failure, file, impl)]);
+      facts.push(['Debug from just before the hang', debugCommand(io, failure, file, impl)]);
   }
   for (const [name, value] of facts) io.out(`${INDENT}${said(io, `${name}: `)}${value}`);
   paragraph(io, `About the test: ${failure.test.about}`);
 }
 
-/** A run that hangs, or takes its process down, costs so much time that thousands of it are too many. */
+/** Shrinking takes thousands of runs, which is too slow for a run that hangs or kills its process. */
 export function isShrinkable({ verdict, traceHash }: Failure): boolean {
   return verdict.kind !== 'hang' && traceHash !== '';
 }
 
-/** The commands for a failure file, for its page. */
+/** Returns the commands that a failure's page offers. */
 export function viewCommands(
   io: Io,
   failure: Failure | undefined,
@@ -106,21 +104,21 @@ export function viewCommands(
 ): { name: string; command: string }[] {
   const again = replayCommand(io, file, impl);
   return [
-    { name: 'All events, on such a page', command: again.replace(' replay ', ' view ') },
-    { name: 'The same run again', command: again },
+    { name: 'View all events', command: again.replace(' replay ', ' view ') },
+    { name: 'Replay it', command: again },
     ...(failure !== undefined && isShrinkable(failure)
-      ? [{ name: 'A smaller one', command: `${again} --shrink` }]
+      ? [{ name: 'Shrink it', command: `${again} --shrink` }]
       : []),
   ];
 }
 
-/** The command that replays exactly this run. */
+/** Returns the command that replays this run. */
 export function replayCommand(io: Io, file: string, impl?: string): string {
   const code = impl === undefined ? '' : ` --impl ${shellWord(impl)}`;
   return nextCommand(io, `replay ${shellWord(file)}${code}`);
 }
 
-/** The command that stops in a debugger before the event in which the failure came. */
+/** Returns the command that stops in a debugger just before the failing event. */
 function debugCommand(
   io: Io,
   { verdict: { node, atMs } }: Failure,
@@ -131,7 +129,7 @@ function debugCommand(
   return `${replayCommand(io, file, impl)} --inspect-brk${where} --from ${Math.floor(atMs)}ms`;
 }
 
-/** The text may be of the code, or of a file from anywhere. */
+/** Escapes control characters: the text may come from the code under test, or from an untrusted file. */
 function paragraph(io: Io, text: string | Sentence): void {
   for (const line of wrap(visibleText(said(io, text)), Math.min(io.columns, 110) - INDENT.length))
     io.out(`${INDENT}${line}`);

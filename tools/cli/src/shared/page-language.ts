@@ -29,6 +29,7 @@ export function inLanguage(io: Speech, view: RunView): RunView {
             ...failure,
             headline: say(failure.headline),
             message: saidVerdict(io, failure),
+            earlier: (failure.earlier ?? []).map((cause) => ({ message: saidVerdict(io, cause) })),
             hints: failure.hints.map((hint) => ({ message: saidVerdict(io, hint) })),
           },
         }),

@@ -4,16 +4,16 @@ import type { Row } from '@lockstep/test-harness/runner';
 import { engine, ownCommand, shellWord } from '../shared/harness.ts';
 import { said, type Io } from '../shared/io.ts';
 
-/** Runs that fail here, and pass on the references below. */
+/** Runs that fail with the given layers, but pass with the reference layers. */
 export interface ProbablyBelow {
   readonly tests: readonly string[];
-  /** Layers that are not references, by id, with their folders as typed. */
+  /** The layers that aren't references: each id, and its folder as the user typed it. */
   readonly layers: readonly (readonly [id: string, path: string])[];
 }
 
 /**
- * Makes failing runs again, on the references of all layers below. A test that passes there fails because of what lies
- * below, or because of what the two make of each other.
+ * Repeats failing runs on the reference implementations of the layers below. If a test then passes, the fault is in a
+ * lower layer or in how the two interact.
  */
 export async function blameLayer(
   loaded: Loaded,
@@ -41,14 +41,18 @@ export async function blameLayer(
 
 const SHOWN = 5;
 
-/** Says where to look, and how. */
+/** Prints which layer to suspect, and the command that tests it. */
 export function showBlamedLayer(io: Io, { tests, layers }: ProbablyBelow): void {
   const more = tests.length > SHOWN ? `, and ${tests.length - SHOWN} more` : '';
   const names = layers.map(([id]) => id).join(' and ');
   io.out('');
   const passing = `${tests.slice(0, SHOWN).join(', ')}${more}`;
   io.out(
-    said(io, `Probably below: on the reference of ${names}, with the same seeds, these pass: ${passing}.`),
+    said(
+      io,
+      `The bug is probably in a lower layer. With the reference ${names} and the same seeds, these tests ` +
+        `pass: ${passing}.`,
+    ),
   );
   for (const [id, path] of layers)
     io.out(

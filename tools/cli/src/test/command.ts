@@ -9,53 +9,55 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
   program
     .command('test')
     .description("Run a lab's tests on an implementation, and show what fails.")
-    .argument('<labs...>', 'the lab, e.g. raft; or several, one after the other')
+    .argument('<labs...>', 'the lab, e.g. raft; several labs run one after another')
     .option(
       '--impl <folder>',
-      'the implementation to test (default: the reference); of several labs, the folder that holds theirs',
+      'the implementation to test (default: the reference); for several labs, a folder with one subfolder ' +
+        'per lab',
     )
     .option('--patch <file>', 'test the reference with this bug file applied')
     .option(
       '--with <layer=folder>',
-      'what lies below: a folder, "reference", or a lab whose reference fits, as in raft=paxos',
+      'use this for a lower layer: a folder, "reference", or a compatible lab, as in raft=paxos',
       collect,
     )
-    .option('--suite <file>', "a file with further tests, beside the lab's own; may be repeated", collect)
+    .option('--suite <file>', 'also run the tests in this file; may be repeated', collect)
     .option(
       '--part <letter>',
-      'only this part, or these: A,B; 0 for the first steps of a lab that has them',
+      'run only these parts, e.g. A or A,B; part 0 has the first steps, if the lab has any',
       join,
     )
     .option(
       '--test <pattern>',
-      'only tests whose id is this, contains it, or matches it (with *); or several',
+      'run only tests whose id equals, contains or matches this (* is a wildcard); separate several with ' +
+        'commas',
       join,
     )
     .addOption(
-      new Option('--seeds <n>', 'run each test with n seeds; random: with 5 fresh ones each time')
+      new Option('--seeds <n>', 'run each test with n seeds; "random" draws 5 new ones each time')
         .default(DEFAULT_SEEDS)
         .argParser(parseCountOrRandom),
     )
     .addOption(
-      new Option('--first-seed <n>', 'the first of them, so that a long run can be split; or random')
+      new Option('--first-seed <n>', 'start at this seed, e.g. to split a long run; or "random"')
         .default(1)
         .argParser(parseCountOrRandom),
     )
     .addOption(
-      new Option('--seed <seed>', 'run each test with this one seed').conflicts(['seeds', 'firstSeed']),
+      new Option('--seed <seed>', 'run each test with only this seed').conflicts(['seeds', 'firstSeed']),
     )
-    .option('--jobs <n>', 'children at the same time (default: one a core)', parseCount)
+    .option('--jobs <n>', 'how many processes to run at once (default: one per core)', parseCount)
     .option('--json <file>', 'write the results as JSON (lockstep-test/1, see docs/results-schema.md)')
     .option('--junit <file>', 'write the results as JUnit XML')
-    .option('--reached', 'also list the lines of the implementation that no run has executed')
+    .option('--reached', 'also list the lines of the implementation that no run executed')
     .option('--bail', 'stop at the first failure')
     .option('--watch', 'run again whenever a file of the implementation changes')
     .action(async (given: readonly string[], options: TestOptions) => {
       const { startEarly } = await import('@lockstep/test-harness/early');
-      // A single test may be one run, which needs no second child.
+      // A single test may be a single run, which needs only one child process.
       const isOne = options.test !== undefined && options.watch !== true;
       const children = isOne ? 1 : (options.jobs ?? defaultJobs());
-      // What is kept from one change, or one lab, to the next is warm.
+      // Children that are kept between changes or labs stay warm.
       const labs = [...new Set(given)];
       const [lab = ''] = labs;
       const areSeveral = given.length > 1;

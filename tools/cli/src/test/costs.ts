@@ -5,12 +5,12 @@ import * as z from 'zod';
 
 const costsSchema = z.record(z.string(), z.number().positive());
 
-/** The costs of a lab's tests when they were last run here; empty when that is not known. */
+/** Returns how long each of a lab's tests took last time on this machine. Empty if unknown. */
 export function readCosts(labId: string): Costs {
   return new Map(Object.entries(readNote(`costs-${labId}`, (data) => costsSchema.parse(data)) ?? {}));
 }
 
-/** Notes what runs cost that went to their end. */
+/** Saves how long the completed runs took. */
 export function keepCosts(labId: string, rows: readonly Row[]): void {
   const costs = new Map(readCosts(labId));
   const passed = rows.filter(({ verdict }) => verdict.status === 'pass');

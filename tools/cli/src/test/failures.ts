@@ -8,27 +8,26 @@ import { inLanguage } from '../shared/page-language.ts';
 import { keepCode } from '../shared/recorded-code.ts';
 import { said, type Io } from '../shared/io.ts';
 
-/** A failure with the file that it was written to. */
+/** A failure and the file that it was written to. */
 export interface WrittenFailure {
   readonly failure: Failure;
-  /** As it would be typed; absent when the file could not be written. */
+  /** The path as a user would type it. Absent if the file couldn't be written. */
   readonly file?: string;
-  /** The page that shows it; absent like the file. */
+  /** The path of its page. Absent if the file couldn't be written. */
   readonly page?: string;
 }
 
 const FOLDER = join('.lockstep', 'failures');
 
 /**
- * Writes failure files, each with its page beside it, and the code that has failed, into `.lockstep/failures` of the
- * current folder.
+ * Writes each failure's file and page, and a copy of the failing code, to `.lockstep/failures` in the current folder.
  */
 export async function writeFailures(
   io: Io,
   failures: readonly Failure[],
   loaded: Loaded,
 ): Promise<WrittenFailure[]> {
-  let isTold = false;
+  let hasWarned = false;
   const written: WrittenFailure[] = [];
   for (const failure of failures) {
     const file = join(FOLDER, failureFileName(failure.test.id, failure.seed));
@@ -42,9 +41,8 @@ export async function writeFailures(
       );
       written.push({ failure, file, page });
     } catch (error) {
-      if (!isTold)
-        io.err(said(io, `Failure files cannot be written to ${FOLDER}: ${(error as Error).message}`));
-      isTold = true;
+      if (!hasWarned) io.err(said(io, `Can't write failure files to ${FOLDER}: ${(error as Error).message}`));
+      hasWarned = true;
       written.push({ failure });
     }
   }

@@ -18,18 +18,16 @@ const MESSAGE = '    ';
 const ENTRY = '      ';
 const BELOW_ENTRY = '        ';
 
-/** Space between a test and its file. */
+/** The gap between a test's name and its file. */
 const APART = 2;
 
-/** Lists failures that are not shown in full: under each headline its tests, with what `replay` takes for each. */
+/** Lists the failures that aren't shown in full, grouped by headline, with the file to replay for each. */
 export function showFurther(io: Io, failures: readonly WrittenFailure[]): void {
   const file = failures.find((one) => one.file !== undefined)?.file;
   const tests = count(failures.length, 'further test');
   if (file === undefined) io.out(said(io, `${tests} failed:`));
   else {
-    io.out(
-      said(io, `${tests} failed. With a file of this list in the place of FILE, this shows its timeline:`),
-    );
+    io.out(said(io, `${tests} failed. To see a timeline, replace FILE with a file from this list:`));
     io.out(`${HEAD}${io.colors.bold(replayCommand(io, join(dirname(file), 'FILE')))}`);
   }
   const groups = new Map<string, WrittenFailure[]>();
@@ -40,7 +38,7 @@ export function showFurther(io: Io, failures: readonly WrittenFailure[]): void {
   for (const [head, group] of groups) showGroup(io, head, group);
 }
 
-/** A failure is described once for all that differ in numbers and names only. */
+/** Prints a message only once if several differ just in numbers and names. */
 function showGroup(io: Io, head: string, group: readonly WrittenFailure[]): void {
   const { colors, columns } = io;
   const tests = said(io, ` (${count(group.length, 'test')})`);
@@ -53,7 +51,7 @@ function showGroup(io: Io, head: string, group: readonly WrittenFailure[]): void
   }
   const widest = widestOf(group.map(({ failure }) => nameOf(io, failure)));
   const room = columns - ENTRY.length - APART - widestOf(group.map(fileOf));
-  // Files stand below each other where all of them have room.
+  // Align the file names if they all fit.
   const nameColumns = widest <= room ? widest : 0;
   for (const [i, one] of group.entries()) {
     const message = others[i - 1] ?? '';
@@ -63,7 +61,7 @@ function showGroup(io: Io, head: string, group: readonly WrittenFailure[]): void
   }
 }
 
-/** One line for the test and its file, and one for a message of its own; two for the former where that is too wide. */
+/** Prints the test and its file on one line, or on two if they don't fit. A new kind of message gets its own line. */
 function showEntry(io: Io, one: WrittenFailure, nameColumns: number, message: string | undefined): void {
   const { out, colors, columns } = io;
   const name = nameOf(io, one.failure);
@@ -72,7 +70,7 @@ function showEntry(io: Io, one: WrittenFailure, nameColumns: number, message: st
   const line = `${name}${gap}${path}`.trimEnd();
   if (ENTRY.length + displayWidth(line) > columns) {
     out(`${ENTRY}${fit(name, columns - ENTRY.length)}`);
-    // To be copied, it must be whole.
+    // Never truncate a path: the user will copy it.
     if (path !== '') out(`${BELOW_ENTRY}${path}`);
     return;
   }

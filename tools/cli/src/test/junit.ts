@@ -1,7 +1,7 @@
 import { markup } from '@lockstep/test-harness/text';
 import type { SuiteReport, TestReport } from './suite-report.ts';
 
-/** The report as JUnit XML: a test suite a part, a test case a test and seed. */
+/** Formats the report as JUnit XML, with one test suite per part and one test case per test and seed. */
 export function toJUnit(report: SuiteReport): string {
   const parts = [...new Set(report.tests.map(({ part }) => part))];
   const suites = parts.map((part) => {
@@ -22,7 +22,7 @@ interface Case {
 function casesOf(test: TestReport): Case[] {
   return test.runs.map(({ seed, verdict, void: isVoid, simulatedMs }) => {
     const open = `    <testcase classname="${markup(test.id)}" name="${markup(`${test.title}, seed ${seed}`)}"`;
-    // JUnit wants seconds of real time; virtual ones are the same on every machine.
+    // JUnit expects wall time, but virtual time is the same on every machine.
     const head = `${open} time="${(simulatedMs / 1000).toFixed(3)}"`;
     if (verdict.status === 'fail') {
       const { kind, property, message, stack } = verdict;
@@ -31,7 +31,7 @@ function casesOf(test: TestReport): Case[] {
       return { xml, isFailure: true };
     }
     if (isVoid) {
-      const message = markup(`void: never came to ${test.missing.join(', ')}`);
+      const message = markup(`void: never reached ${test.missing.join(', ')}`);
       return { xml: `${head}>\n      <skipped message="${message}"/>\n    </testcase>`, isFailure: false };
     }
     return { xml: `${head}/>`, isFailure: false };

@@ -1,9 +1,9 @@
 import { parseCount } from '../shared/options.ts';
 
-/** Stands for numbers that are drawn anew each time. */
+/** The option value that asks for new random seeds each time. */
 export const RANDOM = 'random';
 
-/** With so many seeds a test is run unless told otherwise. */
+/** How many seeds each test runs with by default. */
 export const DEFAULT_SEEDS = 5;
 
 /** Parses a count, or `random`. */

@@ -11,14 +11,14 @@ import { chooseSeeds, sameSeedsAgain } from './seeds.ts';
 import type { SuiteReport } from './suite-report.ts';
 import { choiceOf, GRADER_HAS_MORE, testOnce, withOwnWork, type TestOptions } from './test.ts';
 
-/** Options that mean a single implementation or suite. */
+/** Options that only make sense for one lab. */
 const FOR_ONE = ['patch', 'suite', 'watch'] as const;
 
 /**
- * Runs the suites of several labs after each other, in the same children: what the labs share has warmed up with the
- * first one, and takes half of its time in the others.
+ * Runs the suites of several labs in turn, in the same child processes. The first lab warms up the shared code, which
+ * then runs twice as fast.
  *
- * @param early children that were started for this; the caller closes them.
+ * @param early child processes that are already started; the caller closes them.
  */
 export async function testSeveral(
   io: Io,
@@ -27,7 +27,7 @@ export async function testSeveral(
   early: Promise<readonly ChildKeeper[]>,
 ): Promise<number> {
   for (const name of FOR_ONE)
-    if (options[name] !== undefined) throw new UsageError(`--${name} is for one lab at a time.`);
+    if (options[name] !== undefined) throw new UsageError(`--${name} works with only one lab at a time.`);
   const labs = await engine.discoverLabs();
   const together = labIds.map((id) => findLab(labs, id));
   const own = new Map(together.map((lab) => [lab, withOwnWork(lab, optionsFor(lab, together, options))]));
@@ -45,7 +45,7 @@ export async function testSeveral(
         reports.set(lab, once.report);
         worst = Math.max(worst, once.status);
       } catch (error) {
-        // Broken work on one lab is no reason to keep back what the others come to.
+        // If one lab's code doesn't build, still test the others.
         if (!(error instanceof BrokenWork)) throw error;
         io.err(`lockstep: ${lab.id}: ${said(io, error.message)}`);
         worst = Math.max(worst, EXIT.usage);
@@ -60,14 +60,16 @@ export async function testSeveral(
   });
 }
 
-/** The options as typed, as they are meant for one of the labs. */
+/** Returns the options that apply to one of the labs. */
 function optionsFor(lab: LabInfo, together: readonly LabInfo[], options: TestOptions): TestOptions {
   const { impl, json, junit, with: layers } = options;
   const folder = impl === undefined ? undefined : join(impl, lab.id);
   if (folder !== undefined && !existsSync(folder)) {
-    throw new UsageError(`For several labs, --impl has a folder for each; there is no ${folder}.`);
+    throw new UsageError(
+      `With several labs, the --impl folder needs a subfolder for each, but ${folder} doesn't exist.`,
+    );
   }
-  // A layer below some of them; one below none is refused by the first.
+  // Pass a layer only to the labs that use it. If none does, the first lab reports the error.
   const isBelow = ({ layers: ids }: LabInfo, choice: string): boolean =>
     ids.includes(choice.split('=')[0] ?? '');
   const chosen = layers?.filter(
@@ -82,7 +84,7 @@ function optionsFor(lab: LabInfo, together: readonly LabInfo[], options: TestOpt
   };
 }
 
-/** `results.json` is `results-raft.json` for Raft. */
+/** Adds the lab to a file name: `results.json` becomes `results-raft.json`. */
 function fileOf({ id }: LabInfo, file: string): string {
   const { dir, name, ext } = parse(file);
   return join(dir, `${name}-${id}${ext}`);

@@ -6,7 +6,7 @@ import type { LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import { failureVerdictSchema } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
 
-/** The version of what `lockstep test --json` writes. */
+/** The format version of `lockstep test --json`. */
 export const TEST_VERSION = 'lockstep-test/1';
 
 const implementation = z.strictObject({ name: z.string(), hash: z.string() });
@@ -60,7 +60,7 @@ const testReport = z.strictObject({
   runs: z.array(run).describe('In the order of the seeds.'),
 });
 
-/** The outcome of a suite on one implementation: what `lockstep test --json` writes. */
+/** The results of a suite for one implementation, as `lockstep test --json` writes them. */
 export const suiteReportSchema = z.strictObject({
   version: z.literal(TEST_VERSION),
   lab: z.string(),
@@ -78,7 +78,7 @@ export type SuiteReport = z.infer<typeof suiteReportSchema>;
 /** One test of a {@link SuiteReport}. */
 export type TestReport = z.infer<typeof testReport>;
 
-/** Puts the rows of a suite's runs together. */
+/** Builds a report from the rows of a suite's runs. */
 export function makeReport(
   loaded: Loaded,
   tests: readonly TestInfo[],
@@ -157,7 +157,7 @@ function rareSituations(test: TestInfo, rows: readonly Row[]): TestReport['rare'
   return Object.entries(test.situations).flatMap(([name, rule]) => {
     if (rule === 'always' || isAvoidable(test, name)) return [];
     const reached = rows.filter((row) => row.reached.includes(name)).length;
-    // So many of so few is no reason to worry.
+    // With few runs, the share of runs counts, not the number.
     const isFrequent = reached >= rule.atLeast || reached * rule.of >= rule.atLeast * rows.length;
     return isFrequent ? [] : [{ name, reached, atLeast: rule.atLeast, of: rule.of }];
   });

@@ -7,18 +7,18 @@ import { earnedBy, type SuiteReport, type TestReport } from './suite-report.ts';
 
 type Failed = Extract<TestReport['runs'][number]['verdict'], { readonly status: 'fail' }>;
 
-/** Space between two columns. */
+/** The gap between two columns. */
 const APART = 2;
-/** So wide is a result at least, also where the line then is wider than the screen. */
+/** The minimum width of the result column, even if the line then overflows the screen. */
 const LEAST_RESULT = 15;
-/** Measured values are an aside, and get no more. */
+/** The maximum width of a measured value. */
 const WIDEST_BOUNDS = 48;
 
 const VOID =
-  'void: nothing broke, but the run never came to what the test is about, and so does not count as passed. ' +
-  'Look for what keeps it from there.';
+  'void: no property was violated, but the run never reached the situation that the test is about, so ' +
+  "it doesn't count as a pass. Find out what prevents that situation.";
 
-/** The outcome of a suite, a line a test under the heads of its parts. */
+/** Prints a suite's results, one line per test, grouped by part. */
 export function showSuite(io: Io, lab: LabInfo, report: SuiteReport): void {
   const heads = ['test', 'seeds', 'points'].map((title) => said(io, title));
   const parts = lab.parts.flatMap((part) => {
@@ -68,7 +68,7 @@ function testRow(io: Io, test: TestReport, room: number, hasRoom: boolean): stri
   );
 }
 
-/** All but the result. */
+/** Returns the cells of a row, except for the result. */
 function cellsOf(io: Io, test: TestReport): string[] {
   const earned = earnedBy(test);
   const points = test.points === 0 ? '' : outOf(io, formatPoints(earned), formatPoints(test.points));
@@ -84,26 +84,26 @@ function mark({ colors, ascii }: Io, { status }: TestReport): string {
 function resultOf(io: Io, test: TestReport, room: number): string {
   if (test.status === 'not-run')
     return said(io, test.runs.length === 0 ? 'not run' : 'not run with all seeds');
-  if (test.status === 'void') return said(io, `void: never came to "${test.missing.join('", "')}"`);
+  if (test.status === 'void') return said(io, `void: never reached "${test.missing.join('", "')}"`);
   const verdict = verdictOf(test);
   if (verdict === undefined) return fit(boundsOf(io, test), Math.min(room, WIDEST_BOUNDS));
   return unwrittenIn(io, test) ?? said(io, headline(verdict));
 }
 
-/** The first failure, if there is one. */
+/** Returns a test's first failing verdict. */
 function verdictOf({ runs }: TestReport): Failed | undefined {
   for (const { verdict } of runs) if (verdict.status === 'fail') return verdict;
   return undefined;
 }
 
-/** The part that is missing by the code's own word. */
+/** Returns the message of the `NotImplemented` error, if the test failed with one. */
 function unwrittenIn(io: Io, test: TestReport): string | undefined {
   const verdict = test.status === 'fail' ? verdictOf(test) : undefined;
   if (verdict?.notImplemented !== true) return undefined;
   return said(io, `not implemented: ${visibleText(verdict.message)}`);
 }
 
-/** The tightest measured value beside its bound, e.g. `24 of 30 messages`. */
+/** Returns the measured value that came closest to its bound, e.g. `24 of 30 messages`. */
 function boundsOf(io: Io, test: TestReport): string {
   let tightest: { readonly text: string; readonly share: number } | undefined;
   for (const { bounds } of test.runs) {
@@ -118,7 +118,7 @@ function boundsOf(io: Io, test: TestReport): string {
   return tightest?.text ?? '';
 }
 
-/** The last line: what was reached, with which seeds. */
+/** Returns the last line of the report: tests passed, points and seeds. */
 export function summaryLine(report: SuiteReport): string {
   const passed = report.tests.filter(({ status }) => status === 'pass').length;
   const { earned, possible } = report.points;
@@ -129,7 +129,7 @@ export function summaryLine(report: SuiteReport): string {
   return `${total}${rest}${points}, with ${seedsText(report.seeds)}.`;
 }
 
-/** `seed 7`, `5 seeds (1 to 5)`. */
+/** Describes the seeds: `seed 7`, or `5 seeds (1 to 5)`. */
 export function seedsText(seeds: readonly string[]): string {
   const [first = '', last = ''] = [seeds[0], seeds.at(-1)];
   return seeds.length === 1 ? `seed ${first}` : `${seeds.length} seeds (${first} to ${last})`;

@@ -44,6 +44,7 @@ import { chooseSeeds, sameSeedsAgain, seedsOf, type SeedOptions, type SeedRange 
 import { seedsText, showSuite, summaryLine } from './suite-table.ts';
 import { namesWhatIsMissing, typeErrors } from './typecheck.ts';
 import { showUnexecuted } from './unexecuted.ts';
+import { firstUnwritten, type Unwritten } from './unwritten.ts';
 
 /** The options of `lockstep test`. */
 export interface TestOptions extends ImplementationOptions, SeedOptions {
@@ -59,15 +60,15 @@ export interface TestOptions extends ImplementationOptions, SeedOptions {
 
 /** The options of one run of a suite. */
 export interface OnceOptions extends TestOptions {
-  /** Children that are there already, or may be kept for the next time. */
+  /** Child processes that are already running, and may be reused afterwards. */
   readonly keepers: readonly ChildKeeper[];
-  /** The labs whose suites are run after each other, this one among them. */
+  /** All labs of this command, including this one, if there are several. */
   readonly together?: readonly LabInfo[];
 }
 
-/** How one run of a suite ended. */
+/** The outcome of one run of a suite. */
 export interface OnceOutcome {
-  /** The exit status that it stands for. */
+  /** The exit status. */
   readonly status: number;
   readonly report: SuiteReport;
 }
@@ -75,7 +76,7 @@ export interface OnceOutcome {
 /**
  * Runs a lab's suite on one implementation.
  *
- * @param early children that were started for this; the caller closes them.
+ * @param early child processes that are already started; the caller closes them.
  */
 export async function test(
   io: Io,
@@ -86,39 +87,39 @@ export async function test(
   const labs = await labsFor(labId, typed);
   const lab = findLab(labs, labId);
   const options = withOwnWork(lab, typed);
-  // Drawn once: with --watch, a change is tried on the same runs.
+  // Draw the seeds once, so that --watch tests every change with the same runs.
   const range = chooseSeeds(options);
   const keepers = await early;
   const once = async (signal: AbortSignal): Promise<number> =>
     (await testOnce(io, labs, lab, { ...options, keepers }, range, signal)).status;
   if (options.watch !== true) return interruptible(once);
-  if (options.impl === undefined) throw new UsageError('--watch needs --impl: it watches that folder.');
+  if (options.impl === undefined) throw new UsageError('--watch needs --impl, the folder to watch.');
   const watched = [options.impl, ...layerFolders(labs, lab, options), ...(options.suite ?? [])];
   const reports = [options.json, options.junit].flatMap((file) => file ?? []);
   const { watchFolders } = await import('./watch.ts');
   return watchFolders(io, watched, reports, once);
 }
 
-/** With the work that is meant where nothing was named: in a course's package the student's own. */
+/** Fills in the default implementation. In a course's package, that's the student's own folder. */
 export function withOwnWork(lab: LabInfo, options: TestOptions): TestOptions {
   return options.impl === undefined && options.patch === undefined
     ? { ...options, ...ownInCourse(lab) }
     : options;
 }
 
-/** The labs that can matter here. Each takes its time to look through; stand-ins and bugs may be of any. */
+/** Loads only the lab under test, to save time. With --with or --patch, any lab may be needed. */
 async function labsFor(labId: string, options: TestOptions): Promise<readonly LabInfo[]> {
   const isPlain = options.with === undefined && options.patch === undefined;
   const labs = isPlain ? await discoverLabs(labId) : [];
   return labs.length === 0 ? discoverLabs() : labs;
 }
 
-/** The tests that were asked for. */
+/** Returns the tests that the options select. */
 export function choiceOf({ part, test: pattern }: TestOptions): TestChoice {
   return { ...(part === undefined ? {} : { part }), ...(pattern === undefined ? {} : { pattern }) };
 }
 
-/** Runs a lab's suite, and shows what came of it. */
+/** Runs a lab's suite once, and prints the results. */
 export async function testOnce(
   io: Io,
   labs: readonly LabInfo[],
@@ -140,16 +141,20 @@ export async function testOnce(
   }
   if (signal.reason === CODE_CHANGED) {
     await checking;
-    io.err(said(io, 'The code has changed: once more.'));
+    io.err(said(io, 'The code changed; running again.'));
     return { status: EXIT.interrupted, report: makeReport(loaded, tests, seeds, outcome.rows) };
   }
-  const failing = shortestFailures(tests, outcome.rows);
+  const unwritten = showsEveryPart(options) ? undefined : firstUnwritten(loaded.lab, outcome.rows);
+  const isShown = ({ id }: { readonly id: string }): boolean =>
+    unwritten?.later.every((one) => one.id !== id) ?? true;
+  const failing = shortestFailures(tests.filter(isShown), outcome.rows);
   const failures = await saveFailures(io, lab, loaded, tests, failing, signal);
   const below = await blameLayer(loaded, failing, options.jobs ?? defaultJobs(), signal);
   const report = withFailures(makeReport(loaded, tests, seeds, outcome.rows), failures);
   writeReports(report, options);
-  showSuite(io, loaded.lab, report);
-  showFailures(io, failures, pickFailure(loaded.lab, outcome.rows, failures));
+  showSuite(io, loaded.lab, { ...report, tests: report.tests.filter(isShown) });
+  showFailures(io, failures, pickFailure(tests, failures));
+  if (unwritten !== undefined) showUnwritten(io, unwritten);
   if (options.reached === true) showUnexecuted(io, loaded.bundle, outcome.rows);
   showEnd(io, lab, report, options);
   if (range.isDrawn && options.together === undefined) io.out(said(io, sameSeedsAgain(range)));
@@ -161,6 +166,22 @@ export async function testOnce(
   }
   const isPass = report.tests.every(({ status }) => status === 'pass');
   return { status: isPass ? EXIT.ok : EXIT.failed, report };
+}
+
+/** Reports for programs, and an explicit choice of tests, always cover every test. */
+function showsEveryPart({ json, junit, part, test: pattern }: TestOptions): boolean {
+  return [json, junit, part, pattern].some((given) => given !== undefined);
+}
+
+function showUnwritten(io: Io, { part, later }: Unwritten): void {
+  io.out('');
+  const hidden = count(later.length, 'later test');
+  io.out(
+    said(
+      io,
+      `Part ${part} isn't written yet, so the table leaves out ${hidden}. Use --part to see a later part.`,
+    ),
+  );
 }
 
 async function runSuite(
@@ -203,7 +224,7 @@ async function saveFailures(
   failing: readonly Row[],
   signal: AbortSignal,
 ): Promise<WrittenFailure[]> {
-  // The lab's own tests are everywhere, so their failures can be replayed without what was beside them here.
+  // Every installation has the lab's own tests, so their failures replay without the extra suite files.
   const known = testIds(lab);
   const suitesOf = (test: string): readonly string[] => (known.includes(test) ? [] : loaded.suites);
   const { failures, defect } = await recordFailures(engine, loaded, tests, failing, { signal, suitesOf });
@@ -226,26 +247,25 @@ function writeReports(report: SuiteReport, { json, junit }: TestOptions): void {
     try {
       writeWhole(resolve(path), contents);
     } catch (error) {
-      throw new UsageError(`${path} cannot be written: ${(error as Error).message}`);
+      throw new UsageError(`Can't write ${path}: ${(error as Error).message}`);
     }
   };
   if (json !== undefined) write(json, toJson(report));
   if (junit !== undefined) write(junit, toJUnit(report));
 }
 
-/** Students are told that there may be hidden tests. */
-export const GRADER_HAS_MORE =
-  'The grader uses other seeds, and more of them, and may have tests of its own.';
+/** Warns students that there may be hidden tests. */
+export const GRADER_HAS_MORE = 'The grader uses more seeds and different ones, and may have extra tests.';
 const MAX_TYPE_ERRORS = 10;
 
 function showTypeErrors(io: Io, { impl }: TestOptions, errors: readonly string[]): void {
   if (impl === undefined) return;
   const folder = shortPath(resolve(impl));
   const missing = errors.filter(namesWhatIsMissing);
-  listTypeErrors(io, `${folder} uses what is not there, which fails when it runs:`, missing);
+  listTypeErrors(io, `${folder} uses names that don't exist, which will fail at run time:`, missing);
   const others = errors.filter((error) => !namesWhatIsMissing(error));
   const found = `${count(others.length, 'type error')} in ${folder}`;
-  listTypeErrors(io, `${found}; the tests run all the same:`, others);
+  listTypeErrors(io, `${found} (the tests run anyway):`, others);
 }
 
 function listTypeErrors(io: Io, title: string, errors: readonly string[]): void {
@@ -258,10 +278,10 @@ function listTypeErrors(io: Io, title: string, errors: readonly string[]): void 
 function showFailures(
   io: Io,
   failures: readonly WrittenFailure[],
-  telling: Shown<WrittenFailure> | undefined,
+  picked: Shown<WrittenFailure> | undefined,
 ): void {
-  if (telling === undefined) return;
-  const { shown, which } = telling;
+  if (picked === undefined) return;
+  const { shown, which } = picked;
   io.out('');
   if (which !== undefined) io.out(said(io, which));
   const { failure, ...places } = shown;
@@ -286,7 +306,7 @@ function showEnd(io: Io, lab: LabInfo, report: SuiteReport, options: OnceOptions
   if (options.impl === undefined && options.patch === undefined) showOwnWork(io, lab);
 }
 
-/** After a whole part that passes comes the next one, and after the last one the work is handed in. */
+/** If a whole part passed, suggests the next part, or `submit` after the last one. */
 function showNext(io: Io, lab: LabInfo, { tests }: SuiteReport, { impl }: TestOptions): void {
   const parts = [...(lab.firstSteps === undefined ? [] : [lab.firstSteps]), ...lab.parts];
   const at = parts.findIndex(({ id }) => id === tests[0]?.part);
@@ -302,12 +322,15 @@ function showNext(io: Io, lab: LabInfo, { tests }: SuiteReport, { impl }: TestOp
   io.out(said(io, `Next: ${nextCommand(io, command)}`));
 }
 
-/** Without --impl the reference is tested; a student who has begun may have meant another folder. */
+/** Without --impl, the reference is tested. A student who has started the lab probably meant their own folder. */
 function showOwnWork(io: Io, lab: LabInfo): void {
   const folder = workFolder(lab);
   if (!existsSync(join(folder, lab.entry))) return;
   io.out(
-    said(io, `That was the reference. For your own work: ${ownCommand()} test ${lab.id} --impl ${folder}`),
+    said(
+      io,
+      `That tested the reference. To test your own code: ${ownCommand()} test ${lab.id} --impl ${folder}`,
+    ),
   );
 }
 
@@ -317,7 +340,7 @@ function notesOf(report: SuiteReport): string[] {
       ? []
       : rare.map(
           ({ name, reached, atLeast, of }) =>
-            `${id}: ${count(reached, 'run')} came to "${name}" here; the grader wants ${atLeast} of ${of}.`,
+            `${id}: ${count(reached, 'run')} reached "${name}" here; the grader needs ${atLeast} of ${of}.`,
         ),
   );
 }

@@ -1,37 +1,37 @@
 /*
- * The child that checks types: one submission after the other. Its files, and those of the API, come with the question;
- * on the disk it opens the compiler's own files alone, whatever a submission names. What it has read of those is kept,
- * so that a second check takes a twentieth of the first one's time.
+ * The child process that type-checks submissions, one at a time. Each request contains the submission's files and the
+ * API's. The child opens only the compiler's own files on disk, whatever a submission imports. It caches them, so
+ * later checks are about 20 times faster than the first.
  */
 import { writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { createInterface } from 'node:readline';
 import type ts from 'typescript';
 
-/** What to check. */
+/** A request to check one submission. */
 export interface TypeCheckRequest {
-  /** File URL of the compiler's module. */
+  /** The file URL of the compiler's module. */
   readonly compiler: string;
-  /** As they stand in a `tsconfig.json`. */
+  /** In the format of `tsconfig.json`. */
   readonly compilerOptions: object;
-  /** Files that the check begins with. */
+  /** The entry files. */
   readonly roots: readonly string[];
-  /** Absolute paths and contents of the files whose errors are of interest. */
+  /** The absolute paths and contents of the files to report errors for. */
   readonly own: readonly (readonly [path: string, text: string])[];
-  /** Those of files that they may import. */
+  /** The paths and contents of other files that they may import. */
   readonly others: readonly (readonly [path: string, text: string])[];
 }
 
-/** An error in one of the own files. */
+/** A type error in one of the submission's files. */
 export interface TypeCheckError {
   readonly path: string;
-  /** From 1, as the column. */
+  /** Lines and columns start at 1. */
   readonly line: number;
   readonly column: number;
   readonly message: string;
 }
 
-/** More is shown nowhere. */
+/** No report shows more errors than this. */
 const MAX_ERRORS = 1000;
 
 const read = new Map<string, ts.SourceFile>();
@@ -57,13 +57,13 @@ async function errorsOf(request: TypeCheckRequest): Promise<TypeCheckError[]> {
   function placed({ file, start = 0, messageText }: ts.Diagnostic): TypeCheckError[] {
     if (file === undefined) return [];
     const { line, character } = file.getLineAndCharacterOfPosition(start);
-    // What follows the first line says the same in more detail.
+    // The nested messages only add detail.
     const message = typeof messageText === 'string' ? messageText : messageText.messageText;
     return [{ path: file.fileName, line: line + 1, column: character + 1, message }];
   }
 }
 
-/** Shows the compiler the request's files, and its own. */
+/** Creates a compiler host that sees only the request's files and the compiler's own. */
 function hostOf(
   compiler: typeof ts,
   own: ReadonlyMap<string, string>,

@@ -20,20 +20,20 @@ const DATA_MB = 1500;
 const WALL_MS = 60_000;
 const MAX_OUTPUT = 2_000_000;
 
-/** Checks the types of submissions; see type-check-child.ts. */
+/** The program that type-checks submissions; see type-check-child.ts. */
 export const TYPES_PROGRAM: Program = {
   name: 'types',
   source: `import './tools/cli/src/test/type-check-child.ts';`,
 };
 
-/** The compiler's start takes ten times as long as a check: with `--watch`, the child waits for the next one. */
+/** Starting the compiler takes ten times as long as a check, so with `--watch` the child stays alive. */
 const waiting = new WaitingChildren(50, 1);
 
 /**
- * The type errors of a submission's entry file and what it imports, as `file:line:column: message`. Advice
- * alone: types that blow up the compiler end its process, and then there is nothing to say.
+ * Returns the type errors in a submission's entry file and its imports, as `file:line:column: message`. They are only
+ * advice: if the types crash the compiler, the list is empty.
  *
- * The compiler takes as long as the tests of a part. What it said is kept, for the same code is often run again.
+ * A check takes about as long as the tests of one part, so results are cached.
  */
 export async function typeErrors(folder: string, lab: LabInfo, signal?: AbortSignal): Promise<string[]> {
   const read = await readSubmission({ name: folder, path: folder });
@@ -51,7 +51,7 @@ export async function typeErrors(folder: string, lab: LabInfo, signal?: AbortSig
 }
 
 const API_SOURCES = join(REPO_ROOT, 'libs/api/src');
-/** The places of a submission's files, and of the API's, for the compiler: nothing there is on any disk. */
+/** The virtual folders in which the compiler sees the submission and the API. */
 const OWN = '/submission/';
 const API = '/api';
 
@@ -67,7 +67,7 @@ function requestFor(compiler: string, files: ReadonlyMap<string, string>, entry:
   };
 }
 
-/** `undefined` when the compiler did not come to its end. */
+/** Returns `undefined` if the compiler didn't finish. */
 async function check(
   compiler: string,
   request: TypeCheckRequest,
@@ -75,7 +75,7 @@ async function check(
 ): Promise<TypeCheckError[] | undefined> {
   const script = await bundleOf(TYPES_PROGRAM);
   const readable = [script, `${realpathSync(compiler)}/*`].map((path) => `--allow-fs-read=${path}`);
-  // It has come to its end before optimized code would be worth what it takes: a third less.
+  // A check ends before optimization pays off, so --no-opt saves a third of the time.
   const speed = ['--no-opt', `--max-old-space-size=${HEAP_MB}`];
   const keeper = new ChildKeeper(undefined, waiting);
   let errors: TypeCheckError[] | undefined;
@@ -96,17 +96,17 @@ async function check(
 }
 
 function sentenceOf({ path, line, column, message }: TypeCheckError): string {
-  return `${path.slice(OWN.length)}:${line}:${column}: ${inOurWorld(message)}`;
+  return `${path.slice(OWN.length)}:${line}:${column}: ${withoutInstallAdvice(message)}`;
 }
 
-/** True if a type error is about a name, or a member of a global, that code will not find. */
+/** True if a type error is about a name, or a member of a global, that won't exist at run time. */
 export function namesWhatIsMissing(error: string): boolean {
   return /: Cannot find name '|: Property '.*' does not exist on type '(?:\w+Constructor|Console|Math|typeof .*)'/.test(
     error,
   );
 }
 
-/** The compiler's advice to install, or set, something is of no use here. */
-function inOurWorld(message: string): string {
-  return message.replace(/^(Cannot find name '[^']*')\. Do you need to .*$/, '$1: there is none here.');
+/** Removes the compiler's advice to install or configure something, which students can't follow. */
+function withoutInstallAdvice(message: string): string {
+  return message.replace(/^(Cannot find name '[^']*')\. Do you need to .*$/, '$1: it isn’t available here.');
 }

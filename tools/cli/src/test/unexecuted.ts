@@ -2,7 +2,7 @@ import { unexecutedLines, type Bundle, type LineRange, type Row } from '@lockste
 import { visibleText } from '@lockstep/test-harness/text';
 import { said, type Io } from '../shared/io.ts';
 
-/** Lists the lines of the implementation that none of these runs has executed, file by file. */
+/** Prints, for each file, the lines that none of these runs executed. */
 export function showUnexecuted(io: Io, bundle: Bundle, rows: readonly Row[]): void {
   const lines = unexecutedLines(bundle, new Set(rows.flatMap(({ places = [] }) => places)));
   io.out('');
@@ -10,15 +10,15 @@ export function showUnexecuted(io: Io, bundle: Bundle, rows: readonly Row[]): vo
     io.out(said(io, 'Every line of the implementation was executed.'));
     return;
   }
-  io.out(said(io, 'Lines that no run has executed:'));
+  io.out(said(io, 'Lines that no run executed:'));
   for (const text of listLines(lines, io.columns)) io.out(text);
   if (rows.some(({ places }) => places === undefined))
-    io.out(said(io, '  Runs that hung or took their process down cannot tell what they have executed.'));
+    io.out(said(io, "  Runs that hung or killed their process aren't included."));
   if (lines.some(({ isBegun }) => isBegun))
-    io.out(said(io, '  * but for its beginning, such as a condition'));
+    io.out(said(io, '  * only the start of the line ran, such as its condition'));
 }
 
-/** The ranges of each file, in as many lines as they take. */
+/** Formats each file's line ranges, wrapped to the terminal's width. */
 export function listLines(lines: readonly LineRange[], columns: number): string[] {
   return [...new Set(lines.map(({ file }) => file))].flatMap((file) => {
     const ranges = lines.filter((range) => range.file === file);

@@ -4,16 +4,17 @@ import { EXIT, UsageError } from '../shared/exit.ts';
 import { CODE_CHANGED } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 
-/** Editors write a file in several steps; so long nothing may change before a run begins. */
+/** Editors save a file in several steps, so a run starts only after this long without a change. */
 const SETTLE_MS = 120;
 
-/** Files that a submission or a suite can consist of. */
+/** The kinds of files that a submission or a suite can contain. */
 const SOURCE = /\.(?:ts|mts|json)$/i;
 
 /**
- * Does `work` now and after each change of these folders and files, until interrupted. A run under way ends early.
+ * Runs `work` now and after every change to these folders and files, until interrupted. A change aborts the current
+ * run.
  *
- * @param reports files that the work itself writes.
+ * @param reports files that `work` itself writes; changes to them are ignored.
  */
 export async function watchFolders(
   io: Io,
@@ -26,7 +27,7 @@ export async function watchFolders(
   const watcher = watch(places, {
     ignoreInitial: true,
     ignored: (name, stats) => {
-      // On Windows it comes with other separators.
+      // Windows reports the path with different separators.
       const path = resolve(name);
       return isIgnored(path, places) || own.has(path) || (stats?.isFile() === true && !SOURCE.test(path));
     },
@@ -54,7 +55,7 @@ export async function watchFolders(
       await attempt(io, work, current.signal);
       if (isOver) break;
       if (changes !== seen) continue;
-      io.err(said(io, `Watching ${places.join(', ')}; Ctrl-C ends it.`));
+      io.err(said(io, `Watching ${places.join(', ')}; press Ctrl-C to stop.`));
       await new Promise<void>((resolve) => {
         wake = resolve;
         if (isOver || changes !== seen) resolve();
@@ -68,7 +69,7 @@ export async function watchFolders(
   }
 }
 
-/** The number of changes, once it has stopped growing. */
+/** Waits until the changes stop, and returns their count. */
 async function settled(changes: () => number): Promise<number> {
   for (let before = -1; before !== changes();) {
     before = changes();
@@ -77,7 +78,7 @@ async function settled(changes: () => number): Promise<number> {
   return changes();
 }
 
-/** While code is being written it is often wrong: the error is shown, and the next change awaited. */
+/** Code is often broken while it's being written, so print the error and wait for the next change. */
 async function attempt(
   io: Io,
   work: (signal: AbortSignal) => Promise<number>,

@@ -43,7 +43,7 @@ export function App({ original, rerunner }: Props): VNode {
           )}
           <Moment run={run} cursor={cursor} onPick={goTo} />
         </div>
-        <States run={run} cursor={cursor} />
+        <States run={run} cursor={cursor} onPick={goTo} />
       </main>
     </>
   );

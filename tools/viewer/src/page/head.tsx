@@ -26,6 +26,9 @@ export function Head({ run: { view } }: { readonly run: Run }): VNode {
         <p class="verdict good">{say('This run passes.')}</p>
       ) : (
         <div class="verdict">
+          {failure.earlier?.map(({ message }) => (
+            <p>{visibleText(message)}</p>
+          ))}
           <strong>{failure.headline}</strong>
           {failure.node !== undefined && say(' on {1}', visibleText(failure.node))}
           {failure.atMs === undefined ? ': ' : say(' at {1} ms: ', failure.atMs.toFixed(1))}

@@ -1,7 +1,8 @@
-import { readMessage, visibleText, type TraceEvent, type Work } from '@lockstep/simulator/trace';
+import { readMessage, RECEIVED, visibleText, type TraceEvent, type Work } from '@lockstep/simulator/trace';
 import type { VNode } from 'preact';
 import type { Cursor } from './cursor.ts';
 import { formatTime } from './drawing.ts';
+import { LongText } from './long-text.tsx';
 import { titleOf, type Run } from './run.ts';
 import { say, sayMessage } from './words.ts';
 
@@ -11,15 +12,16 @@ interface Props {
   readonly onPick: (step: number) => void;
 }
 
-/** Effects of a step that are listed. */
+/** The most effects of a step that are listed. */
 const MAX_EFFECTS = 8;
 
-/** The step at the cursor: what set it off, all that it did, and what came of it. */
+/** Shows the step at the cursor: its trigger, its actions and its effects. */
 export function Moment({ run, cursor, onPick }: Props): VNode {
   const step = run.steps[cursor.step];
   if (step === undefined) return <section />;
   const cause = run.causeOf(cursor.step);
   const effects = run.effectsOf(cursor.step);
+  const content = contentOf(run, step);
   const between = cursor.atUs - step.opener.atUs;
   return (
     <section aria-labelledby="moment" class="moment">
@@ -33,6 +35,7 @@ export function Moment({ run, cursor, onPick }: Props): VNode {
       <p class="title">
         <strong>{visibleText(step.node ?? say('The test'))}</strong> {visibleText(titleOf(step))}
       </p>
+      {content !== undefined && <LongText text={visibleText(content)} summary={say('The whole message')} />}
       <ul>
         {step.events.slice(1).map((event) => (
           <li key={event.sequence} class={event.kind}>
@@ -62,6 +65,12 @@ export function Moment({ run, cursor, onPick }: Props): VNode {
       )}
     </section>
   );
+}
+
+/** The whole content of the message that started a step, if the step's title abbreviates it. */
+function contentOf({ history }: Run, { node, opener }: Work): string | undefined {
+  if (node === undefined || opener.kind !== 'deliver') return undefined;
+  return history.at(opener.sequence, opener.atUs).get(node)?.get(RECEIVED);
 }
 
 function Link({ run, step, onPick }: Pick<Props, 'run' | 'onPick'> & { readonly step: number }): VNode {

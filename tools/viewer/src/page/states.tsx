@@ -1,28 +1,38 @@
-import { visibleText } from '@lockstep/simulator/trace';
+import { messageOf, RECEIVED, visibleText, type Work } from '@lockstep/simulator/trace';
 import type { VNode } from 'preact';
-import { useMemo } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import type { Cursor } from './cursor.ts';
 import { formatTime, roleColour } from './drawing.ts';
 import type { Held } from './history.ts';
-import type { Run } from './run.ts';
-import { say } from './words.ts';
+import { LongText } from './long-text.tsx';
+import { titleOf, type Run } from './run.ts';
+import { say, sayMessage } from './words.ts';
 
-/** Values of one group that are shown: the last ones. */
+/** How many values of a group are shown at first: the last ones. */
 const MAX_VALUES = 8;
 
-/** The titles of groups of names; others are the lab's, and stand under their own name. */
+/** How many received messages a node lists, and how many steps back the page looks for them. */
+const MAX_MESSAGES = 4;
+const MAX_STEPS_BACK = 2_000;
+
+/** Titles for the groups that the harness knows. Other groups have no title. */
 const TITLES: Readonly<Record<string, string>> = {
   timers: 'Timers',
   disk: 'Durable on disk',
   writing: 'Being written: lost in a crash',
   operations: 'Waits for',
   log: 'Log',
+  inspect: 'From inspect()',
+  applied: 'Applied entries',
+  confirmed: 'Last confirmed write',
+  returned: 'Last read',
 };
 
 const sortKeys = new Map<string, string>();
 
 /**
- * The key that a name is sorted by, so that `log/9` comes before `log/10`. Logs are long, and sorted with each move.
+ * Returns a sort key that puts `log/9` before `log/10`. Keys are cached, because every cursor move sorts the logs
+ * again.
  */
 function sortKey(name: string): string {
   let key = sortKeys.get(name);
@@ -38,11 +48,27 @@ function byNumber(a: string, b: string): number {
   return first < second ? -1 : first > second ? 1 : 0;
 }
 
-/** Groups in this order, after the lab's own. */
-const LAST = ['log', 'operations', 'timers', 'writing', 'disk'];
+/** These groups come after the lab's own, in this order. */
+const LAST = [
+  'inspect',
+  'log',
+  'applied',
+  'confirmed',
+  'returned',
+  'operations',
+  'timers',
+  'writing',
+  'disk',
+];
 
-/** The values that every node holds at the cursor, and the changes of the last step. */
-export function States({ run, cursor }: { readonly run: Run; readonly cursor: Cursor }): VNode {
+interface Props {
+  readonly run: Run;
+  readonly cursor: Cursor;
+  readonly onPick: (step: number) => void;
+}
+
+/** Shows each node's state at the cursor, and highlights what the last step changed. */
+export function States({ run, cursor, onPick }: Props): VNode {
   const { now, before } = useMemo(() => {
     const step = run.steps[cursor.step];
     const sequence = step?.events.at(-1)?.sequence ?? 0;
@@ -65,7 +91,9 @@ export function States({ run, cursor }: { readonly run: Run; readonly cursor: Cu
           atUs={cursor.atUs}
           isActive={node === active}
           isDown={run.isDown(node, cursor.atUs)}
-        />
+        >
+          <Messages run={run} cursor={cursor} onPick={onPick} node={node} />
+        </NodeCard>
       ))}
     </div>
   );
@@ -85,10 +113,10 @@ export function States({ run, cursor }: { readonly run: Run; readonly cursor: Cu
   );
 }
 
-/** So many nodes are all shown at once. */
+/** With up to this many nodes, all are shown. */
 const FEW_NODES = 7;
 
-/** Of many nodes, those on the way to the failure, and the one that acts at the cursor; then the others. */
+/** With many nodes, shows only the active one and those involved in the failure. The rest are collapsed. */
 function nodesByInterest(
   { view: { nodes, why } }: Run,
   active: string | undefined,
@@ -101,6 +129,37 @@ function nodesByInterest(
   };
 }
 
+/** The last messages that a node has received. A click moves the cursor there. */
+function Messages({ run, cursor, onPick, node }: Props & { readonly node: string }): VNode | null {
+  const first = Math.max(0, cursor.step - MAX_STEPS_BACK);
+  const received = run.steps
+    .slice(first, cursor.step + 1)
+    .flatMap((step, i) =>
+      step.node === node && step.opener.kind === 'deliver' ? [{ step, at: first + i }] : [],
+    )
+    .slice(-MAX_MESSAGES);
+  if (received.length === 0) return null;
+  return (
+    <>
+      <h4>{say('Last messages received')}</h4>
+      <ul>
+        {received.map(({ step, at }) => (
+          <li key={at}>
+            <button type="button" class="link" title={visibleText(titleOf(step))} onClick={() => onPick(at)}>
+              {formatTime(step.opener.atUs, 1_000)} {visibleText(senderFirst(step))}
+            </button>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function senderFirst(step: Work): string {
+  const message = messageOf(step);
+  return message === undefined ? titleOf(step) : `${message.from}: ${sayMessage(message)}`;
+}
+
 const EMPTY: Held = new Map();
 
 interface CardProps {
@@ -110,9 +169,10 @@ interface CardProps {
   readonly atUs: number;
   readonly isActive: boolean;
   readonly isDown: boolean;
+  readonly children: VNode;
 }
 
-function NodeCard({ node, held, before, atUs, isActive, isDown }: CardProps): VNode {
+function NodeCard({ node, held, before, atUs, isActive, isDown, children }: CardProps): VNode {
   const groups = groupsOf(held, before);
   const role = [...held].find(([name]) => name.endsWith('/role'))?.[1];
   const dark = matchMedia('(prefers-color-scheme: dark)').matches;
@@ -130,16 +190,17 @@ function NodeCard({ node, held, before, atUs, isActive, isDown }: CardProps): VN
       {[...groups].map(([group, names]) => (
         <Group key={group} group={group} names={names} held={held} before={before} atUs={atUs} />
       ))}
+      {children}
       {groups.size === 0 && <p class="soft">{say('nothing is known')}</p>}
     </article>
   );
 }
 
-/** Names by their groups; what the last step took away is among them. */
+/** Groups the names of a node's values, including those that the last step removed. */
 function groupsOf(held: Held, before: Held): Map<string, string[]> {
   const groups = new Map<string, string[]>();
   for (const name of new Set([...held.keys(), ...before.keys()])) {
-    if (name.endsWith('/role') || name === 'machine/down') continue;
+    if (name.endsWith('/role') || name === 'machine/down' || name === RECEIVED) continue;
     const group = name.slice(0, Math.max(0, name.indexOf('/')));
     const names = groups.get(group);
     if (names === undefined) groups.set(group, [name]);
@@ -156,15 +217,16 @@ interface GroupProps extends Pick<CardProps, 'held' | 'before' | 'atUs'> {
 
 function Group({ group, names, held, before, atUs }: GroupProps): VNode {
   const sorted = [...names].sort(byNumber);
-  const hidden = Math.max(0, sorted.length - MAX_VALUES);
+  const [showsAll, setShowsAll] = useState(false);
+  const hidden = showsAll ? 0 : Math.max(0, sorted.length - MAX_VALUES);
   const title = TITLES[group];
   return (
     <>
-      {title !== undefined && (
-        <h4>
-          {say(title)}
-          {hidden > 0 && say(', the last {1} of {2}', MAX_VALUES, sorted.length)}
-        </h4>
+      {title !== undefined && <h4>{say(title)}</h4>}
+      {hidden > 0 && (
+        <button type="button" class="link" onClick={() => setShowsAll(true)}>
+          {say('Show {1} more', hidden)}
+        </button>
       )}
       <dl>
         {sorted.slice(hidden).map((name) => (
@@ -203,12 +265,18 @@ function Value({ name, now, before, atUs, held }: ValueProps): VNode {
           ? ''
           : visibleText(say(rest.join('/')))}
       </dt>
-      <dd title={visibleText(now ?? before ?? '')}>
+      <dd>
         {isCommitted && <span class="good">{say('committed ')}</span>}
-        {now !== undefined && shown(now)}
-        {now === undefined && <del>{shown(before ?? '')}</del>}
+        {now !== undefined && <LongText text={shown(now)} />}
+        {now === undefined && (
+          <del>
+            <LongText text={shown(before ?? '')} />
+          </del>
+        )}
         {now !== undefined && hasChanged && before !== undefined && (
-          <span class="soft">{say(' (was {1})', shown(before))}</span>
+          <span class="soft">
+            <LongText text={say(' (was {1})', shown(before))} />
+          </span>
         )}
       </dd>
     </div>

@@ -7,13 +7,13 @@ import { say } from './words.ts';
 
 interface Props {
   readonly run: Run;
-  /** The steps of the page's path, as places in the run. */
+  /** For each entry of the list, its step in the run. */
   readonly path: readonly number[];
   readonly cursor: Cursor;
   readonly onPick: (step: number) => void;
 }
 
-/** The way from the cause to the failure, as sentences. */
+/** Lists the events that led to the failure. */
 export function Why({ run, path, cursor, onPick }: Props): VNode {
   return (
     <section aria-labelledby="why">

@@ -27,7 +27,8 @@ const OPENERS: ReadonlySet<TraceKind> = new Set([
 ]);
 
 /** Names of values that the harness itself keeps. */
-const OF_HARNESS = /^(timers|writing|disk|network|machine|operations)\//;
+const OF_HARNESS =
+  /^(timers|writing|disk|network|machine|operations|message|applied|inspect|confirmed|returned)\//;
 
 /** The works of a run, and what caused which. */
 export class Works {

@@ -3,27 +3,28 @@ import type { DYNAMO as ENGLISH } from '../../../../../labs/dynamo/src/words.ts'
 
 /** The dynamo lab's sentences about a run. */
 export const DYNAMO: Translation<typeof ENGLISH> = {
-  'integrity/foreign': '{node} 对 {key} 给出 "{value}"，没有客户端在那里写过它。',
-  'causality/twice': '{node} 对 {key} 给出两次 {value}：一次写入是一个版本。',
-  'causality/seen': '{node} 对 {key} 在 {value} 旁边给出 {replaced}，而写 {value} 的客户端看到过它。',
+  'integrity/foreign': '{node} 读 {key} 返回了 "{value}"，但没有客户端往这个键写过该值。',
+  'causality/twice': '{node} 读 {key} 时把 {value} 返回了两次。一次写入只产生一个版本。',
+  'causality/seen':
+    '{node} 读 {key} 同时返回了 {replaced} 和 {value}。写 {value} 的客户端读到过 {replaced}，所以这次写入应当取代它。',
   'size of metadata/context':
-    '{node} 对 {key} 给出 {bytes} 字节的 context；{servers} 台服务器每台 {enough} 字节就够了。',
-  'no resurrection/removed': '{node} 对 {key} 仍然或又给出 {value}，而看到过它的客户端已经删除了它。',
-  'no resurrection/replaced': '{node} 对 {key} 仍然或又给出 {value}，而看到过它的 {successor} 已经取代了它。',
-  'durability/lost': '{node} 对 {key} 缺少 {value}，它已确认，而没有看到过它的写入取代它。',
-  'convergence/differs':
-    '{node} 对 {key} 给出 {given}，而 {other} 给出 {before}，这时所有服务器必须给出相同的内容。',
-  'counter/wrong': '{node}：{key} 数到 {count}，而加上的总和是 {expected}。',
+    '{node} 为 {key} 返回的 context 有 {bytes} 字节。共 {servers} 台服务器，上限是每台 {enough} 字节。',
+  'no resurrection/removed': '{node} 读 {key} 返回了 {value}，但客户端已经读到并删除了这个值。',
+  'no resurrection/replaced':
+    '{node} 读 {key} 返回了 {value}，但客户端已经读到这个值，并用 {successor} 取代了它。',
+  'durability/lost': '{node} 上的 {key} 缺少 {value}。这次写入已经确认，读到过它的客户端也都没有取代它。',
+  'convergence/differs': '{node} 读 {key} 返回 {given}，{other} 却返回 {before}。此时各副本应当已经一致。',
+  'counter/wrong': '{node}：计数器 {key} 的值是 {count}，但各次增量之和是 {expected}。',
   range: '{least} 到 {most}',
-  'set/lacking': '{node}：{key} 缺少 "{member}"，它是在每次删去之后插入的。',
-  'set/foreign': '{node}：{key} 里有 "{member}"，它从未插入，或者在知道它每次插入的地方删去了。',
-  'register/empty': '{node}：{key} 没有值，但已经赋过值。',
-  'register/foreign': '{node}：{key} 的值是 "{value}"，从未赋过这个值。',
-  'register/replaced': '{node}：{key} 的值是 "{value}"，但知道它的服务器已经赋了别的值。',
-  'boot/late': '最后一次故障之后 {waited} ms，还有服务器没有启动。',
-  'availability/no answer': '{node} 在 {limit} 毫秒内没有回答 {what}。它能到达足够的服务器。',
-  lacks: 'dynamo.ts 里的工厂函数给出的对象缺少 {method}()',
-  after: '{operation}，此前看到 {seen}',
+  'set/lacking': '{node}：集合 {key} 缺少 "{member}"，而它是在最后一次删除之后插入的。',
+  'set/foreign': '{node}：集合 {key} 包含 "{member}"。它要么从未插入，要么已被知道全部插入操作的服务器删除。',
+  'register/empty': '{node}：寄存器 {key} 是空的，但客户端给它赋过值。',
+  'register/foreign': '{node}：寄存器 {key} 的值是 "{value}"，但没有客户端赋过这个值。',
+  'register/replaced': '{node}：寄存器 {key} 的值是 "{value}"，但一台已知该值的服务器后来赋了新值。',
+  'boot/late': '最后一次故障已过去 {waited} ms，仍有服务器没有启动完毕。',
+  'availability/no answer': '{node} 能连上足够多的服务器，却没有在 {limit} ms 内响应 {what}。',
+  lacks: 'dynamo.ts 的工厂函数返回的对象没有 {method}() 方法',
+  after: '{operation}，此前读到 {seen}',
   confirmed: '{operation}：已确认',
   nothing: '无',
 };

@@ -24,6 +24,7 @@ import { STORIES } from './stories.ts';
 import texts from './texts.json';
 import titles from './titles.json';
 import { DYNAMO } from './dynamo.ts';
+import { EVIDENCE } from './evidence.ts';
 import { HISTORY } from './history.ts';
 import { KV } from './kv.ts';
 import { MAPREDUCE } from './mapreduce.ts';
@@ -37,6 +38,7 @@ import { WORLD } from './world.ts';
 /** The sentences about runs: by the name of each table of sentences, and their ids. */
 const TABLES = {
   dynamo: DYNAMO,
+  evidence: EVIDENCE,
   history: HISTORY,
   kv: KV,
   mapreduce: MAPREDUCE,

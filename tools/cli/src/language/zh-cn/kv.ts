@@ -3,21 +3,21 @@ import type { KV as ENGLISH } from '../../../../../labs/kv/src/words.ts';
 
 /** The kv lab's sentences about a run. */
 export const KV: Translation<typeof ENGLISH> = {
-  'answers need a majority/cut off': '{servers 和 } 回答了 {client}，虽然它们连不上 5 台服务器中的多数派',
+  'answers need a majority/cut off': '{servers 和 } 连不上 5 台服务器中的多数派，却响应了 {client}',
   'answers need a majority/not asked':
-    '{client} 的一次读取得到了回答，而 {count} 台服务器中最多只有 {asked} 台可能为此被询问过',
-  'leader election/none': '{servers、} 中没有一台在 {limit} s 内成为领导者',
-  'leader election/neither': '{servers 和 } 都没有在 {limit} s 内成为领导者',
-  'progress/not saved': '{server} 没有保存好',
-  'unknown outcome': '{operation} 以 OutcomeUnknown 结束，但这里不允许忘记任何 clerk',
-  'not remembered': '最近写过的 {count} 个 clerk 中，有一个被告知服务器已经忘了它',
+    '{client} 的读取得到了响应，但 {count} 台服务器中最多只有 {asked} 台参与',
+  'leader election/none': '{limit} s 内，{servers、} 中没有一台成为领导者',
+  'leader election/neither': '{limit} s 内，{servers 和 } 都没有成为领导者',
+  'progress/not saved': '{server} 没有完成状态的保存',
+  'unknown outcome': '{operation} 抛出了 OutcomeUnknown，但这个测试不允许服务器忘记任何 clerk',
+  'not remembered': '服务器忘记了最近写入过的 {count} 个 clerk 中的一个',
   'key of another': '锁 {lock} 使用了不属于它的键 {key}',
-  'a majority in reach': '多数派的服务器一直连得上（{what}）',
-  told: '得到的回答是 {what}',
+  'a majority in reach': '{what}，此时多数服务器都能连上',
+  told: '得到响应（{what}）',
   'its outcome': '{operation}：结果未知',
-  'another version': '别的版本',
+  'another version': '版本不符',
   version: '版本 {version}',
   value: '版本 {version} 的 {value}',
-  acquired: '{holder} 获得了锁 {lock}',
+  acquired: '{holder} 获得锁 {lock}',
   releasing: '{holder} 释放锁 {lock}',
 };

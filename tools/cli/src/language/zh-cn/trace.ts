@@ -80,6 +80,7 @@ export const TRACE: Translation<typeof ENGLISH> = {
   'votes for none': '没有投票给任何人',
   commits: '提交索引 {index}',
   'commits of another term': '提交索引 {index}，那里的条目属于任期 {term}',
+  snapshot: '到此为止的快照',
   'up to index': '到索引 {index} 为止',
   'no lease': '没有租约',
   lease: '凭租约在索引 {index} 处读取',

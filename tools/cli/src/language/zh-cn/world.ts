@@ -45,7 +45,8 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'exactly once/append': '{client} 对{what}的追加（{span}）',
   'exactly once/some append': '一次追加',
   'exactly once/it': '它',
-  'exactly once/twice': '{client}（{span}）读到的 "{key}" 里有两个 {token}：{append}生效了不止一次',
+  'exactly once/twice':
+    '{client}（{span}）读到的 "{key}" 里有两个 {token}：{append}生效了不止一次。服务器没有认出重试是重复请求，又执行了一次。',
   'exactly once/order':
     '{client}（{span}）读到的 "{key}" 里，{token} 在 {other} 之后，但{later}在{earlier}返回之后才调用',
   'exactly once/lacking': '{client}（{span}）读到的 "{key}" 缺少 {token}，但在读取开始之前，{append}已经返回',
@@ -53,8 +54,10 @@ export const WORLD: Translation<typeof ENGLISH> = {
     '{node} 领导任期 {term}，但{few}可能给它投过票：{node} 没有收到其他任何处于这个任期的服务器的消息',
   'commitment needs a majority/few':
     '{node} {what}，但{few}可能存下了它：其他服务器没有发来任何能确认它的消息',
-  'commitment needs a majority/few disks':
-    '{node} {what}，但{few}可能存下了它：其他服务器可能得知它以后，磁盘上没有写入过任何东西',
+  'commitment needs a majority/too early': '{node} {what}，但{few}可能已把它写入磁盘：{culprit}',
+  'acknowledged early': '{node} 自己还没写完就确认了',
+  'all acknowledged early': '{servers、} 自己还没写完就确认了',
+  'counted itself early': '{node} 还没写完就把自己的副本算了进去',
   none: ' {count} 台服务器中没有一台',
   only: ' {count} 台服务器中只有 {servers、} ',
 };

@@ -1,0 +1,58 @@
+import type { NodeId } from '@lockstep/api';
+import type { Value } from '@lockstep/linearizability';
+import type { Moment, Occurrence, Violation, WorldView } from '@lockstep/test-harness/suite';
+import { show } from '../src/commands.ts';
+import type { Command } from '../src/commands.ts';
+import type { RaftSeen } from '../src/seen.ts';
+import { say } from '../src/words.ts';
+
+/** The first time that any server applied an index. */
+export interface FirstApplied extends Occurrence {
+  readonly node: NodeId;
+  readonly boot: number;
+  readonly command: Command;
+  /** The entry's term. */
+  readonly term: number;
+  /** The server's own term at the time. */
+  readonly inTerm: number;
+}
+
+/** Remembers elections and first applications, so that a judge can say how a committed entry was lost. */
+export class Terms {
+  readonly #isRaft: boolean;
+  readonly #current = new Map<NodeId, number>();
+  readonly #elections = new Map<number, Occurrence>();
+  readonly #applied: FirstApplied[] = [];
+
+  constructor(settings: WorldView['settings']) {
+    this.#isRaft = settings['isRaft'] !== false;
+  }
+
+  observe(seen: RaftSeen, { node = '', boot, atMs }: Moment): void {
+    if (seen.kind === 'status' || seen.kind === 'became-leader') this.#current.set(node, seen.term);
+    if (seen.kind === 'became-leader') this.#elections.set(seen.term, { node, atMs });
+    if (seen.kind !== 'applied' || this.#applied[seen.index - 1] !== undefined) return;
+    const { index, command, term } = seen;
+    this.#applied[index - 1] = { node, boot, atMs, command, term, inTerm: this.#current.get(node) ?? term };
+  }
+
+  /** The first application of an index. */
+  at(index: number): FirstApplied | undefined {
+    return this.#applied[index - 1];
+  }
+
+  /** Points to the entry on the disks, to its first application, and to the election of `node`'s present leader. */
+  factsOfLoss(entry: FirstApplied, node: NodeId): Required<Pick<Violation, 'events' | 'lead'>> {
+    const election = this.#elections.get(this.#current.get(node) ?? 0);
+    return {
+      events: election === undefined ? [entry] : [entry, election],
+      lead: { kind: 'lost', text: entry.command, name: show(entry.command) },
+    };
+  }
+
+  /** Names the mistake of Figure 8 if a lost entry looks like it. Otherwise returns an empty text. */
+  blameOldTerm({ node, term, inTerm }: FirstApplied): Value {
+    const hasOwnEntry = this.#applied.some((entry) => entry.term === inTerm);
+    return this.#isRaft && term < inTerm && !hasOwnEntry ? say('old term', { node, term, inTerm }) : '';
+  }
+}

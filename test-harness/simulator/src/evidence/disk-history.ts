@@ -1,0 +1,182 @@
+import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/linearizability';
+import type { Occurrence } from '../suite/verdict.ts';
+import { formatMs } from '../text/index.ts';
+import { detailOf } from '../trace/detail.ts';
+import { say } from './words.ts';
+
+/** One batch that a node submitted to its disk. */
+export interface Write {
+  readonly node: NodeId;
+  /** Virtual time of the submission, in ms. */
+  readonly atMs: number;
+  /** What the node was handling at the time, if that is known. */
+  readonly trigger: Sentence | '';
+  /** Keys with their scope. The value `undefined` deletes a key. */
+  readonly entries: readonly (readonly [key: string, value: unknown])[];
+}
+
+/** An explanation, and the events that it mentions. */
+export interface Finding {
+  readonly sentence: Sentence;
+  readonly events: readonly Occurrence[];
+}
+
+/** A write that put a value on a disk that lacked it, or removed the disk's last copy. */
+interface Move {
+  readonly write: Write;
+  readonly isDrop: boolean;
+  readonly key: string;
+}
+
+/** How much of a new value a sentence quotes. */
+const QUOTED_CHARACTERS = 160;
+
+/**
+ * The most bytes of writes that are kept. Code that rewrites its whole state for every change would otherwise fill the
+ * memory. Beyond the limit the history is dropped, because an incomplete one could blame the wrong write.
+ */
+const MAX_BYTES = 48_000_000;
+
+/** Remembers the disk writes of a run, to find the write that lost a value or brought it back. */
+export class DiskHistory {
+  #durable: Write[] = [];
+  #lost: (readonly [write: Write, crashedAtMs: number])[] = [];
+  #bytes = 0;
+
+  /** Records a write that has become durable. */
+  kept(write: Write, bytes: number): void {
+    if (this.#hasRoom(bytes)) this.#durable.push(write);
+  }
+
+  /** Records a write that a crash has discarded. */
+  lost(write: Write, bytes: number, crashedAtMs: number): void {
+    if (this.#hasRoom(bytes)) this.#lost.push([write, crashedAtMs]);
+  }
+
+  /**
+   * Explains what happened to a value that should still exist.
+   *
+   * @param text occurs in every copy of the value, and nowhere else.
+   * @param value its name in sentences.
+   */
+  explainLost(text: string, value: string): Finding | undefined {
+    const moves = this.#movesOf(text);
+    if (moves.length === 0) return this.#explainUnwritten(text, value);
+    const nodes = holdersAfter(moves);
+    const drops = moves.filter(({ isDrop }) => isDrop);
+    const [first, last] = [drops[0], drops.at(-1)];
+    if (first === undefined || last === undefined)
+      return findingOf([say('only stored', { value, nodes })], []);
+    const dropped = { node: first.write.node, value, write: describe(first) };
+    if (nodes.length > 0)
+      return findingOf([say('first dropped', dropped), say('still stored', { value, nodes })], [first]);
+    if (first === last) return findingOf([say('only copy dropped', dropped)], [first]);
+    const end = say('last dropped', { node: last.write.node, write: describe(last, false) });
+    return findingOf([say('first dropped', dropped), end], [first, last]);
+  }
+
+  /** Explains why a value that should be gone still exists. The parameters are those of {@link explainLost}. */
+  explainStale(text: string, value: string): Finding | undefined {
+    const moves = this.#movesOf(text);
+    const holders = holdersAfter(moves);
+    const firstDrop = moves.find(({ isDrop }) => isDrop);
+    const later = firstDrop === undefined ? [] : moves.slice(moves.indexOf(firstDrop));
+    const kept = holders.filter((node) => !later.some(({ write }) => write.node === node));
+    const parts = kept.length === 0 ? [] : [say('never dropped', { nodes: kept, value })];
+    // A copy that arrived late and was dropped again did no harm.
+    const back = later.find(
+      (move) => !move.isDrop && later.findLast(({ write }) => write.node === move.write.node) === move,
+    );
+    if (firstDrop === undefined || back === undefined)
+      return parts.length === 0 ? undefined : findingOf(parts, []);
+    const { node } = back.write;
+    const own = later.findLast(({ isDrop, write }) => isDrop && write.node === node);
+    const drop = own ?? firstDrop;
+    const values = {
+      node,
+      other: drop.write.node,
+      value,
+      dropped: formatMs(drop.write.atMs),
+      write: describe(back),
+    };
+    return findingOf(
+      [...parts, say(own === undefined ? 'stored late' : 'stored again', values)],
+      [drop, back],
+    );
+  }
+
+  #hasRoom(bytes: number): boolean {
+    this.#bytes += bytes;
+    if (this.#bytes <= MAX_BYTES) return true;
+    this.#durable = [];
+    this.#lost = [];
+    return false;
+  }
+
+  #explainUnwritten(text: string, value: string): Finding | undefined {
+    const lost = this.#lost.findLast(([{ entries }]) =>
+      entries.some(([key, item]) => contains([key, item], text)),
+    );
+    // Some parts of some labs use no disk at all.
+    if (lost === undefined)
+      return this.#durable.length === 0 ? undefined : findingOf([say('never written', { value })], []);
+    const [{ node }, atMs] = lost;
+    return {
+      sentence: say('lost in a crash', { value, node, at: formatMs(atMs) }),
+      events: [{ node, atMs }],
+    };
+  }
+
+  #movesOf(text: string): Move[] {
+    const keysByNode = new Map<NodeId, Set<string>>();
+    const moves: Move[] = [];
+    for (const write of this.#durable) {
+      const keys = keysByNode.get(write.node) ?? new Set<string>();
+      keysByNode.set(write.node, keys);
+      const [before] = keys;
+      for (const [key, value] of write.entries) {
+        if (value !== undefined && contains([key, value], text)) keys.add(key);
+        else keys.delete(key);
+      }
+      const [after] = keys;
+      if (before === undefined && after !== undefined) moves.push({ write, isDrop: false, key: after });
+      if (before !== undefined && after === undefined) moves.push({ write, isDrop: true, key: before });
+    }
+    return moves;
+  }
+}
+
+function holdersAfter(moves: readonly Move[]): NodeId[] {
+  const latest = new Map(moves.map(({ write, isDrop }) => [write.node, isDrop]));
+  return [...latest].flatMap(([node, isDrop]) => (isDrop ? [] : [node])).sort();
+}
+
+function describe({ write, key, isDrop }: Move, quotes = true): Sentence {
+  const values = { at: formatMs(write.atMs), trigger: write.trigger, key };
+  const [, content] = write.entries.find(([name]) => name === key) ?? [];
+  if (!isDrop) return say('wrote', values);
+  if (content === undefined) return say('deleted', values);
+  return quotes
+    ? say('overwrote', { ...values, content: detailOf(content, QUOTED_CHARACTERS) })
+    : say('replaced', values);
+}
+
+function findingOf(parts: readonly Sentence[], moves: readonly Move[]): Finding {
+  return {
+    sentence: say('sentences', { parts }),
+    events: moves.map(({ write: { node, atMs } }) => ({ node, atMs })),
+  };
+}
+
+/** True if the text occurs in plain data: in a string, in a key, or as ASCII in bytes. */
+function contains(value: unknown, text: string): boolean {
+  if (typeof value === 'string') return value.includes(text);
+  if (typeof value !== 'object' || value === null) return false;
+  if (Array.isArray(value)) return value.some((item) => contains(item, text));
+  if (value instanceof Uint8Array)
+    return Array.from(value, (byte) => String.fromCharCode(byte))
+      .join('')
+      .includes(text);
+  return Object.entries(value).some(([key, item]) => key.includes(text) || contains(item, text));
+}

@@ -1,0 +1,118 @@
+import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/linearizability';
+import type { Lead } from '../suite/verdict.ts';
+import { DiskHistory, type Finding, type Write } from './disk-history.ts';
+import { bytesOf, describeDisk, kindOfKey } from './footprint.ts';
+import { Traffic, type Item } from './traffic.ts';
+import { say } from './words.ts';
+
+/** The world's clock and its count of events. */
+interface Position {
+  readonly nowUs: number;
+  readonly sequence: number;
+}
+
+/**
+ * Collects messages and disk writes while a failing run is recorded, and follows a violation's {@link Lead} to the
+ * cause. It sees only what the harness sees, so it works for any implementation. No verdict depends on it.
+ */
+export class Evidence {
+  readonly #world: Position;
+  readonly #traffic = new Traffic();
+  readonly #history = new DiskHistory();
+  readonly #disks = new Map<NodeId, Map<string, unknown>>();
+  /** The disk sizes that the test has read most recently, and when. */
+  #sizes = { atUs: -1, bytes: new Map<NodeId, number>() };
+  /** What started an event of the simulation. */
+  #trigger: { readonly sequence: number; readonly sentence: Sentence } | undefined;
+
+  constructor(world: Position) {
+    this.#world = world;
+  }
+
+  /** A node sends a message. */
+  sent(message: Item): void {
+    this.#traffic.add(message);
+  }
+
+  /** A node starts to handle a message. */
+  received(method: string, from: NodeId, isRequest: boolean): void {
+    this.#noteTrigger(say(isRequest ? 'on a request' : 'on a reply', { method, from }));
+  }
+
+  /** The lab reports something on a node, such as a client's operation. */
+  observed(operation: string | Sentence): void {
+    this.#noteTrigger(say('on an operation', { operation }));
+  }
+
+  /** A node submits a batch. Pass the result to {@link kept} or {@link lost} later. */
+  submitted(node: NodeId, scope: string, batch: Write['entries'], bytes: number): Write {
+    const entries = batch.map(([name, value]) => [scope === '' ? name : `${scope}/${name}`, value] as const);
+    const name = [...new Set(entries.map(([key]) => kindOfKey(key)))].sort().join(' + ');
+    this.#traffic.add({ kind: 'write', node, scope, name, bytes });
+    const trigger = this.#trigger?.sequence === this.#world.sequence ? this.#trigger.sentence : '';
+    return { node, atMs: this.#nowMs, trigger, entries };
+  }
+
+  /** A batch has become durable. */
+  kept(write: Write, bytes: number): void {
+    this.#history.kept(write, bytes);
+    const disk = this.#disks.get(write.node) ?? new Map<string, unknown>();
+    this.#disks.set(write.node, disk);
+    for (const [key, value] of write.entries) {
+      if (value === undefined) disk.delete(key);
+      else disk.set(key, value);
+    }
+  }
+
+  /** A crash has discarded a batch. */
+  lost(write: Write, bytes: number): void {
+    this.#history.lost(write, bytes, this.#nowMs);
+  }
+
+  /** The test reads the counters. */
+  readCounters(scope: string | undefined): void {
+    this.#traffic.read(this.#nowMs, scope);
+  }
+
+  /** The test reads the size of a disk. */
+  readDisk(node: NodeId, bytes: number): void {
+    const { nowUs: atUs } = this.#world;
+    if (this.#sizes.atUs !== atUs) this.#sizes = { atUs, bytes: new Map() };
+    this.#sizes.bytes.set(node, Math.max(bytes, this.#sizes.bytes.get(node) ?? 0));
+  }
+
+  /** Returns what the evidence says about a lead, or `undefined` if it says nothing. */
+  follow(lead: Lead): Finding | undefined {
+    if (lead.kind === 'lost') return this.#history.explainLost(lead.text, lead.name ?? lead.text);
+    if (lead.kind !== 'amount') return this.#history.explainStale(lead.text, lead.name ?? lead.text);
+    const sentence = this.#breakDown(lead);
+    return sentence === undefined ? undefined : { sentence, events: [] };
+  }
+
+  get #nowMs(): number {
+    return this.#world.nowUs / 1000;
+  }
+
+  #noteTrigger(sentence: Sentence): void {
+    const { sequence } = this.#world;
+    if (this.#trigger?.sequence !== sequence) this.#trigger = { sequence, sentence };
+  }
+
+  #breakDown({ unit, measured }: Lead & { readonly kind: 'amount' }): Sentence | undefined {
+    if (unit === 'disk') return this.#describeFullestDisk();
+    return measured === undefined
+      ? this.#traffic.describeAll(unit, this.#nowMs)
+      : this.#traffic.describeMeasured(unit, measured);
+  }
+
+  /** If the test has just measured some disks, only those count. */
+  #describeFullestDisk(): Sentence | undefined {
+    const sizes =
+      this.#sizes.atUs === this.#world.nowUs
+        ? [...this.#sizes.bytes]
+        : [...this.#disks].map(([node, contents]) => [node, bytesOf(contents)] as const);
+    const [node] = sizes.sort(([, a], [, b]) => b - a)[0] ?? [];
+    return node === undefined ? undefined : describeDisk(node, this.#disks.get(node) ?? new Map());
+  }
+}

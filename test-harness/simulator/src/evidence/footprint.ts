@@ -1,0 +1,93 @@
+import { sizeOf } from '@lockstep/api';
+import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/linearizability';
+import { cut } from '../trace/bounded.ts';
+import { say } from './words.ts';
+
+/** How many parts of an amount a sentence names. */
+export const NAMED_PARTS = 3;
+
+/** A folder with more kinds of keys than this counts as one kind. */
+const MAX_KINDS = 6;
+
+/** Characters of a key or a field's name. */
+const MAX_KEY = 60;
+
+interface Stored {
+  readonly key: string;
+  readonly value: unknown;
+  readonly bytes: number;
+}
+
+/** The contents of a disk, by key. */
+export type Contents = ReadonlyMap<string, unknown>;
+
+/** The size of a disk's contents in bytes. */
+export function bytesOf(contents: Contents): number {
+  return total(measure(contents));
+}
+
+/** Says which keys take up a disk. Similar keys, such as `log/1` and `log/2`, count together. */
+export function describeDisk(node: NodeId, contents: Contents): Sentence | undefined {
+  const groups = groupsOf(measure(contents)).sort((a, b) => total(b) - total(a));
+  if (groups.length === 0) return undefined;
+  const parts = groups.slice(0, NAMED_PARTS).flatMap((group) => describeGroup(group) ?? []);
+  const rest = total(groups.slice(NAMED_PARTS).flat());
+  return say('disk', { node, parts: rest === 0 ? parts : [...parts, say('rest', { amount: rest })] });
+}
+
+/** A key without its numbers: `log/#`. */
+export function kindOfKey(key: string): string {
+  return cut(key.replace(/\d+/g, '#'), MAX_KEY);
+}
+
+function measure(contents: Contents): Stored[] {
+  return [...contents].map(([key, value]) => ({ key, value, bytes: sizeOf(key) + sizeOf(value) }));
+}
+
+function total(stored: readonly Stored[]): number {
+  return stored.reduce((sum, { bytes }) => sum + bytes, 0);
+}
+
+function groupsOf(stored: readonly Stored[]): Stored[][] {
+  const folders = groupBy(stored, ({ key }) => kindOfKey(key.slice(0, key.lastIndexOf('/') + 1)));
+  return folders.flatMap((folder) => {
+    const kinds = groupBy(folder, ({ key }) => kindOfKey(key));
+    return kinds.length > MAX_KINDS ? [folder] : kinds;
+  });
+}
+
+/** Puts items with the same key together, in the order of their first appearance. */
+export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): T[][] {
+  const groups = new Map<string, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+  }
+  return [...groups.values()];
+}
+
+function describeGroup(group: readonly Stored[]): Sentence | undefined {
+  const [largest] = group.toSorted((a, b) => b.bytes - a.bytes);
+  if (largest === undefined) return undefined;
+  const values = { bytes: total(group), key: cut(largest.key, MAX_KEY) };
+  return group.length === 1
+    ? say('in a key', { ...values, part: largestPart(largest.value, '') })
+    : say('in keys', { ...values, count: group.length });
+}
+
+/** Descends into a value for as long as one member makes up more than half of it. */
+function largestPart(value: unknown, path: string): Sentence | '' {
+  const isCollection = typeof value === 'object' && value !== null && !(value instanceof Uint8Array);
+  const members = isCollection ? Object.entries(value) : [];
+  const bytes = sizeOf(value);
+  const [name, member] = members.find(([, one]) => 2 * sizeOf(one) > bytes) ?? [];
+  if (name !== undefined)
+    return largestPart(member, Array.isArray(value) ? `${path}[${name}]` : `${path}.${cut(name, MAX_KEY)}`);
+  if (path === '') return '';
+  return isCollection
+    ? say('in a collection', { bytes, path, count: members.length })
+    : say('in a field', { bytes, path });
+}

@@ -1,0 +1,106 @@
+import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/linearizability';
+import type { Unit } from '../suite/verdict.ts';
+import { formatMs } from '../text/index.ts';
+import { cut, MAX_NAME } from '../trace/bounded.ts';
+import { groupBy, NAMED_PARTS } from './footprint.ts';
+import { say } from './words.ts';
+
+/** A message that a node has sent, or a batch that it has submitted to its disk. */
+export interface Item {
+  readonly kind: 'request' | 'reply' | 'write';
+  readonly node: NodeId;
+  readonly scope: string;
+  /** The method, or the kinds of keys. */
+  readonly name: string;
+  readonly bytes: number;
+}
+
+/** A point at which the test read the counters. */
+interface Reading {
+  readonly atMs: number;
+  /** The number of items until then. */
+  readonly position: number;
+  readonly scope: string | undefined;
+}
+
+type Counted = Exclude<Unit, 'disk'>;
+
+const START: Reading = { atMs: 0, position: 0, scope: undefined };
+
+/** Remembers the messages and disk writes of a run, to say which of them made up an amount. */
+export class Traffic {
+  readonly #items: Item[] = [];
+  readonly #readings: Reading[] = [START];
+
+  add(item: Item): void {
+    this.#items.push(item);
+  }
+
+  /** Notes that the test has read the counters: a measurement begins or ends here. */
+  read(atMs: number, scope: string | undefined): void {
+    const last = this.#readings.at(-1);
+    const reading = { atMs, position: this.#items.length, scope };
+    if (last?.atMs !== atMs || last.position !== reading.position) this.#readings.push(reading);
+    else if (last.scope !== scope) this.#readings.splice(-1, 1, { ...reading, scope: undefined });
+  }
+
+  /**
+   * Breaks down the latest measurement. It ends at the last reading. It begins at the reading from which the items add
+   * up to `value`; if there is none, as for an average, it begins at the reading before the last.
+   */
+  describeMeasured(unit: Counted, value: number): Sentence | undefined {
+    const end = this.#readings.at(-1) ?? START;
+    const earlier = this.#readings.slice(0, -1);
+    let [sum, position] = [0, end.position];
+    const exact = earlier.findLast((reading) => {
+      sum += amountOf(unit, this.#select(unit, reading.position, position, end.scope));
+      position = reading.position;
+      return sum === value;
+    });
+    const start = exact ?? earlier.at(-1) ?? START;
+    return describe(unit, this.#select(unit, start.position, end.position, end.scope), start.atMs, end.atMs);
+  }
+
+  /** Breaks down the whole run so far. */
+  describeAll(unit: Counted, nowMs: number): Sentence | undefined {
+    return describe(unit, this.#select(unit, 0, this.#items.length, undefined), 0, nowMs);
+  }
+
+  #select(unit: Counted, from: number, to: number, scope: string | undefined): Item[] {
+    return this.#items
+      .slice(from, to)
+      .filter((item) => counts(unit, item) && (scope === undefined || item.scope === scope));
+  }
+}
+
+function counts(unit: Counted, { kind }: Item): boolean {
+  if (unit === 'writes') return kind === 'write';
+  return unit === 'calls' ? kind === 'request' : kind !== 'write';
+}
+
+function amountOf(unit: Counted, items: readonly Item[]): number {
+  return unit === 'bytes' ? items.reduce((sum, { bytes }) => sum + bytes, 0) : items.length;
+}
+
+function describe(unit: Counted, items: readonly Item[], fromMs: number, toMs: number): Sentence | undefined {
+  if (items.length === 0) return undefined;
+  const groups = groupBy(items, ({ kind, name }) => `${kind} ${name}`);
+  groups.sort((a, b) => amountOf(unit, b) - amountOf(unit, a));
+  const named = groups.slice(0, NAMED_PARTS).map((group) => describeGroup(unit, group));
+  const rest = amountOf(unit, groups.slice(NAMED_PARTS).flat());
+  const parts = rest === 0 ? named : [...named, say('rest', { amount: rest })];
+  return say(unit, { from: formatMs(fromMs), to: formatMs(toMs), parts });
+}
+
+function describeGroup(unit: Counted, group: readonly Item[]): Sentence {
+  const amount = amountOf(unit, group);
+  const [main] = groupBy(group, ({ node }) => node).find((own) => 3 * amountOf(unit, own) > 2 * amount) ?? [];
+  const method = cut(group[0]?.name ?? '', MAX_NAME);
+  const values = {
+    count: group.length,
+    name: group[0]?.kind === 'reply' ? say('replies', { method }) : method,
+    sender: main === undefined ? '' : say('mostly from', { node: main.node }),
+  };
+  return unit === 'bytes' ? say('measured', { ...values, bytes: amount }) : say('counted', values);
+}

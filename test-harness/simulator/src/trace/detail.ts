@@ -1,0 +1,78 @@
+import { cut } from './bounded.ts';
+
+/** The most characters of a value that a page can expand. */
+export const MAX_DETAIL = 2_000;
+
+/** A long array keeps its first and last items, because logs grow at the end. */
+const FIRST_ITEMS = 3;
+const LAST_ITEMS = 20;
+
+const MAX_STRING = 120;
+const MAX_BYTES = 32;
+const MAX_DEPTH = 12;
+
+/** Formats a value with its nested data, in at most `characters`. The work is bounded too, however large the value. */
+export function detailOf(value: unknown, characters = MAX_DETAIL): string {
+  let text = '';
+  const list = <T>(open: string, items: Iterable<T>, write: (item: T) => void, close: string): void => {
+    text += open;
+    let separator = '';
+    for (const item of items) {
+      if (text.length > characters) break;
+      text += separator;
+      separator = ', ';
+      write(item);
+    }
+    text += close;
+  };
+  const write = (one: unknown, depth: number): void => {
+    const inner = (item: unknown): void => write(item, depth + 1);
+    const member = ([key, item]: readonly [unknown, unknown]): void => {
+      text += `${typeof key === 'string' ? cut(key, MAX_STRING) : simple(key)}: `;
+      inner(item);
+    };
+    if (
+      typeof one !== 'object' ||
+      one === null ||
+      one instanceof Uint8Array ||
+      one instanceof Omitted ||
+      depth > MAX_DEPTH
+    )
+      text += simple(one);
+    else if (Array.isArray(one)) list('[', shortened(one), inner, ']');
+    else if (one instanceof Set) list('[', one, inner, ']');
+    else list('{', one instanceof Map ? one : Object.entries(one), member, '}');
+  };
+  write(value, 0);
+  return cut(text, characters);
+}
+
+/** Stands for the middle of a long array. */
+class Omitted {
+  readonly count: number;
+
+  constructor(count: number) {
+    this.count = count;
+  }
+}
+
+function shortened(items: readonly unknown[]): readonly unknown[] {
+  const omitted = items.length - FIRST_ITEMS - LAST_ITEMS;
+  return omitted < 2
+    ? items
+    : [...items.slice(0, FIRST_ITEMS), new Omitted(omitted), ...items.slice(-LAST_ITEMS)];
+}
+
+function simple(value: unknown): string {
+  if (typeof value === 'string') return JSON.stringify(cut(value, MAX_STRING));
+  if (typeof value === 'bigint') return `${value}n`;
+  if (typeof value === 'function') return '(function)';
+  if (value instanceof Omitted) return `… ${value.count} more …`;
+  if (value instanceof Uint8Array) {
+    const hex = Array.from(value.subarray(0, MAX_BYTES), (byte) => byte.toString(16).padStart(2, '0')).join(
+      '',
+    );
+    return `<${value.length} bytes${hex === '' ? '' : `: ${hex}`}${value.length > MAX_BYTES ? '…' : ''}>`;
+  }
+  return typeof value === 'object' && value !== null ? '{…}' : String(value);
+}

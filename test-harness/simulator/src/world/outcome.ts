@@ -1,0 +1,40 @@
+import type { RunResult } from '../suite/run.ts';
+import { boundedViolation } from '../suite/verdict.ts';
+import type { Verdict, Violation } from '../suite/verdict.ts';
+import type { World } from './world.ts';
+
+/**
+ * True if the cause of the verdict may be a rejected promise that a node can still handle: then the run goes on until
+ * that is known. No run passes with one outstanding, and nodes that do nothing may have died of it.
+ */
+export function mayHideCrash(verdict: Verdict): boolean {
+  return verdict.status === 'pass' || verdict.kind === 'liveness';
+}
+
+/** The verdict of a run that has ended. An advisory judge's explanation takes priority over the evidence. */
+export function toVerdict(
+  world: Pick<World, 'ending' | 'nowUs'>,
+  advisory: (Violation & { readonly atMs: number }) | undefined,
+): Verdict {
+  const { violation, finding: phrase } = world.ending ?? {};
+  if (violation === undefined) return { status: 'pass' };
+  const { kind, property } = violation;
+  const atMs = world.nowUs / 1000;
+  const explanation =
+    advisory ??
+    (phrase === undefined
+      ? undefined
+      : { ...boundedViolation({ kind, property, message: String(phrase), phrase }), atMs });
+  return { status: 'fail', ...violation, atMs, ...(explanation === undefined ? {} : { explanation }) };
+}
+
+/** Makes an earlier uncaught exception the explanation of a failure. */
+export function withException(
+  result: RunResult,
+  exception: (Violation & { readonly atMs: number }) | undefined,
+): RunResult {
+  const { verdict } = result;
+  if (verdict.status === 'pass' || verdict.notImplemented === true || exception === undefined) return result;
+  const isFirst = exception.atMs <= (verdict.explanation?.atMs ?? verdict.atMs);
+  return isFirst ? { ...result, verdict: { ...verdict, explanation: exception } } : result;
+}

@@ -1,0 +1,231 @@
+import type { Host } from '@lockstep/api';
+import { describe, expect, it } from 'vitest';
+import { causesOf } from '../../src/failure/index.ts';
+import { disk } from '../../src/faults/index.ts';
+import { runSimulation } from '../../src/node/index.ts';
+import { inspector } from '../../src/services/index.ts';
+import type { RunResult, ScriptWorld, Violation } from '../../src/suite/index.ts';
+import { detailOf } from '../../src/trace/detail.ts';
+import { shortenOldValues, type StateChange } from '../../src/trace/states.ts';
+import { toyRun, type ToyNode, type ToyProgram } from '../world/toy.ts';
+
+type World = ScriptWorld<ToyNode>;
+type Batch = Readonly<Record<string, unknown>>;
+
+interface Peer {
+  store(batch: Batch): void;
+  ping(text: string): void;
+}
+
+const store: ToyProgram = (host) => {
+  host.serve({ store: (batch: Batch) => host.disk.write(batch), ping: () => undefined });
+  return { host };
+};
+
+/** Runs something on a node, and lets its messages and writes finish. */
+async function on(world: World, node: string, act: (host: Host) => unknown, waitMs = 10): Promise<void> {
+  await world.invoke(node, 'act', ({ host }) => void act(host as Host));
+  await world.sleep(waitMs);
+}
+
+function write(world: World, node: string, batch: Batch, waitMs = 10): Promise<void> {
+  return on(world, node, (host) => host.disk.write(batch), waitMs);
+}
+
+function fail(world: World, lead?: Violation['lead']): never {
+  const violation = { kind: 'safety', property: 'durability', message: 'gone' } as const;
+  return world.fail(lead === undefined ? violation : { ...violation, lead });
+}
+
+function run(
+  script: (world: World) => Promise<void>,
+  program = store,
+  isRecorded = true,
+): Promise<RunResult> {
+  const options = { record: isRecorded, inspect: isRecorded };
+  return runSimulation(toyRun(program, script, { options, disk: () => disk({ survival: 0 }) }));
+}
+
+/** The sentences before and after the violation. Times are replaced by `T`. */
+async function explain(script: (world: World) => Promise<void>, program = store): Promise<string[]> {
+  const { verdict } = await run(script, program);
+  if (verdict.status === 'pass') throw new Error('The run passed.');
+  const { before, after } = causesOf({ verdict });
+  return [...before, 'VIOLATION', ...after].map((one) => String(one).replace(/\d+\.\d ms/g, 'T'));
+}
+
+const LOST = { kind: 'lost', text: '<v7>' } as const;
+
+describe('a lost value', () => {
+  it('is traced to the write that dropped it first, and to the last copy', async () => {
+    const said = await explain(async (world) => {
+      for (const node of ['n1', 'n2']) await write(world, node, { k: { versions: ['<v7>'] } });
+      await on(world, 'n3', (host) => host.peer<Peer>('n2').store({ k: { versions: ['<v8>'] } }));
+      await write(world, 'n1', { k: undefined });
+      fail(world, LOST);
+    });
+    expect(said).toEqual([
+      'VIOLATION',
+      'n2 was the first to drop <v7>: at T, while handling store from n3, it overwrote "k" with ' +
+        '{versions: ["<v8>"]}. n1 dropped the last copy: at T, it deleted "k".',
+    ]);
+  });
+
+  it('is not dropped by a batch that moves it to another key, even as bytes', async () => {
+    const said = await explain(async (world) => {
+      await write(world, 'n1', { 'log/1': '<v7>' });
+      await write(world, 'n1', { 'log/1': undefined, snapshot: Uint8Array.of(0, 60, 118, 55, 62) });
+      fail(world, LOST);
+    });
+    expect(said[1]).toBe('<v7> is on disk on n1, and never reached another disk.');
+  });
+
+  it('is traced to the crash that discarded its only write', async () => {
+    const said = await explain(async (world) => {
+      await world
+        .invoke('n1', 'act', ({ host }) => {
+          void (host as Host).disk.write({ other: 1 });
+          world.crashAfterEffects('n1', 1);
+          void (host as Host).disk.write({ k: '<v7>' });
+        })
+        .catch(() => undefined);
+      fail(world, LOST);
+    });
+    expect(said[1]).toBe('<v7> never reached a disk: n1 crashed at T before its write had finished.');
+  });
+
+  it('is not blamed on disks that the run never uses', async () => {
+    expect(await explain(async (world) => fail(world, LOST))).toEqual(['VIOLATION']);
+  });
+});
+
+describe('a value that came back', () => {
+  it('is traced to the server that kept it and to the message that restored it', async () => {
+    const said = await explain(async (world) => {
+      for (const node of ['n1', 'n2']) await write(world, node, { k: '<v7>' });
+      await write(world, 'n1', { k: undefined });
+      await on(world, 'n2', (host) => host.peer<Peer>('n1').store({ k: '<v7>' }));
+      fail(world, { kind: 'stale', text: '<v7>' });
+    });
+    expect(said[1]).toBe(
+      'n2 never dropped <v7> from disk. n1 dropped <v7> at T, then stored it again: at T, while handling store ' +
+        'from n2, it wrote "k".',
+    );
+  });
+});
+
+describe('an exceeded bound', () => {
+  const ping = (times: number) => (host: Host) => {
+    for (let i = 0; i < times; i++) void host.peer<Peer>('n2').ping('x');
+  };
+
+  it('lists the calls of its own measurement, even if the test read the counters in between', async () => {
+    const said = await explain(async (world) => {
+      await on(world, 'n3', ping(50));
+      const before = world.counters().calls;
+      await on(world, 'n1', ping(7));
+      world.counters();
+      await on(world, 'n3', (host) => host.peer<Peer>('n2').store({}));
+      world.bound('calls', world.counters().calls - before, { atMost: 5, of: 'calls' });
+    });
+    expect(said[1]).toBe('Calls between T and T: 7 × ping, mostly from n1; 1 × store, mostly from n3.');
+  });
+
+  it('lists the keys of the disk that was measured, and the field that fills a key', async () => {
+    const said = await explain(async (world) => {
+      await write(world, 'n1', { huge: 'x'.repeat(9_000) });
+      await write(world, 'n2', {
+        state: { term: 1, results: Array(300).fill('done') },
+        'log/1': 1,
+        'log/2': 2,
+      });
+      world.bound('bytes', world.diskBytes('n2'), { atMost: 5, of: 'disk' });
+    });
+    expect(said[1]).toMatch(
+      /of n2 now: \d{4} bytes in "state", of which \d{4} are in \.results \(size 300\); \d\d bytes in 2 keys such as/,
+    );
+  });
+});
+
+describe('an exception in a background loop', () => {
+  const throwing: ToyProgram = (host) => {
+    const loop = async (): Promise<void> => {
+      await host.clock.sleep(5);
+      if (host.id === 'n2') throw new TypeError('oops');
+    };
+    void loop();
+    return {};
+  };
+  const failSoon = async (world: World): Promise<void> => {
+    await world.sleep(100);
+    fail(world);
+  };
+  const FIRST =
+    /^First, at T: uncaught exception: n2 threw TypeError: oops, and nothing caught it \(at .*evidence\.test\.ts:\d+/;
+
+  it('comes before the violation that it caused, with its file and line', async () => {
+    expect(await explain(failSoon, throwing)).toEqual([expect.stringMatching(FIRST), 'VIOLATION']);
+  });
+
+  it('is reported even if the test crashes its node first', async () => {
+    const said = await explain(async (world) => {
+      await world.sleep(50);
+      world.crash('n2');
+      await world.sleep(9_000);
+      fail(world);
+    }, throwing);
+    expect(said[0]).toMatch(FIRST);
+  });
+
+  it('changes neither the verdict nor the hash', async () => {
+    const [recorded, plain] = [await run(failSoon, throwing), await run(failSoon, throwing, false)];
+    expect(recorded).toMatchObject({ traceHash: plain.traceHash, verdict: plain.verdict });
+  });
+
+  it('is not reported if the code handles it after the violation', async () => {
+    const handling: ToyProgram = (host) => {
+      const late = host.clock.sleep(5).then(() => Promise.reject(new Error('expected')));
+      host.clock.after(1_000, () => void late.catch(() => undefined));
+      return {};
+    };
+    expect(await explain(failSoon, handling)).toEqual(['VIOLATION']);
+  });
+});
+
+describe('values for the page', () => {
+  it('include nested data, maps and sets', () => {
+    const value = { a: [{ b: { c: new Map([['k', new Set([1n])]]) } }], bytes: Uint8Array.of(1, 255) };
+    expect(detailOf(value)).toBe('{a: [{b: {c: {k: [1n]}}}], bytes: <2 bytes: 01ff>}');
+  });
+
+  it('keep the end of a long array', () => {
+    expect(detailOf(Array.from({ length: 100 }, (_, i) => i))).toMatch(
+      /^\[0, 1, 2, … 77 more …, 80, .*, 99\]$/,
+    );
+  });
+
+  it('end even if they contain themselves', () => {
+    const value: Record<string, unknown> = {};
+    for (const key of 'abcdefgh') value[key] = value;
+    expect(detailOf(value, 500)).toHaveLength(500);
+  });
+
+  it('are shortened oldest first', () => {
+    const changes = [1, 2, 3].map((i): StateChange => [i, i, 'n1', 'disk/k', 'x'.repeat(1_000)]);
+    shortenOldValues(changes, 2_000);
+    expect(changes.map((change) => change[4]?.length)).toEqual([200, 1_000, 1_000]);
+  });
+
+  it('follow inspect(), and show its error if it throws', () => {
+    const shown: unknown[] = [];
+    const answers = [{ keys: new Map([['k', 1]]) }, { keys: new Map([['k', 1]]) }];
+    const subject = { inspect: () => answers.shift() ?? JSON.parse('{') };
+    const look = inspector(subject, (name, value) => shown.push([name, value]));
+    for (let i = 0; i < 3; i++) look();
+    expect(shown).toEqual([
+      ['inspect/keys', '{k: 1}'],
+      ['inspect/keys', undefined],
+      ['inspect/inspect() threw', expect.stringContaining('JSON')],
+    ]);
+  });
+});
