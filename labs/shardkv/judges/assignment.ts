@@ -4,9 +4,7 @@ import type { Sentence } from '@lockstep/linearizability';
 import type { Administration } from '../src/seen.ts';
 import { say } from '../src/words.ts';
 
-/**
- * The fault of a configuration as the next one after another, made by an operation; `undefined`: none.
- */
+/** Checks that a configuration follows from the previous one by an operation. Returns what's wrong, if anything. */
 export function complaintAbout(
   before: ShardConfiguration,
   after: ShardConfiguration,
@@ -61,7 +59,7 @@ function complaintAboutMove(
   return undefined;
 }
 
-/** How many shards each group has. */
+/** Counts each group's shards. */
 function countsOf({ shards, groups }: ShardConfiguration): Map<GroupId, number> {
   const counts = new Map(Object.keys(groups).map((id) => [Number(id), 0]));
   for (const owner of shards) {
@@ -84,8 +82,8 @@ function complaintAboutBalance(after: ShardConfiguration): Sentence | undefined 
 }
 
 /**
- * The fewest shards that can change their group: those whose group is gone, and those that groups have above their
- * share. A share is a quotient, or one more where there is a remainder: it goes to the groups that have the most.
+ * Returns the fewest shards that must move: those of groups that have left, and those that a group has above its
+ * share. If the shards don't divide evenly, the groups that have the most get one extra.
  */
 function fewestTransfers(before: ShardConfiguration, after: ShardConfiguration): number {
   const stayed = countsOf({ ...before, groups: after.groups });

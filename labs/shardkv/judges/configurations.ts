@@ -9,13 +9,13 @@ type Change = Exclude<Administration, { op: 'query' }>;
 
 interface Pending {
   readonly input: Administration;
-  /** The highest number that anybody had been told of when it was asked for. */
+  /** The highest number that any operation had returned when this one was called. */
   readonly floor: number;
 }
 
 /**
- * The controller is linearizable, and its configurations are what its contract says. Numbers tell the order: a
- * configuration is made by one operation, which says its number, so nothing has to be searched for.
+ * Checks that the controller is linearizable and that its configurations follow the contract. Each change returns the
+ * number of the configuration that it created, so the order is known without a search.
  */
 export function configurations(): Judge<ShardSeen> {
   const histories = new Map<NodeId, History>();
@@ -45,9 +45,9 @@ class History {
   readonly #pending = new Map<string, Pending>();
   readonly #known = new Map<number, ShardConfiguration>();
   readonly #made = new Map<number, Change>();
-  /** Changes that have been asked for so far: there are no more configurations than that. */
+  /** The number of changes requested so far, which limits the number of configurations. */
   #changes = 0;
-  /** The highest number that anybody has been told of. */
+  /** The highest number that any operation has returned. */
   #highest = 0;
 
   asked({ id, input }: Asked): void {
@@ -97,7 +97,7 @@ class History {
     return this.#check(number) ?? this.#check(number + 1);
   }
 
-  /** Compares a configuration with the one before it, when all that takes is known. */
+  /** Compares a configuration with its predecessor, once both and the operation between them are known. */
   #check(number: number): Violation | undefined {
     const [before, after, made] = [
       this.#known.get(number - 1),
@@ -111,7 +111,7 @@ class History {
     return broken('configurations/wrong', { number, ...change });
   }
 
-  /** In the end, whatever nobody says that he made is the work of operations that have not returned. */
+  /** At the end, each configuration that no operation returned must come from an operation that is still pending. */
   finish(): Violation | undefined {
     const unfinished = [...this.#pending.values()].flatMap(({ input }) =>
       input.op === 'query' ? [] : [input],

@@ -7,14 +7,14 @@ import type { ShardSeen } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
 import { Writers } from './half-seen.ts';
 
-/** A read of all accounts at once. */
+/** A transaction that reads all accounts. */
 interface Audit {
   readonly node: NodeId | undefined;
   readonly client: string;
   readonly calledMs: number;
 }
 
-/** The findings of an audit that found the right sum. */
+/** The result of an audit that found the correct sum. */
 interface Found {
   readonly client: string;
   readonly span: Sentence;
@@ -22,9 +22,9 @@ interface Found {
 }
 
 /**
- * Transactions move money between accounts, so whoever reads all of them at once finds the same sum. Judged without any
- * search: a second opinion beside strict serializability, and one that does not depend on who wrote what. (Only its
- * message looks for the transaction that was seen by half.)
+ * Transactions only move money between accounts, so every read of all accounts must find the same sum. This needs no
+ * search and doesn't depend on who wrote what, so it's an independent check on strict serializability. Only the
+ * message looks for the transaction that was half visible.
  */
 export function conservation(): Judge<ShardSeen> {
   const audits = new Map<string, Audit>();
@@ -36,7 +36,7 @@ export function conservation(): Judge<ShardSeen> {
     entries: readonly Versioned[],
     atMs: number,
   ): Violation | undefined {
-    // Before the first money is there, every account is empty.
+    // All accounts are empty until they are opened.
     if (entries.every(({ version }) => version === 0)) return undefined;
     const sum = entries.reduce((all, { value }) => all + amountOf(value), 0);
     const span = spanOf(calledMs, atMs);
@@ -68,7 +68,7 @@ export function conservation(): Judge<ShardSeen> {
   };
 }
 
-/** The accounts that hold something else than when the sum was last right, or, if nobody had looked, than at first. */
+/** Lists the accounts that have changed since the last correct audit, or since they were opened. */
 function changes(entries: readonly Versioned[], before: Found | undefined): Sentence {
   const changed = entries.flatMap(({ value }, place) => {
     const was = before === undefined ? `${OPENING}` : before.values[place];

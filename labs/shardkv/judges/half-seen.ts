@@ -15,29 +15,29 @@ interface Writer {
   isRefused?: boolean;
 }
 
-/** Why a sum is wrong, and the events that made it so. */
+/** Why a sum is wrong, and the events involved. */
 interface HalfSeen {
   readonly why: Sentence;
   readonly events: readonly Occurrence[];
 }
 
-/** Remembers who wrote what, to find the transaction of which a read saw one part and not another. */
+/** Records who wrote what, to find a transaction that a read saw only partly. */
 export class Writers {
   readonly #writers = new Map<string, Writer>();
 
-  /** Takes note of a transaction that is called. */
+  /** Records the call of a transaction. */
   called({ id, client }: Called<unknown>, input: Transact, { node, atMs: calledMs }: Moment): void {
     if (input.writes.length > 0) this.#writers.set(id, { node, client, input, calledMs });
   }
 
-  /** Takes note of its return. */
+  /** Records its return. */
   returned(id: string, output: TransactionsOutput, returnedMs: number): void {
     const writer = this.#writers.get(id);
     const isRefused = typeof output === 'object' && 'entries' in output && !output.hasCommitted;
     if (writer !== undefined) Object.assign(writer, { returnedMs, isRefused });
   }
 
-  /** Which transaction these entries show by half, in words; `undefined` if none is found. */
+  /** Describes the transaction that these entries show only partly, or returns `undefined` if there is none. */
   halfSeen(keys: readonly string[], entries: readonly Versioned[]): HalfSeen | undefined {
     const found = new Map(keys.map((key, place) => [key, entries[place]]));
     for (const [key, entry] of found) {
@@ -46,7 +46,7 @@ export class Writers {
         input.writes.find(({ key: other, version = 0 }) => (found.get(other)?.version ?? 0) <= version),
       );
       const [writer, missing] = [writers[0], unseen[0]];
-      // Two may have meant to write the same: then neither is known to be the one.
+      // If two transactions wrote the same value, we can't tell which one it was.
       if (writer === undefined || missing === undefined || unseen.includes(undefined)) continue;
       const span = spanOf(writer.calledMs, writer.returnedMs);
       const unseenWrite = { missing: missing.key, unseen: missing.value };
@@ -59,7 +59,7 @@ export class Writers {
   }
 }
 
-/** True if the transaction may be the one that made this version of the key: what it writes tells. */
+/** True if the transaction could have created this version of the key, judging by what it writes. */
 function hasMade({ input, isRefused }: Writer, key: string, entry: Versioned | undefined): boolean {
   return (
     isRefused !== true &&

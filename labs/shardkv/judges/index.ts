@@ -11,7 +11,7 @@ import { configurations } from './configurations.ts';
 import { majorities } from './majorities.ts';
 import type { SeenWorld } from './majorities.ts';
 
-/** Fresh judges for one run. */
+/** Creates the judges for one run. */
 export function judges(world: SeenWorld): readonly Judge<ShardSeen>[] {
   return [
     configurations(),
@@ -22,7 +22,7 @@ export function judges(world: SeenWorld): readonly Judge<ShardSeen>[] {
   ];
 }
 
-/** Every operation is one of the history, over all its keys: linearizable is then strictly serializable. */
+/** A transaction is one operation over all its keys, so linearizability here means strict serializability. */
 function historyOf(seen: ShardSeen): HistoryEvent<TransactionsInput, TransactionsOutput> | undefined {
   return seen.kind === 'called' || seen.kind === 'returned' ? historyEventOf(seen) : undefined;
 }

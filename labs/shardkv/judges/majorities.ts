@@ -6,13 +6,13 @@ import type { Judge, WorldView } from '@lockstep/test-harness/suite';
 import type { ShardSeen } from '../src/seen.ts';
 import { say } from '../src/words.ts';
 
-/** The facts of a run that this judge needs. */
+/** The part of the world that this judge needs. */
 export type SeenWorld = Pick<WorldView, 'servers' | 'causality'> & Partial<Pick<WorldView, 'settings'>>;
 
 /**
- * No client is told that its write took effect before a majority of some group can have it on their disks, and no
- * administrator that there is a configuration before a majority of the controller can. Which group has a shard is not
- * asked: it may change while an operation is under way.
+ * A write must not be acknowledged before a majority of some group can have it on disk. The same goes for a new
+ * configuration and the controller's servers. Any group will do, because a shard may move while an operation is in
+ * flight.
  */
 export function majorities({ servers, causality, settings = {} }: SeenWorld): Judge<ShardSeen> {
   const isDurable = settings['isForgetful'] !== true;
@@ -23,7 +23,7 @@ export function majorities({ servers, causality, settings = {} }: SeenWorld): Ju
       case 'asked':
         if (seen.input.op === 'join')
           for (const group of Object.values(seen.input.groups)) groups.set(group.join(' '), group);
-        // A second controller has servers of its own.
+        // A second controller runs on different servers.
         return seen.controller === servers[0] ? { kind: 'proposed', id: seen.id } : undefined;
       case 'told':
         if (typeof seen.output !== 'number') return undefined;

@@ -1,16 +1,16 @@
 import { SHARDS } from '@lockstep/api';
 import { keyOf } from './keys.ts';
 
-/** The sum of all accounts, at any moment. */
+/** The sum of all accounts, which never changes. */
 export const TOTAL = 1200;
 
-/** Accounts of the bank tests, one of each shard: their keys hold amounts of money, and nothing else. */
+/** The accounts of the bank tests, one per shard. Each key holds an amount of money. */
 export const ACCOUNTS: readonly string[] = Array.from({ length: SHARDS }, (_, shard) => keyOf(shard, 7));
 
-/** The first balance of each account. */
+/** The opening balance of each account. */
 export const OPENING = TOTAL / ACCOUNTS.length;
 
-/** The meaning of an account's value. */
+/** Parses an account's value. */
 export function amountOf(value: string): number {
   return Number(value);
 }

@@ -8,7 +8,7 @@ import type { ShardSeen } from './seen.ts';
 import { topologyOf } from './settings.ts';
 import type { ShardSettings, Topology } from './settings.ts';
 
-/** One boot of a server, of the controller or of a group. */
+/** The lab's handle on one boot of a controller server or a group server. */
 export class Server {
   readonly role = 'server';
   readonly below: RaftBelow;
@@ -19,17 +19,17 @@ export class Server {
     this.#inspect = inspect;
   }
 
-  /** Looks at the server after each of its events. */
+  /** Samples the server after each of its events. */
   sample(): void {
     this.below.sample();
     this.#inspect();
   }
 }
 
-/** One boot of one machine. */
+/** The lab's handle on one boot of a server or a client. */
 export type Driver = Server | Client;
 
-/** Starts the implementation on one machine. While a server's promise is pending, it is booting. */
+/** Starts the implementation on one machine. A server counts as booting until its promise resolves. */
 export function boot(context: BootContext<ShardSeen>): Driver | Promise<Driver> {
   const implementation = readImplementation(context.exports);
   const topology = topologyOf(context.servers, context.settings as ShardSettings);
@@ -59,7 +59,7 @@ async function bootServer(
   return new Server(below, inspector(made, context.show));
 }
 
-/** The entry file's default export; throws one clear sentence when it cannot be one. */
+/** Returns the entry file's default export. Throws a one-sentence error if it doesn't fit the contract. */
 function readImplementation(exports: Readonly<Record<string, unknown>>): ShardKvImplementation {
   const { default: given, contract = SHARDKV_CONTRACT } = exports;
   if (contract !== SHARDKV_CONTRACT) {

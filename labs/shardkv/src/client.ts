@@ -8,7 +8,7 @@ import { RecordedShardClerk } from './recorded-shard-clerk.ts';
 import { STORE_SCOPE } from './scopes.ts';
 import type { ShardSeen } from './seen.ts';
 
-/** One boot of a machine of clients or administrators: everything that they ask is recorded. */
+/** One boot of a client or administrator machine. It records every operation. */
 export class Client extends ClientMachine {
   readonly #context: BootContext<ShardSeen>;
   readonly #implementation: ShardKvImplementation;
@@ -17,7 +17,7 @@ export class Client extends ClientMachine {
   readonly #recorder: Recorder<TransactionsInput, TransactionsOutput>;
   #made = 0;
 
-  /** @param controllers whom the machine asks where to find shards unless told otherwise. */
+  /** @param controllers the controller servers that this machine uses by default. */
   constructor(
     context: BootContext<ShardSeen>,
     implementation: ShardKvImplementation,
@@ -36,24 +36,24 @@ export class Client extends ClientMachine {
     );
   }
 
-  /** Operations that have returned. */
+  /** The number of operations that have returned. */
   get returned(): number {
     return this.#recorder.returned;
   }
 
-  /** Operations that have not. */
+  /** The operations that are still pending. */
   get open(): readonly TransactionsInput[] {
     return [...this.#recorder.open.values()];
   }
 
-  /** Another client of the store on this machine. */
+  /** Creates another clerk on this machine. */
   makeClerk(controllers: readonly NodeId[] = this.#controllers): RecordedShardClerk {
     const name = this.#name();
     const clerk = this.#implementation.clerk(this.#scope, [...controllers]);
     return new RecordedShardClerk(clerk, (input, ask) => this.#recorder.record(name, input, ask));
   }
 
-  /** Another administrator on this machine. */
+  /** Creates another administrator on this machine. */
   makeAdministrator(controllers: readonly NodeId[] = this.#controllers): RecordedAdministrator {
     const administrator = this.#implementation.administrator(this.#scope, [...controllers]);
     const observe = (seen: ShardSeen): void => this.#context.observe(seen);

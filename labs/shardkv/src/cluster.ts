@@ -16,15 +16,15 @@ import type { ShardSettings } from './settings.ts';
 import { unanswered } from './unanswered.ts';
 import { broken, say } from './words.ts';
 
-/** A task of a client machine. */
+/** A piece of work for a client machine. */
 export type Task = TaskOf<Client>;
 
-/** A task that has begun on a client machine. */
+/** A task that has started on a client machine. */
 export type Begun = BegunOn<Client>;
 
 /**
- * The controller, groups, clients and administrators of a test, as its script drives them. Nothing here judges safety;
- * that is the judges' business, who watch all the time.
+ * Lets a test's script drive the controller, groups, clients and administrators. The judges check safety; this class
+ * doesn't.
  */
 export class Cluster {
   readonly world: ScriptWorld<Driver>;
@@ -44,7 +44,7 @@ export class Cluster {
     return this.world.network;
   }
 
-  /** The machines, by what they do; a test's names say it. */
+  /** The machines by role, derived from their names. */
   get machines(): Topology {
     this.#topology ??= readTopology(this.world);
     return this.#topology;
@@ -62,7 +62,7 @@ export class Cluster {
     return this.machines.clients;
   }
 
-  /** A group by its number, from 1. */
+  /** Returns a group by its number, starting at 1. */
   group(id: number): Group {
     const group = this.groups.find((one) => one.id === id);
     if (group === undefined) throw new RangeError(`there is no group ${id}`);
@@ -85,14 +85,14 @@ export class Cluster {
     this.world.reached(situation);
   }
 
-  /** A token that nobody can guess and that occurs nowhere else, of some length at least. */
+  /** Returns a unique token that can't be guessed, padded to `length`. */
   token(length = 0): string {
     return tokenOf(this.world.nonce().padEnd(length, '.'));
   }
 
   // Tasks of clients and administrators.
 
-  /** Operations of all clients that have returned. */
+  /** The number of operations that have returned, over all clients. */
   get answers(): number {
     return this.clients.reduce((sum, client) => {
       const driver = this.world.driver(client);
@@ -108,7 +108,7 @@ export class Cluster {
     return driver.hasEnded(number);
   }
 
-  /** True if a task has come to its end, be it because its machine has crashed. */
+  /** True if a task has ended, or its machine has crashed. */
   isOver(task: Begun): boolean {
     return this.#tasks.isOver(task);
   }
@@ -122,13 +122,13 @@ export class Cluster {
     );
   }
 
-  /** Runs one task, within the time that any ordinary operation takes. */
+  /** Runs one task, with the time limit of an ordinary operation. */
   async run(client: NodeId, what: string, task: Task, withinMs: number = N.SETTLE_MS): Promise<void> {
     const begun = await this.begin(client, what, task);
     await this.ended([begun], say('all in reach', { what }), withinMs);
   }
 
-  /** Has the endless tasks of all clients come to their end. */
+  /** Stops the endless tasks of all clients. */
   stop(): Promise<void> {
     return this.#tasks.stop(this.clients);
   }
@@ -137,19 +137,19 @@ export class Cluster {
     return this.#tasks.stop(this.machines.administrators);
   }
 
-  /** Has an administrator do something. */
+  /** Runs a task on an administrator. */
   administer(what: string, task: (administrator: RecordedAdministrator) => Promise<unknown>): Promise<void> {
     return this.run(this.administrator(), what, async (machine) => {
       await task(machine.makeAdministrator());
     });
   }
 
-  /** Groups join, together. */
+  /** Adds groups in one change. */
   join(...ids: readonly number[]): Promise<void> {
     return this.administer(`groups ${ids.join(', ')} join`, (one) => one.join(this.serversOf(ids)));
   }
 
-  /** Groups leave, together. */
+  /** Removes groups in one change. */
   leave(...ids: readonly number[]): Promise<void> {
     return this.administer(`groups ${ids.join(', ')} leave`, (one) => one.leave(ids));
   }
@@ -158,12 +158,12 @@ export class Cluster {
     return this.administer(`shard ${shard} moves to ${group}`, (one) => one.move(shard, group));
   }
 
-  /** The servers of groups, as a join names them. */
+  /** Returns the groups' servers in the form that `join` takes. */
   serversOf(ids: readonly number[]): Record<string, readonly NodeId[]> {
     return Object.fromEntries(ids.map((id) => [id, [...this.group(id).servers]]));
   }
 
-  /** The latest configuration. */
+  /** Queries the latest configuration. */
   async configuration(): Promise<ShardConfiguration> {
     const found: ShardConfiguration[] = [];
     await this.administer('a look at the configuration', async (one) => found.push(await one.query()));
@@ -178,7 +178,7 @@ export class Cluster {
     for (const node of nodes) if (this.world.isUp(node)) this.world.crash(node);
   }
 
-  /** Crashes a server after `effects` of its effects, or after `withinMs` in which it does not do that much. */
+  /** Crashes a server after `effects` more effects, or after `withinMs` if it's too idle. */
   async crashAtWork(server: NodeId, effects: number, withinMs: number = N.SETTLE_MS): Promise<void> {
     await crashAtWork(this.world, server, effects, withinMs);
   }
@@ -195,7 +195,7 @@ export class Cluster {
     mend(this.network, some, others);
   }
 
-  /** Every server, of controllers and groups. */
+  /** All servers of the controllers and the groups. */
   get servers(): readonly NodeId[] {
     const { controllers, otherControllers, groups } = this.machines;
     return [...controllers, ...otherControllers, ...groups.flatMap(({ servers }) => servers)];
@@ -203,7 +203,7 @@ export class Cluster {
 
   // Leaders.
 
-  /** A server of these that says that it leads, of the latest term. */
+  /** Of these servers, returns the one that claims to be leader with the highest term. */
   leader(among: readonly NodeId[]): NodeId | undefined {
     let best: { node: NodeId; term: number } | undefined;
     for (const node of among) {
@@ -223,9 +223,9 @@ export class Cluster {
     });
   }
 
-  // Measures.
+  // Measurements.
 
-  /** Raft's bytes on a server's disk, its snapshot apart. */
+  /** The bytes that Raft has on a server's disk, excluding the snapshot. */
   logBytes(node: NodeId): number {
     const driver = this.world.driver(node);
     const snapshot = driver instanceof Server ? driver.below.snapshotBytes : 0;
@@ -238,13 +238,15 @@ export class Cluster {
     return driver instanceof Server ? driver.below.taken : 0;
   }
 
-  /** Everything that the servers of all groups have on their disks. */
+  /** The total bytes on the disks of all groups. */
   groupBytes(): number {
     const nodes = this.groups.flatMap(({ servers }) => servers);
     return nodes.reduce((sum, node) => sum + this.world.diskBytes(node), 0);
   }
 
-  /** Raft's log on every server, the controller's too, is to stay below a multiple of the size for compacting it. */
+  /**
+   * Checks that Raft's log stays below a multiple of the compaction size on every server, including the controller's.
+   */
   boundLogs(maxLogBytes = N.LOG_BYTES): void {
     const nodes = [...this.controllers, ...this.groups.flatMap(({ servers }) => servers)];
     const largest = Math.max(...nodes.map((node) => this.logBytes(node)));
@@ -261,7 +263,7 @@ function at(nodes: readonly NodeId[], position: number): NodeId {
   return node;
 }
 
-/** The settings of a test show in the names of its machines. */
+/** Reconstructs the topology from the machines' names. */
 function readTopology({ nodes, servers }: ScriptWorld<Driver>): Topology {
   const count = (pattern: RegExp): number => nodes.filter((node) => pattern.test(node)).length;
   const groups = new Set(nodes.flatMap((node) => /^g(\d+)/.exec(node)?.[1] ?? [])).size;

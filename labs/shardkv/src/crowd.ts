@@ -2,17 +2,19 @@ import type { ShardWrite } from '@lockstep/api';
 import type { Cluster, Task } from './cluster.ts';
 import { ALL_SHARDS, keyOf } from './keys.ts';
 
-/** Crowds have keys of their own, from this place on among those of a shard: so the judge has few to put in order. */
+/**
+ * Crowds use their own keys, starting at this position in each shard. That keeps the histories short for the judge.
+ */
 const FIRST = 3;
 
-/** The keys of a crowd: one of every other shard, and of the others in the next round. */
+/** Returns one key from every second shard. The next round uses the other shards. */
 export function crowdKeys(round: number): string[] {
   return ALL_SHARDS.filter((shard) => shard % 2 === round % 2).map((shard) => keyOf(shard, FIRST + round));
 }
 
 /**
- * A clerk for each key that changes it and then looks at the next one, all at once: much is under way then, and is
- * asked for again. With transactions, two more read all of the keys and write half of them, in all groups there are.
+ * Starts one clerk per key, all at once. Each changes its key and then reads the next one, so many requests are in
+ * flight and get retried. With transactions, two more clerks read all keys and write half of them, across all groups.
  */
 export function crowd(cluster: Cluster, round: number, isTransacting: boolean): Task {
   const keys = crowdKeys(round);
@@ -25,7 +27,7 @@ export function crowd(cluster: Cluster, round: number, isTransacting: boolean): 
         await clerk.append(key, cluster.token());
         await clerk.get(keys[(place + 1) % keys.length] ?? '');
       }),
-      // Refused, or done, by what happens meanwhile; asked for again, it has to stay so.
+      // Concurrent writes decide whether these succeed. A retry must get the same result.
       ...(halves[0] ?? keys).map((key) => {
         const [clerk, value] = [machine.makeClerk(), cluster.token()];
         return isTransacting ? clerk.transact([], [{ key, value, version: 1 }]) : clerk.putIf(key, value, 1);
@@ -34,7 +36,7 @@ export function crowd(cluster: Cluster, round: number, isTransacting: boolean): 
   };
 }
 
-/** One write for all groups, of which the client may hear before they do. */
+/** One write that involves all groups. The client may learn the outcome before the groups do. */
 export function oneForAll(cluster: Cluster, round: number, isTransacting: boolean): Task {
   const keys = crowdKeys(round);
   return async (machine) => {

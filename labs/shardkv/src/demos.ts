@@ -4,11 +4,11 @@ import type { Cluster } from './cluster.ts';
 import { keyOf } from './keys.ts';
 
 /*
- * Runs of `lockstep demo`: as few machines and operations as it takes to show one thing. No suite has them, and they
- * count nothing; a store without faults passes them all.
+ * The runs for `lockstep demo`. Each uses as few machines and operations as it needs to show one thing. They aren't
+ * part of any suite and earn no points. A correct store passes them all.
  */
 
-/** Two accounts, of different groups. */
+/** Two accounts in different groups. */
 const [MINE, YOURS] = [keyOf(0), keyOf(1)];
 
 const transfer = defineTest<Cluster>({
@@ -29,7 +29,7 @@ const transfer = defineTest<Cluster>({
     await cluster.run(payer, 'money comes in', async (machine) => {
       await machine.makeClerk().transact([], [balance(MINE, 100), balance(YOURS, 0)]);
     });
-    // Until both groups know of it.
+    // Wait until both groups know the outcome.
     await cluster.sleep(100);
     const begun = [
       await cluster.begin(payer, 'a transfer', async (machine) => {

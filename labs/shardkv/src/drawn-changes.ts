@@ -4,17 +4,17 @@ import { ALL_SHARDS } from './keys.ts';
 import type { Task } from './cluster.ts';
 import type { RecordedAdministrator } from './recorded-administrator.ts';
 
-/** The groups that one administrator has join, leave, and take shards; others leave them alone. */
+/** The groups that one administrator manages. Other administrators don't touch them. */
 export interface Charge {
   readonly groups: readonly GroupId[];
   readonly serversOf: (groups: readonly GroupId[]) => Record<string, readonly NodeId[]>;
-  /** True if the first of them is to be there all the time. */
+  /** True if the first group must never leave. */
   readonly isLasting: boolean;
 }
 
 /**
- * An administrator that changes the configuration until its machine is to stop, resting up to `restMs` in between; then
- * all of its groups join.
+ * Changes the configuration until the machine is stopped, pausing up to `restMs` between changes. At the end, all of
+ * the administrator's groups join.
  */
 export function drawnChanges(charge: Charge, seed: number, restMs: number): Task {
   return async (machine) => {
@@ -30,7 +30,7 @@ class Changes {
   readonly #charge: Charge;
   readonly #random: Lcg;
   readonly #joined = new Set<GroupId>();
-  /** The highest number that this administrator has been told of. */
+  /** The highest configuration number that this administrator has seen. */
   #latest = 0;
 
   constructor(administrator: RecordedAdministrator, charge: Charge, random: Lcg) {
@@ -51,7 +51,7 @@ class Changes {
     return this.#join(this.#charge.groups);
   }
 
-  /** One change, or several at once, and a rest, which may be shorter than the change takes. */
+  /** Makes one change, or several at once, and pauses. The pause may end before the change does. */
   async next(rest: () => Promise<void>): Promise<void> {
     const changing = this.#change();
     if (this.below(3) > 0) await changing;
@@ -75,7 +75,7 @@ class Changes {
     this.#told(...(await Promise.all(moving)));
   }
 
-  /** All in one change, or each in one of its own, and all of these at once. */
+  /** Puts the groups either into one change, or into one concurrent change each. */
   #inChanges(groups: readonly GroupId[]): readonly (readonly GroupId[])[] {
     return this.below(4) === 0 ? groups.map((group) => [group]) : [groups];
   }
@@ -96,7 +96,7 @@ class Changes {
     for (const group of groups) this.#joined.delete(group);
   }
 
-  /** The latest configuration, or one of any number that there is, or is to come. */
+  /** Queries the latest configuration, an earlier one, or one that doesn't exist yet. */
   async #query(): Promise<void> {
     const choice = this.below(3);
     const number = choice === 0 ? undefined : choice === 1 ? this.below(this.#latest + 1) : this.#latest + 1;

@@ -3,17 +3,20 @@ import { Lcg, mixedOperation } from '@lockstep/test-harness/services';
 import type { Begun, Cluster, Task } from './cluster.ts';
 import type { RecordedShardClerk } from './recorded-shard-clerk.ts';
 
-/** The work of clients until they are stopped. */
+/** Options for a load that runs until it's stopped. */
 interface DrawnTransactions {
   readonly keys: readonly string[];
-  /** A client rests so long at most between two operations. */
+  /** The longest pause between two operations. */
   readonly restMs: number;
 }
 
-/** The most keys that a transaction reads, and that it writes; once in a while it takes all that there are. */
+/** The most keys that a transaction usually reads, and the most that it writes. Occasionally it uses all keys. */
 const MOST = 3;
 
-/** Has every client begin transactions of any shape, and operations on one key, which may not come between them. */
+/**
+ * Starts a load on every client: transactions of any shape, mixed with single-key operations that must not interleave
+ * with them.
+ */
 export async function beginDrawnTransactions(
   cluster: Cluster,
   seeds: readonly number[],
@@ -31,7 +34,8 @@ function task(cluster: Cluster, seed: number, { keys, restMs }: DrawnTransaction
     while (!machine.isStopping) {
       if (random.below(3) > 0) await transaction(cluster, clerk, keys, random);
       else {
-        // A transaction that reads the one and writes the other comes either before both of these, or after them.
+        // A transaction that reads one key and writes the other must come before both of these operations, or after
+        // both.
         const [changed = '', seen = ''] = [keys[random.below(keys.length)], keys[random.below(keys.length)]];
         await mixedOperation(clerk, changed, false, random.below(13), cluster.token());
         await clerk.get(seen);
@@ -41,7 +45,7 @@ function task(cluster: Cluster, seed: number, { keys, restMs }: DrawnTransaction
   };
 }
 
-/** One transaction; every other one wants what a look has shown before, or something else. */
+/** Runs one transaction. Half of them are conditional, on versions from an earlier read or on wrong ones. */
 async function transaction(
   cluster: Cluster,
   clerk: RecordedShardClerk,
@@ -49,7 +53,7 @@ async function transaction(
   random: Lcg,
 ): Promise<void> {
   const written = some(keys, random);
-  // What was there before tells in which order transactions have happened: without it the judge has to search for long.
+  // The values read reveal the order of transactions. Without them, the judge would need a long search.
   const others = random.below(12) === 0 ? keys : some(keys, random);
   const reads = random.below(8) === 0 ? others : [...new Set([...others, ...written])];
   const hasConditions = random.below(2) === 0;
@@ -62,7 +66,7 @@ async function transaction(
   await clerk.transact(reads, writes);
 }
 
-/** The version that a write wants: mostly the one that was there, sometimes none, or one that is not. */
+/** Picks a write's expected version: usually the one that was read, sometimes none, sometimes a wrong one. */
 function wanted(entry: KvEntry | undefined, random: Lcg): number | undefined {
   const choice = random.below(12);
   if (entry === undefined || choice < 3) return undefined;
@@ -70,7 +74,7 @@ function wanted(entry: KvEntry | undefined, random: Lcg): number | undefined {
   return choice === 4 ? entry.version + 1 : entry.version;
 }
 
-/** Some of the keys, each once, in an order that says nothing. */
+/** Picks some distinct keys, in random order. */
 function some(keys: readonly string[], random: Lcg): string[] {
   const count = random.below(Math.min(MOST, keys.length) + 1);
   const left = [...keys];

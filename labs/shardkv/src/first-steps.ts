@@ -3,7 +3,7 @@ import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from './cluster.ts';
 import { onPaper } from './on-paper.ts';
 
-/** One server of the controller, and groups that are only names. */
+/** A single controller server. The groups exist only as names. */
 const ALONE = { groups: 0, isForgetful: true };
 
 const first = defineTest<Cluster>({

@@ -3,15 +3,17 @@ import type { Cluster, Task } from './cluster.ts';
 import { DELETION_MS, QUIET_MS } from './numbers.ts';
 import { Kept } from './tasks.ts';
 
-/** Requests before the first look, for whatever there is once; and, by default, between the two looks. */
+/**
+ * The number of warm-up requests before the first measurement, and the default number between the two measurements.
+ */
 const FIRST = 20;
 const FURTHER = 100;
-/** By how much numbers, such as versions and indexes, may have become longer, on all disks together. */
+/** The allowance, over all disks, for versions and indexes getting longer. */
 const LONGER_NUMBERS = 600;
 
 /**
- * Has one clerk do the same again and again, one request after the other. What all groups have on their disks may not
- * be more after many requests than after few, numbers apart that count them.
+ * Makes one clerk repeat a request many times. The groups' disks must be no larger after many requests than after a
+ * few, apart from counters.
  */
 export async function forgetting(
   cluster: Cluster,

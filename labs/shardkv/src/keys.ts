@@ -1,6 +1,6 @@
 import { shardOf, SHARDS } from '@lockstep/api';
 
-/** Keys that the tests use: several of each shard, found once. */
+/** The keys that the tests use, several per shard. They are computed once. */
 const KEYS_OF_SHARDS: readonly (readonly string[])[] = findKeys(8);
 
 function findKeys(wanted: number): string[][] {
@@ -13,7 +13,7 @@ function findKeys(wanted: number): string[][] {
   return keys;
 }
 
-/** The key number `place` of a shard. */
+/** Returns a shard's key at position `place`. */
 export function keyOf(shard: number, place = 0): string {
   const key = KEYS_OF_SHARDS[shard]?.[place];
   if (key === undefined) throw new RangeError(`there is no key ${place} of shard ${shard}`);
@@ -23,5 +23,5 @@ export function keyOf(shard: number, place = 0): string {
 /** All shards. */
 export const ALL_SHARDS: readonly number[] = Array.from({ length: SHARDS }, (_, shard) => shard);
 
-/** One key of each shard. */
+/** One key from each shard. */
 export const ONE_OF_EACH: readonly string[] = ALL_SHARDS.map((shard) => keyOf(shard));

@@ -1,25 +1,25 @@
-/** Bounds and times of the tests, in ms of virtual time. */
+/** The tests' limits. Times are in ms of virtual time. */
 
-/** Time within which an election certainly ends when nothing fails. */
+/** An election ends within this time if nothing fails. */
 export const ELECTION_MS = 1000;
-/** About five seconds to elect a leader. */
+/** The time limit for electing a leader. */
 export const LEADER_MS = 5000;
-/** Within this any operation ends that all the groups are there for that it needs, and shards have moved. */
+/** Shards move, and any operation ends, within this time if the groups involved are reachable. */
 export const SETTLE_MS = 5000;
-/** Within this so do transactions that get into each other's way. */
+/** The time limit for transactions that conflict with each other. */
 export const TRANSACTIONS_MS = 20_000;
-/** Within this a group has gone through any number of changes that it has missed. */
+/** The time limit for a group to catch up on any number of missed changes. */
 export const BACKLOG_MS = 20_000;
-/** Nobody waits so long for a server that is there: what has not been answered by then is not served. */
+/** A reachable server answers within this time. No answer by then means that the shard isn't served. */
 export const QUIET_MS = 1000;
-/** Some time after its new owner has it for good, a shard is gone from its old one. */
+/** The old owner must delete a shard within this time once the new owner has committed it. */
 export const DELETION_MS = 2000;
-/** What a server may call in a second for itself, Raft's calls not counted, when no client asks for anything. */
+/** How many calls per second a server may make while clients are idle, not counting Raft's. */
 export const CALLS_AT_REST = 60;
-/** How long an operation on a shard that does not move may take while others do. */
+/** The time limit for an operation on a shard that stays put while others move. */
 export const PROMPT_MS = 150;
-/** When servers are to hand Raft a snapshot; its log may take eight times as much. */
+/** The log size at which servers should take a snapshot. The log may grow to eight times this size. */
 export const LOG_BYTES = 1000;
 export const LOG_FACTOR = 8;
-/** Raft is to get a snapshot after each entry: what is on disk is then what the group keeps. */
+/** Forces a snapshot after each entry, so the disk holds exactly the group's state. */
 export const AT_ONCE = 1;

@@ -1,16 +1,16 @@
 import type { RecordedAdministrator } from './recorded-administrator.ts';
 
-/** Servers of a group that nobody will ask. */
+/** Returns server names for a group that doesn't really run. */
 function namesOf(group: number): string[] {
   return ['x', 'y', 'z'].map((letter) => `${letter}${group}`);
 }
 
-/** Groups of a join that are only names. */
+/** Returns the argument of a join for groups that exist only as names. */
 export function onPaper(...groups: readonly number[]): Record<string, string[]> {
   return Object.fromEntries(groups.map((group) => [group, namesOf(group)]));
 }
 
-/** Asks for every configuration that there is: the judges compare each with the one before. */
+/** Queries every configuration, so that the judges can compare each with its predecessor. */
 export async function history(administrator: RecordedAdministrator): Promise<void> {
   const { number } = await administrator.query();
   for (let i = 0; i <= number + 1; i++) await administrator.query(i);

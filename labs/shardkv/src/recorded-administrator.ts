@@ -5,7 +5,7 @@ import { refused, TRACE } from '@lockstep/test-harness/services';
 import type { Administered, Administration, Asked, Told } from './seen.ts';
 import { say } from './words.ts';
 
-/** An administrator's clerk of an implementation's whose answers are checked for their shape, and recorded. */
+/** Wraps an implementation's administrator to validate and record its answers. */
 export class RecordedAdministrator implements ShardAdministrator {
   readonly #administrator: ShardAdministrator;
   readonly #name: string;
@@ -13,7 +13,7 @@ export class RecordedAdministrator implements ShardAdministrator {
   readonly #observe: (seen: Asked | Told) => void;
   #operations = 0;
 
-  /** @param name tells it from all other administrators. */
+  /** @param name unique among all administrators. */
   constructor(
     administrator: ShardAdministrator,
     name: string,

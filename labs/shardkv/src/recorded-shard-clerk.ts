@@ -2,13 +2,13 @@ import type { ShardClerk, ShardWrite, TransactionOutcome } from '@lockstep/api';
 import type { TransactionsInput, TransactionsOutput } from '@lockstep/linearizability';
 import { readEntry, RecordedClerk, refused } from '@lockstep/test-harness/services';
 
-/** Asks, and shows the judges the question and its answer. */
+/** Runs an operation, and reports its call and its return to the judges. */
 export type Record = <Output extends TransactionsOutput>(
   input: TransactionsInput,
   ask: () => Promise<Output>,
 ) => Promise<Output>;
 
-/** A clerk of an implementation's whose answers are checked for their shape, and recorded. */
+/** Wraps an implementation's clerk to validate and record its answers. */
 export class RecordedShardClerk extends RecordedClerk implements ShardClerk {
   readonly #shardClerk: ShardClerk;
   readonly #recordTransaction: Record;

@@ -1,13 +1,13 @@
 import type { Cluster } from './cluster.ts';
 
-/** The clocks of those who are not to lead. */
+/** The clock rate of the servers that shouldn't win the election. */
 const SLOW = 0.3;
 
 /**
- * All servers of a group lose their power and boot again, and the one that led leads again: late copies of what was
- * sent to it go there.
+ * Crashes and restarts all servers of a group. The same server becomes leader again, so it receives the late
+ * duplicates of messages sent to it.
  *
- * @returns sets the clocks of the others right again.
+ * @returns a function that restores the other servers' clocks.
  */
 export async function restartGroup(cluster: Cluster, group: number): Promise<() => void> {
   const { servers } = cluster.group(group);

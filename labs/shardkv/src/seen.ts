@@ -2,9 +2,7 @@ import type { GroupId, NodeId, ShardConfiguration } from '@lockstep/api';
 import type { Sentence, TransactionsInput, TransactionsOutput } from '@lockstep/linearizability';
 import type { Called, Returned, StatusChanged } from '@lockstep/test-harness/services';
 
-/**
- * The observations of this lab's judges: requests and answers of clients and administrators, and nothing from inside.
- */
+/** What this lab's judges observe: the requests and answers of clients and administrators, but no internal state. */
 export type ShardSeen =
   | Called<TransactionsInput>
   | Returned<TransactionsOutput>
@@ -12,17 +10,17 @@ export type ShardSeen =
   | Told
   | StatusChanged;
 
-/** The requests of an administrator to a controller. */
+/** An administrator's request to a controller. */
 export type Administration =
   | { readonly op: 'join'; readonly groups: Readonly<Record<string, readonly NodeId[]>> }
   | { readonly op: 'leave'; readonly groups: readonly GroupId[] }
   | { readonly op: 'move'; readonly shard: number; readonly group: GroupId }
   | { readonly op: 'query'; readonly number?: number };
 
-/** The number of the configuration that was made, or the configuration that was asked for. */
+/** The number of the new configuration, or the configuration that a query returned. */
 export type Administered = number | ShardConfiguration;
 
-/** An administrator asks. A test may have two controllers, of which each has a history of its own. */
+/** An administrator calls an operation. A test may have two controllers, each with its own history. */
 export interface Asked {
   readonly kind: 'asked';
   readonly text: string | Sentence;
@@ -32,7 +30,7 @@ export interface Asked {
   readonly input: Administration;
 }
 
-/** It has been told. */
+/** An administrator's operation returns. */
 export interface Told {
   readonly kind: 'told';
   readonly text: string | Sentence;

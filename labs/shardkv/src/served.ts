@@ -11,23 +11,23 @@ export async function shardsOf(cluster: Cluster, ...groups: readonly number[]): 
   return ALL_SHARDS.filter((shard) => groups.includes(shards[shard] ?? 0));
 }
 
-/** The other shards. */
+/** Returns all other shards. */
 export function othersThan(shards: readonly number[]): readonly number[] {
   return ALL_SHARDS.filter((shard) => !shards.includes(shard));
 }
 
 interface Expectation {
-  /** Why some shards are served, and the others cannot be, in a sentence. */
+  /** A sentence that explains why only these shards can be served. */
   readonly why: string;
   readonly client?: NodeId;
   readonly withinMs?: number;
-  /** Whom the clients ask where shards are; the test's own controller by default. */
+  /** The controller servers that the clients use. Default: the test's main controller. */
   readonly controllers?: readonly NodeId[];
 }
 
 /**
- * Asks for a key of each shard, each by a client of its own. Those of `served` are answered, soon, and no other before
- * the time is up in which an answer would have come. Gives the questions that are still open.
+ * Requests a key from each shard, each with its own clerk. The shards in `served` must answer promptly, and the
+ * others must stay silent for as long as an answer could take. Returns the requests that are still pending.
  */
 export async function expectServed(
   cluster: Cluster,

@@ -1,28 +1,28 @@
 import type { NodeId, ShardOptions } from '@lockstep/api';
 
-/** The settings of a test's machines; see `Test.settings`. Its `servers` are those of the controller. */
+/** The settings of a test's machines; see `Test.settings`. The test's `servers` are the controller's. */
 export interface ShardSettings extends ShardOptions {
-  /** Groups of servers, numbered from 1. Default 3. */
+  /** The number of groups, numbered from 1. Default 3. */
   readonly groups?: number;
-  /** Servers of each group. Default 3. */
+  /** The number of servers per group. Default 3. */
   readonly groupSize?: number;
-  /** Machines for clients. Default 1. */
+  /** The number of client machines. Default 1. */
   readonly clients?: number;
-  /** Machines for administrators. Default 1. */
+  /** The number of administrator machines. Default 1. */
   readonly administrators?: number;
-  /** Servers of a second controller, which knows nothing of the first. Default 0. */
+  /** The number of servers in a second, independent controller. Default 0. */
   readonly otherControllers?: number;
-  /** No server fails, and none has to have anything on its disk. Default false. */
+  /** True if no server fails, so nothing needs to be on disk. Default false. */
   readonly isForgetful?: true;
 }
 
-/** A group of a test. */
+/** A group of servers in a test. */
 export interface Group {
   readonly id: number;
   readonly servers: readonly NodeId[];
 }
 
-/** All machines of a test, by what they do. */
+/** All machines of a test, by role. */
 export interface Topology {
   /** The controller's servers, and those of a second controller. */
   readonly controllers: readonly NodeId[];
@@ -32,7 +32,7 @@ export interface Topology {
   readonly administrators: readonly NodeId[];
 }
 
-/** Names the machines: `n1` of the controller, `m1` of a second one, `g2a` of group 2, `c1`, `admin1`. */
+/** Names the machines: `n1` in the controller, `m1` in a second controller, `g2a` in group 2, `c1`, `admin1`. */
 export function topologyOf(controllers: readonly NodeId[], settings: ShardSettings): Topology {
   const { groups = 3, groupSize = 3, clients = 1, administrators = 1, otherControllers = 0 } = settings;
   const numbered = (name: string, count: number): NodeId[] =>

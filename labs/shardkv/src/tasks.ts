@@ -4,7 +4,7 @@ import type { Draw } from '@lockstep/test-harness/suite';
 import type { Begun, Cluster, Task } from './cluster.ts';
 import { ONE_OF_EACH } from './keys.ts';
 
-/** Reads keys, all at the same time, for the judges to compare with what has been done before. */
+/** Reads keys concurrently, so that the judges can check the values against the history. */
 export function readAll(keys: readonly string[] = ONE_OF_EACH): Task {
   return async (machine) => {
     const clerk = machine.makeClerk();
@@ -12,7 +12,7 @@ export function readAll(keys: readonly string[] = ONE_OF_EACH): Task {
   };
 }
 
-/** Appends to each of these keys once, all at the same time, tokens of some length. */
+/** Appends one token of the given length to each key, concurrently. */
 export function appendToAll(cluster: Cluster, keys: readonly string[] = ONE_OF_EACH, length = 0): Task {
   return async (machine) => {
     const clerk = machine.makeClerk();
@@ -20,7 +20,7 @@ export function appendToAll(cluster: Cluster, keys: readonly string[] = ONE_OF_E
   };
 }
 
-/** Reads keys, and appends to each of them. */
+/** Reads each key, then appends to it. */
 export function readAndAppend(cluster: Cluster, keys: readonly string[] = ONE_OF_EACH): Task {
   return async (machine) => {
     const clerk = machine.makeClerk();
@@ -33,23 +33,23 @@ export function readAndAppend(cluster: Cluster, keys: readonly string[] = ONE_OF
   };
 }
 
-/** Numbers that the loads of clients are made from. */
+/** Draws one seed for each client's load. */
 export function drawSeeds(draw: Draw, clients: number): number[] {
   return Array.from({ length: clients }, () => draw.integer(0, 2_147_483_647));
 }
 
-/** The work of clients until they are stopped. */
+/** Options for a load that runs until it's stopped. */
 export interface LoadOptions {
   readonly keys?: readonly string[];
   readonly restMs?: number;
   readonly width?: number;
-  /** True if every other client only reads. */
+  /** True if every second client only reads. */
   readonly hasReaders?: boolean;
-  /** After so many operations another clerk takes the place of one; default: never. */
+  /** After this many operations, a new clerk replaces the old one. Default: never. */
   readonly visits?: number;
 }
 
-/** Reads one key after the other until the machine is to stop. */
+/** Reads random keys until the machine is stopped. */
 function readers(keys: readonly string[], seed: number, restMs: number): Task {
   return async (machine) => {
     const [clerk, random] = [machine.makeClerk(), new Lcg(seed)];
@@ -60,7 +60,10 @@ function readers(keys: readonly string[], seed: number, restMs: number): Task {
   };
 }
 
-/** Clerks that come, do a bit of everything, and are never seen again: what they asked for last is never settled. */
+/**
+ * Runs short-lived clerks that do mixed operations and never return. The servers never learn that their last results
+ * arrived.
+ */
 function visitors(
   cluster: Cluster,
   seed: number,
@@ -79,7 +82,7 @@ function visitors(
   };
 }
 
-/** Has every client begin a load of its own. */
+/** Starts a load on every client. */
 export async function beginLoads(
   cluster: Cluster,
   seeds: readonly number[],
@@ -99,7 +102,7 @@ export async function beginLoads(
   return begun;
 }
 
-/** A clerk that a later task on the same machine goes on with. */
+/** Keeps a clerk for a later task on the same machine. */
 export class Kept {
   #clerk: ShardClerk | undefined;
 

@@ -5,14 +5,14 @@ import type { Client } from './client.ts';
 import type { Begun, Cluster, Task } from './cluster.ts';
 import type { RecordedShardClerk } from './recorded-shard-clerk.ts';
 
-/** The work of clients until they are stopped. */
+/** Options for a load that runs until it's stopped. */
 export interface TransactionLoad {
   readonly keys: readonly string[];
-  /** A client rests so long at most between two operations. */
+  /** The longest pause between two operations. */
   readonly restMs: number;
 }
 
-/** Two different keys, in an order that says nothing. */
+/** Picks two different keys, in random order. */
 function twoOf(keys: readonly string[], random: Lcg): [string, string] {
   const first = random.below(keys.length);
   const second = (first + 1 + random.below(Math.max(1, keys.length - 1))) % keys.length;
@@ -20,8 +20,8 @@ function twoOf(keys: readonly string[], random: Lcg): [string, string] {
 }
 
 /**
- * A client that does a bit of everything to a few keys: transactions that write several at once, with a condition or
- * without, or that only read; and operations on one key, which transactions must not come between.
+ * Runs mixed operations on a few keys: multi-key writes with and without conditions, read-only transactions, and
+ * single-key operations that must not interleave with them.
  */
 export function transactionLoad(cluster: Cluster, seed: number, { keys, restMs }: TransactionLoad): Task {
   return async (machine) => {
@@ -65,7 +65,7 @@ async function anyOperation(
   }
 }
 
-/** Has every client begin such a load. */
+/** Starts a transaction load on every client. */
 export async function beginTransactions(
   cluster: Cluster,
   seeds: readonly number[],
@@ -80,7 +80,7 @@ export async function beginTransactions(
   return begun;
 }
 
-/** Puts the money of the bank tests into its accounts, in one transaction. */
+/** Opens the accounts of the bank tests in one transaction. */
 export const openAccounts: Task = async (machine) => {
   const value = `${OPENING}`;
   await machine.makeClerk().transact(
@@ -89,12 +89,12 @@ export const openAccounts: Task = async (machine) => {
   );
 };
 
-/** Looks at all accounts at once; a judge adds them up. */
+/** Reads all accounts in one transaction. A judge checks the sum. */
 export const audit: Task = async (machine) => {
   await machine.makeClerk().transact(ACCOUNTS, []);
 };
 
-/** A client that moves money between accounts, and now and then looks at all of them. */
+/** Moves money between accounts, and occasionally audits them. */
 export function bankLoad(seed: number, restMs: number): Task {
   return async (machine) => {
     const [clerk, random] = [machine.makeClerk(), new Lcg(seed)];
@@ -106,7 +106,7 @@ export function bankLoad(seed: number, restMs: number): Task {
   };
 }
 
-/** One transfer, tried until nobody has come between its look and its writes. */
+/** Makes one transfer, and retries if another transaction gets between its read and its writes. */
 async function transfer(machine: Client, clerk: RecordedShardClerk, random: Lcg): Promise<void> {
   const [from, to] = twoOf(ACCOUNTS, random);
   for (let hasCommitted = false; !hasCommitted && !machine.isStopping;) {

@@ -3,8 +3,8 @@ import type { Sentence, TransactionsInput } from '@lockstep/linearizability';
 import { say } from './words.ts';
 
 /**
- * Says, beside why there should be answers, which operation has none, and on which shards it depends: the last one that
- * was called, since a script first asks for what it knows to be out of reach.
+ * Extends `why` with an operation that got no answer, and its shards. It names the latest one, because a script first
+ * sends the requests that it expects to block.
  */
 export function unanswered(why: Sentence, open: readonly TransactionsInput[]): Sentence {
   const last = open.at(-1);

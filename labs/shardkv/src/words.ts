@@ -11,7 +11,7 @@ const ENGLISH = {
   unanswered: '{why}. One of them is {operation} on {shards, }',
   shard: 'shard {shard}',
   told: 'gets an answer ({what})',
-  // Answers that the contract rules out.
+  // Answers that the contract forbids.
   'no number': '{operation}() returned {given}; expected a configuration number, an integer from 1',
   'no configuration':
     'query() must return a configuration: a number, the group of each of the {shards} shards, and the groups',
@@ -52,7 +52,7 @@ const ENGLISH = {
   nothing: 'nothing',
 } as const;
 
-/** All that this lab says of a run. */
+/** This lab's sentences for violations and timelines. */
 export const SHARDKV = violations('shardkv', ENGLISH, HASHED_WORDS);
 
 export const { broken, say } = SHARDKV;
