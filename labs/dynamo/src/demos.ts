@@ -4,7 +4,7 @@ import type { CartPlan } from '@lockstep/test-harness/services';
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from './cluster.ts';
 
-/* Runs of `lockstep demo` and `lockstep compare`. No suite has them, and they count nothing. */
+/* The runs for `lockstep demo` and `lockstep compare`. They aren't part of any suite and earn no points. */
 
 const cart = defineTest<Cluster>({
   id: 'dynamo/Z/cart',

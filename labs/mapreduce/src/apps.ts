@@ -3,8 +3,8 @@ import { failing, failingAtFirst, odd, oddWithAll } from './odd-apps.ts';
 import type { Machine } from './odd-apps.ts';
 
 /*
- * The applications of this lab's tests. Each record begins with a number of its own, which applications that count
- * words leave out: words have letters only.
+ * The applications that this lab's tests run. Each record starts with a unique number. Word counts skip it, because
+ * words contain only letters.
  */
 
 export type AppName = keyof typeof APPS;
@@ -26,13 +26,13 @@ const wordCount = (): Application<number> => ({
   },
 });
 
-/** With a combiner that adds up. */
+/** Adds a combiner that sums the values. */
 const combined = (app: Application<number>): Application<number> => ({
   ...app,
   combine: (_, values) => sum(values),
 });
 
-/** Adds up the numbers of the records that each word is in: no two values of a key are equal. */
+/** Sums the numbers of the records that contain each word, so that a key's values differ. */
 const sumOfRecords = (): Application<number> => ({
   ...wordCount(),
   map(line, { emit }) {
@@ -40,7 +40,7 @@ const sumOfRecords = (): Application<number> => ({
   },
 });
 
-/** In which files each word is, as in the course. */
+/** Lists the files that contain each word, as in the course. */
 const indexer = (): Application<string> => ({
   map(line, { emit, path }) {
     for (const word of words(line)) emit(word, path);
@@ -51,14 +51,14 @@ const indexer = (): Application<string> => ({
   },
 });
 
-/** Vowels first, the longest words first among them, each in a partition of its first letter. */
+/** Sorts words that start with a vowel first, and longer words before shorter ones. Partitions by first letter. */
 const ordered = (): Application<number> => ({
   ...wordCount(),
   partition: (key, reduceTasks) => (key.charCodeAt(0) | 32) % reduceTasks,
   compare: (a, b) => b.length - a.length || (a < b ? 1 : a > b ? -1 : 0),
 });
 
-/** Fails on records that hold the word `poison`, and on the key `venom`. */
+/** Throws on records that contain the word `poison`, and on the key `venom`. */
 const poisoned = (): Application<number> => {
   const app = wordCount();
   return {
@@ -74,7 +74,7 @@ const poisoned = (): Application<number> => {
   };
 };
 
-/** Keys and values that are easily taken for none: the empty string, 0, `false`, `null`, an empty list. */
+/** Values that are easy to mistake for missing: the empty string, 0, `false`, `null` and an empty list. */
 const EMPTY_VALUES: readonly Json[] = ['', 0, false, null, []];
 
 /** Emits the empty key for each record, and for each word one of the {@link EMPTY_VALUES}. */
@@ -96,13 +96,13 @@ const corners = (): Application => ({
   },
 });
 
-/** The values that a combiner has put together, or the one that it has not seen. */
+/** Unpacks a value that the combiner may have merged from several. */
 const uncombined = (value: Json): readonly Json[] =>
   typeof value === 'object' && value !== null && 'all' in value ? (value['all'] as readonly Json[]) : [value];
 
 /**
- * {@link corners} with all that an application may define: a combiner, which puts values into a list, a partition of
- * each length, and an order in which the empty key is the last one. Reduce writes an empty line for it.
+ * {@link corners} with every optional function: a combiner that collects values in a list, a partition by key length,
+ * and an order that puts the empty key last. Reduce writes an empty line for that key.
  */
 const orderedCorners = (): Application => {
   const app = corners();
@@ -118,9 +118,7 @@ const orderedCorners = (): Application => {
   };
 };
 
-/**
- * {@link corners}, and fails on records that hold the word `poison`, and on the empty key: when it is done with each.
- */
+/** Like {@link corners}, but throws after it has processed a record with the word `poison`, or the empty key. */
 const poisonedCorners = (): Application => {
   const app = corners();
   return {
@@ -136,8 +134,8 @@ const poisonedCorners = (): Application => {
 };
 
 /**
- * Not deterministic: each execution of map gives a record another tag. Under one key come the tags of all records of a
- * file, so that an output shows which executions it was made from.
+ * A nondeterministic application: each execution of map gives a record a different tag. The tags of a file's records
+ * share a key, so an output reveals which executions it came from.
  */
 const tagged = (machine: Machine): Application<readonly string[]> => ({
   map(line, { emit, path }) {
@@ -169,7 +167,7 @@ const APPS = {
   'failing-at-first': failingAtFirst,
 } as const;
 
-/** The application of that name, for one machine. */
+/** Creates the named application for one machine. */
 export function makeApp(name: AppName, machine: Machine): Application {
   return APPS[name](machine) as Application<Json>;
 }

@@ -4,10 +4,10 @@ import { kindOf, TRACE } from '@lockstep/test-harness/services';
 import type { Device, DeviceContext, DeviceWorld } from '@lockstep/test-harness/suite';
 import type { FileChanged } from './seen.ts';
 
-/** The most that one read or append moves in this lab's tests: small, so that small files have many blocks. */
+/** The most bytes per read or append. It's small so that even small files have many blocks. */
 export const BLOCK_BYTES = 256;
 
-/** Time to a store and back, in µs each way. The same for all calls, so that they arrive in order. */
+/** The one-way delay to a store, in µs. It's constant so that calls arrive in order. */
 const SHARED_HOP_US = 200;
 const LOCAL_HOP_US = 50;
 
@@ -50,7 +50,7 @@ class Files {
     refuseLarge(bytes.length);
     const old = this.#files.get(path) ?? new Uint8Array(0);
     const length = old.length + bytes.length;
-    // Room for more, so that a file of many blocks is not copied with each.
+    // Over-allocate, so that appending a block doesn't copy the whole file.
     const isFull = old.byteOffset + length > old.buffer.byteLength;
     const buffer = isFull ? new ArrayBuffer(2 * length) : old.buffer;
     const whole = new Uint8Array(buffer, 0, length);
@@ -102,12 +102,12 @@ function handlersOf(
   );
 }
 
-/** The shared file system: shows the judges each change of a file that is no temporary one. */
+/** The shared file system. It reports every change to the judges, except for temporary files. */
 export class SharedFiles implements Device {
   readonly hopUs = [SHARED_HOP_US, SHARED_HOP_US] as const;
   readonly handlers: Device['handlers'];
   readonly #files = new Files();
-  /** How long each call of a machine takes besides, in ms. */
+  /** The extra delay of each machine's calls, in ms. */
   readonly #slowness = new Map<NodeId, number>();
   #world: DeviceWorld | undefined;
 
@@ -128,7 +128,7 @@ export class SharedFiles implements Device {
     });
   }
 
-  /** From now on each call of a machine takes so many ms; with 0, as long as those of the others. */
+  /** Adds a delay of `ms` to each of a machine's calls. 0 removes the delay. */
   slow(node: NodeId, ms: number): void {
     if (ms === 0) this.#slowness.delete(node);
     else this.#slowness.set(node, ms);
@@ -138,12 +138,12 @@ export class SharedFiles implements Device {
     this.#world = world;
   }
 
-  /** Puts an input there. */
+  /** Creates an input file. */
   put(path: string, text: string): void {
     this.#files.put(path, new TextEncoder().encode(text));
   }
 
-  /** The text of a file, or `undefined`. */
+  /** Returns a file's text, or `undefined` if it doesn't exist. */
   text(path: string): string | undefined {
     const bytes = this.#files.find(path);
     return bytes === undefined ? undefined : new TextDecoder().decode(bytes);
@@ -179,7 +179,7 @@ export class SharedFiles implements Device {
   }
 }
 
-/** The machines' own disks. They survive crashes, unless the script takes them away. */
+/** The machines' local disks. They survive crashes unless the script wipes them. */
 export class LocalFiles implements Device {
   readonly hopUs = [LOCAL_HOP_US, LOCAL_HOP_US] as const;
   readonly handlers: Device['handlers'];
@@ -189,12 +189,12 @@ export class LocalFiles implements Device {
     this.handlers = handlersOf((_, handler, request, { from }) => handler(this.#disk(from), request));
   }
 
-  /** The machine gets a new disk, with nothing on it. */
+  /** Wipes a machine's disk. */
   lose(node: NodeId): void {
     this.#disk(node).clear();
   }
 
-  /** Files on a machine's disk. */
+  /** Lists the files on a machine's disk. */
   list(node: NodeId): readonly string[] {
     return this.#disk(node).list('');
   }
@@ -209,8 +209,8 @@ export class LocalFiles implements Device {
 }
 
 /**
- * A store as the implementation gets it: the contract's methods, over the port of its device. An argument of another
- * kind than the contract says is the caller's mistake, and never reaches the store, where it would be somebody else's.
+ * Wraps a device's port in the contract's methods. Arguments of the wrong type throw in the caller, so that the
+ * mistake isn't blamed on the store.
  */
 export function makeStore(port: unknown): FileStore {
   const methods = port as Readonly<Record<string, (args: object) => Promise<never>>>;

@@ -3,7 +3,7 @@ import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster, Expected } from './cluster.ts';
 import { broken } from './words.ts';
 
-/** A file of three lines: one map task and one reduce task. */
+/** Posts a job with a three-line file, one map task and one reduce task. */
 function postSmallJob(cluster: Cluster): Expected {
   const inputs = [{ path: 'in/0', text: 'to be\nor not\nto be\n' }];
   return cluster.post({ app: 'indexer', inputs, job: { reduceTasks: 1 } });

@@ -1,25 +1,25 @@
 import type { FileStore, Json } from '@lockstep/api';
 
 /**
- * How much intermediate data one worker has in memory at least: what its application has emitted since the worker last
- * wrote to its local disk. A buffer that is emptied whenever it is full is seen as large as it gets.
+ * Tracks a lower bound on a worker's intermediate data in memory: the bytes emitted since its last write to the local
+ * disk. For a buffer that is flushed when full, this is the buffer's peak size.
  */
 export class HeldBytes {
   #sinceWrite = 0;
-  /** The most that it has ever held, in bytes of keys and values. */
+  /** The peak, in bytes of keys and values. */
   most = 0;
 
-  /** A pair is in the worker's hands. */
+  /** Counts a pair that map has emitted. */
   emitted(key: string, value: Json): void {
     this.#sinceWrite += key.length + JSON.stringify(value).length;
     this.most = Math.max(this.most, this.#sinceWrite);
   }
 
-  /** The local store, with its writes noticed. */
+  /** Wraps the local store to notice writes. */
   watch(local: FileStore): FileStore {
     const append: FileStore['append'] = (path, bytes) => {
       const appended = local.append(path, bytes);
-      // What is refused has emptied no buffer.
+      // A rejected write doesn't count as a flush.
       this.#sinceWrite = 0;
       return appended;
     };

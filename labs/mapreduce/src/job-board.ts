@@ -3,19 +3,21 @@ import type { DeferredAnswer, Device, DeviceContext, DeviceWorld } from '@lockst
 import type { AppName } from './apps.ts';
 import type { JobPosted } from './seen.ts';
 
-/** The job of a test, and the behaviour of its application, for all machines. Plain data. */
+/** A test's job and its application's behaviour, as plain data for all machines. */
 export interface Posting {
   readonly job: Job;
   readonly app: AppName;
-  /** How long map takes for a record, and reduce for a key, in ms of virtual time. Default 0: no promise is given. */
+  /**
+   * The virtual time that map takes per record and reduce per key, in ms. With the default of 0 they are synchronous.
+   */
   readonly recordMs?: number;
   readonly keyMs?: number;
-  /** Machines on which everything takes so many times as long. */
+  /** The factor by which each listed machine is slower. */
   readonly pace?: Readonly<Record<NodeId, number>>;
   readonly memoryBytes?: number;
 }
 
-/** The place from which machines that have booted get the job; they wait for it if need be. */
+/** The device from which booting machines get the job. They wait if none is posted yet. */
 export class JobBoard implements Device {
   readonly waits = ['read'] as const;
   readonly handlers: Device['handlers'];

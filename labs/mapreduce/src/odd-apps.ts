@@ -1,20 +1,18 @@
 import type { Application, Json } from '@lockstep/api';
 
-/*
- * Applications for drawn jobs: with keys and values of all kinds, and such that fail.
- */
+/* Applications for random jobs. They use unusual keys and values, and some of them throw. */
 
-/** How a machine treats the applications that run on it. */
+/** The machine-specific behaviour of an application. */
 export interface Machine {
-  /** A number that no other call gives: makes a map function that is not deterministic. */
+  /** Returns a unique number, which makes a map function nondeterministic. */
   readonly draw: () => number;
-  /** How often an application that fails at first does so here; 0: none ever fails. */
+  /** How many times a flaky application throws on this machine. 0 means never. */
   readonly failures: number;
 }
 
 /**
- * Keys that are easily taken for none, for numbers, for two, or for members of an object; some are ordered otherwise by
- * code units than by characters, by bytes or in a dictionary.
+ * Keys that are easy to mistake for missing keys, numbers, two keys or object members. Some sort differently by code
+ * unit than by character, by byte or in a dictionary.
  */
 const KEYS: readonly string[] = [
   '',
@@ -39,10 +37,10 @@ const KEYS: readonly string[] = [
   'long'.repeat(80),
 ];
 
-/** So many pairs come of a record at the most. */
+/** The most pairs that one record produces. */
 const MOST_PAIRS = 20;
 
-/** So many keys an odd application has at the most. */
+/** The most keys that an odd application uses. */
 export const ODD_KEYS = KEYS.length;
 
 const VALUES: readonly Json[] = [
@@ -62,7 +60,7 @@ const VALUES: readonly Json[] = [
 
 const at = <T>(items: readonly T[], place: number, other: T): T => items[place % items.length] ?? other;
 
-/** Some records have no pairs, others many; keys have from no line of output to several. */
+/** Emits no pairs for some records and many for others. A key produces zero to several lines of output. */
 export const odd = (): Application => ({
   map(line, { emit, count }) {
     const [number = '', ...words] = line.split(' ');
@@ -86,7 +84,7 @@ interface Merged {
 const isMerged = (value: Json): value is Json & Merged =>
   typeof value === 'object' && value !== null && 'of' in value;
 
-/** {@link odd} with all that an application may define. What is combined says for which key that was done. */
+/** {@link odd} with every optional function. A combined value records the key that it was combined for. */
 export const oddWithAll = (): Application => {
   const app = odd();
   return {
@@ -113,7 +111,7 @@ const fail = (): never => {
   throw new Error('this is bad');
 };
 
-/** {@link odd}, and fails always in one of its functions. */
+/** Like {@link odd}, but one of its functions always throws. */
 export const failing =
   (where: 'reduce' | 'partition') =>
   ({ failures }: Pick<Machine, 'failures'>): Application => ({
@@ -121,7 +119,7 @@ export const failing =
     ...(failures === 0 ? {} : { [where]: fail }),
   });
 
-/** {@link odd}, and fails at first on records that are bad, and on the empty key. */
+/** Like {@link odd}, but throws on the first attempts at bad records and at the empty key. */
 export const failingAtFirst = ({ failures }: Pick<Machine, 'failures'>): Application => {
   const app = odd();
   const calls = new Map<string, number>();

@@ -1,7 +1,7 @@
 import { DEFAULT_SPLIT_BYTES } from '@lockstep/api';
 import type { Application, Job, Json } from '@lockstep/api';
 
-/** An input of a test. */
+/** An input file of a test. */
 export interface Input {
   readonly path: string;
   readonly text: string;
@@ -11,7 +11,7 @@ export interface Input {
 export interface Sequential {
   /** The text of each output file. */
   readonly outputs: readonly string[];
-  /** The keys of each of them. */
+  /** The keys in each output file. */
   readonly keys: readonly (readonly string[])[];
   readonly counters: Readonly<Record<string, number>>;
   readonly records: number;
@@ -19,7 +19,7 @@ export interface Sequential {
   readonly inputBytes: number;
 }
 
-/** The records of an input: its lines. */
+/** Splits an input into its records, one per line. */
 export function recordsOf({ text }: Input): string[] {
   const lines = text.split('\n');
   if (lines.at(-1) === '') lines.pop();
@@ -27,9 +27,9 @@ export function recordsOf({ text }: Input): string[] {
 }
 
 /**
- * The sequential execution that a distributed one must equal (paper §3.3), written as plainly as possible.
+ * Runs a job sequentially, as simply as possible. A distributed run must give the same result (paper §3.3).
  *
- * @param isBad records and keys that are left out.
+ * @param isBad selects the records and keys to skip.
  */
 export function runSequentially(
   app: Application,
@@ -74,12 +74,12 @@ export function runSequentially(
   };
 }
 
-/** The contract's default. */
+/** The contract's default partition function. */
 function defaultPartition(key: string, reduceTasks: number): number {
   return (hashOf(key) & 0x7fffffff) % reduceTasks;
 }
 
-/** FNV-1a over the UTF-8 bytes, as JavaScript has 32 bits: with a sign. */
+/** Returns the FNV-1a hash of the UTF-8 bytes, as a signed 32-bit integer. */
 export function hashOf(key: string): number {
   let hash = 0x811c9dc5;
   for (const byte of new TextEncoder().encode(key)) hash = Math.imul(hash ^ byte, 0x01000193);

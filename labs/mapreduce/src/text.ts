@@ -19,19 +19,19 @@ const SYLLABLES = [
   'ta',
   've',
 ];
-/** Two, three and four bytes long in UTF-8, so that blocks and splits end in the middle of them. */
+/** Words with multi-byte UTF-8 characters, so that blocks and splits end inside a character. */
 const FOREIGN = ['été', 'Ωμέγα', '数据', 'naïve'];
 
-/** How much text to draw. */
+/** How much text to generate. */
 export interface TextOptions {
   readonly files: number;
-  /** Lines of each file. */
+  /** The number of lines per file. */
   readonly lines: number;
-  /** Different words. Default 40. */
+  /** The number of distinct words. Default 40. */
   readonly vocabulary?: number;
 }
 
-/** Draws the inputs of a job: lines of words, each with a number of its own in front. */
+/** Generates a job's inputs: lines of random words, each starting with a unique number. */
 export function drawInputs(draw: Draw, { files, lines, vocabulary = 40 }: TextOptions): Input[] {
   const lexicon = Array.from({ length: vocabulary }, (_, i) =>
     i < FOREIGN.length
@@ -43,7 +43,7 @@ export function drawInputs(draw: Draw, { files, lines, vocabulary = 40 }: TextOp
       const words = Array.from({ length: draw.integer(0, 8) }, () => draw.pick(lexicon));
       return [`${file * lines + line}`, ...words].join(' ');
     });
-    // The last line of a file may lack its end.
+    // A file's last line may have no newline.
     return { path: `in/${file}`, text: text.join('\n') + (draw.chance(0.7) ? '\n' : '') };
   });
 }

@@ -5,7 +5,7 @@ import type { HistoryEvent } from '@lockstep/test-harness/judges';
 import type { Judge } from '@lockstep/test-harness/suite';
 import type { Seen } from '../src/seen.ts';
 
-/** The clients of the key/value guest see answers that one store could have given. */
+/** Checks that the key/value guest's answers are linearizable. */
 export function clients(): Judge<Seen> {
   return linearizable(kv, historyEventOf);
 }

@@ -5,7 +5,7 @@ import type { OutputMade } from '../src/seen.ts';
 import { say } from '../src/words.ts';
 import type { MachineRecord } from './record.ts';
 
-/** How a packet left: from which machine, and which servers that machine can have heard from since it made it. */
+/** A packet that was sent: by which machine, and which servers could have acknowledged it by then. */
 interface Departure {
   readonly from: MachineRecord;
   readonly atMs: number;
@@ -14,7 +14,7 @@ interface Departure {
   readonly heardFrom: ReadonlySet<NodeId>;
 }
 
-/** When packets left, and who can have known of them: tells the causes of a packet apart that the successor lacks. */
+/** Records when packets were sent and who knew about them, to explain why a new primary lacks one. */
 export class Departures {
   readonly #servers: readonly NodeId[];
   readonly #past: Causality | undefined;
@@ -39,7 +39,7 @@ export class Departures {
     this.#left.set(number, { from, atMs, count, heardFrom: new Set(heardFrom) });
   }
 
-  /** Why the live machine never sends a packet that is out. */
+  /** Explains why the live machine never sends a packet that has already gone out. */
   whyGone(number: number, live: MachineRecord | undefined): Sentence {
     const departure = this.#left.get(number);
     if (departure === undefined || live === undefined || live === departure.from || this.#past === undefined)
@@ -62,7 +62,7 @@ export class Departures {
   }
 }
 
-/** When something left that the successor had to acknowledge first. */
+/** Points to the moment when an output was released before the successor had acknowledged it. */
 export function unacknowledged(
   {
     from,

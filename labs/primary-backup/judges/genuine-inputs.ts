@@ -7,12 +7,12 @@ import { broken } from '../src/words.ts';
 import { Ledger } from './ledger.ts';
 import type { MachineRecord } from './record.ts';
 
-/** The rounding of clocks that is allowed, in ms. */
+/** The tolerance for clock rounding, in ms. */
 const SLACK_MS = 1;
 
 /**
- * The inputs of a live machine are genuine: a packet that was delivered, a word that was drawn, a completion of the
- * storage's, a timer that is due, and a clock that is about right and never goes back, across failovers neither.
+ * Checks that a live machine's inputs are genuine. Packets, random words and disk completions must come from the
+ * hardware, and timers must be due. The clock must be about right and never go back, even across a failover.
  */
 export class GenuineInputs {
   readonly #ledger = new Ledger();
@@ -21,7 +21,7 @@ export class GenuineInputs {
     this.#ledger.give(id, `entropy ${word}`);
   }
 
-  /** @param packet in hexadecimal digits. */
+  /** @param packet in hex. */
   delivered(id: string, packet: string): void {
     this.#ledger.give(id, `packet ${packet}`);
   }
@@ -30,7 +30,7 @@ export class GenuineInputs {
     this.#ledger.give(id, `disk ${toHex(encode(completion))}`);
   }
 
-  /** The violation by the latest input of a machine; undefined if there is none. */
+  /** Checks a machine's latest input. Returns the violation, if any. */
   faultOf(machine: MachineRecord, input: Input, atMs: number): Violation | undefined {
     const { id, node } = machine;
     switch (input.kind) {

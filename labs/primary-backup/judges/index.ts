@@ -5,13 +5,13 @@ import { clients } from './clients.ts';
 import { outputRule } from './output-rule.ts';
 import { Witness } from './witness.ts';
 
-/** The violations of the contract that have no judge of their own. */
+/** Reports breaches of the contract that no other judge covers. */
 const contract: Judge<Seen> = {
   property: 'contract',
   observe: (seen) => (seen.kind === 'misused' ? misused(seen.what) : undefined),
 };
 
-/** The judges of one run. */
+/** Creates the judges for one run. */
 export function judges(world: WorldView): readonly Judge<Seen>[] {
   return [
     contract,

@@ -1,14 +1,14 @@
-/** The inputs that the hardware of each server has given it, and that its guest may get once each. */
+/** Counts the inputs that each server's hardware has produced. The guest may get each of them once. */
 export class Ledger {
   readonly #left = new Map<string, number>();
 
-  /** The hardware of the machine `id` gives it something. */
+  /** Records an input from the hardware of machine `id`. */
   give(id: string, what: string): void {
     const key = `${id} ${what}`;
     this.#left.set(key, (this.#left.get(key) ?? 0) + 1);
   }
 
-  /** Its guest gets it; false if the hardware has not given it, or not so often. */
+  /** Records that the guest gets an input. Returns false if the hardware didn't produce it, or it's used up. */
   spend(id: string, what: string): boolean {
     const key = `${id} ${what}`;
     const left = this.#left.get(key) ?? 0;

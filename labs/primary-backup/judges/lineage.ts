@@ -6,18 +6,18 @@ import { say } from '../src/words.ts';
 import { requestKey } from './record.ts';
 import type { MachineRecord, Requested } from './record.ts';
 
-/** The actions of one machine that has the inputs of the lineage: O* and its disk requests. */
+/** What a single machine does with the lineage's inputs: its packets (O*) and its disk requests. */
 export interface Lineage {
-  /** Packets by number, in hexadecimal digits. */
+  /** Packets by number, in hex. */
   readonly outputs: ReadonlyMap<number, string>;
   readonly requests: ReadonlyMap<number, Requested>;
-  /** In what the replay differs from what was recorded; undefined: in nothing. */
+  /** How the replay differs from the recording, if it does. */
   readonly difference: Sentence | undefined;
 }
 
 /**
- * Replays all inputs of the machine that is live in the end, those of its predecessors among them, on a fresh machine:
- * nobody's word is taken for what the guest did.
+ * Replays on a fresh machine all inputs of the last live machine, including those of its predecessors. That way the
+ * judge doesn't have to trust any server about what the guest did.
  */
 export function replayLineage(live: MachineRecord): Lineage {
   const replay = new Replay(live);
@@ -29,7 +29,7 @@ class Replay {
   readonly requests = new Map<number, Requested>();
   readonly #live: MachineRecord;
   readonly #machine: Machine;
-  /** The counts at which the live machine was looked at, in order, and how many of them are behind. */
+  /** The instruction counts of the live machine's checkpoints, in order. */
   readonly #checkpoints: readonly number[];
   #passed = 0;
 
@@ -55,7 +55,9 @@ class Replay {
     return this.#runTo(count, count) ?? this.#compareOutputs();
   }
 
-  /** Runs to a count, or to the question that is there; and looks at the state wherever the live one was looked at. */
+  /**
+   * Runs up to a count, or until the guest stops there for input. Compares the state at each checkpoint on the way.
+   */
   #runTo(target: number, until: number): Sentence | undefined {
     const machine = this.#machine;
     for (;;) {

@@ -4,13 +4,13 @@ import { toHex } from '../src/hex.ts';
 import type { Seen } from '../src/seen.ts';
 import { broken } from '../src/words.ts';
 
-/** A packet of a client has come to the primary. */
+/** The arrival of a client's packet at the primary. */
 interface Cause {
   readonly mark: Mark;
   readonly atMs: number;
 }
 
-/** A primary that surely has a backup: it is one of these, if there are several. */
+/** A primary that is known to have a backup, and the servers that could be that backup. */
 interface Bound {
   readonly server: NodeId;
   readonly boot: number;
@@ -18,10 +18,11 @@ interface Bound {
 }
 
 /**
- * The Output Rule (§2.2), as far as messages show it: no packet, and no write to the disk (§4.1), leaves a primary
- * before its backup can have said that it has what led to it, which is the client's packet that the guest was given
- * last. So a primary that does not wait is found without a crash. A server that has won another epoch may be alone, and
- * is not asked before the script knows that it has a backup.
+ * Checks the Output Rule (§2.2), as far as messages reveal it. A primary must not send a packet or write to the disk
+ * (§4.1) before its backup could have acknowledged the cause: the last client packet that the guest got. This catches
+ * a primary that doesn't wait, even if nothing crashes.
+ *
+ * The winner of a new epoch may be alone, so it's only checked once the script knows that it has a backup.
  */
 export function outputRule({
   servers,
@@ -35,9 +36,9 @@ export function outputRule({
   }
   const past = causality();
   let bound: Bound | undefined = { server: first, boot: 1, backups: [second] };
-  /** When packets came to the primary, the same ones in their order. */
+  /** The arrivals of packets at the primary. Identical packets are kept in order. */
   const delivered = new Map<string, Cause[]>();
-  /** What led to each packet, by its number, and to each disk request. */
+  /** The cause of each packet and each disk write, by number. */
   const causes = { packet: new Map<number, Cause>(), write: new Map<number, Cause>() };
   let latest: Cause | undefined;
 

@@ -4,55 +4,55 @@ import type { GuestName } from '@lockstep/guest-machine';
 import { toHex } from '../src/hex.ts';
 import type { InputSeen, MachineOn, StateSeen } from '../src/seen.ts';
 
-/** An input as it was injected, and what it is compared by. */
+/** An injected input, and the key for comparing it. */
 export interface Recorded {
   readonly count: number;
   readonly input: Input;
   readonly key: string;
 }
 
-/** A disk request of a guest, and what it is compared by. */
+/** A guest's disk request, and the key for comparing it. */
 export interface Requested {
   readonly request: DiskRequest;
   readonly key: string;
-  /** When the guest asked, in ms, as far as that was seen. */
+  /** When the guest made the request, in ms, if that was observed. */
   readonly madeAtMs?: number;
 }
 
-/** The present state of a machine: unused, a copy of a live one that gets its log, live, or live no more. */
+/** A machine's role: following a log (or still unused), live, or no longer live. */
 export type Part = 'follower' | 'live' | 'dead';
 
-/** Everything that the boundary has seen of one machine: the witness of what it is. */
+/** Everything that the boundary has observed of one machine. */
 export class MachineRecord {
   /** The server and its boot: `n1.1`. */
   readonly id: string;
   readonly guest: GuestName;
   readonly maxLag: number;
   part: Part = 'follower';
-  /** Counts how often it has gone live. */
+  /** How many times it has gone live. */
   lives = 0;
-  /** Since when it is live, in ms. */
+  /** When it last went live, in ms. */
   liveSinceMs = 0;
-  /** The machine whose inputs it gets. */
+  /** The machine whose inputs it replays. */
   model: MachineRecord | undefined;
-  /** Has had nothing but what its model has had. */
+  /** True while all its inputs have matched its model's. */
   isFollowing = true;
   count = 0;
-  /** The count at which the timer was armed that was armed last. */
+  /** The instruction count at which the latest timer was armed. */
   armedAt = 0;
   readonly inputs: Recorded[] = [];
-  /** Packets by number, in hexadecimal digits. */
+  /** Packets by number, in hex. */
   readonly outputs = new Map<number, string>();
-  /** The count at which it was first given what no machine before it had; undefined: not yet. */
+  /** The instruction count of its first input that no earlier machine had, if any. */
   ownSince: number | undefined;
-  /** Its state was copied from another machine. */
+  /** True if its state was copied from another machine. */
   isCopy = false;
-  /** When each packet was made, in ms. */
+  /** When the guest produced each packet, in ms. */
   readonly madeAtMs = new Map<number, number>();
   readonly requests = new Map<number, Requested>();
-  /** States by count. */
+  /** State hashes by instruction count. */
   readonly hashes = new Map<number, string>();
-  /** When timers are due, in ms, by the count at which they were armed. */
+  /** When each timer is due, in ms, by the instruction count at which it was armed. */
   readonly timersDueMs = new Map<number, number>();
 
   constructor(id: string, { guest, maxLag }: MachineOn) {
@@ -61,7 +61,7 @@ export class MachineRecord {
     this.maxLag = maxLag;
   }
 
-  /** The server. */
+  /** The server that the machine runs on. */
   get node(): string {
     return this.id.slice(0, this.id.lastIndexOf('.'));
   }
@@ -72,7 +72,7 @@ export class MachineRecord {
     return recorded;
   }
 
-  /** The wall clock that the guest read last before input `index`. */
+  /** Returns the last clock value that the guest read before input `index`. */
   clockBefore(index: number): number {
     for (let i = index - 1; i >= 0; i--) {
       const input = this.inputs[i]?.input;
@@ -81,14 +81,14 @@ export class MachineRecord {
     return 0;
   }
 
-  /** Notes a timer, which is due no later than the model's own was. */
+  /** Records a timer. It's due no later than the same timer on the model. */
   armed(count: number, dueMs: number): void {
     this.armedAt = count;
     const before = this.isFollowing ? this.model?.timersDueMs.get(count) : undefined;
     this.timersDueMs.set(count, Math.min(before ?? dueMs, dueMs));
   }
 
-  /** Becomes what another machine was when its state was saved. */
+  /** Takes over another machine's record as of a saved state. */
   inherit(saved: SavedState): void {
     const from = saved.of;
     this.model = from;
@@ -106,21 +106,21 @@ export class MachineRecord {
     take(this.timersDueMs, from.timersDueMs, saved.count);
   }
 
-  /** Its present state, for one that takes it over. */
+  /** Captures the current state, for a machine that restores it later. */
   save(seen: StateSeen): SavedState {
     const { armedAt, inputs, requests } = this;
     return { ...seen, of: this, armedAt, inputs: inputs.length, requests: requests.size };
   }
 }
 
-/** Has `to` hold what `from` does, up to a key. */
+/** Copies the entries of `from` into `to`, up to the key `last`. */
 function take<T>(to: Map<number, T>, from: ReadonlyMap<number, T>, last: number): void {
   const kept = [...from].filter(([key]) => key <= last);
   to.clear();
   for (const [key, value] of kept) to.set(key, value);
 }
 
-/** A state that a machine of the service was in. */
+/** A state that one of the service's machines has been in. */
 export interface SavedState extends StateSeen {
   readonly of: MachineRecord;
   readonly armedAt: number;
@@ -132,7 +132,7 @@ function keyOf(count: number, input: Input): string {
   return `${count}:${toHex(encode(input))}`;
 }
 
-/** The form in which two disk requests are compared. */
+/** Returns the key for comparing disk requests. */
 export function requestKey(request: DiskRequest): string {
   return toHex(encode(request));
 }

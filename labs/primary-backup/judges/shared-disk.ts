@@ -4,18 +4,18 @@ import { toHex } from '../src/hex.ts';
 import type { Recorded, Requested } from './record.ts';
 
 /**
- * The shared disk is as one machine would have made it: the writes of the lineage, in their order. Of a
- * sector that a write is still under way to, either is right. A write that failed has done nothing.
+ * Checks that the shared disk holds what a single machine would have written: the lineage's writes, in order. While a
+ * write is in flight, its sectors may hold the old or the new data. A failed write changes nothing.
  */
 export class SharedDisk {
   readonly #sectors = new Map<number, string>();
 
-  /** The storage has executed a write. */
+  /** Records a write that the storage has executed. */
   executed(request: DiskRequest): void {
     for (const [sector, data] of sectorsOf(request)) this.#sectors.set(sector, data);
   }
 
-  /** The first sector that does not hold what it should. */
+  /** Returns the first sector with wrong contents, if any. */
   firstDifference(requests: ReadonlyMap<number, Requested>, inputs: readonly Recorded[]): number | undefined {
     const isDone = new Map(
       inputs.flatMap(({ input }) => (input.kind === 'disk' ? [[input.id, input.ok]] : [])),

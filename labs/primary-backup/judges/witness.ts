@@ -11,14 +11,14 @@ import { MachineRecord, requestKey } from './record.ts';
 import type { Recorded, SavedState } from './record.ts';
 import { SharedDisk } from './shared-disk.ts';
 
-/** A packet that the world has seen. */
+/** A packet that has gone out to the clients. */
 interface Spoken {
   readonly packet: string;
-  /** By machine and life, when it was sent, in ms; the latest last. */
+  /** When each machine sent it in each of its lives, in ms. The latest comes last. */
   readonly sentAtMs: Map<string, number>;
 }
 
-/** A write that the disk has executed, and the machine that asked for it. */
+/** A write that the disk has executed, and the machine that requested it. */
 interface Written {
   readonly key: string;
   readonly from: MachineRecord;
@@ -27,10 +27,11 @@ interface Written {
 }
 
 /**
- * Single-machine equivalence, by witness. Whatever the servers are, the world must not be able to tell them from one
- * machine: the *lineage*, which is the machine of whoever has won the newest epoch. Its inputs are the part of the log
- * that the survivor has consumed, then its own; its packets (O*) are the only ones that the world may see, and the
- * world must see them all. What can be told at once is told at once; in the end the lineage is replayed.
+ * Checks single-machine equivalence: clients must not be able to tell the servers from one machine. That machine is
+ * the *lineage*, the machine of the newest epoch's winner. Its inputs are the part of the log that it replayed,
+ * followed by its own. Clients must see all of its packets (O*) and no others.
+ *
+ * Most violations are reported as they happen. At the end, the lineage is replayed to find the rest.
  */
 export class Witness implements Judge<Seen> {
   readonly property = 'single-machine equivalence';
@@ -46,10 +47,10 @@ export class Witness implements Judge<Seen> {
   readonly #winners: Map<number, string>;
   readonly #departures: Departures;
   #live: MachineRecord | undefined;
-  /** When the last machine of the service may have been lost; undefined: one is left. */
+  /** When the service may have lost its last machine, or `undefined` while one is left. */
   #lostMs: number | undefined;
 
-  /** @param past tells who can have known of a packet when it left. */
+  /** @param past shows which servers could have known about a packet when it was sent. */
   constructor(servers: readonly NodeId[], past?: Causality) {
     this.#departures = new Departures(servers, past);
     this.#first = `${servers[0] ?? ''}.1`;
@@ -150,7 +151,7 @@ export class Witness implements Judge<Seen> {
     return undefined;
   }
 
-  /** An input is either what the machine that it follows has had, at the same place, or it is new and genuine. */
+  /** An input must either match the model's input at the same position, or be new and genuine. */
   #input(machine: MachineRecord, made: Recorded, { atMs }: Moment): Violation | undefined {
     const index = machine.inputs.length - 1;
     if (machine.isFollowing && this.#isOfTheLog(machine, made, index)) return undefined;
@@ -167,7 +168,7 @@ export class Witness implements Judge<Seen> {
     return this.#inputs.faultOf(machine, made.input, atMs);
   }
 
-  /** True if a machine that has been live has had the same input; that may be another one than so far. */
+  /** True if a machine that has been live had the same input. That machine may differ from the current model. */
   #isOfTheLog(machine: MachineRecord, made: Recorded, index: number): boolean {
     if (machine.model?.inputs[index]?.key === made.key) return true;
     const other = [...this.#machines.values()].find(
@@ -190,7 +191,7 @@ export class Witness implements Judge<Seen> {
     return broken('bounded lag/ahead', values, { kind: 'budget' });
   }
 
-  // What the world sees.
+  // Outputs.
 
   #sent(machine: MachineRecord, { number, packet }: PacketSent, { atMs }: Moment): Violation | undefined {
     const { node } = machine;
@@ -244,7 +245,7 @@ export class Witness implements Judge<Seen> {
     return machine.requests.get(request)?.key === written.key ? undefined : this.#deadWrite(request);
   }
 
-  /** The live machine does not send what the world has seen. */
+  /** Reports a packet that went out, but that the live machine doesn't send. */
   #deadBranch(number: number, packet: string): Violation {
     const why = this.#departures.whyGone(number, this.#live);
     const events = this.#departures.eventsOf(number, this.#live);
@@ -257,7 +258,7 @@ export class Witness implements Judge<Seen> {
     return broken('single-machine equivalence/write', { request }, { events });
   }
 
-  // In the end.
+  // Final checks.
 
   finish({ atMs }: Moment): Violation | undefined {
     const live = this.#live;
@@ -281,7 +282,7 @@ export class Witness implements Judge<Seen> {
   }
 }
 
-/** A machine that follows another is in the same states. */
+/** A machine must pass through the same states as the machine that it follows. */
 function checkpoint(machine: MachineRecord, count: number, hash: string): Violation | undefined {
   machine.hashes.set(count, hash);
   const other = machine.part === 'follower' ? machine.model?.hashes.get(count) : undefined;

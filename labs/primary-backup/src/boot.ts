@@ -19,14 +19,14 @@ import { readSettings } from './settings.ts';
 import type { Settings } from './settings.ts';
 import { say } from './words.ts';
 
-/** The clients' network as a node's code calls it; see `Switch`. */
+/** A node's interface to the clients' network; see `Switch`. */
 interface SwitchPort {
   receive(args: undefined): Promise<Uint8Array>;
   send(args: Output): Promise<void>;
   announce(args: number): Promise<void>;
 }
 
-/** The shared storage as a node's code calls it; see `Storage`. */
+/** A node's interface to the shared storage; see `Storage`. */
 interface StoragePort {
   testAndSet(args: number): Promise<TestAndSetAnswer>;
   execute(args: DiskRequest): Promise<DiskCompletion | 'fenced'>;
@@ -61,7 +61,7 @@ function drive(replica: unknown, machine: MachineBoundary, context: BootContext<
   return new Driver(replica as Replica, machine, context);
 }
 
-/** The server's hardware as the implementation holds it. What is no good never reaches a device. */
+/** Wraps the server's hardware for the implementation. Invalid arguments never reach a device. */
 function makeDevices(context: BootContext<Seen>, { clocksOffMs, words }: Settings): ReplicaDevices {
   const { id, clock, random } = context.host;
   const card = context.deps['switch'] as SwitchPort;
@@ -113,7 +113,7 @@ function isCount(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 1;
 }
 
-/** The entry file's default export; throws one clear sentence when it cannot be a factory of replicas. */
+/** Returns the entry file's default export. Throws a one-sentence error if it isn't a replica factory. */
 export function readFactory(exports: Readonly<Record<string, unknown>>): ReplicaFactory {
   const { default: factory, contract } = exports;
   if (contract !== undefined && contract !== PRIMARY_BACKUP_CONTRACT) {

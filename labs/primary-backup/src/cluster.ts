@@ -10,10 +10,10 @@ import type { Storage } from './storage.ts';
 import type { Switch } from './switch.ts';
 import { broken } from './words.ts';
 
-/** The parties that a server can be cut off from. */
+/** What a server can be cut off from. */
 export type Lifeline = 'peers' | 'clients' | 'storage';
 
-/** The servers and clients of a test, as its script drives them. Nothing here judges safety. */
+/** Lets a test's script drive the servers and clients. It doesn't check safety. */
 export class Cluster {
   readonly world: ScriptWorld<Driver>;
   readonly network: Switch;
@@ -22,7 +22,7 @@ export class Cluster {
   readonly kv: KvClients;
   /** A client of the disk guest. */
   readonly disk: DiskClient;
-  /** A client of the guest that counts what has arrived. */
+  /** A client of the guest that counts arriving packets. */
   readonly gauge: GaugeClient;
 
   constructor(world: ScriptWorld<Driver>) {
@@ -39,17 +39,17 @@ export class Cluster {
     return this.storage.holder;
   }
 
-  /** How far the machine of a server is; -1 while the server is down. */
+  /** Returns the instruction count of a server's machine, or -1 while the server is down. */
   countOf(server: NodeId): number {
     return this.world.driver(server)?.machine.count ?? -1;
   }
 
-  /** Packets that the guest on a server has sent, as far as that machine knows. */
+  /** Returns how many packets the guest has sent, according to a server's machine. */
   outputsOf(server: NodeId): number {
     return this.world.driver(server)?.machine.outputs ?? 0;
   }
 
-  /** The inputs of a server's machine: its log has to hold them. */
+  /** Measures the inputs of a server's machine, which its log must hold. */
   recordedBy(server: NodeId): {
     readonly events: number;
     readonly eventBytes: number;
@@ -60,17 +60,17 @@ export class Cluster {
     return { events: inputs + (machine?.outputs ?? 0), eventBytes: bytes, packets };
   }
 
-  /** Packets that the live server has taken off its card in this boot, less those that its machine has had. */
+  /** How many packets the live server has taken from its network card in this boot but not yet injected. */
   get waitingPackets(): number {
     return this.network.takenBy(this.live) - this.recordedBy(this.live).packets;
   }
 
-  /** Bytes on the logging channel so far. */
+  /** The bytes sent over the logging channel so far. */
   get channelBytes(): number {
     return this.world.counters(undefined, REPLICA_SCOPE).bytes;
   }
 
-  /** Waits until another server than `before` is live; `violation` says what is wrong when none is. */
+  /** Waits until a server other than `before` is live. Fails with `violation` if none is. */
   async nextLive(before: NodeId, violation?: Violation): Promise<NodeId> {
     return this.world.until(() => (this.live === before ? undefined : this.live), {
       withinMs: FAILOVER_MS,
@@ -79,7 +79,7 @@ export class Cluster {
     });
   }
 
-  /** No server is live: perhaps because a server takes itself for the primary of an epoch that it has not won. */
+  /** Explains why no server is live. One may be acting as the primary of an epoch that it hasn't won. */
   #nobodyLive(before: NodeId): Violation {
     const values = { before, limit: FAILOVER_MS };
     for (const server of this.world.servers) {
@@ -92,8 +92,8 @@ export class Cluster {
   }
 
   /**
-   * Waits until the server is live whose machine is slow, and makes that as fast as others are. Some claim the epoch
-   * before they replay what is left, others when they have (§2.3), so that the machine does not stay slow for ever.
+   * Waits until a server with a slow machine is live, and restores the machine's speed. Some designs claim the epoch
+   * before they replay the rest of the log, and others after (§2.3), so the machine must not stay slow forever.
    */
   async slowlyLive(server: NodeId, before: NodeId): Promise<void> {
     const began = this.world.now;
@@ -103,12 +103,12 @@ export class Cluster {
     await this.nextLive(before, slow);
   }
 
-  /** Crashes a server after `effects` of its effects, or after a second in which it does not do that much. */
+  /** Crashes a server after `effects` more effects, or after a second if it's too idle. */
   async crashAtWork(server: NodeId, effects: number): Promise<void> {
     await crashAtWork(this.world, server, effects, 1_000);
   }
 
-  /** Makes the machine of a server so many times as slow. */
+  /** Slows a server's machine down by a factor. */
   async slowMachine(server: NodeId, slowness: number): Promise<void> {
     await this.world.invoke(
       server,
@@ -132,13 +132,13 @@ export class Cluster {
     }
   }
 
-  /** Fails if a server that was slower than the others, or in doubt, has gone live. */
+  /** Fails if any server has won a new epoch. */
   checkNobodyWentLive(): void {
     if (this.storage.epoch === 1) return;
     this.world.fail(broken('stability/went on', { live: this.live }, { kind: 'liveness' }));
   }
 
-  /** Everything works again: lets what is under way come to its end. */
+  /** Lets pending work finish after all faults have ended. */
   async settle(): Promise<void> {
     await this.world.sleep(SETTLED_MS + 500);
   }

@@ -6,20 +6,20 @@ import { FAILOVER_MS } from './numbers.ts';
 import type { Switch } from './switch.ts';
 import { broken } from './words.ts';
 
-/** Its replies: client, number, words that were wrong, checksum. */
+/** A reply holds the client, the request's number, the count of wrong words, and a checksum. */
 const REPLY_BYTES = 16;
 
 /** A client of the disk guest. */
 export class DiskClient {
   readonly #world: ScriptWorld<Driver>;
   readonly #network: Switch;
-  /** How long a pass may take, in ms. */
+  /** The time limit for one pass, in ms. */
   patienceMs = 2 * FAILOVER_MS;
-  /** How long it waits for an answer before it asks again, in ms: the guest makes a pass each time that it is asked. */
+  /** How long to wait before retrying, in ms. The guest makes a full pass for every request. */
   repeatMs = FAILOVER_MS / 2;
-  /** All servers that had the guest’s machine may be gone: then a pass without an answer throws {@link NoAnswer}. */
+  /** Set if every server with the guest's state may be gone. An unanswered pass then throws {@link NoAnswer}. */
   mayBeLost = false;
-  /** How often the client looks for the end of a pass, in ms. */
+  /** How often the client polls for the end of a pass, in ms. */
   lookMs = 1;
 
   constructor(world: ScriptWorld<Driver>, network: Switch) {
@@ -27,7 +27,7 @@ export class DiskClient {
     this.#network = network;
   }
 
-  /** The guest does not answer, and perhaps lacks something where its clients reach it. */
+  /** Explains why the guest doesn't answer. It may be waiting for a disk request. */
   #silence(): Violation {
     const { address: server } = this.#network;
     const [operation] = this.#world.driver(server)?.machine.pendingOperations ?? [];
@@ -37,12 +37,12 @@ export class DiskClient {
       : broken('disk requests/waits', { server, operation }, { kind: 'liveness' });
   }
 
-  /** Sends the guest a packet that asks for nothing. */
+  /** Sends the guest a packet that needs no answer. */
   greet(): void {
     this.#network.fromClient(new Uint8Array(4), 0.1);
   }
 
-  /** Has the guest write its disk and read it again; a request that was lost with a server is repeated. */
+  /** Makes the guest write its disk and read it back. Retries if the request is lost with a server. */
   async pass(client: number, number: number): Promise<void> {
     const world = this.#world;
     const packet = new Uint8Array(8);

@@ -6,7 +6,7 @@ import { say } from './words.ts';
 
 const ROLES: readonly ReplicaStatus['role'][] = ['primary', 'backup', 'spare'];
 
-/** One boot of one server, as this lab holds it: the replica, and its virtual machine. */
+/** The lab's handle on one boot of a server: the replica and its virtual machine. */
 export class Driver {
   readonly machine: MachineBoundary;
   readonly #replica: Replica;
@@ -20,12 +20,12 @@ export class Driver {
     this.#context = context;
   }
 
-  /** The epoch in which it takes itself for the primary. */
+  /** The epoch in which the server believes it's the primary, if any. */
   get primaryIn(): number | undefined {
     return this.#role === 'primary' ? this.#epoch : undefined;
   }
 
-  /** Looks at the server after each of its events: for the timeline and for explanations alone. */
+  /** Samples the server after each of its events. Only timelines and explanations use the result. */
   sample(): void {
     this.#showLog();
     const status: unknown = this.#replica.status();
@@ -47,7 +47,7 @@ export class Driver {
     this.#context.observe({ kind: 'status', text });
   }
 
-  /** For people who look at a run. */
+  /** Shows `inspect()` on the page of a run. */
   #showLog(): void {
     const { show } = this.#context;
     if (show === undefined || this.#replica.inspect === undefined) return;

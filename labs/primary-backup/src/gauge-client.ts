@@ -1,14 +1,14 @@
 import type { Switch } from './switch.ts';
 
-/** Its client, the only one. */
+/** The id of the guest's only client. */
 const CLIENT = 1;
 
-/** Instructions of a loop of its work. */
+/** The instructions in one iteration of the guest's work loop. */
 const LOOP = 5;
 
-/** A client of the guest that works for a while, and answers with how many packets have arrived by then. */
+/** A client of the guest that works for a while, then replies with the number of packets that have arrived. */
 export class GaugeClient {
-  /** Its answer to each packet, by number: how many had arrived. */
+  /** The guest's reply to each packet, by packet number. */
   readonly answers = new Map<number, number>();
   readonly #network: Switch;
   #isListening = false;
@@ -17,7 +17,7 @@ export class GaugeClient {
     this.#network = network;
   }
 
-  /** Sends packet `number`, which asks for so many instructions of work. */
+  /** Sends packet `number`, which requests `instructions` instructions of work. */
   send(number: number, instructions: number): void {
     if (!this.#isListening) {
       this.#isListening = true;

@@ -2,14 +2,14 @@ const DIGITS = '0123456789abcdef';
 
 const PAIRS = Array.from({ length: 256 }, (_, byte) => `${DIGITS[byte >> 4]}${DIGITS[byte & 15]}`);
 
-/** Bytes as hexadecimal digits: how packets are compared and shown. */
+/** Encodes bytes as hex, the form in which packets are compared and shown. */
 export function toHex(bytes: Uint8Array): string {
   let text = '';
   for (let i = 0; i < bytes.length; i++) text += PAIRS[bytes[i] ?? 0] ?? '';
   return text;
 }
 
-/** The bytes that {@link toHex} has written. */
+/** Decodes the output of {@link toHex}. */
 export function fromHex(text: string): Uint8Array {
   const bytes = new Uint8Array(text.length / 2);
   for (let i = 0; i < bytes.length; i++) {
@@ -18,7 +18,7 @@ export function fromHex(text: string): Uint8Array {
   return bytes;
 }
 
-/** The beginning of a packet, for people. */
+/** Abbreviates a packet to its first bytes. */
 export function shortHex(text: string): string {
   return text.length <= 24 ? text : `${text.slice(0, 24)}…`;
 }

@@ -6,19 +6,19 @@ import { FAILOVER_MS } from './numbers.ts';
 import type { Switch } from './switch.ts';
 import { broken, say } from './words.ts';
 
-/** How long a client waits for a reply before it repeats its request, in ms. */
+/** How long a client waits for a reply before it retries, in ms. */
 const REPEAT_MS = 100;
 
-/** How often a client looks whether there is a reply, in ms. */
+/** How often a client polls for a reply, in ms. */
 const LOOK_MS = 0.5;
 
-/** How often one does that has waited for longer than {@link SOON_MS}, if it takes its time. */
+/** The polling interval after {@link SOON_MS}, if `takesTime` is set. */
 const LATE_LOOK_MS = 5;
 const SOON_MS = 20;
 
-/** A request has had no answer, and need not have one: see {@link KvClients.mayBeLost}. */
+/** Thrown for an unanswered request that doesn't need an answer; see {@link KvClients.mayBeLost}. */
 export class NoAnswer extends Error {
-  /** What is wrong if it need. */
+  /** The violation to report if it turns out that an answer was required. */
   readonly violation: Violation;
 
   constructor(violation: Violation) {
@@ -27,18 +27,18 @@ export class NoAnswer extends Error {
   }
 }
 
-/** The destination of requests. */
+/** Says which server the clients' requests go to. */
 export function destinationOf(world: Pick<ScriptWorld, 'isUp'>, { address: server }: Switch): Sentence {
   return say(world.isUp(server) ? 'address of' : 'address of one that is down', { server });
 }
 
-/** Clients of the key/value guest, each with one request at a time. */
+/** Clients of the key/value guest. Each has one request in flight at a time. */
 export class KvClients {
-  /** How long a request may go without an answer, in ms. */
+  /** The time limit for an answer, in ms. */
   patienceMs = FAILOVER_MS;
-  /** All servers that had the guest's machine may be gone: then a request without an answer throws {@link NoAnswer}. */
+  /** Set if every server with the guest's state may be gone. An unanswered request then throws {@link NoAnswer}. */
   mayBeLost = false;
-  /** Clients look less often for replies that are late. */
+  /** Set to poll less often once a reply is late. */
   takesTime = false;
   readonly #world: ScriptWorld;
   readonly #network: Switch;
@@ -50,14 +50,14 @@ export class KvClients {
     this.#network = network;
   }
 
-  /** A request, repeated until it is answered. */
+  /** Sends a request, and retries until it's answered. */
   async request(client: number, request: Omit<KvRequest, 'client' | 'number'>): Promise<KvReply> {
     const number = (this.#numbers.get(client) ?? 0) + 1;
     this.#numbers.set(client, number);
     const packet = encodeKvRequest({ client, number, ...request });
     this.#listen(client);
     const { operation, key, value } = request;
-    // Keys that expire, or that the guest names, are not those of a plain store.
+    // Keys that expire, or that the guest names itself, don't fit the plain key/value model.
     const isPlain = operation !== 'create' && request.ttlMs === undefined;
     if (isPlain) this.#network.observe({ kind: 'called', client, number, operation, key, value });
     const reply = await this.#repeat(packet, client, number);
@@ -65,7 +65,7 @@ export class KvClients {
     return reply;
   }
 
-  /** Sends a key that expires after a minute, and waits for no answer: the guest looks at its clock. */
+  /** Makes the guest read its clock, by writing a key that expires in a minute. Doesn't wait for the answer. */
   remind(client: number): void {
     const number = (this.#numbers.get(client) ?? 0) + 1;
     this.#numbers.set(client, number);
@@ -77,12 +77,12 @@ export class KvClients {
     return (await this.request(client, { operation: 'get', key, value: '' })).value;
   }
 
-  /** True if a key that expires is still there. */
+  /** True if an expiring key still exists. */
   async holds(client: number, key: string): Promise<boolean> {
     return (await this.request(client, { operation: 'get', key, value: '', ttlMs: 0 })).status === 'ok';
   }
 
-  /** Appends `count` words to a key and checks that the key holds them all, each once and in order. */
+  /** Appends `count` words to a key, and checks that the key holds each of them once, in order. */
   async appendWords(client: number, key: string, count: number): Promise<void> {
     let expected = await this.get(client, key);
     for (let i = 0; i < count; i++) {
@@ -95,7 +95,7 @@ export class KvClients {
     }
   }
 
-  /** Reads, writes and appends of a few keys that all clients share, `count` of them. */
+  /** Runs `count` reads, writes and appends on a few keys that all clients share. */
   async mixed(client: number, count: number): Promise<void> {
     const { draw } = this.#world;
     for (let i = 0; i < count; i++) {

@@ -10,29 +10,29 @@ import type { Seen, StateSeen } from './seen.ts';
 import type { Settings } from './settings.ts';
 import { say } from './words.ts';
 
-/** Of a packet no more is shown: one byte more than is legible says that there is more. */
+/** How much of a packet is shown. It's one byte more than fits, so that a longer packet gets an ellipsis. */
 const SHOWN_BYTES = 13;
 
-/** Bytes of a snapshot before the core's own. */
+/** The size of the header that precedes the core's snapshot. */
 const HEADER_BYTES = 8;
 
 type Finish = (exit: Exit) => void;
 
 /**
- * The boundary around the virtual machine of one boot of one server: lends the machine virtual time, shows the judges
- * every input and output with its instruction count, and hands the implementation nothing but copies. It is the lab's
- * code, outside of the implementation's compartment; when the node dies, its timers and observations end with it.
+ * Wraps the virtual machine of one boot of a server. It runs the machine in virtual time, reports every input and
+ * output to the judges with its instruction count, and gives the implementation only copies. This is the lab's code,
+ * outside the implementation's compartment. Its timers and observations stop when the node crashes.
  */
 export class MachineBoundary {
   readonly #core: Machine;
   readonly #context: BootContext<Seen>;
   readonly #host: Host;
-  /** How many times as slow as it should be. */
+  /** The factor by which the machine is slowed down. */
   slowness = 1;
   #finish: Finish | undefined;
   #isStopWanted = false;
   #outputs = 0;
-  /** The injected inputs of the guest, and their bytes in the canonical encoding. */
+  /** The inputs injected so far, and their size in the canonical encoding. */
   readonly injected = { inputs: 0, bytes: 0, packets: 0 };
 
   constructor(context: BootContext<Seen>, { guest, maxLag }: Settings) {
@@ -47,22 +47,22 @@ export class MachineBoundary {
     return this.#core.instructionCount;
   }
 
-  /** Packets that the guest has sent. */
+  /** The number of packets that the guest has sent. */
   get outputs(): number {
     return this.#outputs;
   }
 
-  /** Disk requests of the guest that have not been completed. */
+  /** The number of the guest's disk requests that haven't completed. */
   get pendingRequests(): number {
     return this.#core.pendingDisk.length;
   }
 
-  /** The guest's disk requests that are under way. */
+  /** The kinds of the guest's pending disk requests. */
   get pendingOperations(): readonly ('read' | 'write')[] {
     return this.#core.pendingDisk.map(({ operation }) => operation);
   }
 
-  /** The machine as the implementation gets it: closures over copies. */
+  /** The interface that the implementation gets: closures that exchange only copies. */
   get port(): VirtualMachine {
     const core = this.#core;
     const whole = <T>(value: T): T => this.#context.copy(value, 'the machine’s state');
@@ -107,7 +107,7 @@ export class MachineBoundary {
     });
   }
 
-  /** Executes up to a slice, and has what comes of it happen when the time for it has passed. */
+  /** Executes at most one slice, and delivers the result once the slice's virtual time has passed. */
   #slice(until: number): void {
     const core = this.#core;
     const from = core.instructionCount;
@@ -133,7 +133,7 @@ export class MachineBoundary {
     finish?.(exit);
   }
 
-  /** Executes up to `limit`; `undefined` when nothing came up before. */
+  /** Executes up to `limit`. Returns `undefined` if the guest doesn't stop before that. */
   #execute(limit: number): Exit | undefined {
     for (;;) {
       const exit = this.#core.run(limit);
@@ -190,7 +190,7 @@ export class MachineBoundary {
     return isTaken;
   }
 
-  /** The core's state, behind the number of outputs that it has made. */
+  /** Encodes the number of outputs so far, followed by the core's state. */
   #snapshot(): Uint8Array {
     this.#refuseWhileRunning('snapshot');
     this.#showState('saved');
@@ -223,7 +223,7 @@ export class MachineBoundary {
     this.#context.observe({ kind, ...text, count, outputs: this.#outputs, hash: this.#core.stateHash() });
   }
 
-  /** An input that the core refuses is the implementation's mistake: an error of its own world, not of the lab's. */
+  /** If the core rejects an input, that's the implementation's mistake, so it gets an ordinary error. */
   #misusable<T>(act: () => T): T {
     try {
       return act();
@@ -233,7 +233,7 @@ export class MachineBoundary {
   }
 }
 
-/** The time on the guest's clock, in ms since the run began. */
+/** Formats a value of the guest's clock as ms since the start of the run. */
 function timeOf(microseconds: number): string {
   return `${((microseconds - START_US) / 1000).toFixed(1)} ms`;
 }

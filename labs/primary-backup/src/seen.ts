@@ -3,8 +3,8 @@ import type { DiskCompletion, DiskRequest, Input, NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 
 /**
- * The observations of this lab's judges. The lab's own boundary around each virtual machine reports the first group,
- * the devices the second: nothing comes from inside an implementation.
+ * What this lab's judges observe. The boundary around each virtual machine reports the first group, and the devices
+ * report the second. Nothing comes from inside an implementation.
  */
 export type Seen =
   | MachineSeen
@@ -13,7 +13,7 @@ export type Seen =
   | Misused
   | { readonly kind: 'status'; readonly text: string | Sentence };
 
-/** Seen at the boundary of the machine of the node in the `Moment`. */
+/** Observations from the boundary of a machine. The `Moment` names its node. */
 export type MachineSeen =
   | MachineOn
   | InputSeen
@@ -40,23 +40,23 @@ export interface InputSeen {
   readonly input: Input;
 }
 
-/** The guest has sent a packet; nobody but the hypervisor has it yet. */
+/** The guest has produced a packet. Only the hypervisor has it so far. */
 export interface OutputMade {
   readonly kind: 'output-made';
   readonly count: number;
   readonly number: number;
-  /** In hexadecimal digits. */
+  /** In hex. */
   readonly packet: string;
 }
 
-/** The guest has asked for sectors. */
+/** The guest has made a disk request. */
 export interface RequestMade {
   readonly kind: 'request-made';
   readonly count: number;
   readonly request: DiskRequest;
 }
 
-/** The hash of a whole machine: at a checkpoint, or because its state was saved or restored. */
+/** The hash of a machine's state, taken at a checkpoint or when the state was saved or restored. */
 export interface StateSeen {
   readonly kind: 'checkpoint' | 'saved' | 'restored';
   readonly text?: string | Sentence;
@@ -66,7 +66,7 @@ export interface StateSeen {
   readonly hash: string;
 }
 
-/** Seen by the switch and by the storage. */
+/** Observations from the switch and the storage. */
 export type DeviceSeen =
   | PacketDelivered
   | PacketSent
@@ -82,19 +82,19 @@ interface OfServer {
   readonly boot: number;
 }
 
-/** A packet for the service has been handed to a server. */
+/** The switch has delivered a client's packet to a server. */
 export interface PacketDelivered extends OfServer {
   readonly kind: 'delivered';
-  /** In hexadecimal digits. */
+  /** In hex. */
   readonly packet: string;
 }
 
-/** A server has sent a packet into the world. */
+/** A server has sent a packet to the clients' network. */
 export interface PacketSent extends OfServer {
   readonly kind: 'sent';
   readonly text: string | Sentence;
   readonly number: number;
-  /** In hexadecimal digits. */
+  /** In hex. */
   readonly packet: string;
 }
 
@@ -112,27 +112,30 @@ export interface EpochWon extends OfServer {
   readonly epoch: number;
 }
 
-/** By the script's word a live server has a backup, one of these: all have been well for long enough. */
+/**
+ * The script declares that the live server has one of these as its backup, since all have been healthy for long
+ * enough.
+ */
 export interface HasBackup extends OfServer {
   readonly kind: 'has-backup';
   readonly backups: readonly NodeId[];
 }
 
-/** The storage has taken a write, which changes what others see from then on. */
+/** The storage has accepted a write, whose effect others can see from now on. */
 export interface WriteBegun extends OfServer {
   readonly kind: 'write-begun';
-  /** Of the request. */
+  /** The request's id. */
   readonly id: number;
 }
 
-/** The storage has executed a request, and told (or tried to tell) the server. */
+/** The storage has executed a request, and has tried to notify the server. */
 export interface DiskDone extends OfServer {
   readonly kind: 'disk-done';
   readonly request: DiskRequest;
   readonly completion: DiskCompletion;
 }
 
-/** The requests and answers of a client of the key/value guest, once for each request, however often it is repeated. */
+/** A key/value client's requests and answers. Each request is reported once, however often it's retried. */
 export type ClientSeen =
   | {
       readonly kind: 'called';
@@ -145,15 +148,15 @@ export type ClientSeen =
   | { readonly kind: 'answered'; readonly client: number; readonly number: number; readonly value: string }
   | GaveUp;
 
-/** No server is left that could answer, by the script's word: what was not out by then never will be. */
+/** The script declares that no server is left to answer. Packets that haven't gone out by now never will. */
 export interface GaveUp {
   readonly kind: 'gave-up';
   readonly text: string | Sentence;
-  /** Until then nothing was wrong, in ms: what should have been out by then is missed all the same. */
+  /** Nothing had failed until this time, in ms. Packets that were due by then still count as lost. */
   readonly soundUntilMs?: number;
 }
 
-/** The implementation did something that the contract rules out; `what` says it in a sentence. */
+/** The implementation did something that the contract forbids. `what` describes it. */
 export interface Misused {
   readonly kind: 'misused';
   readonly what: string;

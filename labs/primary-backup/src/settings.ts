@@ -3,21 +3,21 @@ import { isGuestName } from '@lockstep/guest-machine';
 import type { GuestName } from '@lockstep/guest-machine';
 import { MAX_LAG_INSTRUCTIONS } from './numbers.ts';
 
-/** The settings of a test of this lab; see `Test.settings`. */
+/** The settings of a test in this lab; see `Test.settings`. */
 export interface Settings {
   /** The program that the virtual machines run. */
   readonly guest: GuestName;
   /** See `ReplicaOptions.maxLagInstructions`. */
   readonly maxLag: number;
-  /** The words that the hardware of servers gives in place of random ones; for those that it names. */
+  /** Fixed words that the listed servers' hardware returns instead of random ones. */
   readonly words: Readonly<Record<NodeId, number>>;
-  /** How far the wall clocks of servers are from the true time, in ms; 0 for those that it does not name. */
+  /** The offset of each server's wall clock from the true time, in ms. Default 0. */
   readonly clocksOffMs: Readonly<Record<NodeId, number>>;
-  /** The primary has to wait for its backup before it lets packets out; so from part B on. */
+  /** True if the primary must wait for its backup before it releases packets, as it must from part B on. */
   readonly holdsOutputs: boolean;
 }
 
-/** A test's settings; throws for a test of ours that names no guest, or sets what there is not. */
+/** Reads a test's settings. Throws if the test names no guest, or has an unknown setting. */
 export function readSettings(settings: Readonly<Record<string, unknown>>): Settings {
   const {
     guest,

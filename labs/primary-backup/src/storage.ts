@@ -5,7 +5,7 @@ import { TRACE } from '@lockstep/test-harness/services';
 import type { DeferredAnswer, Device, DeviceContext, DeviceWorld } from '@lockstep/test-harness/suite';
 import { say } from './words.ts';
 
-/** A call to storage that cannot be reached fails after so long, in ms. */
+/** A call to unreachable storage fails after this many ms. */
 const UNREACHABLE_MS = 100;
 
 /** One boot of one server. */
@@ -20,25 +20,25 @@ interface Pending {
   readonly answer: DeferredAnswer;
 }
 
-/** The part of a server's calls that is lost: whole calls, or the answers alone. */
+/** What a cut loses: a server's calls, or only the answers. */
 export type Cut = 'calls' | 'answers';
 
-/** How long a disk takes for a request, in ms: drawn between the two. */
+/** The range from which a disk request's duration is drawn, in ms. */
 export type DiskTimes = readonly [loMs: number, hiMs: number];
 
 /**
- * The storage that all servers share: the virtual disk, and the flags of epochs with their atomic test-and-set.
- * Requests are executed in the order of their completion, which is drawn; winning an epoch drops the requests of all
- * others that have not been executed by then.
+ * The storage that all servers share: the virtual disk, and an atomic test-and-set flag for each epoch. Requests take
+ * a random time and are executed when they complete. When a server wins an epoch, all other servers' pending requests
+ * are dropped.
  */
 export class Storage implements Device {
   readonly hopUs = [60, 60] as const;
   readonly handlers;
   /** How long requests take from now on. */
   times: DiskTimes;
-  /** Judges see a write when it begins, too. Runs of tests that were released without that keep their hashes. */
+  /** True if judges also observe the start of a write. It's off in older tests, so that their hashes don't change. */
   tellsWrites = false;
-  /** From now on every so many requests one fails: it does nothing, and its completion says so. Undefined: none. */
+  /** If set, every nth request fails: it has no effect, and its completion reports the error. */
   failsEvery: number | undefined;
   #completions = 0;
   readonly #disk: Uint8Array;
@@ -47,10 +47,10 @@ export class Storage implements Device {
   #world: DeviceWorld | undefined;
   #epoch = 1;
   #holder: Holder;
-  /** The winner of each epoch so far; the first belongs to epoch 1. */
+  /** The winner of each epoch so far, starting with epoch 1. */
   readonly #winners: Holder[];
 
-  /** @param first who holds epoch 1: its first boot. */
+  /** @param first the server whose first boot holds epoch 1. */
   constructor(first: NodeId, sectors: number, times: DiskTimes) {
     this.#holder = { node: first, boot: 1 };
     this.#winners = [this.#holder];
@@ -79,18 +79,18 @@ export class Storage implements Device {
     return this.#holder.node;
   }
 
-  /** True if the boot that has won the newest epoch still runs: then the service is with it. */
+  /** True if the boot that won the newest epoch is still running. */
   get isHeld(): boolean {
     const { node, boot } = this.#holder;
     return this.#world?.isUp(node) === true && this.#world.bootOf(node) === boot;
   }
 
-  /** Who has won an epoch; undefined: it is not won yet. */
+  /** Returns an epoch's winner, or `undefined` if it has none yet. */
   winnerOf(epoch: number): NodeId | undefined {
     return this.#winners[epoch - 1]?.node;
   }
 
-  /** Tells the judges that the server that is live has a backup, one of these. */
+  /** Reports to the judges that the live server has one of these servers as its backup. */
   hasBackup(backups: readonly NodeId[]): void {
     const { node: server, boot } = this.#holder;
     this.#world?.observe({ kind: 'has-backup', server, boot, backups });
@@ -115,7 +115,7 @@ export class Storage implements Device {
     return { won, epoch: this.#epoch, holder: this.#holder.node };
   }
 
-  /** For people who look at a run. */
+  /** Shows the epoch's holder on the page of a run. */
   #showHolder(): void {
     this.#world?.show(this.#holder.node, 'storage/test-and-set', say('holds', { epoch: this.#epoch }));
   }
@@ -137,7 +137,7 @@ export class Storage implements Device {
 
   #execute(request: DiskRequest, context: DeviceContext): 'fenced' | undefined {
     const { from: node, boot } = context;
-    // Here, where it is the caller's error; later it would be the storage's.
+    // Check now, while the error can still be blamed on the caller.
     if ((request.sector + request.sectors) * SECTOR_BYTES > this.#disk.length) {
       throw new TypeError(`the shared disk has ${this.#disk.length / SECTOR_BYTES} sectors`);
     }
@@ -177,7 +177,7 @@ export class Storage implements Device {
     return { kind: 'disk', id, ok: true };
   }
 
-  /** Takes a call, as far as it and its answer get through. */
+  /** Handles a call, unless a cut loses it or its answer. */
   #unlessCut(context: DeviceContext, act: () => unknown): unknown {
     const lost = this.#cut.get(context.from);
     const result = lost === 'calls' ? undefined : act();

@@ -6,16 +6,16 @@ import { fromHex, shortHex, toHex } from './hex.ts';
 import type { ClientSeen } from './seen.ts';
 import { say } from './words.ts';
 
-/** Packets that wait for a server which is not receiving; the switch drops further ones. */
+/** How many packets may queue for a server that isn't receiving. The switch drops the rest. */
 const QUEUE_LENGTH = 256;
 
-/** A call to a switch that cannot be reached fails after so long, in ms. */
+/** A call to an unreachable switch fails after this many ms. */
 const UNREACHABLE_MS = 100;
 
-/** What a server that is cut off cannot do: send packets and take the address, or get packets, either. */
+/** What a cut blocks: only sending packets and taking the address, or receiving too. */
 export type Unreachable = 'all' | 'to send';
 
-/** The packets that wait for one boot of one server. */
+/** The queue of packets for one boot of one server. */
 interface Line {
   readonly boot: number;
   readonly packets: Uint8Array[];
@@ -27,17 +27,17 @@ interface Line {
 type Receiver = (packet: Uint8Array) => void;
 
 /**
- * The clients' network: one switch, with the servers on one side and the clients on the other. It holds the service's
- * address, and loses nothing by itself; who is cut off from it is the script's choice.
+ * The clients' network: one switch with the servers on one side and the clients on the other. It routes the service's
+ * address to one server. It loses nothing unless the script cuts a server off.
  */
 export class Switch implements Device {
-  /** As on one wire: a server's packets and announcements arrive in the order in which they left. */
+  /** A fixed delay keeps a server's packets and announcements in order. */
   readonly hopUs = [60, 60] as const;
   readonly waits = ['receive'] as const;
   readonly handlers;
   #world: DeviceWorld | undefined;
   #address: NodeId;
-  /** Of the latest announcement. */
+  /** The epoch of the latest announcement. */
   #epoch = 1;
   readonly #lines = new Map<NodeId, Line>();
   readonly #cut = new Map<NodeId, Unreachable>();
@@ -45,8 +45,8 @@ export class Switch implements Device {
   readonly #clientOf: (packet: Uint8Array) => number;
 
   /**
-   * @param address who has the service's address at first.
-   * @param clientOf to which client a packet of the service is addressed.
+   * @param address the server that has the service's address at first.
+   * @param clientOf returns the client to which a packet is addressed.
    */
   constructor(address: NodeId, clientOf: (packet: Uint8Array) => number) {
     this.#address = address;
@@ -63,12 +63,12 @@ export class Switch implements Device {
     this.#world = world;
   }
 
-  /** Packets that a server has taken off its card in its present boot. */
+  /** Returns how many packets a server has taken from its network card in its current boot. */
   takenBy(server: NodeId): number {
     return this.#lines.get(server)?.taken ?? 0;
   }
 
-  /** The destination of packets for the service. */
+  /** The server that currently receives the service's packets. */
   get address(): NodeId {
     return this.#address;
   }
@@ -84,18 +84,18 @@ export class Switch implements Device {
     this.#world?.note(say('connected', { server }));
   }
 
-  /** Has `receiver` called, in an event of the switch, for each packet to a client. */
+  /** Registers `receiver` for a client's packets. It's called in an event of the switch. */
   attach(client: number, receiver: Receiver): void {
     this.#receivers.set(client, receiver);
   }
 
-  /** A client's packet to the service, `delayMs` on its way. */
+  /** Sends a client's packet to the service, with a delay of `delayMs`. */
   fromClient(packet: Uint8Array, delayMs: number): void {
     const copy = packet.slice();
     this.#world?.after(delayMs, () => this.#deliver(copy));
   }
 
-  /** A request or an answer of a client, for the judges. */
+  /** Reports a client's request or answer to the judges. */
   observe(seen: ClientSeen): void {
     this.#world?.observe(seen);
   }
@@ -116,7 +116,7 @@ export class Switch implements Device {
     line.taken++;
   }
 
-  /** The packets that wait for a boot of a server; those for an earlier boot are lost with it. */
+  /** Returns the queue for a boot of a server. Packets for an earlier boot are discarded. */
   #line(server: NodeId, boot: number): Line {
     const known = this.#lines.get(server);
     if (known?.boot === boot) return known;
@@ -159,7 +159,7 @@ export class Switch implements Device {
     this.#world?.observe({ kind: 'announced', text, server: from, boot, epoch });
   }
 
-  /** True if the caller cannot reach the switch; it learns so after a while. */
+  /** True if the caller can't reach the switch. Its call then fails after a delay. */
   #isCut(context: DeviceContext): boolean {
     if (!this.#cut.has(context.from)) return false;
     const answer = context.defer();

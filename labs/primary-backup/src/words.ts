@@ -41,7 +41,7 @@ const ENGLISH = {
     '{node} issued disk write {number} before {backup} had acknowledged the log up to that write (the Output ',
     'Rule, §2.2; §4.1)',
   ],
-  // Why a successor's machine never sends a packet that is out.
+  // Why a new primary never sends a packet that has already gone out.
   'single-machine equivalence/packet':
     'packet {number} ({packet}) went out, but the machine that is live now never sends it: {why}',
   'left before the backup had it':
@@ -70,7 +70,7 @@ const ENGLISH = {
   'one disk/read': "the disk guest read {count} words that it hadn't written",
   'one machine/key': 'the key {key} holds "{value}", but a single machine would hold "{expected}"',
   'one machine/new': "{live} went live without any of the service's state",
-  // What the tests say.
+  // Failures that the tests report.
   'availability/nobody live': '{before} is gone, and no other server went live within {limit} ms',
   'availability/mistaken': [
     '{before} is gone, and no other server went live within {limit} ms. {server} acts as the primary of ',
@@ -105,7 +105,7 @@ const ENGLISH = {
   ],
   'timers/key': 'a key that should expire after {ttl} ms still exists {waited} ms after the failover',
   'redundancy/not copied': 'the machine was never copied to {server}',
-  // What servers, their machines and devices do.
+  // Events of servers, machines and devices.
   is: 'is {held}',
   role: '{role} in epoch {epoch}',
   primary: 'primary',
@@ -131,7 +131,7 @@ const ENGLISH = {
   'no replica': 'the factory in primary-backup.ts returned {given} instead of a replica',
 } as const;
 
-/** All that this lab says of a run. */
+/** This lab's sentences for violations and timelines. */
 export const PRIMARY_BACKUP = violations('primary-backup', ENGLISH, HASHED_WORDS);
 
 export const { broken, say } = PRIMARY_BACKUP;
