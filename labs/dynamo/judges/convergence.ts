@@ -4,7 +4,7 @@ import type { DynamoSeen } from '../src/seen.ts';
 import { broken } from '../src/words.ts';
 import { leadOf } from './history.ts';
 
-/** Some time after the last fault and the last write, all servers hold the same (Dynamo §4.7). */
+/** Some time after the last fault and the last write, all replicas must have converged (Dynamo §4.7). */
 export function convergence(): Judge<DynamoSeen> {
   const first = new Map<
     string,

@@ -2,28 +2,28 @@ import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
 import type { DynamoSeen, ReadData, Updating } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
 
-/** A change that a client has asked for, and when: moments are counted. */
+/** An update that a client has requested. `began` and `ended` count observations. */
 interface Change extends Pick<Updating, 'key' | 'update'>, Pick<Moment, 'node' | 'atMs'> {
   readonly began: number;
-  /** How often all servers had held the same by then. */
+  /** How many times the replicas had converged before it began. */
   readonly settled: number;
   ended: number;
 }
 
-/** The server at which a key was read. */
+/** The server and key of a read. */
 interface Place {
   readonly node: string;
   readonly key: string;
 }
 
-/** So many changes are named as those that what was read does not go with: the last ones. */
+/** A violation points to this many of the latest updates. */
 const SUSPECTS = 8;
 
 function against(changes: readonly Change[]): Pick<Violation, 'events'> {
   return { events: changes.slice(-SUSPECTS) };
 }
 
-/** The judges of keys that merge by themselves (Shapiro et al., 2011). */
+/** Creates the judges for keys that merge automatically (CRDTs; Shapiro et al., 2011). */
 export function dataTypes(): readonly Judge<DynamoSeen>[] {
   return [
     onData('counter', counted),
@@ -32,7 +32,7 @@ export function dataTypes(): readonly Judge<DynamoSeen>[] {
   ];
 }
 
-/** A counter has what was added, once; of what was not confirmed, any part. */
+/** A counter includes each confirmed increment once, and may include any of the unconfirmed ones. */
 function counted({ data }: ReadData, changes: readonly Change[], place: Place): Violation | undefined {
   const adds = changes.filter(({ update }) => update.kind === 'add');
   let [least, most] = [0, 0];
@@ -47,7 +47,7 @@ function counted({ data }: ReadData, changes: readonly Change[], place: Place): 
   return broken('counter/wrong', { ...place, count: data.count, expected }, against(adds));
 }
 
-/** A member is there if it was inserted after the last erase of it was over: that one cannot have known. */
+/** A member must be present if it was inserted after every erase of it had finished. */
 function present(
   { data: { members } }: ReadData,
   changes: readonly Change[],
@@ -62,7 +62,7 @@ function present(
   return undefined;
 }
 
-/** A member is gone if a server erased it that knew of all inserts. */
+/** A member must be absent if a server that knew of all its inserts erased it. */
 function absent(
   { data: { members } }: ReadData,
   changes: readonly Change[],
@@ -80,7 +80,7 @@ function absent(
     : broken('set/foreign', { ...place, member: foreign }, against(changes));
 }
 
-/** A register has a value that was assigned, and that no server has replaced which knew of it. */
+/** A register holds an assigned value, and not one that a server which knew it has overwritten. */
 function assigned({ data }: ReadData, changes: readonly Change[], place: Place): Violation | undefined {
   const assigns = changes.filter(({ update }) => update.kind === 'assign');
   const confirmed = assigns.filter(({ ended }) => ended < Infinity);
@@ -99,7 +99,10 @@ function isErase({ update }: Change, member: string): boolean {
   return update.kind === 'erase' && update.member === member;
 }
 
-/** True if the server of a later change certainly knew of an earlier one: its own, or one that all servers had. */
+/**
+ * True if the later update's server must have known the earlier one: it was the same server, or the replicas
+ * converged in between.
+ */
 function isKnownTo(earlier: Change, later: Change): boolean {
   return earlier.ended < later.began && (earlier.node === later.node || earlier.settled < later.settled);
 }

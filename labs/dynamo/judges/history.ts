@@ -1,10 +1,10 @@
 import type { Moment, Violation } from '@lockstep/test-harness/suite';
 import type { DynamoSeen, Writing } from '../src/seen.ts';
 
-/** Where and when a write was asked for. */
+/** Where and when a write was requested. */
 type Asked = Pick<Moment, 'node' | 'atMs'>;
 
-/** So many writes are named as those that may have replaced too much. */
+/** A violation points to this many writes that may have replaced too much. */
 const SUSPECTS = 2;
 
 /** The lead to a value on the disks. A value's padding is left out. */
@@ -12,7 +12,7 @@ export function leadOf(kind: 'lost' | 'stale', value: string): NonNullable<Viola
   return { kind, text: value.replace(/\.+$/, '') };
 }
 
-/** The requests of clients, and the writes that each write can have known of. */
+/** The clients' writes, and which earlier writes each one had seen. */
 export class History {
   readonly #writes = new Map<string, Writing>();
   readonly #asked = new Map<string, Asked>();
@@ -27,18 +27,21 @@ export class History {
     this.#past.set(seen.id, new Set(seen.seen.flatMap((id) => [id, ...(this.#past.get(id) ?? [])])));
   }
 
-  /** True if a value is one that a client has asked to write to this key. */
+  /** True if a client has tried to write this value to this key. */
   hasAsked(key: string, id: string): boolean {
     const write = this.#writes.get(id);
     return write !== undefined && write.key === key && !write.isRemoval;
   }
 
-  /** True if the client of a write had seen another one, or something that had replaced it. */
+  /** True if the client of `write` had seen `other`, or a version that replaced it. */
   knew(write: string, other: string): boolean {
     return this.#past.get(write)?.has(other) === true;
   }
 
-  /** The latest writes of a key that replaced something, and should have left `id` alone: one of them may not have. */
+  /**
+   * Returns the latest writes to a key that replaced some versions but hadn't seen `id`. One may have dropped it by
+   * mistake.
+   */
   suspects(key: string, id: string): Asked[] {
     const others = [...this.#writes.values()].filter(
       (write) => write.key === key && write.seen.length > 0 && !this.knew(write.id, id),
@@ -46,17 +49,17 @@ export class History {
     return others.slice(-SUSPECTS).flatMap((write) => this.#asked.get(write.id) ?? []);
   }
 
-  /** The confirmed puts of a key. */
+  /** Returns a key's confirmed puts. */
   confirmedPuts(key: string): string[] {
     return [...this.#confirmed].filter((id) => this.hasAsked(key, id));
   }
 
-  /** A confirmed write of a client that had seen `id`. */
+  /** Returns a confirmed write whose client had seen `id`, if there is one. */
   confirmedSuccessor(id: string): Writing | undefined {
     return this.#successors(id).find((write) => this.#confirmed.has(write.id));
   }
 
-  /** True if a version is among `values`, or may have been replaced by one that is, or by a removal. */
+  /** True if a version is in `values`, or may have been replaced by one of them or by a removal. */
   isAccountedFor(id: string, values: readonly string[]): boolean {
     return (
       values.includes(id) ||

@@ -5,10 +5,10 @@ import { convergence } from './convergence.ts';
 import { dataTypes } from './data-types.ts';
 import { History, leadOf } from './history.ts';
 
-/** The size that a context may have for each server. */
+/** The allowed size of a context, per server. */
 const CONTEXT_BYTES = 100;
 
-/** Fresh judges for one run. */
+/** Creates the judges for one run. */
 export function judges(world: Pick<WorldView, 'servers'>): readonly Judge<DynamoSeen>[] {
   return [
     integrity(),
@@ -21,7 +21,7 @@ export function judges(world: Pick<WorldView, 'servers'>): readonly Judge<Dynamo
   ];
 }
 
-/** A value that is read was written to this key. */
+/** A read returns only values that were written to that key. */
 function integrity(): Judge<DynamoSeen> {
   return onReads('integrity', ({ key, values }, history, node) => {
     const value = values.find((one) => !history.hasAsked(key, one));
@@ -29,7 +29,7 @@ function integrity(): Judge<DynamoSeen> {
   });
 }
 
-/** Versions stand side by side only if none of their writers knew of the other (Dynamo §4.4). */
+/** A read returns several versions only if they are concurrent (Dynamo §4.4). */
 function needlessConflicts(): Judge<DynamoSeen> {
   return onReads('causality', ({ key, values }, history, node) => {
     const twice = values.find((value, i) => values.indexOf(value) < i);
@@ -43,7 +43,7 @@ function needlessConflicts(): Judge<DynamoSeen> {
   });
 }
 
-/** The causal context of versions grows with the servers, not with clients or writes (Preguiça et al., 2010). */
+/** A context may grow with the number of servers, but not with clients or writes (Preguiça et al., 2010). */
 function boundedContexts(servers: number): Judge<DynamoSeen> {
   return onReads('size of metadata', ({ key, contextBytes: bytes }, _, node) => {
     if (bytes <= CONTEXT_BYTES * servers) return undefined;
@@ -51,7 +51,7 @@ function boundedContexts(servers: number): Judge<DynamoSeen> {
   });
 }
 
-/** A version that a confirmed write has replaced or removed stays away once all servers have to know of it. */
+/** Once the replicas have converged, a version that a confirmed write replaced or removed must stay gone. */
 function removal(): Judge<DynamoSeen> {
   return onReads('no resurrection', ({ key, values, settled }, history, node) => {
     if (settled === undefined) return undefined;
@@ -67,7 +67,7 @@ function removal(): Judge<DynamoSeen> {
   });
 }
 
-/** A confirmed write is there in the end, or was replaced by one that had seen it. */
+/** A confirmed write must survive, unless a write that had seen it replaced it. */
 function durability(): Judge<DynamoSeen> {
   return onReads('durability', ({ key, values, settled }, history, node) => {
     if (settled === undefined) return undefined;
@@ -81,7 +81,7 @@ function durability(): Judge<DynamoSeen> {
   });
 }
 
-/** A judge of what clients read; `check` says what is wrong with what a server gave. */
+/** Creates a judge that checks each read against the history. */
 function onReads(
   property: string,
   check: (read: Read, history: History, node: string) => Violation | undefined,

@@ -21,13 +21,13 @@ import { showData } from './seen.ts';
 import type { DynamoSeen, Updating, Writing } from './seen.ts';
 import { say } from './words.ts';
 
-/** The context that a client has been given of a key, and hands on to a later write. */
+/** The result of a client's read. The client passes its context to a later write. */
 export interface Look {
   readonly values: readonly string[];
   readonly context: Value;
 }
 
-/** A write of a key, which replaces what its client had seen. */
+/** A write that replaces the versions which its client had read. */
 export interface Write {
   readonly key: string;
   readonly id: string;
@@ -37,11 +37,11 @@ export interface Write {
 
 /** The settings of a test; see `Test.settings`. */
 export interface DynamoSettings extends DynamoOptions {
-  /** Values are at least so long. */
+  /** The minimum length of values. */
   readonly valueBytes?: number;
 }
 
-/** One boot of one server, as this lab holds it: clients' requests arrive here. */
+/** The lab's handle on one boot of a server. Clients' requests arrive here. */
 export class Driver extends ClientMachine {
   readonly #context: BootContext<DynamoSeen>;
   readonly #store: Dynamo;
@@ -56,7 +56,7 @@ export class Driver extends ClientMachine {
     this.sample = inspector(store, context.show);
   }
 
-  /** Gives the versions of a key; `settled` says that all servers have to hold the same. */
+  /** Reads a key's versions. `settled` is set if the replicas must have converged by now. */
   read(key: string, settled?: number): Promise<Look> {
     return this.#ask(`get(${key})`, async () => {
       const given: unknown = await this.#store.get(key);
@@ -74,7 +74,7 @@ export class Driver extends ClientMachine {
     });
   }
 
-  /** Writes or removes a key in the place of what its client has seen. */
+  /** Writes or removes a key, replacing the versions that the client had read. */
   write({ key, id, isRemoval, look }: Write): Promise<void> {
     const seen = look?.values ?? [];
     const operation = isRemoval ? `remove(${key})` : `put(${key}, ${String(show([id]))})`;
@@ -87,12 +87,12 @@ export class Driver extends ClientMachine {
     );
   }
 
-  /** Says who the members are from now on. */
+  /** Sets the members of the cluster. */
   setMembers(members: readonly NodeId[], change: number): Promise<void> {
     return this.#optional('setMembers')([...members], change);
   }
 
-  /** Changes a key that merges by itself. */
+  /** Updates a key that merges automatically. */
   update(id: string, key: string, update: DynamoUpdate): Promise<void> {
     const [what] = Object.values(update).slice(1);
     const text = `${update.kind}(${key}, ${JSON.stringify(what)})`;
@@ -100,7 +100,7 @@ export class Driver extends ClientMachine {
     return this.#change({ kind: 'updating', text, id, key, update }, () => change(key, { ...update }));
   }
 
-  /** Reads a key that merges by itself; `settled` as in {@link read}. */
+  /** Reads a key that merges automatically. See {@link read} for `settled`. */
   readData(key: string, settled?: number): Promise<DynamoData> {
     const read = this.#optional('read');
     return this.#ask(`read(${key})`, async () => {
@@ -126,7 +126,10 @@ export class Driver extends ClientMachine {
     });
   }
 
-  /** Shows what is under way to people. A rejection stays unhandled on purpose: it is the server's crash. */
+  /**
+   * Shows a pending request on the page. A rejection is left unhandled on purpose, so that it counts as the server's
+   * crash.
+   */
   async #ask<T>(text: string | Sentence, ask: () => Promise<T>): Promise<T> {
     const name = `operations/${this.#context.host.id}.${this.#context.boot}.${++this.#asked}`;
     this.#context.show?.(name, text);
@@ -142,7 +145,7 @@ export class Driver extends ClientMachine {
   }
 }
 
-/** Starts the implementation on one server. While the factory's promise is pending, it is booting. */
+/** Starts the implementation on one server. The server counts as booting until the factory's promise resolves. */
 export function boot(context: BootContext<DynamoSeen>): Driver | Promise<Driver> {
   const { host, servers } = context;
   const peers = servers.filter((id) => id !== host.id);
@@ -163,7 +166,7 @@ function readFactory(exports: Readonly<Record<string, unknown>>): DynamoFactory 
   if (contract !== DYNAMO_CONTRACT) {
     throw anotherContract('dynamo.ts', DYNAMO_CONTRACT);
   }
-  if (typeof factory !== 'function') throw refused('the default export of dynamo.ts is no function');
+  if (typeof factory !== 'function') throw refused("the default export of dynamo.ts isn't a function");
   return factory as DynamoFactory;
 }
 
@@ -174,7 +177,7 @@ function readStore(made: unknown): Dynamo {
   return store as Dynamo;
 }
 
-/** Values without what makes them longer. */
+/** Formats values without their padding. */
 function show(values: readonly string[]): string | Sentence {
   return values.map((value) => value.replace(/\.+$/, '')).join(' | ') || say('nothing', {});
 }
@@ -182,7 +185,7 @@ function show(values: readonly string[]): string | Sentence {
 function readVersions(given: unknown): Look {
   const { values, context } = membersOf<Look>(given);
   if (Array.isArray(values) && values.every((value) => typeof value === 'string')) return { values, context };
-  throw refused('what get() gave has no array of strings called values');
+  throw refused('get() must return an object whose `values` is an array of strings');
 }
 
 function readData(given: unknown): DynamoData {
@@ -191,11 +194,11 @@ function readData(given: unknown): DynamoData {
   if (typeof count === 'number' && Array.isArray(members) && isValue)
     return { count, members: members.map(String), value };
   throw refused(
-    'what read() gave lacks a number called count, an array called members, or has a value that is no string',
+    'read() must return an object with a number `count`, an array `members`, and optionally a string `value`',
   );
 }
 
-/** The valid part of an answer. */
+/** Returns an answer's members, or none if it isn't an object. */
 function membersOf<T>(given: unknown): Partial<T> {
   return typeof given === 'object' && given !== null ? given : {};
 }

@@ -8,13 +8,13 @@ import { Driver } from './boot.ts';
 import type { DynamoSettings, Look } from './boot.ts';
 import { broken } from './words.ts';
 
-/** The servers of a test and their clients, as its script drives them. What is right is the judges' business. */
+/** Lets a test's script drive the servers and their clients. The judges check correctness; this class doesn't. */
 export class Cluster {
   servers: readonly NodeId[];
   readonly world: ScriptWorld<Driver>;
-  /** The work of clients, each on the server that it reaches. */
+  /** The clients' tasks. Each runs on the server that its client talks to. */
   readonly tasks: ClientTasks<Driver, Driver>;
-  /** The servers that reach enough others for a quorum, and since when; the others need not answer. */
+  /** The servers that can reach a quorum, and since when. Other servers don't have to answer. */
   #inReach: { readonly servers: readonly NodeId[]; readonly since: number } | undefined;
   readonly #answers = new Map<NodeId, number>();
   readonly #valueBytes: number;
@@ -33,55 +33,55 @@ export class Cluster {
     return this.world.network;
   }
 
-  /** The server at a position, going round. */
+  /** Returns the server at a position, wrapping around. */
   at(position: number): NodeId {
     const node = this.servers[position % this.servers.length];
     if (node === undefined) throw new RangeError(`there is no server ${position}`);
     return node;
   }
 
-  /** Has a client read a key; `undefined` if the server was down, or went down meanwhile. */
+  /** Reads a key. Returns `undefined` if the server is down, or crashes before it answers. */
   read(server: NodeId, key: string, settled?: number): Promise<Look | undefined> {
     return this.#ask(server, `get(${key})`, (driver) => driver.read(key, settled));
   }
 
-  /** Has a client write a key in the place of what it has seen. */
+  /** Writes a new value that replaces the versions in `look`. */
   async put(server: NodeId, key: string, look?: Look): Promise<void> {
     const id = this.#name('v').padEnd(this.#valueBytes, '.');
     await this.#ask(server, `put(${key})`, (driver) => driver.write({ key, id, isRemoval: false, look }));
   }
 
-  /** Has a client remove what it has seen of a key. */
+  /** Removes the versions in `look`. */
   async remove(server: NodeId, key: string, look: Look | undefined): Promise<void> {
     if (look === undefined) return;
     const id = this.#name('r');
     await this.#ask(server, `remove(${key})`, (driver) => driver.write({ key, id, isRemoval: true, look }));
   }
 
-  /** Has a client change a key that merges by itself. */
+  /** Updates a key that merges automatically. */
   async update(server: NodeId, key: string, update: DynamoUpdate): Promise<void> {
     const id = this.#name('u');
     await this.#ask(server, `${update.kind}(${key})`, (driver) => driver.update(id, key, update));
   }
 
-  /** Has a client read a key that merges by itself. */
+  /** Reads a key that merges automatically. */
   readData(server: NodeId, key: string, settled?: number): Promise<DynamoData | undefined> {
     return this.#ask(server, `read(${key})`, (driver) => driver.readData(key, settled));
   }
 
-  /** Has an administrator tell one server who the members are from now on. */
+  /** Tells one server the new list of members. */
   async setMembers(server: NodeId, members: readonly NodeId[], change: number): Promise<void> {
     await this.#ask(server, `setMembers(${members.join(' ')})`, (driver) =>
       driver.setMembers(members, change),
     );
   }
 
-  /** How often a server has answered a client. */
+  /** Returns how many requests a server has answered. */
   answersOf(server: NodeId): number {
     return this.#answers.get(server) ?? 0;
   }
 
-  /** Says which servers reach enough others for a quorum from now on; without a word they all do. */
+  /** Declares which servers can reach a quorum from now on. By default, all can. */
   expectAnswers(servers: readonly NodeId[]): void {
     this.#inReach = { servers, since: this.world.now };
   }
@@ -115,15 +115,13 @@ export class Cluster {
     for (const server of servers) if (this.world.isUp(server)) this.world.crash(server);
   }
 
-  /** Switches a server off for good. */
+  /** Shuts a server down permanently. */
   retire(server: NodeId): void {
     this.crash(server);
     this.servers = this.servers.filter((one) => one !== server);
   }
 
-  /**
-   * Cuts servers apart: those of a group hear each other alone, and so do those that are in none. Clients reach all.
-   */
+  /** Partitions the servers into the given groups, plus one for the rest. Clients can still reach every server. */
   split(...groups: readonly (readonly NodeId[])[]): void {
     this.network.heal();
     for (const group of groups) {
@@ -132,26 +130,26 @@ export class Cluster {
     }
   }
 
-  /** Ends all faults, waits until all servers have to hold the same, and has a {@link look}. */
+  /** Ends all faults, waits until the replicas must have converged, and calls {@link look}. */
   async settle(keys: readonly string[]): Promise<void> {
     await this.repair();
     await this.world.sleep(SETTLE_MS);
     await this.look(keys);
   }
 
-  /** Reads keys on all servers, at a time when they have to give the same: the judges see whether they do. */
+  /** Reads keys on all servers at a time when they must agree. The judges check that they do. */
   async look(keys: readonly string[]): Promise<void> {
     const settled = ++this.#settled;
     for (const key of keys) await Promise.all(this.servers.map((server) => this.read(server, key, settled)));
   }
 
-  /** The same as {@link settle}, for keys that merge by themselves. */
+  /** Like {@link settle}, for keys that merge automatically. */
   async settleData(keys: readonly string[]): Promise<void> {
     await this.settle([]);
     await this.lookAtData(keys);
   }
 
-  /** The same as {@link look}, for keys that merge by themselves; gives what the servers have answered. */
+  /** Like {@link look}, for keys that merge automatically. Returns the servers' answers. */
   async lookAtData(keys: Iterable<string>): Promise<DynamoData[]> {
     const settled = ++this.#settled;
     const given: (DynamoData | undefined)[] = [];
@@ -191,7 +189,7 @@ export class Cluster {
     );
   }
 
-  /** A name that no server can guess, so that no value is anyone's but its writer's. */
+  /** Returns a unique name that no server can guess. */
   #name(kind: string): string {
     return `<${kind}${++this.#writes}-${this.world.nonce().slice(0, 8)}>`;
   }

@@ -8,9 +8,10 @@ import type { Cluster } from './cluster.ts';
 
 const cart = defineTest<Cluster>({
   id: 'dynamo/Z/cart',
-  title: 'A cart on both sides of a cut',
+  title: 'One cart on both sides of a partition',
   about:
-    'Two servers that are cut apart change one cart: one takes a thing out, the other one puts another one in.',
+    'Two partitioned servers change the same cart: one removes an item, and the other adds a different ' +
+    'item.',
   points: 0,
   servers: 2,
   async run(cluster) {

@@ -3,8 +3,8 @@ import type { Cluster } from './cluster.ts';
 
 const putAndGet = defineTest<Cluster>({
   id: 'dynamo/0/put-and-get',
-  title: 'What was put can be read',
-  about: 'One server, and nothing fails: a put, and a get that gives its value.',
+  title: 'A get returns what was put',
+  about: 'With one server and no faults, a client puts a value and then gets it.',
   points: 0,
   servers: 1,
   async run(cluster) {
@@ -16,8 +16,8 @@ const putAndGet = defineTest<Cluster>({
 
 const replace = defineTest<Cluster>({
   id: 'dynamo/0/replace',
-  title: 'A write replaces what its client has seen',
-  about: 'One server. A client reads what another one has put, and puts a value in its place.',
+  title: 'A write replaces what its client has read',
+  about: "With one server, a client reads another client's value and then replaces it.",
   points: 0,
   servers: 1,
   async run(cluster) {
@@ -31,6 +31,6 @@ const replace = defineTest<Cluster>({
 /** See `Lab.firstSteps`. */
 export const firstSteps = definePart<Cluster>({
   id: '0',
-  title: 'First steps, which count nothing',
+  title: 'First steps (not graded)',
   tests: [putAndGet, replace],
 });

@@ -1,16 +1,16 @@
 import type { DynamoData, DynamoUpdate } from '@lockstep/api';
 import type { Sentence } from '@lockstep/test-harness/suite';
 
-/** The observations of this lab's judges: requests and answers of clients, and nothing from inside. */
+/** What this lab's judges observe: clients' requests and answers, but no internal state. */
 export type DynamoSeen = Writing | Written | Read | Updating | ReadData;
 
-/** A client asks for a write. Each writes another value, which names it; a removal has a name of its own. */
+/** A client requests a write. Each write has a unique value, which is also its id. A removal gets an id too. */
 export interface Writing {
   readonly kind: 'writing';
   readonly text: string | Sentence;
   readonly id: string;
   readonly key: string;
-  /** The writes that the client had seen, by the context that it hands on. */
+  /** The writes that the client had seen, according to the context that it passes. */
   readonly seen: readonly string[];
   readonly isRemoval: boolean;
 }
@@ -22,18 +22,18 @@ export interface Written {
   readonly id: string;
 }
 
-/** A client was told what a key holds. */
+/** A read has returned. */
 export interface Read {
   readonly kind: 'read';
   readonly text: string | Sentence;
   readonly key: string;
   readonly values: readonly string[];
   readonly contextBytes: number;
-  /** Counts the times at which all servers had to hold the same; absent in between. */
+  /** Numbers the points at which the replicas must have converged. Absent for other reads. */
   readonly settled?: number;
 }
 
-/** A client asks for a change of a key that merges by itself; it is confirmed as {@link Written}. */
+/** A client updates a key that merges automatically. The confirmation is a {@link Written}. */
 export interface Updating {
   readonly kind: 'updating';
   readonly text: string | Sentence;
@@ -42,7 +42,7 @@ export interface Updating {
   readonly update: DynamoUpdate;
 }
 
-/** A client was told what such a key holds. */
+/** A read of a key that merges automatically has returned. */
 export interface ReadData {
   readonly kind: 'data';
   readonly text: string | Sentence;
@@ -52,7 +52,7 @@ export interface ReadData {
   readonly settled?: number;
 }
 
-/** The content of a key that merges by itself, without empty parts. */
+/** Formats the contents of a key that merges automatically, leaving out empty parts. */
 export function showData({ count, members, value }: DynamoData): string {
   const set = members.length === 0 ? [] : [`{${members.toSorted().map(quoted).join(' ')}}`];
   return (
@@ -61,7 +61,7 @@ export function showData({ count, members, value }: DynamoData): string {
   );
 }
 
-/** Values that stand in quotes are found again in a timeline. */
+/** The timeline finds values by their quotes. */
 function quoted(value: string): string {
   return `"${value}"`;
 }

@@ -42,7 +42,7 @@ const ENGLISH = {
   lacks: 'the object returned by the factory in dynamo.ts has no {method}() method',
 } as const;
 
-/** All that this lab says of a run. */
+/** This lab's sentences for violations and timelines. */
 export const DYNAMO = violations('dynamo', ENGLISH, HASHED_WORDS);
 
 export const { broken, say } = DYNAMO;

@@ -1,12 +1,12 @@
 import { DYNAMO_CONTRACT, NotImplemented } from '@lockstep/api';
 import type { Dynamo, DynamoOptions, DynamoVersions, Host, NodeId, Value } from '@lockstep/api';
 
-/** The version of the contract that this file is written for. */
+/** The contract version that this file implements. */
 export const contract = DYNAMO_CONTRACT;
 
 /**
- * Makes the store on one server. Called at each boot, so begin with what `host.disk` has. See `Dynamo` in @lockstep/api
- * for what is promised, and the handout (labs/dynamo/README.md) for the rest.
+ * Creates the store on one server. It's called at every boot, so start by reading `host.disk`. See `Dynamo` in
+ * @lockstep/api for the guarantees, and the handout (labs/dynamo/README.md) for the rest.
  */
 export default async function createDynamo(
   host: Host,
@@ -19,18 +19,20 @@ export default async function createDynamo(
   return store;
 }
 
-/** What your servers say to each other: a beginning that is yours to change. Everything must be plain data. */
+/**
+ * The RPCs between your servers. This is only a starting point; change it as you like. Messages must be plain data.
+ */
 interface StoreRpc {
   tell(news: News): Promise<void>;
 }
 
-/** What one server knows of a key. Part A: add what tells which versions have been replaced. */
+/** One server's state for a key. Part A: add something that shows which versions have been replaced. */
 interface News {
   readonly key: string;
   readonly values: readonly string[];
 }
 
-/** Parts C and D add methods, which `Dynamo` names. */
+/** Parts C and D add more methods; see `Dynamo`. */
 class Store implements Dynamo {
   readonly host: Host;
   readonly peers: readonly NodeId[];
@@ -43,19 +45,19 @@ class Store implements Dynamo {
     this.options = options;
   }
 
-  /** All versions that nothing has replaced, and what a later write has to hand back. */
+  /** Returns all versions that haven't been replaced, and the context for a later write. */
   async get(key: string): Promise<DynamoVersions> {
     void key;
     throw new NotImplemented('Dynamo part A: get()');
   }
 
-  /** Writes a version in the place of those that `context` tells of. */
+  /** Writes a version that replaces the versions in `context`. */
   async put(key: string, value: string, context?: Value): Promise<void> {
     void [key, value, context];
     throw new NotImplemented('Dynamo part A: put()');
   }
 
-  /** Removes the versions that `context` tells of. */
+  /** Removes the versions in `context`. */
   async remove(key: string, context: Value): Promise<void> {
     void [key, context];
     throw new NotImplemented('Dynamo part A: remove()');
@@ -66,7 +68,7 @@ class Store implements Dynamo {
     return {};
   }
 
-  /** Another server tells what it knows. */
+  /** Handles another server's state for a key. */
   async tell(news: News): Promise<void> {
     void news;
     throw new NotImplemented('Dynamo part A: tell()');

@@ -68,7 +68,7 @@ async function bootServer(context: BootContext<KvSeen>, { server }: KvImplementa
   };
   const made: unknown = await server(host.scope(STORE_SCOPE), peers, deps, options);
   if (typeof made !== 'object' || made === null || typeof (made as KvServer).save !== 'function') {
-    throw refused('what server() in kv.ts gave has no method save()');
+    throw refused('the object returned by server() in kv.ts has no method save()');
   }
   return new Server(below, made as KvServer, disk, context.show);
 }

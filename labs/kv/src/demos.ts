@@ -38,10 +38,10 @@ async function leftWithOldLeader(cluster: Cluster): Promise<{ inside: NodeId; ou
 
 const cutInTwo = defineTest<Cluster>({
   id: 'kv/Z/cut-in-two',
-  title: 'A network that is cut in two',
+  title: 'A partitioned network',
   about:
-    'One client is left with the old leader, the other one with a majority, which goes on. The old leader ' +
-    'cannot know what the others have written since.',
+    'One client is left with the old leader, and the other with a majority that keeps working. The old ' +
+    "leader can't know what the majority has written since.",
   points: 0,
   servers: 3,
   network: () => labrpc(),
@@ -60,8 +60,8 @@ const lostWrite = defineTest<Cluster>({
   id: 'kv/Z/lost-write',
   title: 'A write in a minority',
   about:
-    'A client is left with the old leader, and writes. That server can store the write, and will have to ' +
-    'take it back when it hears of the others.',
+    'A client is left with the old leader, and writes. That server can store the write, but must discard ' +
+    'it when it reconnects to the others.',
   points: 0,
   servers: 3,
   network: () => labrpc(),
@@ -79,8 +79,7 @@ const lostWrite = defineTest<Cluster>({
 const ownWrite = defineTest<Cluster>({
   id: 'kv/Z/own-write',
   title: 'A client and two servers',
-  about:
-    'A client writes, and reads what it has written; in between it loses the server that it has talked to.',
+  about: 'A client writes, loses its connection to that server, and reads the value back from another one.',
   points: 0,
   servers: 3,
   network: () => labrpc(),
@@ -117,8 +116,10 @@ function losingOneAnswer(): NetworkModel {
 
 const lostAnswer = defineTest<Cluster>({
   id: 'kv/Z/lost-answer',
-  title: 'An answer that is lost',
-  about: 'A client appends something. The server does it, and its answer is lost: the client asks again.',
+  title: 'A lost reply',
+  about:
+    'A client appends to a key. The server executes the append, but the reply is lost, so the client ' +
+    'retries.',
   points: 0,
   servers: 1,
   network: losingOneAnswer,

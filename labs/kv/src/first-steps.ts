@@ -4,8 +4,8 @@ import type { Cluster } from './cluster.ts';
 
 const putAndGet = defineTest<Cluster>({
   id: 'kv/0/put-and-get',
-  title: 'What was put can be read',
-  about: 'One server, one client, and a network that loses nothing: a put, and a get that gives its value.',
+  title: 'A get returns what was put',
+  about: 'With one server, one client and a reliable network, the client puts a value and then gets it.',
   points: 0,
   servers: 1,
   network: () => labrpc(),
@@ -20,10 +20,10 @@ const putAndGet = defineTest<Cluster>({
 
 const versions = defineTest<Cluster>({
   id: 'kv/0/versions',
-  title: 'Each write makes a version',
+  title: 'Each write creates a version',
   about:
-    'A key that was never written is at version 0, and each write adds 1. A put that names a version is done where ' +
-    'the key is at that version, and refused where it is not. An append puts its value behind what is there.',
+    'A new key is at version 0, and each write adds 1. A conditional put succeeds if the key is at the ' +
+    'given version, and is rejected otherwise. An append adds its value to the end of the existing one.',
   points: 0,
   servers: 1,
   network: () => labrpc(),
@@ -43,6 +43,6 @@ const versions = defineTest<Cluster>({
 /** See `Lab.firstSteps`. */
 export const firstSteps = definePart<Cluster>({
   id: '0',
-  title: 'First steps, which count nothing',
+  title: 'First steps (not graded)',
   tests: [putAndGet, versions],
 });

@@ -12,15 +12,15 @@ import type {
 } from '@lockstep/api';
 import type { ExecuteArgs, ExecuteReply, StoreRpc } from './rpc.ts';
 
-/** The version of the contract that this file is written for. */
+/** The contract version that this file implements. */
 export const contract = KV_CONTRACT;
 
 /**
- * What the lab gets from this file: see `KvImplementation` in @lockstep/api for what the arguments are, and the handout
+ * The lab calls these functions. See `KvImplementation` in @lockstep/api for their arguments, and the handout
  * (labs/kv/README.md) for the rest.
  */
 const store: KvImplementation = {
-  /** One boot of one server. It may become `async`, which part B will need: `deps.raft` gives a promise. */
+  /** Starts a server; called at every boot. Make it `async` for part B, because `deps.raft` returns a promise. */
   server(host: Host, peers: readonly NodeId[], deps: KvDeps, options: KvOptions): KvServer {
     const server = new StoreServer(host, peers, deps, options);
     const service: StoreRpc = { execute: (args) => server.execute(args) };
@@ -28,10 +28,10 @@ const store: KvImplementation = {
     return server;
   },
 
-  /** A client of the store. */
+  /** Creates a client of the store. */
   clerk: (host: Host, servers: readonly NodeId[]): KvClerk => new Clerk(host, servers),
 
-  /** One client's handle of a lock. */
+  /** Creates one client's handle on a lock. */
   lock: (host: Host, clerk: KvClerk, name: string): KvLock => new Lock(host, clerk, name),
 };
 
@@ -43,7 +43,7 @@ class StoreServer implements KvServer {
   readonly deps: KvDeps;
   readonly options: KvOptions;
 
-  // Part A: add the keys with their values and versions here, and begin with `deps.saved` if it is there.
+  // Part A: add the keys, values and versions here. Start from `deps.saved` if it's set.
 
   constructor(host: Host, peers: readonly NodeId[], deps: KvDeps, options: KvOptions) {
     this.host = host;
@@ -52,7 +52,7 @@ class StoreServer implements KvServer {
     this.options = options;
   }
 
-  /** A clerk asks for an operation. In part B it goes through Raft's log first. */
+  /** Handles a clerk's operation. In part B, the operation goes through Raft's log first. */
   async execute(args: ExecuteArgs): Promise<ExecuteReply> {
     void args;
     throw new NotImplemented('Key/value part A: executing an operation');
@@ -63,13 +63,13 @@ class StoreServer implements KvServer {
     return {};
   }
 
-  /** Everything that the next boot has to know after a planned restart. */
+  /** Returns everything that the server needs after a planned restart. */
   save(): unknown {
     throw new NotImplemented('Key/value part A: save()');
   }
 }
 
-/** Tries again until it is answered. Each write takes effect once. */
+/** Retries until it gets an answer. Each write must take effect exactly once. */
 class Clerk implements KvClerk {
   readonly host: Host;
   readonly servers: readonly NodeId[];
@@ -84,26 +84,26 @@ class Clerk implements KvClerk {
     throw new NotImplemented('Key/value part A: get()');
   }
 
-  /** Replaces the value; gives the new version. */
+  /** Replaces the value, and returns the new version. */
   async put(key: string, value: string): Promise<number> {
     void [key, value];
     throw new NotImplemented('Key/value part A: put()');
   }
 
-  /** Puts `value` behind what is there; gives the new version. */
+  /** Appends to the value, and returns the new version. */
   async append(key: string, value: string): Promise<number> {
     void [key, value];
     throw new NotImplemented('Key/value part A: append()');
   }
 
-  /** Replaces the value if the key is at `version`; gives the new version, or `undefined`. */
+  /** Replaces the value if the key is at `version`. Returns the new version, or `undefined` otherwise. */
   async putIf(key: string, value: string, version: number): Promise<number | undefined> {
     void [key, value, version];
     throw new NotImplemented('Key/value part A: putIf()');
   }
 }
 
-/** A lock that is built on `putIf`; it may use the key `name`. */
+/** A lock built on `putIf`. It may use the key `name`. */
 class Lock implements KvLock {
   readonly host: Host;
   readonly clerk: KvClerk;

@@ -1,30 +1,30 @@
 /*
- * What clerks and servers say to each other. This is a beginning that is yours to change: nobody else talks to your
- * clerks and your servers. Everything must be plain data.
+ * The RPCs between clerks and servers. This is only a starting point: nothing else talks to your clerks and servers,
+ * so change it as you like. Messages must be plain data.
  */
 
-/** What a client wants done. */
+/** An operation that a client requests. */
 export interface Operation {
   readonly kind: 'get' | 'put' | 'append' | 'put-if';
   readonly key: string;
-  /** For all but `get`. */
+  /** For every kind except `get`. */
   readonly value?: string;
-  /** For `put-if`: the version at which the key has to be. */
+  /** For `put-if`: the version that the key must have. */
   readonly version?: number;
 }
 
-/** Part A, step 2: add what tells a repetition from a new operation. */
+/** Part A, step 2: add something that distinguishes a retry from a new operation. */
 export interface ExecuteArgs {
   readonly operation: Operation;
 }
 
-/** Part B adds "I do not lead", and perhaps who does. */
+/** Part B: add a "not the leader" reply, perhaps with a hint about who is. */
 export interface ExecuteReply {
   readonly value: string;
   readonly version: number;
 }
 
-/** What a server serves to clerks; `host.peer<StoreRpc>(server)` is the typed client of it. */
+/** The RPCs that a server offers to clerks. `host.peer<StoreRpc>(server)` returns a typed client. */
 export interface StoreRpc {
   execute(args: ExecuteArgs): Promise<ExecuteReply>;
 }

@@ -4,8 +4,8 @@ import type { Seen } from '../src/seen.ts';
 import { broken } from '../src/words.ts';
 
 /**
- * Each output is committed once: the file gets its name by one atomic rename, and nobody touches it afterwards (paper
- * §3.3, which relies on the atomic rename of the file system). A reader that finds the file may read it at once.
+ * Each output is committed once, by an atomic rename, and never changes afterwards (paper §3.3). A reader may use the
+ * file as soon as it exists.
  */
 export function commit(): Judge<Seen> {
   const committed = new Map<string, Occurrence & { readonly by: NodeId }>();

@@ -4,10 +4,10 @@ import type { JobPosted, Seen } from '../src/seen.ts';
 import { broken } from '../src/words.ts';
 
 /**
- * Nobody says too early that the job is over: the coordinator not before all outputs are committed, and a worker not
- * before the coordinator does (the course's early-exit test).
+ * The coordinator must not report success until all outputs are committed. A worker must not finish before the
+ * coordinator reports the end of the job (the course's early-exit test).
  *
- * @param isWhole false: of the coordinator's words, only the end of the job counts.
+ * @param isWhole if false, only the coordinator's final state is checked, not its counts.
  */
 export function completion(isWhole: boolean): Judge<Seen> {
   let job: JobPosted | undefined;

@@ -5,17 +5,16 @@ import type { JobPosted, Seen } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
 
 /**
- * The contract's rules on the shape of answers and on the coordinator's own words: counts fit together, a job
- * that is over stays as it is, and what is called done has been begun.
+ * Checks the coordinator's `progress()` against the contract: counts are consistent, a finished job stays finished,
+ * and every finished task was started.
  *
- * @param isWhole false: only by the rules that tests of one thing have always had. By the others,
- * code fails that has no progress to show yet.
+ * @param isWhole if false, only the basic rules apply, so that code with a rudimentary `progress()` can pass.
  */
 export function contract(isWhole: boolean): Judge<Seen> {
   let job: JobPosted | undefined;
   let last: JobProgress | undefined;
   let boot = 0;
-  /** The first one of this job: it finds nothing done. */
+  /** The coordinator's first boot in this job, in which no task is done yet. */
   let firstBoot: number | undefined;
 
   return {

@@ -3,10 +3,10 @@ import type { JobPosted, Seen } from '../src/seen.ts';
 import { broken } from '../src/words.ts';
 
 /**
- * Each task is counted once, however often it was executed (paper §4.9): never is there more than a sequential run
- * counts, and just that when the job has succeeded. A coordinator that has restarted may lack what was counted before.
+ * Each task counts once, however often it ran (paper §4.9). Counters never exceed those of a sequential run, and
+ * equal them when the job succeeds. A coordinator that has restarted may have lost earlier counts.
  *
- * @param isWhole false: only when the job has succeeded, and in the coordinator's first boot.
+ * @param isWhole if false, counters are checked only on success, and only in the coordinator's first boot.
  */
 export function counters(isWhole: boolean): Judge<Seen> {
   let job: JobPosted | undefined;
@@ -33,7 +33,7 @@ export function counters(isWhole: boolean): Judge<Seen> {
   };
 }
 
-/** Applications may name a counter as they like, also `constructor`. */
+/** A counter may have any name, even `constructor`. */
 function countIn(counters: Readonly<Record<string, number>>, name: string): number {
   return Object.hasOwn(counters, name) ? (counters[name] ?? 0) : 0;
 }

@@ -8,9 +8,9 @@ import { output } from './output.ts';
 import { validity } from './validity.ts';
 
 /**
- * Fresh judges for one run. When one observation breaks several properties, the first in this list is named.
+ * Creates the judges for one run. If an observation violates several properties, the first in this list is reported.
  *
- * @param isWhole true where `progress()` is held to all that the contract says of it, at each moment.
+ * @param isWhole if true, `progress()` must follow the whole contract at every moment.
  */
 export function judges(isWhole = false): readonly Judge<Seen>[] {
   return [contract(isWhole), validity(), commit(), output(), completion(isWhole), counters(isWhole)];

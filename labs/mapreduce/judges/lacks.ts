@@ -3,7 +3,10 @@ import type { FileChanged, JobPosted } from '../src/seen.ts';
 import { hashOf } from '../src/sequential.ts';
 import { broken, say } from '../src/words.ts';
 
-/** Outputs that lack lines and are right otherwise: whether another one has those shows when the job is over. */
+/**
+ * Collects outputs whose only fault is missing lines. Whether those lines are in another output is known only when
+ * the job ends.
+ */
 export class Lacks {
   readonly #lines: string[] = [];
   #first: Pick<FileChanged, 'path' | 'by'> | undefined;
@@ -13,7 +16,7 @@ export class Lacks {
     this.#first = undefined;
   }
 
-  /** Takes an output that differs; false if more is wrong with it than that it lacks something. */
+  /** Records an output that differs. Returns false if it has other faults than missing lines. */
   take({ path, by, content = '' }: FileChanged, expected: string): boolean {
     const lines = linesOf(content);
     const wanted = linesOf(expected);
@@ -24,7 +27,7 @@ export class Lacks {
     return true;
   }
 
-  /** What is in no output, now that there will be no further one. */
+  /** Reports the lines that are in no output. Call it when the job has ended. */
   violation(job: JobPosted | undefined): Violation | undefined {
     const [line = ''] = this.#lines;
     if (this.#first === undefined || job === undefined) return undefined;
@@ -45,7 +48,7 @@ function linesOf(text: string): string[] {
   return text.split('\n').filter((line) => line !== '');
 }
 
-/** What most applications write first. */
+/** Most applications start each line with the key. */
 function keyOf(line: string): string {
   return line.split(' ')[0] ?? '';
 }

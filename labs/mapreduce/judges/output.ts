@@ -4,13 +4,12 @@ import type { FileChanged, JobPosted, Seen } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
 import { Lacks } from './lacks.ts';
 
-/** So many characters of a line are shown, around the first that is wrong. */
+/** How many characters of a line are shown, around the first wrong one. */
 const SHOWN = 60;
 
 /**
- * Committed outputs are those of a sequential, faultless execution of the program: to the byte, when map and reduce
- * are deterministic; otherwise each output is one that some sequential execution could have given (paper §3.3).
- * Looked at in the moment of the commit.
+ * Checks each output as it's committed. If map and reduce are deterministic, it must match a sequential run byte for
+ * byte. Otherwise it must be an output that some sequential run could produce (paper §3.3).
  */
 export function output(): Judge<Seen> {
   let job: JobPosted | undefined;
@@ -36,7 +35,7 @@ export function output(): Judge<Seen> {
       if (expected === actual) return undefined;
       const elsewhere = misplaced(seen, job, parts, actual);
       if (elsewhere !== undefined) return elsewhere;
-      // Another output may have what this one lacks, and tell more.
+      // The missing lines may turn up in another output, which would be a better clue.
       if (!job.isTagged && lacks.take(seen, expected)) return undefined;
       return difference({ path, node: by }, actual, expected);
     },
@@ -48,7 +47,7 @@ function partOf(path: string, { output: folder, reduceTasks }: JobPosted): numbe
   return undefined;
 }
 
-/** The first line that a sequential run has in another output. */
+/** Reports the first line that belongs in another output. */
 function misplaced(
   { path, by }: FileChanged,
   { output: folder }: JobPosted,
@@ -65,7 +64,7 @@ function misplaced(
   return broken('output/misplaced', { path, line: at + 1, given: line.slice(0, SHOWN), home }, { node: by });
 }
 
-/** The first line that is not as it should be. */
+/** Reports the first wrong line. */
 function difference(file: { path: string; node: string }, actual: string, expected: string): Violation {
   const lines = actual.split('\n');
   const wanted = expected.split('\n');
@@ -82,7 +81,7 @@ function difference(file: { path: string; node: string }, actual: string, expect
   return broken('output/differs', { ...file, ...found, ...counts });
 }
 
-/** Lines of a key, a file, a record and a tag, without the tags; those of one key in the order of the alphabet. */
+/** Strips the tag from lines of the form `key file record tag`, and sorts each key's lines. */
 function withoutTags(text: string): string {
   const runs: { readonly key: string; readonly lines: string[] }[] = [];
   for (const line of text.split('\n')) {
@@ -95,7 +94,7 @@ function withoutTags(text: string): string {
   return runs.map(({ lines }) => lines.sort().join('\n')).join('\n');
 }
 
-/** All that came of one record must come from one execution of map. */
+/** All lines from one record must come from the same execution of map. */
 function checkTags({ path, content = '', by }: FileChanged): Violation | undefined {
   const tags = new Map<string, string>();
   for (const line of content.split('\n')) {

@@ -2,7 +2,7 @@ import type { Judge, Value } from '@lockstep/test-harness/suite';
 import type { Seen } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
 
-/** Map sees whole records, as they are in the input: none cut at the end of a split or of a block. */
+/** Map must get whole records, not ones that were cut at the end of a split or a block. */
 export function validity(): Judge<Seen> {
   let records = new Map<string, ReadonlySet<string>>();
   return {

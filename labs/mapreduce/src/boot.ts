@@ -16,8 +16,7 @@ import { say } from './words.ts';
 export const COORDINATOR = 'c';
 
 /**
- * Learns what job there is, and starts the implementation's coordinator or worker. Until then the
- * machine is booting.
+ * Waits for a job, then starts the implementation's coordinator or worker. Until then, the machine counts as booting.
  */
 export async function boot(context: BootContext<Seen>): Promise<Driver> {
   const factories = readFactories(context.exports);
@@ -65,7 +64,7 @@ async function startWorker(
   return new WorkerDriver(fitting<MapReduceWorker>(made, 'worker', 'status'), context, speed, held);
 }
 
-/** The entry file's default export; throws one clear sentence when it is no coordinator and worker. */
+/** Returns the entry file's default export. Throws a one-sentence error if it lacks a coordinator or a worker. */
 export function readFactories(exports: Readonly<Record<string, unknown>>): MapReduce {
   const { default: made, contract = MAPREDUCE_CONTRACT } = exports;
   if (contract !== MAPREDUCE_CONTRACT) {
@@ -74,7 +73,7 @@ export function readFactories(exports: Readonly<Record<string, unknown>>): MapRe
   if (made === undefined)
     throw refused('mapreduce.ts has no default export; it must be { coordinator, worker }');
   if (typeof made !== 'object' || made === null) {
-    throw refused('the default export of mapreduce.ts is no object; it must be { coordinator, worker }');
+    throw refused("the default export of mapreduce.ts isn't an object; it must be { coordinator, worker }");
   }
   for (const role of ['coordinator', 'worker'] as const) {
     if (typeof (made as Partial<MapReduce>)[role] === 'function') continue;

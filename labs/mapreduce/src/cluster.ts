@@ -15,26 +15,26 @@ import type { Input, Sequential } from './sequential.ts';
 import type { Watch } from './watch.ts';
 import { broken, say } from './words.ts';
 
-/** A job of a test: what is posted, with defaults for what most tests don't care about. */
+/** A test's job. Anything that most tests don't care about has a default. */
 export type JobOptions = Omit<Posting, 'job'> & {
   readonly inputs: readonly Input[];
   readonly job?: Partial<Job>;
-  /** True if the job is posted without what most tests of this lab say: splits, and the time-out of a worker. */
+  /** If true, the job doesn't set a split size or a worker timeout, so the implementation's defaults apply. */
   readonly usesDefaults?: boolean;
-  /** Records and keys that are bad, and expected to be left out. */
+  /** Selects the bad records and keys, which the job should skip. */
   readonly isBad?: (record: string) => boolean;
 };
 
 /** The expected result of a job. */
 export interface Expected extends Sequential {
-  /** How long its map calls and its reduce calls take, one after the other, in ms. */
+  /** The total time of its map calls and of its reduce calls, in ms. */
   readonly mapMs: number;
   readonly reduceMs: number;
 }
 
 /**
- * The machines of a test as its script drives them: a coordinator, and workers `n1`, `n2`, … A helper that waits for
- * something in vain ends the run with a liveness violation. Nothing here judges safety.
+ * Lets a test's script drive a coordinator and the workers `n1`, `n2`, … A helper that times out ends the run with a
+ * liveness violation. This class doesn't check safety.
  */
 export class Cluster {
   readonly workers: readonly NodeId[];
@@ -42,7 +42,7 @@ export class Cluster {
   readonly watch: Watch;
   readonly #world: ScriptWorld<Driver>;
   #jobs = 0;
-  /** The keys of each output of the latest job. */
+  /** The keys in each output of the latest job. */
   #keys: Sequential['keys'] = [];
 
   constructor(world: ScriptWorld<Driver>, watch: Watch) {
@@ -52,7 +52,7 @@ export class Cluster {
     this.watch = watch;
   }
 
-  /** For what has no helper here. */
+  /** The simulated world, for anything that has no helper here. */
   get world(): ScriptWorld<Driver> {
     return this.#world;
   }
@@ -65,7 +65,7 @@ export class Cluster {
     return this.#world.network;
   }
 
-  /** The worker at a position, going round. */
+  /** Returns the worker at a position, wrapping around. */
   worker(position: number): NodeId {
     const node = this.workers[position % this.workers.length];
     if (node === undefined) throw new RangeError(`there is no worker ${position}`);
@@ -80,7 +80,7 @@ export class Cluster {
     this.#world.reached(situation);
   }
 
-  /** Posts a job: inputs are put in place, and the machines learn of it. */
+  /** Posts a job: creates its inputs and announces it to the machines. */
   post(options: JobOptions): Expected {
     const { inputs, isBad, app, recordMs = 0, keyMs = 0 } = options;
     const number = ++this.#jobs;
@@ -125,7 +125,7 @@ export class Cluster {
     return { ...sequential, mapMs: sequential.records * recordMs, reduceMs: keys * keyMs };
   }
 
-  /** Puts files beside the outputs of the next jobs: such have similar names, and are none of their business. */
+  /** Creates unrelated files whose names resemble the outputs of the next jobs. The jobs must leave them alone. */
   addNeighbours(): void {
     for (const job of [1, 2, 3, 4, 5]) {
       for (const folder of [`out-${job}0`, `out-${job}.old`]) {
@@ -135,13 +135,13 @@ export class Cluster {
     }
   }
 
-  /** The coordinator's progress, if it is up and serves. */
+  /** The coordinator's progress, or `undefined` while it's down or booting. */
   get progress(): JobProgress | undefined {
     const driver = this.#world.driver(COORDINATOR);
     return driver?.role === 'coordinator' ? driver.progress : undefined;
   }
 
-  /** The most bytes of intermediate data that any worker that is up has held between two writes to its disk. */
+  /** Returns the most intermediate data that a running worker has buffered between two disk writes, in bytes. */
   mostHeldBytes(): number {
     const drivers = this.workers.map((node) => this.#world.driver(node));
     return Math.max(0, ...drivers.map((driver) => (driver?.role === 'worker' ? driver.mostHeldBytes : 0)));
@@ -152,7 +152,7 @@ export class Cluster {
     return state === 'succeeded' || state === 'failed';
   }
 
-  /** Waits until the job is over, for so long; gives how long it took from now. */
+  /** Waits until the job is over, and returns how long that took. */
   async finish(withinMs: number): Promise<number> {
     const from = this.#world.now;
     await this.#world.until(() => this.isOver, {
@@ -162,7 +162,7 @@ export class Cluster {
     return this.#world.now - from;
   }
 
-  /** Waits until the job has succeeded and all workers that are up know it. */
+  /** Waits until the job has succeeded and all running workers have finished. */
   async succeed(withinMs: number): Promise<number> {
     const tookMs = await this.finish(withinMs);
     if (this.progress?.state === 'failed') {
@@ -174,7 +174,7 @@ export class Cluster {
     return tookMs;
   }
 
-  /** Waits until the workers that are up know that the job is over. */
+  /** Waits until all running workers have finished. */
   async exit(workers: readonly NodeId[] = this.workers): Promise<void> {
     const working = (): NodeId[] =>
       workers.filter((node) => {
@@ -188,7 +188,7 @@ export class Cluster {
     });
   }
 
-  /** Waits until something has happened in the run. */
+  /** Waits until `condition` holds or the job is over. */
   when(what: string | Sentence, condition: () => boolean, everyMs = 1, withinMs = 60_000): Promise<boolean> {
     return this.#world.until(() => condition() || this.isOver, {
       withinMs,
@@ -200,12 +200,12 @@ export class Cluster {
     });
   }
 
-  /** Waits until `n` map tasks are done, or `n` outputs are committed. */
+  /** Waits until `n` map tasks are done. */
   mapsDone(n: number): Promise<boolean> {
     return this.when(say('maps done', { count: n }), () => (this.progress?.map.done ?? 0) >= n);
   }
 
-  /** Waits until the coordinator knows that the output of finished map tasks is lost. */
+  /** Waits until the coordinator notices that it has lost the output of finished map tasks. */
   mapsUndone(mapTasks: number): Promise<boolean> {
     const isUndone = (): boolean => (this.progress?.map.done ?? 0) < mapTasks;
     return this.when(say('maps undone', {}), isUndone, 1, N.PER_FAILURE_MS);
@@ -215,17 +215,17 @@ export class Cluster {
     return this.when(say('outputs committed', { count: n }), () => this.watch.committed.size >= n);
   }
 
-  /** The keys of all outputs that are committed. */
+  /** Returns the keys in all committed outputs. */
   committedKeys(): string[] {
     return [...this.watch.committed].flatMap((path) => this.#keys[Number(path.slice(-5))] ?? []);
   }
 
-  /** How often reduce was called on some keys. */
+  /** Returns how many times reduce was called for these keys. */
   reduceCallsOn(keys: readonly string[]): number {
     return keys.reduce((sum, key) => sum + (this.watch.reduced.get(key) ?? 0), 0);
   }
 
-  /** Stops a machine dead. With `disk: 'lost'` it comes back, if at all, with an empty disk. */
+  /** Crashes a machine. With `disk: 'lost'`, its local disk is wiped too. */
   crash(node: NodeId, disk: 'kept' | 'lost' = 'kept'): void {
     if (this.#world.isUp(node)) this.#world.crash(node);
     this.watch.mapping.delete(node);
@@ -237,14 +237,14 @@ export class Cluster {
     if (!this.#world.isUp(node)) this.#world.restart(node);
   }
 
-  /** Makes the application slow on a machine from now on. */
+  /** Slows the application down on one machine. */
   async setPace(node: NodeId, pace: number): Promise<void> {
     await this.#world.invoke(node, `pace ${pace}`, (driver) => {
       if (driver.role === 'worker') driver.setPace(pace);
     });
   }
 
-  /** Boots all machines anew, with fresh disks, for another job. */
+  /** Restarts all machines with empty disks, ready for another job. */
   renew(): void {
     for (const node of [COORDINATOR, ...this.workers]) this.crash(node, 'lost');
     for (const node of [COORDINATOR, ...this.workers]) this.restart(node);

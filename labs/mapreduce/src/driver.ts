@@ -6,10 +6,10 @@ import type { HeldBytes } from './held-bytes.ts';
 import type { Seen } from './seen.ts';
 import { say } from './words.ts';
 
-/** One boot of one machine, as this lab holds it. */
+/** The lab's handle on one boot of a machine. */
 export type Driver = CoordinatorDriver | WorkerDriver;
 
-/** The coordinator: its progress is read after each event, and shown to the judges when it has changed. */
+/** Drives the coordinator. It reads the progress after each event, and reports changes to the judges. */
 export class CoordinatorDriver {
   readonly role = 'coordinator';
   progress: JobProgress | undefined;
@@ -26,7 +26,7 @@ export class CoordinatorDriver {
 
   sample(): void {
     this.#inspect();
-    // What it throws is the implementation's crash, or says that it is not written yet.
+    // An exception here is the implementation's crash, or its `NotImplemented`.
     const said = this.#coordinator.progress();
     let progress: JobProgress;
     try {
@@ -51,7 +51,7 @@ export class CoordinatorDriver {
     this.#context.observe({ kind: 'progressed', ...text, progress });
   }
 
-  /** For people who look at a run. */
+  /** Shows the progress on the page of a run. */
   #show(progress: JobProgress): void {
     const { show } = this.#context;
     if (show === undefined) return;
@@ -69,12 +69,12 @@ export class CoordinatorDriver {
   }
 }
 
-/** How a phase is getting on, for people. */
+/** Describes a phase's progress. */
 function describePhase({ done, total, running }: PhaseProgress): Sentence {
   return say('phase as held', { done, total, running });
 }
 
-/** A worker, and how fast its machine is. */
+/** Drives a worker, and controls its machine's speed. */
 export class WorkerDriver {
   readonly role = 'worker';
   isFinished = false;
@@ -92,12 +92,12 @@ export class WorkerDriver {
     this.#inspect = inspector(worker, context.show);
   }
 
-  /** The most bytes of intermediate data that it has had in memory between two writes to its disk. */
+  /** The most intermediate data that the worker has buffered between two disk writes, in bytes. */
   get mostHeldBytes(): number {
     return this.#held.most;
   }
 
-  /** From now on the application takes so many times as long here. */
+  /** Multiplies the time that the application takes on this machine. */
   setPace(pace: number): void {
     this.#speed.pace = pace;
   }
@@ -114,7 +114,7 @@ export class WorkerDriver {
   }
 }
 
-/** The fault in the shape of a progress, in a sentence. */
+/** Describes what's wrong with the shape of a progress object, if anything. */
 export function lackingProgress(progress: unknown): string | undefined {
   if (typeof progress !== 'object' || progress === null) return 'it is no object';
   const { state, map, reduce, inputBytes, counters, skipped, workers } = progress as Record<string, unknown>;

@@ -11,9 +11,10 @@ function postSmallJob(cluster: Cluster): Expected {
 
 const mapped = defineTest<Cluster>({
   id: 'mapreduce/0/map',
-  title: 'A worker maps',
+  title: 'A worker runs a map task',
   about:
-    'One file, one worker: it asks the coordinator for the map task, and calls map with each line (§3.1).',
+    'With one file and one worker, the worker asks the coordinator for the map task and calls map for ' +
+    'each line (§3.1).',
   points: 0,
   servers: 1,
   network: () => labrpc(),
@@ -31,10 +32,11 @@ const mapped = defineTest<Cluster>({
 
 const reduced = defineTest<Cluster>({
   id: 'mapreduce/0/reduce',
-  title: 'A worker does a whole job',
+  title: 'A worker runs a whole job',
   about:
-    'The same worker keeps the pairs that map emits, calls reduce with each key and its values, and gives the output ' +
-    'its name by a rename. The coordinator says that the job has succeeded, and the worker that it is finished.',
+    'The same worker stores the pairs that map emits, calls reduce for each key and its values, and ' +
+    'commits the output with a rename. The coordinator then reports success, and the worker reports that ' +
+    'it has finished.',
   points: 0,
   servers: 1,
   network: () => labrpc(),
@@ -47,6 +49,6 @@ const reduced = defineTest<Cluster>({
 /** See `Lab.firstSteps`. */
 export const firstSteps = definePart<Cluster>({
   id: '0',
-  title: 'First steps, which count nothing',
+  title: 'First steps (not graded)',
   tests: [mapped, reduced],
 });

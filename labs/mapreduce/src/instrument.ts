@@ -1,19 +1,19 @@
 import type { Application, Json, MapContext, ReduceContext } from '@lockstep/api';
 import type { Seen } from './seen.ts';
 
-/** The additions to an instrumented application: it is watched, and takes its time. */
+/** The hooks that observe an application and make it take time. */
 export interface Instruments {
   readonly observe: (seen: Seen) => void;
   readonly sleep: (ms: number) => Promise<void>;
   readonly recordMs: () => number;
   readonly keyMs: () => number;
-  /** Hears of each pair that map emits. */
+  /** Called for each pair that map emits. */
   readonly emitted: (key: string, value: Json) => void;
 }
 
 /**
- * The application as the implementation gets it: each call shows the judges what it was called with, takes the time
- * that the test has set, and complains of arguments that no application can work with.
+ * Wraps an application for the implementation. Each call is reported to the judges, takes the time that the test has
+ * set, and rejects invalid arguments.
  */
 export function instrument(app: Application, instruments: Instruments): Application {
   const { observe, sleep, recordMs, keyMs, emitted } = instruments;

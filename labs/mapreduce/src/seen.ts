@@ -1,7 +1,7 @@
 import type { JobProgress, NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/test-harness/suite';
 
-/** The observations of this lab's judges: files, the application's calls, and the words of coordinator and workers. */
+/** What this lab's judges observe: files, calls of the application, and the status of the coordinator and workers. */
 export type Seen =
   | JobPosted
   | FileChanged
@@ -25,22 +25,24 @@ export interface JobPosted {
   /** The output files of a sequential run. */
   readonly expected: readonly string[];
   readonly counters: Readonly<Record<string, number>>;
-  /** The application is not deterministic: each line ends in a tag of the execution of map that it came from. */
+  /**
+   * True if the application is nondeterministic. Each line then ends with a tag that identifies an execution of map.
+   */
   readonly isTagged: boolean;
 }
 
-/** A file of the shared file system that is not temporary has changed. */
+/** A non-temporary file in the shared file system has changed. */
 export interface FileChanged {
   readonly kind: 'file-changed';
   readonly text: string | Sentence;
   readonly how: 'append' | 'rename' | 'remove';
   readonly path: string;
   readonly by: NodeId;
-  /** The present content of the file; none when it is gone. */
+  /** The file's current contents. Absent if it was removed. */
   readonly content?: string;
 }
 
-/** The application's map was called with a record, and, later, came back. */
+/** The application's map was called with a record. `Mapped` follows when it returns. */
 export interface Mapping {
   readonly kind: 'mapping';
   readonly path: string;
@@ -52,7 +54,7 @@ export interface Mapped {
   readonly line: string;
 }
 
-/** The application's reduce was called with a key, and, later, came back. */
+/** The application's reduce was called with a key. `Reduced` follows when it returns. */
 export interface Reducing {
   readonly kind: 'reducing';
   readonly key: string;
@@ -62,20 +64,20 @@ export interface Reduced {
   readonly key: string;
 }
 
-/** `progress()` of the coordinator has changed. */
+/** The coordinator's `progress()` has changed. */
 export interface Progressed {
   readonly kind: 'progressed';
   readonly text?: string | Sentence;
   readonly progress: JobProgress;
 }
 
-/** A worker says that it is finished. */
+/** A worker reports that it has finished. */
 export interface WorkerFinished {
   readonly kind: 'worker-finished';
   readonly text: string | Sentence;
 }
 
-/** The implementation handed over something that the contract rules out; `what` says it in a sentence. */
+/** The implementation did something that the contract forbids. `what` describes it. */
 export interface Misused {
   readonly kind: 'misused';
   readonly what: string | Sentence;

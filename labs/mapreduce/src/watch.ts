@@ -8,21 +8,21 @@ interface MapCall {
 }
 
 /**
- * Keeps book of what happens in a run, for the script: who is calling the application, how often records were mapped,
- * which outputs are there. Judges nothing.
+ * Tracks a run for the script: which machines are calling the application, how often each record was mapped, and
+ * which outputs exist. It never reports a violation.
  */
 export class Watch implements Judge<Seen> {
   readonly property = 'bookkeeping';
-  /** Calls of map for each record, and of reduce for each key. */
+  /** The number of map calls per record, and of reduce calls per key. */
   readonly mapped = new Map<string, number>();
   readonly reduced = new Map<string, number>();
-  /** When and where map was first called with each record, and the first call that was one too many. */
+  /** The first map call for each record, and the first call that repeated a record. */
   readonly #first = new Map<string, MapCall>();
   again: { readonly path: string; readonly first: MapCall; readonly second: MapCall } | undefined;
-  /** Machines that are inside of a map or reduce call, as far as is known. */
+  /** The machines that are inside a map or reduce call, as far as we know. */
   readonly mapping = new Set<NodeId>();
   readonly reducing = new Set<NodeId>();
-  /** The most machines that were at the same time. */
+  /** The most machines that were inside such calls at once. */
   mostMapping = 0;
   mostReducing = 0;
   readonly committed = new Set<string>();
@@ -74,7 +74,7 @@ export class Watch implements Judge<Seen> {
     else this.again ??= { path, first, second: call };
   }
 
-  /** Calls of map in all. */
+  /** The total number of map calls. */
   get mapCalls(): number {
     return [...this.mapped.values()].reduce((sum, calls) => sum + calls, 0);
   }

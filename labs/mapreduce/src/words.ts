@@ -55,7 +55,7 @@ const ENGLISH = {
     ". It's the end of a line: if a split starts inside a line, that line belongs to the previous split.",
   'cut at the end':
     ". It's the start of a line: read past the end of the split or block until the line ends.",
-  // What the tests say.
+  // Failures that the tests report.
   'map calls beyond one for each record/again': [
     '{second} started a map task of {path} at {secondMs} ms, but {first} had already started it at {firstMs} ',
     'ms. {count} records were mapped again, although no worker had failed or was slow (§3.6).',
@@ -80,20 +80,20 @@ const ENGLISH = {
   'stuck, down':
     ' {node} called {phase} for "{of}" at {at} ms and then crashed. No other worker has taken over its task.',
   phase: '{done} of {total} {phase} tasks done, {running} running ({attempts} attempts)',
-  // What happens.
+  // Timeline events.
   job: '{job}: {app}, {maps} map tasks, {reduces} reduce tasks',
   'job is': "reports the job's state: {state}",
   counts: 'counts {done} of {total} {phase} tasks as done',
   'phase as held': '{done} of {total} done, {running} running',
   finished: 'is finished',
-  // Answers that the contract rules out.
+  // Answers that the contract forbids.
   'another contract': 'mapreduce.ts exports the wrong contract; this lab needs "{contract}"',
   'no function': 'the default export of mapreduce.ts has no function {role}',
   'no method': 'the object returned by {role} in mapreduce.ts has no method {method}()',
   'shape of progress': 'progress(): {what}',
 } as const;
 
-/** All that this lab says of a run. */
+/** This lab's sentences for violations and timelines. */
 export const MAPREDUCE = violations('mapreduce', ENGLISH, HASHED_WORDS);
 
 export const { broken, say } = MAPREDUCE;

@@ -20,12 +20,12 @@ import type {
   WorkerRpc,
 } from './rpc.ts';
 
-/** The version of the contract that this file is written for. */
+/** The contract version that this file implements. */
 export const contract = MAPREDUCE_CONTRACT;
 
 /**
- * What the lab gets from this file: see `MapReduce` in @lockstep/api for what the arguments are, and the handout
- * (labs/mapreduce/README.md) for the rest. Both functions may become `async`.
+ * The lab calls these functions. See `MapReduce` in @lockstep/api for their arguments, and the handout
+ * (labs/mapreduce/README.md) for the rest. You can make both `async`.
  */
 const mapReduce: MapReduce = {
   coordinator(host: Host, job: Job, deps: CoordinatorDeps): Coordinator {
@@ -96,7 +96,7 @@ class Worker implements MapReduceWorker {
     return {};
   }
 
-  /** Asks for tasks, and executes them, until the job is over. */
+  /** Requests and runs tasks until the job is over. */
   async run(): Promise<void> {
     throw new NotImplemented('MapReduce part A: the worker’s loop');
   }

@@ -1,11 +1,11 @@
 import type { NodeId } from '@lockstep/api';
 
 /*
- * What coordinator and workers say to each other. This is a beginning that is yours to change: nobody else talks to
- * your coordinator and your workers. Everything must be plain data.
+ * The RPCs between the coordinator and the workers. This is only a starting point: nothing else talks to them, so
+ * change it as you like. Messages must be plain data.
  */
 
-/** What the coordinator serves. */
+/** The RPCs that the coordinator offers. */
 export interface CoordinatorRpc {
   requestTask(args: RequestTaskArgs): RequestTaskReply;
 }
@@ -26,7 +26,7 @@ export type RequestTaskReply =
   | { readonly kind: 'wait' }
   | { readonly kind: 'exit' };
 
-/** What a worker serves to reduce workers: the intermediate data on its local disk. */
+/** The RPCs with which reduce workers fetch intermediate data from a worker's local disk. */
 export interface WorkerRpc {
   fetch(args: FetchArgs): Promise<FetchReply>;
 }

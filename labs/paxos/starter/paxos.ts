@@ -12,14 +12,14 @@ import type {
 } from '@lockstep/api';
 import type { AcceptArgs, AcceptReply, PaxosRpc, PrepareArgs, PrepareReply } from './rpc.ts';
 
-/** The version of the contract that this file is written for: that of every replicated log. */
+/** The contract version that this file implements. All replicated logs share it. */
 export const contract = RAFT_CONTRACT;
 
 /**
- * Makes the Paxos instance of one server; called once for each boot. See `RaftFactory` in @lockstep/api for what the
- * arguments are, and the handout (labs/paxos/README.md) for the rest.
+ * Creates the Paxos instance of one server; called at every boot. See `RaftFactory` in @lockstep/api for the
+ * arguments, and the handout (labs/paxos/README.md) for the rest.
  *
- * It may become an `async` function, which part B will need: the disk is read asynchronously.
+ * Make it `async` when you need to read the disk.
  */
 export default function createPaxos(
   host: Host,
@@ -28,7 +28,7 @@ export default function createPaxos(
   options: RaftOptions,
 ): Raft {
   const server = new PaxosServer(host, peers, apply, options);
-  // Only what is listed here can be called by other servers.
+  // Other servers can call only the methods listed here.
   const service: PaxosRpc = {
     prepare: (args) => server.prepare(args),
     accept: (args) => server.accept(args),
@@ -39,7 +39,7 @@ export default function createPaxos(
 
 class PaxosServer implements Raft, PaxosRpc {
   readonly host: Host;
-  /** The other servers, each with a client for its RPCs. */
+  /** An RPC client for each of the other servers. */
   readonly peers: ReadonlyMap<NodeId, Client<PaxosRpc>>;
   readonly apply: Apply;
   readonly options: RaftOptions;
@@ -61,7 +61,7 @@ class PaxosServer implements Raft, PaxosRpc {
     this.apply = apply;
     this.options = options;
 
-    // Part A: wait for a leader here, and try to become one when none is heard.
+    // Part A: wait for a leader here, and try to become one if no heartbeat arrives.
   }
 
   // ---- What the service above calls ----------------------------------------------------------------
@@ -76,7 +76,7 @@ class PaxosServer implements Raft, PaxosRpc {
   }
 
   snapshot(index: number, data: unknown): void {
-    // Until part D nothing is forgotten.
+    // Keep the whole log until part D.
     void [index, data];
   }
 

@@ -1,41 +1,41 @@
 /**
  * The messages between servers: phases 1 and 2 of "Paxos Made Simple" §2.2, for many instances at once (§3).
  *
- * They travel as copies, and may hold plain data only: numbers, strings, booleans, arrays, plain objects, … (see
- * `Value` in @lockstep/api). A class instance, a Map or a function in a message is an error at the sender.
+ * Messages are copied, and must be plain data: numbers, strings, booleans, arrays, plain objects, … (see `Value` in
+ * @lockstep/api). Sending a class instance, a Map or a function is an error.
  */
 
-/** What an acceptor has accepted in one instance. */
+/** The value that an acceptor has accepted for one instance. */
 export interface Accepted {
   readonly instance: number;
   /** The ballot in which it was proposed. */
   readonly ballot: number;
-  /** Part B: a command, or nothing where a gap is filled. */
+  /** Part B: a command, or a no-op that fills a gap. */
   readonly value: unknown;
 }
 
-/** Part A. Phase 1a: part B adds up to where the proposer knows what was chosen. */
+/** Phase 1a, for part A. Part B: add how far the proposer knows the chosen values. */
 export interface PrepareArgs {
   readonly ballot: number;
 }
 
-/** Part A. Phase 1b: part B adds what was accepted. */
+/** Phase 1b, for part A. Part B: add the accepted values. */
 export interface PrepareReply {
-  /** The latest ballot that the acceptor has promised. */
+  /** The highest ballot that the acceptor has promised. */
   readonly ballot: number;
 }
 
-/** Part A needs the ballot, for a heartbeat; part B values, and what is chosen. */
+/** Part A needs only the ballot, for heartbeats. Part B: add the values, and which ones are chosen. */
 export interface AcceptArgs {
   readonly ballot: number;
 }
 
-/** Part A. Phase 2b: part B has to say what was accepted. */
+/** Phase 2b, for part A. Part B: add which values were accepted. */
 export interface AcceptReply {
   readonly ballot: number;
 }
 
-/** What the other servers may call here; `host.peer<PaxosRpc>(id)` is the typed client of it. */
+/** The RPCs that other servers can call. `host.peer<PaxosRpc>(id)` returns a typed client. */
 export interface PaxosRpc {
   prepare(args: PrepareArgs): Promise<PrepareReply>;
   accept(args: AcceptArgs): Promise<AcceptReply>;

@@ -12,7 +12,7 @@ import type { Recorded, SavedState } from './record.ts';
 import { SharedDisk } from './shared-disk.ts';
 
 /** A packet that has gone out to the clients. */
-interface Spoken {
+interface SentPacket {
   readonly packet: string;
   /** When each machine sent it in each of its lives, in ms. The latest comes last. */
   readonly sentAtMs: Map<string, number>;
@@ -40,7 +40,7 @@ export class Witness implements Judge<Seen> {
   readonly #machines = new Map<string, MachineRecord>();
   readonly #inputs = new GenuineInputs();
   readonly #disk = new SharedDisk();
-  readonly #spoken = new Map<number, Spoken>();
+  readonly #spoken = new Map<number, SentPacket>();
   readonly #written = new Map<number, Written>();
   readonly #saved = new Map<string, SavedState>();
   /** The winner of each epoch. */

@@ -56,7 +56,7 @@ function drive(replica: unknown, machine: MachineBoundary, context: BootContext<
     throw refused(say('no replica', { given: describe(replica) }));
   }
   if (typeof (replica as Partial<Replica>).status !== 'function') {
-    throw refused('the object that the factory in primary-backup.ts gave has no method status()');
+    throw refused('the object returned by the factory in primary-backup.ts has no method status()');
   }
   return new Driver(replica as Replica, machine, context);
 }

@@ -6,8 +6,8 @@ const packets = defineTest<Cluster>({
   id: 'primary-backup/0/packets',
   title: 'The guest answers',
   about:
-    'One server, and no backup yet. Its machine runs a key/value server, which needs a random word, the time, and ' +
-    'the packets of its client; what it sends goes out (§2).',
+    'One server runs without a backup. Its guest is a key/value server that needs a random word, the ' +
+    "time and its client's packets. The guest's replies must reach the client (§2).",
   points: 0,
   servers: 1,
   network: () => labrpc(),
@@ -21,7 +21,8 @@ const disk = defineTest<Cluster>({
   id: 'primary-backup/0/disk',
   title: 'The guest has a disk',
   about:
-    'Another guest writes sectors and reads them again. The shared storage executes what it asks for (§4.1).',
+    'A different guest writes sectors and reads them back. Its requests must reach the shared storage ' +
+    '(§4.1).',
   points: 0,
   servers: 1,
   network: () => labrpc(),
@@ -32,6 +33,6 @@ const disk = defineTest<Cluster>({
 /** See `Lab.firstSteps`. */
 export const firstSteps = definePart<Cluster>({
   id: '0',
-  title: 'First steps, which count nothing',
+  title: 'First steps (not graded)',
   tests: [packets, disk],
 });

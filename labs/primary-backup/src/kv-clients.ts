@@ -10,10 +10,10 @@ import { broken, say } from './words.ts';
 const REPEAT_MS = 100;
 
 /** How often a client polls for a reply, in ms. */
-const LOOK_MS = 0.5;
+const POLL_MS = 0.5;
 
 /** The polling interval after {@link SOON_MS}, if `takesTime` is set. */
-const LATE_LOOK_MS = 5;
+const LATE_POLL_MS = 5;
 const SOON_MS = 20;
 
 /** Thrown for an unanswered request that doesn't need an answer; see {@link KvClients.mayBeLost}. */
@@ -139,7 +139,7 @@ export class KvClients {
     const began = this.#world.now;
     while (!this.#replies.has(key) && this.#world.now < began + ms) {
       const isLate = this.takesTime && this.#world.now > began + SOON_MS;
-      await this.#world.sleep(isLate ? LATE_LOOK_MS : LOOK_MS);
+      await this.#world.sleep(isLate ? LATE_POLL_MS : POLL_MS);
     }
     return this.#replies.get(key);
   }

@@ -11,12 +11,12 @@ import type {
 } from '@lockstep/api';
 import type { ChannelRpc, LogArgs, LogEntry, LogReply } from './rpc.ts';
 
-/** The version of the contract that this file is written for. */
+/** The contract version that this file implements. */
 export const contract = PRIMARY_BACKUP_CONTRACT;
 
 /**
- * Makes the replica of one server; called once for each boot. See `ReplicaFactory` in @lockstep/api for what the
- * arguments are, and the handout (labs/primary-backup/README.md) for the rest. It may become `async`.
+ * Creates the replica of one server; called at every boot. See `ReplicaFactory` in @lockstep/api for the arguments,
+ * and the handout (labs/primary-backup/README.md) for the rest. You can make it `async`.
  */
 export default function createReplica(
   host: Host,
@@ -25,7 +25,7 @@ export default function createReplica(
   options: ReplicaOptions,
 ): Replica {
   const replica = new ServerReplica(host, machine, devices, options);
-  // Only what is listed here can be called by other servers.
+  // Other servers can call only the methods listed here.
   const service: ChannelRpc = { log: (args) => replica.log(args) };
   host.serve(service);
   if (options.role === 'primary') void replica.runLive();
@@ -51,7 +51,7 @@ class ServerReplica implements Replica {
     this.options = options;
   }
 
-  /** For the timeline of a failure. Part C changes role and epoch. */
+  /** Shown in the timeline of a failure. In part C, the role and the epoch change. */
   status(): ReplicaStatus {
     return { role: this.options.role, epoch: 1 };
   }
@@ -61,22 +61,22 @@ class ServerReplica implements Replica {
     return { logged: this.entries.length, acknowledged: this.acknowledged };
   }
 
-  /** The primary's loop: runs the guest, and answers what it stops for. */
+  /** The primary's loop: runs the guest, and handles each exit. */
   async runLive(): Promise<void> {
     for (;;) await this.answer(await this.machine.run());
   }
 
-  /** The guest has stopped; `exit` says why, and what it needs. */
+  /** Handles one exit. `exit` says why the guest stopped and what it needs. */
   async answer(exit: Exit): Promise<void> {
     throw new NotImplemented(`Primary-backup part A: answering an exit of the kind "${exit.kind}"`);
   }
 
-  /** The backup's loop: injects each input of the log at its count. */
+  /** The backup's loop: injects each logged input at its instruction count. */
   async replay(): Promise<void> {
     throw new NotImplemented('Primary-backup part A: replay');
   }
 
-  /** The primary sends entries of its log. */
+  /** Handles log entries from the primary. */
   async log(args: LogArgs): Promise<LogReply> {
     void args;
     throw new NotImplemented('Primary-backup part A: taking the log');

@@ -1,11 +1,11 @@
 import type { Input } from '@lockstep/api';
 
 /*
- * The logging channel between the two servers (paper §2.1). This is a beginning that is yours to change: nobody else
- * talks to your replicas. Everything must be plain data.
+ * The logging channel between the two servers (paper §2.1). This is only a starting point: nothing else talks to your
+ * replicas, so change it as you like. Messages must be plain data.
  */
 
-/** One entry of the log: what happened to the primary's machine, and when. */
+/** A log entry: an input to the primary's machine, and when it was injected. */
 export interface LogEntry {
   /** The instruction count at which the input was injected. */
   readonly count: number;
@@ -14,17 +14,17 @@ export interface LogEntry {
 
 /** Part A: entries. Part B adds a heartbeat, and part C the epoch. */
 export interface LogArgs {
-  /** The place of the first entry in the log, so that what comes twice is noticed. */
+  /** The log position of the first entry, so that the backup can detect duplicates. */
   readonly first: number;
   readonly entries: readonly LogEntry[];
 }
 
-/** What the backup has: everything before this place. */
+/** The backup has all entries before position `next`. */
 export interface LogReply {
   readonly next: number;
 }
 
-/** What a backup serves to its primary; `host.peer<ChannelRpc>(backup)` is the typed client of it. */
+/** The RPCs that a backup offers to its primary. `host.peer<ChannelRpc>(backup)` returns a typed client. */
 export interface ChannelRpc {
   log(args: LogArgs): Promise<LogReply>;
 }

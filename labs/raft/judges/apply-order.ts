@@ -10,9 +10,9 @@ interface Progress extends Occurrence {
 }
 
 /**
- * Entries are applied in log order, each exactly once per boot (Raft §5.3): after index i comes i + 1. A
- * snapshot restarts the sequence after its last included index and never takes the service back (§7).
- * Terms along the log never decrease, for leaders only append entries of their own term.
+ * Entries must be applied in log order, exactly once per boot (Raft §5.3). After a snapshot, the sequence continues
+ * from its last included index; a snapshot must never roll the service back (§7). Terms never decrease along the log,
+ * because leaders only append entries of their own term.
  */
 export function applyOrder(): Judge<RaftSeen> {
   const nodes = new Map<NodeId, Progress>();

@@ -6,9 +6,11 @@ import type { RaftSeen } from '../src/seen.ts';
 import { broken } from '../src/words.ts';
 
 /**
- * The Raft contract's rules on the shape of answers and on a server's own words: indexes and
- * terms are integers; `apply` gets one message at a time; a server that accepts a command says that it
- * leads that very term; it names no other server as leader meanwhile; and `onLeader` comes once a term.
+ * Checks the Raft contract's rules about a server's answers:
+ * - Indexes and terms are integers.
+ * - `apply` gets one message at a time.
+ * - A server that accepts a command reports itself as the leader of that term, and names no other leader.
+ * - `onLeader` is called once per term.
  */
 export function contract(): Judge<RaftSeen> {
   const led = new Map<NodeId, { readonly boot: number; readonly terms: Set<number> }>();

@@ -7,13 +7,13 @@ import { broken, say } from '../src/words.ts';
 /**
  * Election safety (Raft, Figure 3): at most one leader can be elected in a given term.
  *
- * A server claims a term when `status()` says that it leads, when it calls `onLeader`, or when `start`
- * accepts a command. The same server after a restart counts as another leader: its votes of that term
- * were for the incarnation that died, and its log may have changed since.
+ * A server claims a term when `status()` reports it as leader, when it calls `onLeader`, or when `start` accepts a
+ * command. After a restart, the same server counts as a different leader: the votes were cast for its previous boot,
+ * and its log may have changed since.
  */
 export function electionSafety(): Judge<RaftSeen> {
   const leaders = new Map<number, Claim>();
-  /** The term that each server led at its last status. */
+  /** The term that each server led according to its last status. */
   const leading = new Map<NodeId, { readonly boot: number; readonly term: number }>();
   const restarts = new Restarts();
 
@@ -96,11 +96,11 @@ interface Claim {
   readonly node: NodeId;
   readonly boot: number;
   readonly atMs: number;
-  /** The earlier term that the server led until then, if it never stopped leading. */
+  /** The previous term that the server led, if it never stepped down in between. */
   readonly before: number | undefined;
 }
 
-/** A virtual time in ms, for a message. */
+/** Rounds a virtual time in ms to one decimal. */
 export function rounded(atMs: number): number {
   return Math.round(atMs * 10) / 10;
 }

@@ -10,7 +10,9 @@ import { stateMachineSafety } from './state-machine-safety.ts';
 import { termMonotonicity } from './term-monotonicity.ts';
 import { validity } from './validity.ts';
 
-/** Fresh judges for one run. When one observation breaks several properties, the first in this list is named. */
+/**
+ * Creates the judges for one run. If an observation violates several properties, the first in this list is reported.
+ */
 export function judges(world: WorldView): readonly Judge<RaftSeen>[] {
   return [
     contract(),

@@ -6,11 +6,14 @@ import type { Inspected, RaftSeen } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
 
 /*
- * Judges that look inside, through inspect(). They are advisory: they say which invariant broke first, which is
- * often long before the service can see it, but no verdict depends on them.
+ * Judges that use inspect(). They report which invariant broke first, often long before the service can notice. They
+ * are advisory: no verdict depends on them.
  */
 
-/** Log matching (Raft, Figure 3): logs that hold an entry with the same index and term are identical up to it. */
+/**
+ * Log matching (Raft, Figure 3): if two logs have an entry with the same index and term, they are identical up to
+ * that entry.
+ */
 export function logMatching(): Judge<RaftSeen> {
   const entries = new Map<
     string,
@@ -69,7 +72,10 @@ export function logCompleteness(): Judge<RaftSeen> {
   });
 }
 
-/** A server votes once a term, commits forwards only, and never commits what it does not hold (Raft, Figure 2). */
+/**
+ * A server votes once per term, its commit index never decreases, and it commits only entries that it has (Raft,
+ * Figure 2).
+ */
 export function ownState(): Judge<RaftSeen> {
   const before = new Map<NodeId, { readonly seen: Inspected; readonly boot: number }>();
 
@@ -95,7 +101,7 @@ export function ownState(): Judge<RaftSeen> {
   });
 }
 
-/** The terms of a log by index, once `seen` has changed it. */
+/** Returns a log's terms by index, after applying the changes in `seen`. */
 function termsAfter(before: ReadonlyMap<number, number> | undefined, seen: Inspected): Map<number, number> {
   const terms = new Map([[seen.lastIncludedIndex, seen.lastIncludedTerm]]);
   for (const [index, term] of before ?? []) {

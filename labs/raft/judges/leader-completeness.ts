@@ -12,13 +12,14 @@ interface Witness extends Occurrence {
 }
 
 /**
- * Leader completeness (Raft, Figure 3), as far as it shows outside: if an entry was committed in a term,
- * it is in the logs of the leaders of all later terms; so a leader puts a new command behind it.
+ * Leader completeness (Raft, Figure 3), as seen from outside: a committed entry is in the log of every later leader,
+ * so a leader must put new commands after it.
  *
- * A server in term s that has applied index j learnt of its commitment from a leader of a term up to s.
- * A leader of term s or later that accepts a command at index j or before lacks that entry, or is about
- * to overwrite it. And as leaders only append (Figure 3, leader append-only), one leadership hands out
- * indexes that grow, without a gap, since Raft adds no entries of its own: that is checked here, too.
+ * If a server has applied index j in term s, that entry was committed in term s or earlier. A leader of term s or
+ * later that accepts a command at index j or below either lacks the entry or is about to overwrite it.
+ *
+ * This judge also checks that a leader only appends (Figure 3). Within one term its indexes must increase without
+ * gaps, because Raft adds no entries of its own.
  */
 export function leaderCompleteness(settings: WorldView['settings'] = {}): Judge<RaftSeen> {
   const terms = new Terms(settings);

@@ -6,9 +6,9 @@ import type { RaftSeen } from '../src/seen.ts';
 import { say } from '../src/words.ts';
 
 /**
- * No server leads without votes of a majority (Raft §5.2), and nothing is applied that is not on the disks of one
- * (§5.3, Figure 2): a majority has been in the leader's term, and has written since the command was there. Tests that
- * come before persistence ask for no disks.
+ * A leader needs the votes of a majority (Raft §5.2), and an applied entry must be on the disks of a majority (§5.3,
+ * Figure 2). So a majority must have entered the leader's term, and must have written to disk since the command was
+ * proposed. The parts before persistence don't check disks.
  */
 export function majorities(
   world: Pick<WorldView, 'servers' | 'settings' | 'causality' | 'isUp'>,

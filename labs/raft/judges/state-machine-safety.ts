@@ -9,10 +9,10 @@ import { rounded } from './election-safety.ts';
 import { Terms, type FirstApplied } from './terms.ts';
 
 /**
- * State machine safety (Raft, Figure 3): if a server has applied a log entry at a given index, no other
- * server will ever apply a different log entry for the same index. "Ever" includes the time after every
- * server has restarted: what was applied once is committed, and committed entries are durable (§5.4).
- * A snapshot stands for the entries that it replaces, so it is held against them too (§7).
+ * State machine safety (Raft, Figure 3): if a server has applied a log entry at a given index, no other server will
+ * ever apply a different log entry for the same index. This holds even after every server has restarted, because an
+ * applied entry is committed and committed entries are durable (§5.4). Snapshots are checked against the entries that
+ * they replace (§7).
  */
 export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<RaftSeen> {
   const terms = new Terms(settings);
@@ -72,7 +72,9 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
   };
 }
 
-/** Says that the first one to apply the entry has restarted meanwhile: the entry may have been lost with its memory. */
+/**
+ * Mentions it if the first server to apply the entry has restarted since. The entry may have been only in its memory.
+ */
 function since({ node, boot }: FirstApplied, boots: ReadonlyMap<NodeId, number>): Value {
   return (boots.get(node) ?? boot) > boot ? say('restarted', {}) : '';
 }

@@ -5,22 +5,21 @@ import { broken } from '../src/words.ts';
 
 interface Known {
   readonly boot: number;
-  /** The latest term that `status()` gave in this boot. */
+  /** The highest term that `status()` has returned in this boot. */
   term: number;
-  /** The latest term of an entry or snapshot that was applied in this boot. */
+  /** The highest term of an entry or snapshot applied in this boot. */
   applied: number;
-  /** The latest term in which this server led, in any boot. */
+  /** The highest term that this server has led, in any boot. */
   led: number;
 }
 
 /**
- * Current terms increase monotonically (Raft §5.1), in three parts that can be seen from outside:
+ * Terms increase monotonically (Raft §5.1). Three consequences are visible from outside:
  *
- * - in one boot, a server's term never goes back;
- * - a server's term is at least the term of every entry that it has applied;
- * - after a restart, it is at least every term that the server has led, for a leader has answered for
- *   its term, which therefore is on its disk (Figure 2, persistent state). A term that it merely heard
- *   of may be forgotten in a crash, as long as it had not been made durable.
+ * - Within one boot, a server's term never decreases.
+ * - A server's term is at least the term of every entry that it has applied.
+ * - After a restart, its term is at least every term that it has led, because a leader has persisted its term (Figure
+ *   2). A crash may lose a term that the server had only received and not yet persisted.
  */
 export function termMonotonicity(): Judge<RaftSeen> {
   const nodes = new Map<NodeId, Known>();

@@ -8,18 +8,17 @@ import { broken } from '../src/words.ts';
 interface Proposal {
   readonly node: NodeId;
   readonly atMs: number;
-  /** Unknown while the call has not returned, and for ever if the server died in it. */
+  /** Undefined until the call returns, and forever if the server crashed during it. */
   readonly answer: { readonly index: number; readonly term: number } | 'not the leader' | undefined;
 }
 
-/** The least time that a message takes on any network of ours, in ms; see `MessageFate`. */
+/** The minimum delay of a message on any of our networks, in ms; see `MessageFate`. */
 const HOP_MS = 0.05;
 
 /**
- * Only commands that were proposed are applied (Raft §5.3): at the place that `start` answered, never
- * when `start` refused them, and never before a message could have carried them. An entry is committed
- * once a majority has stored it, so the server that took it has to wait for an answer at least; any
- * other server has to hear of it first.
+ * Only proposed commands may be applied (Raft §5.3), and only at the index that `start` returned. A rejected command
+ * must never be applied. Nor may a command be applied before messages could have carried it: the leader needs at
+ * least one round trip to commit it, and other servers must receive it first.
  */
 export function validity(world: Pick<WorldView, 'servers'>): Judge<RaftSeen> {
   const proposals = new Map<Command, Proposal>();
@@ -39,7 +38,7 @@ export function validity(world: Pick<WorldView, 'servers'>): Judge<RaftSeen> {
       return broken('validity/elsewhere', { ...values, ...place }, events);
     }
     const hops = !needsAnswer ? 0 : proposal.node === node ? 2 : 1;
-    // Times are whole microseconds; half of one covers the error of the subtraction.
+    // Times are whole microseconds, so half a microsecond covers the rounding error.
     if (atMs - proposal.atMs > hops * HOP_MS - 0.0005) return undefined;
     return broken(hops === 2 ? 'validity/before others' : 'validity/before it heard', values, events);
   }

@@ -12,10 +12,10 @@ import { say } from './words.ts';
 export const RAFT_SCOPE = 'raft';
 
 /**
- * Starts the implementation on one server, with the lab's service above it. While the factory's promise
- * is pending, the server is booting.
+ * Starts the implementation on one server, with the lab's service on top. The server counts as booting until the
+ * factory's promise resolves.
  *
- * @param entry the file that the implementation's exports come from, for messages.
+ * @param entry the implementation's entry file, for error messages.
  */
 export function boot(context: BootContext<RaftSeen>, entry = 'raft.ts'): Driver | Promise<Driver> {
   const factory = readFactory(context.exports, entry);
@@ -36,7 +36,7 @@ function drive(raft: unknown, service: Service, context: BootContext<RaftSeen>, 
   return driver;
 }
 
-/** The entry file's default export; throws one clear sentence when it cannot be a Raft factory. */
+/** Returns the entry file's default export. Throws a one-sentence error if it isn't a Raft factory. */
 export function readFactory(exports: Readonly<Record<string, unknown>>, entry = 'raft.ts'): RaftFactory {
   const { default: factory, contract } = exports;
   if (contract !== undefined && contract !== RAFT_CONTRACT) {
@@ -49,7 +49,7 @@ export function readFactory(exports: Readonly<Record<string, unknown>>, entry = 
   return factory as RaftFactory;
 }
 
-/** The missing part of a Raft object that does not fit the contract, in a sentence; `undefined` when it fits. */
+/** Describes what a Raft object is missing, or returns `undefined` if it fits the contract. */
 export function lackingMethod(raft: unknown, entry = 'raft.ts'): Sentence | undefined {
   if (typeof raft !== 'object' || raft === null)
     return say('no Raft', { entry, given: raft === null ? 'null' : typeof raft });

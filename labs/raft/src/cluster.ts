@@ -12,21 +12,20 @@ import { describeNextTerm, describeServers } from './report.ts';
 import type { ServerReport } from './report.ts';
 import { broken, say } from './words.ts';
 
-/** A command that a server has accepted, and the place that it answered. */
+/** A command that a server has accepted, with the index and term that it returned. */
 export interface Start extends StartResult {
   readonly node: NodeId;
   readonly command: Command;
 }
 
 /**
- * The servers of a test as its script drives them: the course's helpers, with the course's numbers. A
- * helper that waits for something in vain ends the run with a liveness violation. Nothing here judges
- * safety; that is the judges' business, who watch all the time.
+ * Lets a test's script drive the servers, with the course's helpers and time limits. A helper that times out ends the
+ * run with a liveness violation. The judges check safety; this class doesn't.
  */
 export class Cluster {
   readonly servers: readonly NodeId[];
   readonly #world: ScriptWorld<Driver>;
-  /** Of servers that have crashed: what their service's newest snapshot took. */
+  /** The size of the latest snapshot on each server that has crashed. */
   readonly #snapshotBytes = new Map<NodeId, number>();
 
   constructor(world: ScriptWorld<Driver>) {
@@ -34,7 +33,7 @@ export class Cluster {
     this.servers = world.servers;
   }
 
-  /** For what has no helper here. */
+  /** The simulated world, for anything that has no helper here. */
   get world(): ScriptWorld<Driver> {
     return this.#world;
   }
@@ -51,19 +50,19 @@ export class Cluster {
     return this.servers.length;
   }
 
-  /** The server `steps` places after `node`, going round. */
+  /** Returns the server `steps` places after `node`, wrapping around. */
   after(node: NodeId, steps: number): NodeId {
     return this.at(this.servers.indexOf(node) + steps);
   }
 
-  /** The server at a position, going round. */
+  /** Returns the server at a position, wrapping around. */
   at(position: number): NodeId {
     const node = this.servers[position % this.size];
     if (node === undefined) throw new RangeError(`there is no server ${position}`);
     return node;
   }
 
-  /** Servers that run and can be reached. */
+  /** The servers that are up and connected. */
   get connected(): NodeId[] {
     return this.servers.filter((node) => this.isConnected(node));
   }
@@ -76,7 +75,7 @@ export class Cluster {
     return this.#world.sleep(ms);
   }
 
-  /** Runs threads of the script side by side, and waits for all of them. */
+  /** Runs threads of the script concurrently, and waits for all of them. */
   async together(bodies: readonly (() => Promise<void>)[]): Promise<void> {
     await Promise.all(bodies.map((body) => this.#world.spawn(body)));
   }
@@ -95,7 +94,7 @@ export class Cluster {
     for (const node of nodes) this.network.connect(node);
   }
 
-  /** Stops servers dead, in the same instant. */
+  /** Crashes servers at the same instant. */
   crash(...nodes: NodeId[]): void {
     for (const node of nodes) {
       this.#snapshotBytes.set(node, this.#snapshotBytesOf(node));
@@ -103,7 +102,7 @@ export class Cluster {
     }
   }
 
-  /** Boots servers that are down, and connects them. */
+  /** Restarts servers that are down, and reconnects them. */
   restart(...nodes: NodeId[]): void {
     for (const node of nodes) {
       if (!this.#world.isUp(node)) this.#world.restart(node);
@@ -113,18 +112,18 @@ export class Cluster {
 
   // Leaders and terms.
 
-  /** The latest term that a server has reported in this boot, or 0. */
+  /** Returns the latest term that a server has reported in this boot, or 0. */
   termOf(node: NodeId): number {
     return this.#world.driver(node)?.status.term ?? 0;
   }
 
-  /** Connected servers that say that they lead, the latest term first. */
+  /** Returns the connected servers that claim to be leader, highest term first. */
   claimants(): NodeId[] {
     const leading = this.connected.filter((node) => this.#world.driver(node)?.status.isLeader === true);
     return leading.sort((a, b) => this.termOf(b) - this.termOf(a));
   }
 
-  /** The server that ended a term while nothing failed, and the term that it should have kept. */
+  /** Explains which server ended a term although nothing had failed. */
   whyTermEnded(term: number): Value {
     const changes = this.servers.flatMap((node) => {
       const change = this.#world.driver(node)?.leftTerm(term);
@@ -133,7 +132,7 @@ export class Cluster {
     return describeNextTerm(changes);
   }
 
-  /** Waits until a connected server leads, and gives the one of the latest term: about five seconds at most. */
+  /** Waits up to about five seconds for a connected leader, and returns the one with the highest term. */
   async checkOneLeader(): Promise<NodeId> {
     const from = this.#world.now;
     for (let round = 0; round < N.LEADER_ROUNDS; round++) {
@@ -148,7 +147,7 @@ export class Cluster {
     return this.notLive('leader election', awaited, from);
   }
 
-  /** Waits for the moment in which a connected server says that it leads, about five seconds at most. */
+  /** Waits up to about five seconds, and returns as soon as a connected server claims to be leader. */
   waitForLeader(): Promise<NodeId> {
     const from = this.#world.now;
     const withinMs = N.LEADER_ROUNDS * N.LEADER_ROUND_MAX_MS;
@@ -159,7 +158,7 @@ export class Cluster {
     });
   }
 
-  /** Waits, for one election time at most, until all connected servers are in the same term, and gives it. */
+  /** Waits up to one election time for all connected servers to be in the same term, and returns that term. */
   checkTerms(): Promise<number> {
     const from = this.#world.now;
     return this.#world.until(
@@ -176,7 +175,7 @@ export class Cluster {
     );
   }
 
-  /** A server that leads has told its service so, through `onLeader`. */
+  /** Fails if a leader hasn't called `onLeader`. */
   checkOnLeaderCalled(leader: NodeId): void {
     const driver = this.#world.driver(leader);
     if (driver === undefined || !driver.status.isLeader || driver.service.ledTerm === driver.status.term)
@@ -184,7 +183,7 @@ export class Cluster {
     this.#world.fail(broken('contract/no onLeader', { node: leader, term: driver.status.term }));
   }
 
-  /** No connected server may say that it leads, for none of them can reach a majority. */
+  /** Fails if a connected server claims to be leader. Call it when no majority is connected. */
   checkNoLeader(): void {
     const [leader] = this.claimants();
     if (leader === undefined) return;
@@ -195,18 +194,20 @@ export class Cluster {
 
   // Agreement.
 
-  /** A leader puts a command right behind its last entry, which leaves only these indexes. */
+  /** Fails unless a command got one of these indexes. A leader must append right after its last entry. */
   checkNextIndex({ node, command, index }: Start, ...expected: readonly number[]): void {
     if (expected.includes(index)) return;
     this.#world.fail(broken('log indexes/elsewhere', { node, command: show(command), index, expected }));
   }
 
-  /** Calls `start` on one server with a fresh command; `undefined` when it is not the leader, or not there. */
+  /**
+   * Calls `start` on one server with a new command. Returns `undefined` if the server is down or isn't the leader.
+   */
   start(node: NodeId, operation: string): Promise<Start | undefined> {
     return this.#propose(node, makeCommand(operation, this.#world.nonce()));
   }
 
-  /** Calls `start` on one server with something that is no command of the lab's, and may occur once in a run. */
+  /** Calls `start` on one server with an arbitrary value. Use each value only once per run. */
   startPlain(node: NodeId, value: unknown): Promise<Start | undefined> {
     return this.#propose(node, asCommand(value), value);
   }
@@ -223,11 +224,11 @@ export class Cluster {
   }
 
   /**
-   * Calls `start` on every server that is up, one after the other, and gives the last acceptance: of a connected server
-   * if there is one, for a leader that is cut off may go on believing that it leads.
+   * Calls `start` on every running server in turn, and returns the last acceptance. Connected servers take priority,
+   * because a leader that is cut off may still believe that it leads.
    */
   async startEverywhere(operation: string): Promise<Start | undefined> {
-    // A nonce for all, told apart by the server: each call still has a command of its own.
+    // One nonce plus the server's name gives each call a unique command.
     const nonce = this.#world.nonce();
     let connected: Start | undefined;
     let cutOff: Start | undefined;
@@ -241,7 +242,7 @@ export class Cluster {
     return connected ?? cutOff;
   }
 
-  /** Waits for a leader and has it take a command; elections may get in between a few times. */
+  /** Waits for a leader and submits a command to it. Retries a few times if an election interferes. */
   async startAtLeader(operation: string): Promise<Start> {
     const from = this.#world.now;
     for (let attempt = 0; attempt < 5; attempt++) {
@@ -251,12 +252,12 @@ export class Cluster {
     return this.notLive('leader stability', say('a leader to accept', { command: show(operation) }), from);
   }
 
-  /** Servers whose service has applied `index` since their boot. */
+  /** Returns the servers that have applied `index` in their current boot. */
   appliedBy(index: number): NodeId[] {
     return this.servers.filter((node) => this.#world.driver(node)?.appliedAt(index) !== undefined);
   }
 
-  /** Waits until one server has applied `index`, so long at most. */
+  /** Waits, with a time limit, until one server has applied `index`. */
   untilApplied(
     node: NodeId,
     index: number,
@@ -269,7 +270,7 @@ export class Cluster {
     });
   }
 
-  /** Nothing may be applied at `index`, for no majority can have stored it. */
+  /** Fails if any server has applied `index`. Call it when no majority can have stored the entry. */
   checkNotCommitted(index: number): void {
     const [node] = this.appliedBy(index);
     if (node === undefined) return;
@@ -277,9 +278,8 @@ export class Cluster {
   }
 
   /**
-   * Full agreement: submits commands, one after the other, until `expected` servers have applied one of
-   * them, within ten seconds; gives its index. Without `retry`, the first command that is accepted has
-   * to make it, within two.
+   * Submits commands until `expected` servers have applied one of them, and returns its index. The time limit is ten
+   * seconds. Without `retry`, the first accepted command must succeed within two seconds.
    */
   async agree(
     operation: string,
@@ -314,8 +314,8 @@ export class Cluster {
   }
 
   /**
-   * Waits until `expected` servers have applied `index`, some twenty seconds at most, and gives the
-   * command. Gives `undefined` as soon as a server has left `term` for a later one, if that is set.
+   * Waits up to about twenty seconds until `expected` servers have applied `index`, and returns the command. If
+   * `term` is set, returns `undefined` as soon as a server moves to a later term.
    */
   async waitFor(index: number, expected: number, term?: number): Promise<Command | undefined> {
     const from = this.#world.now;
@@ -332,19 +332,19 @@ export class Cluster {
     return this.notLive('agreement', toApply(expected, say('index', { index })), from);
   }
 
-  // Measures.
+  // Measurements.
 
-  /** Calls that all servers together have made since the world began. */
+  /** The total number of calls that all servers have made. */
   get calls(): number {
     return this.#world.counters().calls;
   }
 
-  /** Raft's bytes on a server's disk, without those of the newest snapshot that its service has seen. */
+  /** Returns Raft's bytes on a server's disk, excluding the latest snapshot that its service has seen. */
   stateBytes(node: NodeId): number {
     return this.#world.diskBytes(node, RAFT_SCOPE) - this.#snapshotBytesOf(node);
   }
 
-  /** Raft's bytes on disk for each byte of the newest snapshot that the service has handed over, if it has. */
+  /** Returns the ratio of Raft's bytes on disk to the size of the service's latest snapshot, if there is one. */
   shareOfSnapshotKept(node: NodeId): number {
     const bytes = this.#snapshotBytesOf(node);
     return bytes === 0 ? 1 : this.#world.diskBytes(node, RAFT_SCOPE) / bytes;
@@ -356,17 +356,17 @@ export class Cluster {
 
   // Failures.
 
-  /** How all servers look now, for a message. */
+  /** Describes the state of all servers, for a message. */
   describe(): string {
     return this.reports().join('; ');
   }
 
-  /** The same, a server each. */
+  /** Like {@link describe}, with one sentence per server. */
   reports(): readonly Sentence[] {
     return describeServers(this.servers.map((node) => this.#report(node)));
   }
 
-  /** Ends the run: what was awaited since `from` did not come. */
+  /** Ends the run, because what the test has awaited since `from` didn't happen. */
   notLive(property: string, awaited: string | Sentence, from: number): never {
     return this.#world.fail(this.liveness(property, awaited, from));
   }
@@ -377,7 +377,19 @@ export class Cluster {
       awaited: textOf(awaited),
       servers: this.reports(),
     };
-    return broken('waited', values, { kind: 'liveness', property });
+    return broken('waited', values, { kind: 'liveness', property, ...this.#leadToLaggard() });
+  }
+
+  /** If a follower of the current leader is stuck, points to the next entry that it should apply. */
+  #leadToLaggard(): Pick<Violation, 'lead'> {
+    const [leader] = this.claimants();
+    if (leader === undefined) return {};
+    for (const node of this.connected.filter((one) => this.termOf(one) === this.termOf(leader))) {
+      const next = (this.#world.driver(node)?.service.lastApplied ?? Infinity) + 1;
+      const command = this.#world.driver(leader)?.appliedAt(next);
+      if (command !== undefined) return { lead: { kind: 'lost', text: command, name: show(command) } };
+    }
+    return {};
   }
 
   #report(id: NodeId): ServerReport {
@@ -392,7 +404,7 @@ function toApply(count: number, what: string | Sentence): Sentence {
   return count === 1 ? say('one server to apply', { what }) : say('servers to apply', { count, what });
 }
 
-/** Bytes that a command takes in a message or on disk, alone. */
+/** Returns the encoded size of a command, without any framing. */
 export function commandBytes(command: Command): number {
   return sizeOf(command);
 }

@@ -1,16 +1,16 @@
 /**
- * A command of the lab's service: an operation for people, and a nonce that nobody can guess, so that no
- * implementation can apply what was never proposed. Each call of `start` gets a command of its own; a
- * command therefore has exactly one place in the log, if it has any.
+ * A command of the lab's service: a readable operation plus a nonce. The nonce can't be guessed, so an implementation
+ * can't apply a command that was never proposed. Each call of `start` gets a new command, so a command has at most
+ * one place in the log.
  */
 export type Command = string;
 
-/** The command for one call of `start`. */
+/** Creates the command for one call of `start`. */
 export function makeCommand(operation: string, nonce: string): Command {
   return `${operation}#${nonce}`;
 }
 
-/** The operation without its nonce, shortened, in quotes: for messages. */
+/** Formats a command for a message: quoted, shortened, and without its nonce. */
 export function show(command: Command): string {
   const end = command.lastIndexOf('#');
   const operation = end < 0 ? command : command.slice(0, end);
@@ -19,14 +19,14 @@ export function show(command: Command): string {
     : `"${operation.slice(0, 12)}…" (${operation.length} characters)`;
 }
 
-/** A command in an object, which its caller can change afterwards. */
+/** A command wrapped in an object, so that the caller can mutate it later. */
 export interface Box {
   readonly text: Command;
 }
 
 const CHANGED = 'changed after it was handed over';
 
-/** Changes data whose copy, if it was made, stays as it is. Of a list only the first item. */
+/** Mutates data, to expose an implementation that didn't copy it. In a list, only the first item changes. */
 export function change(data: unknown): void {
   if (typeof data !== 'object' || data === null) return;
   for (const key of Array.isArray(data) ? [0] : Object.keys(data)) {
@@ -36,7 +36,7 @@ export function change(data: unknown): void {
   }
 }
 
-/** An applied value as a command; something that is none gets a name that no command has. */
+/** Converts an applied value to a command. Anything else gets a name that no command has. */
 export function asCommand(value: unknown): Command {
   if (typeof value === 'string') return value;
   if (typeof value === 'object' && value !== null) {

@@ -9,19 +9,19 @@ import { describe } from './service.ts';
 import { say } from './words.ts';
 import type { Service, ServiceSettings } from './service.ts';
 
-/** A server has gone from one term to a later one. */
+/** A server's move to a later term. */
 export interface TermChange {
   readonly term: number;
   /** On the server's own clock. */
   readonly atMs: number;
-  /** It led the term before. */
+  /** True if it led the previous term. */
   readonly hasLed: boolean;
 }
 
-/** The reading of something that is no status. */
+/** Stands in for a status that isn't an object. */
 const NO_STATUS: Partial<RaftStatus> = {};
 
-/** One boot of one server, as this lab holds it: the Raft instance, and the service above it. */
+/** The lab's handle on one boot of a server: the Raft instance and the service on top of it. */
 export class Driver {
   readonly service: Service;
   readonly #raft: Raft;
@@ -39,25 +39,25 @@ export class Driver {
     this.#context = context;
   }
 
-  /** The server's own view at the end of its last event. */
+  /** The server's status at the end of its last event. */
   get status(): RaftStatus {
     return this.#status;
   }
 
-  /** How the server first came to a term after this one, in this boot. */
+  /** Returns the server's first move beyond this term, in this boot. */
   leftTerm(term: number): TermChange | undefined {
     return this.#termChanges.find((change) => change.term > term);
   }
 
-  /** The command that the service has applied at `index` since its boot. */
+  /** Returns the command that the service has applied at `index` in this boot. */
   appliedAt(index: number): Command | undefined {
     return this.service.commands[index - 1];
   }
 
   /**
-   * Calls Raft's `start`; to be called inside an event of the node.
+   * Calls Raft's `start`. Must run inside an event of the node.
    *
-   * @param value what Raft gets, if that is not the command itself; the service takes it for the command.
+   * @param value what to pass to Raft instead of the command. The service maps it back to the command.
    */
   propose(command: Command, value: unknown = command): StartResult | undefined {
     this.#context.observe({ kind: 'offered', command });
@@ -89,7 +89,7 @@ export class Driver {
     return { index, term };
   }
 
-  /** Looks at the server after each of its events. */
+  /** Samples the server after each of its events. */
   sample(): void {
     const before = this.#status;
     const now = this.#readStatus();
@@ -129,7 +129,7 @@ export class Driver {
     return hasHint ? { term, isLeader, leaderHint } : { term, isLeader };
   }
 
-  /** Shows what `inspect()` has changed, if the implementation has it. */
+  /** Reports changes in `inspect()` to the advisory judges, if the implementation has it. */
   #inspect(peek: (seen: RaftSeen) => void): void {
     const seen = this.#raft.inspect?.();
     if (seen === undefined) return;
@@ -176,7 +176,7 @@ export class Driver {
   }
 }
 
-/** A server's role in its own eyes: `leader of term 3`, `follower of n2 in term 3`. */
+/** Describes a server's role as it sees it: `leader of term 3`, `follower of n2 in term 3`. */
 export function describeRole({ term, isLeader, leaderHint: leader }: RaftStatus): Sentence {
   if (isLeader) return say('leader', { term });
   return leader === undefined ? say('no leader', { term }) : say('follower', { leader, term });

@@ -1,23 +1,23 @@
 import type { NodeId, StartResult } from '@lockstep/api';
 
-/** A place in the log that a leader has given away. */
+/** A log position that a leader has assigned to a command. */
 interface Place extends StartResult {
   readonly node: NodeId;
 }
 
 /**
- * Notices the heart of Raft's Figure 8, from outside: a server put a command at an index in one term,
- * another server put a different one at the same index in a later term, and then the first one leads
- * again, in a term later still. If its old entry is now replicated to a majority, counting replicas
- * would call it committed, though the other server could still be elected and overwrite it.
+ * Detects the core of Raft's Figure 8 from outside. One server puts a command at an index, a second server puts a
+ * different command there in a later term, and then the first server leads again. If it now replicates its old entry
+ * to a majority, counting replicas would commit it, although the second server could still win an election and
+ * overwrite it.
  */
 export class Figure8Watch {
-  /** The places of commands in the logs, the earliest term first. */
+  /** The assignments of each index, earliest term first. */
   readonly #places = new Map<number, Place[]>();
-  /** For each server, the latest term in which another one took over an index of its own. */
+  /** For each server, the latest term in which another server reused one of its indexes. */
   readonly #replaced = new Map<NodeId, number>();
 
-  /** Takes note of an accepted `start`; true when it shows the case. */
+  /** Records an accepted `start`. Returns true if it completes the pattern. */
   started({ node, index, term }: Place): boolean {
     const replacedIn = this.#replaced.get(node);
     const isCase = replacedIn !== undefined && term > replacedIn;

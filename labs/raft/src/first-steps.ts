@@ -2,7 +2,7 @@ import { labrpc } from '@lockstep/test-harness/faults';
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from './cluster.ts';
 
-/** Waits for a leader, who has to have told its service. */
+/** Waits for a leader, and checks that it has called `onLeader`. */
 async function elect(cluster: Cluster): Promise<void> {
   cluster.checkOnLeaderCalled(await cluster.checkOneLeader());
 }
@@ -11,8 +11,8 @@ const oneServer = defineTest<Cluster>({
   id: 'raft/0/one-server',
   title: 'One server elects itself',
   about:
-    'A cluster of one server: its own vote is a majority. When its election timeout has passed it leads ' +
-    'term 1, calls onLeader, and says so in status().',
+    "In a cluster of one, the server's own vote is a majority. After its election timeout, it becomes " +
+    'leader of term 1, calls onLeader, and reports that in status().',
   points: 0,
   servers: 1,
   network: () => labrpc(),
@@ -23,8 +23,8 @@ const threeServers = defineTest<Cluster>({
   id: 'raft/0/three-servers',
   title: 'Three servers vote',
   about:
-    'A server whose election timeout has passed asks the two others for their votes, and leads when one of ' +
-    'them has said yes (Raft §5.2). No heartbeats are needed yet.',
+    "When a server's election timeout expires, it asks the other two for their votes, and becomes leader " +
+    "once one of them grants it (Raft §5.2). You don't need heartbeats yet.",
   points: 0,
   servers: 3,
   network: () => labrpc(),
@@ -34,6 +34,6 @@ const threeServers = defineTest<Cluster>({
 /** See `Lab.firstSteps`. */
 export const firstSteps = definePart<Cluster>({
   id: '0',
-  title: 'First steps, which count nothing',
+  title: 'First steps (not graded)',
   tests: [oneServer, threeServers],
 });

@@ -3,17 +3,17 @@ import type { Sentence } from '@lockstep/linearizability';
 import { describeRole, type TermChange } from './driver.ts';
 import { say } from './words.ts';
 
-/** The lines of a failure about one server. */
+/** A server's state, for a failure message. */
 export interface ServerReport {
   readonly id: NodeId;
-  /** `down`: crashed; `booting`: its factory has not resolved yet. */
+  /** `down` means crashed. `booting` means that its factory hasn't resolved yet. */
   readonly state: 'up' | 'down' | 'booting';
   readonly isConnected: boolean;
   readonly status?: RaftStatus;
   readonly applied?: number;
 }
 
-/** How the servers look, for the message of a liveness violation. */
+/** Describes each server's state, for the message of a liveness violation. */
 export function describeServers(reports: readonly ServerReport[]): readonly Sentence[] {
   return reports.map((report) => say('server', { id: report.id, state: describeServer(report) }));
 }
@@ -24,7 +24,7 @@ function describeServer({ state, isConnected, status, applied = 0 }: ServerRepor
   return say('up', { role: describeRole(status), index: applied, link });
 }
 
-/** The first server to leave a term while nothing failed, and the rule that would have kept it there. */
+/** Names the first server that left a term although nothing had failed, and the rule that it broke. */
 export function describeNextTerm(
   changes: readonly (TermChange & { readonly node: NodeId })[],
 ): Sentence | '' {

@@ -2,7 +2,9 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Command } from './commands.ts';
 
-/** The observations of this lab's judges: everything that the service above Raft sees, and nothing from inside. */
+/**
+ * What this lab's judges observe: everything that the service above Raft sees. Only `Inspected` comes from inside.
+ */
 export type RaftSeen =
   | Offered
   | Proposed
@@ -15,7 +17,10 @@ export type RaftSeen =
   | Misused
   | Inspected;
 
-/** `start` is about to be called. When the server dies in the call, nobody learns whether it took the command. */
+/**
+ * `start` is about to be called. If the server crashes during the call, we never learn whether it accepted the
+ * command.
+ */
 export interface Offered {
   readonly kind: 'offered';
   readonly command: Command;
@@ -28,17 +33,17 @@ export interface Proposed {
   readonly command: Command;
   readonly index: number;
   readonly term: number;
-  /** The answer of `status()` right after the call. */
+  /** The result of `status()` right after the call. */
   readonly status: { readonly term: number; readonly isLeader: boolean };
 }
 
-/** `start` answered that this server is not the leader. */
+/** `start` rejected a command, because this server isn't the leader. */
 export interface Refused {
   readonly kind: 'refused';
   readonly command: Command;
 }
 
-/** A command came up to the service. */
+/** Raft applied a command. */
 export interface Applied {
   readonly kind: 'applied';
   readonly text: string | Sentence;
@@ -47,17 +52,17 @@ export interface Applied {
   readonly command: Command;
 }
 
-/** A snapshot came up to the service: at boot, or because this server had fallen behind. */
+/** Raft delivered a snapshot, either at boot or because this server had fallen behind. */
 export interface Restored {
   readonly kind: 'restored';
   readonly text: string | Sentence;
   readonly index: number;
   readonly term: number;
-  /** The commands that the service had put into it. */
+  /** The commands that the service had put into the snapshot. */
   readonly data: SnapshotData;
 }
 
-/** The service handed a snapshot to Raft. */
+/** The service passed a snapshot to Raft. */
 export interface Compacted {
   readonly kind: 'compacted';
   readonly text: string | Sentence;
@@ -71,24 +76,24 @@ export interface BecameLeader {
   readonly term: number;
 }
 
-/** After an event of the node, `status()` or the last applied index had changed. */
+/** An event of the node changed `status()` or the last applied index. */
 export interface StatusChanged {
   readonly kind: 'status';
   readonly text?: string | Sentence;
   readonly term: number;
   readonly isLeader: boolean;
   readonly leaderHint?: NodeId;
-  /** Index up to which the service has applied. */
+  /** The last index that the service has applied. */
   readonly applied: number;
 }
 
-/** The implementation handed over something that the contract rules out; `what` says it in a sentence. */
+/** The implementation did something that the contract forbids. `what` describes it. */
 export interface Misused {
   readonly kind: 'misused';
   readonly what: string | Sentence;
 }
 
-/** From `inspect()`: what has changed. Only advisory judges see it. */
+/** A change in `inspect()`. Only advisory judges see it. */
 export interface Inspected {
   readonly kind: 'inspected';
   readonly role: 'follower' | 'candidate' | 'leader';
@@ -98,7 +103,7 @@ export interface Inspected {
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
   readonly lastIndex: number;
-  /** The entries from the first one that is not as it was before. */
+  /** The entries from the first changed one to the end. */
   readonly entries: readonly InspectedEntry[];
 }
 
@@ -109,13 +114,13 @@ export interface InspectedEntry {
   readonly command: Command;
 }
 
-/** The content of the service's snapshots: its whole state, which is all commands so far. */
+/** The contents of the service's snapshots. Its whole state is the list of commands so far. */
 export interface SnapshotData {
   readonly lastIncludedIndex: number;
   readonly commands: readonly Command[];
 }
 
-/** The service's snapshot, or why `data` is none. */
+/** Parses the service's snapshot, or returns the reason why `data` isn't one. */
 export function readSnapshot(data: unknown): SnapshotData | string {
   if (typeof data !== 'object' || data === null) return `its data is ${data === null ? 'null' : typeof data}`;
   const { lastIncludedIndex, commands } = data as Partial<Record<keyof SnapshotData, unknown>>;
@@ -126,12 +131,12 @@ export function readSnapshot(data: unknown): SnapshotData | string {
   return { lastIncludedIndex, commands };
 }
 
-/** True if `value` can be the index of a log entry: the first one is 1. */
+/** True if `value` is a valid log index. Indexes start at 1. */
 export function isIndex(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 1;
 }
 
-/** True if `value` can be a term: they begin at 0, before the first election. */
+/** True if `value` is a valid term. Terms start at 0, before the first election. */
 export function isTerm(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0;
 }

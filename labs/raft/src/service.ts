@@ -9,44 +9,47 @@ import { isIndex, isTerm, readSnapshot } from './seen.ts';
 import type { RaftSeen, SnapshotData } from './seen.ts';
 import { say } from './words.ts';
 
-/** After how many entries the service of part D hands Raft a snapshot. */
+/** In part D, the service takes a snapshot after this many entries. */
 export const SNAPSHOT_INTERVAL = 10;
 
-/** The settings of the service that a test may make; see `Test.settings`. */
+/** The service settings that a test can choose; see `Test.settings`. */
 export interface ServiceSettings {
-  /** Hand Raft a snapshot at the indexes 9, 19, 29, … */
+  /** Take snapshots at indexes 9, 19, 29, … */
   readonly snapshots?: boolean;
-  /** Hand Raft the snapshot before once more, behind each new one; Raft has to ignore it. */
+  /** After each snapshot, pass the previous one again. Raft must ignore it. */
   readonly repeatsSnapshots?: boolean;
-  /** Hand over each snapshot when so many more commands have been applied. Default 0: from inside `apply`. */
+  /**
+   * Delay each snapshot until this many more commands are applied. With the default of 0, it's passed from inside
+   * `apply`.
+   */
   readonly snapshotLag?: number;
-  /** Change commands and snapshots once they are handed over: Raft keeps copies. */
+  /** Mutate commands and snapshots after passing them to Raft, which must keep copies. */
   readonly changesData?: boolean;
-  /** Start a command of its own from `onLeader`, as a service does that wants to read at once. */
+  /** Start a no-op from `onLeader`, as a service does if it wants to serve reads at once. */
   readonly startsNoOps?: boolean;
-  /** An entry has to be on disks when it is applied; see `majorities`. So from part C on. */
+  /** Require applied entries to be on disk, as from part C on; see `majorities`. */
   readonly isDurable?: boolean;
-  /** Take so long to apply a message, in ms: `apply` returns a promise then. Default 0: no promise. */
+  /** How long `apply` takes, in ms. It then returns a promise. With the default of 0 it's synchronous. */
   readonly applyMs?: number;
   /**
-   * False for another algorithm: a later candidate may displace a leader, as ballots are each candidate's own, and what
-   * an election leaves on a disk is no command, which no snapshot replaces.
+   * False for other algorithms. There, a later candidate may displace a leader, because each candidate has its own
+   * ballots. An election may also leave data on disk that isn't a command, and that no snapshot replaces.
    */
   readonly isRaft?: boolean;
 }
 
 /**
- * The service above Raft in this lab's tests: its state is the list of all commands applied. Lives in
- * the node's memory, so a crash empties it, and Raft has to bring everything back.
+ * The service on top of Raft in this lab's tests. Its state is the list of applied commands. It lives in memory, so
+ * after a crash Raft must deliver everything again.
  */
 export class Service {
-  /** The commands applied since the boot, by index - 1; a snapshot fills in those that it replaces. */
+  /** The commands applied since the boot, at index - 1. A snapshot fills in the commands that it covers. */
   readonly commands: Command[] = [];
-  /** Snapshots that came up to the service after its boot, from a leader that had no entries left to send. */
+  /** How many snapshots this server has received from a leader since it booted. */
   installed = 0;
   /** The latest term that `onLeader` was called with, or 0. */
   ledTerm = 0;
-  /** Bytes that the data of the newest snapshot takes, taken or delivered. */
+  /** The size of the latest snapshot's data, whether taken here or delivered. */
   snapshotBytes = 0;
   snapshotIndex = 0;
   /** Present when the run is recorded. */
@@ -55,9 +58,9 @@ export class Service {
   readonly #settings: ServiceSettings;
   #raft: Raft | undefined;
   #propose: ((command: Command) => unknown) | undefined;
-  /** The newest snapshot, until it is handed over. */
+  /** The latest snapshot, until it's passed to Raft. */
   #taken: SnapshotData | undefined;
-  /** The message whose promise is still pending, if any. */
+  /** The index of the message whose promise is still pending, or 0. */
   #busyWith = 0;
 
   constructor(context: BootContext<RaftSeen>) {
@@ -74,16 +77,16 @@ export class Service {
   }
 
   /**
-   * Connects the service with the Raft below it; before that, it takes no snapshots.
+   * Connects the service to its Raft. It takes no snapshots before that.
    *
-   * @param propose starts a command of the service's own.
+   * @param propose starts one of the service's own commands.
    */
   attach(raft: Raft, propose?: (command: Command) => unknown): void {
     this.#raft = raft;
     this.#propose = propose;
   }
 
-  /** Raft's `apply`. Never throws: what is wrong with a message, the judges say. */
+  /** Raft's `apply`. It never throws; the judges report a bad message. */
   apply(message: ApplyMessage): void | Promise<void> {
     const copy = this.#copyOf(message);
     if (copy === undefined) return;
@@ -170,7 +173,7 @@ export class Service {
     this.snapshotIndex = data.lastIncludedIndex;
   }
 
-  /** The message as our own data, checked; `undefined` when the judges have been told what is wrong with it. */
+  /** Copies and validates a message. If it's invalid, reports that to the judges and returns `undefined`. */
   #copyOf(message: ApplyMessage): ApplyMessage | undefined {
     let copy: Partial<Record<string, unknown>>;
     try {
@@ -198,7 +201,7 @@ export class Service {
   }
 }
 
-/** A wrong value, for a message. */
+/** Formats an invalid value for a message. */
 export function describe(value: unknown): string {
   if (typeof value === 'number') return `${value}`;
   return typeof value === 'object' && value !== null ? 'an object' : String(value).slice(0, 40);

@@ -5,34 +5,36 @@ import { STATE_BYTES } from './numbers.ts';
 import { broken } from './words.ts';
 
 const ROUNDS = 30;
-/** A few commands more or less than a snapshot interval, so that rounds begin anywhere between two snapshots. */
+/**
+ * A round is a bit shorter or longer than a snapshot interval, so rounds start at varying points between snapshots.
+ */
 const ENTRIES_MIN = 5;
 const ENTRIES_MAX = 14;
 /** The 2021 edition of the course sent this many in every round. */
 const ENTRIES_2021 = 11;
 /**
- * In the last round the absent server misses more than the bound on Raft's state lets the others keep,
- * so that even an implementation that keeps entries for those who lag behind has to send a snapshot.
+ * In the last round, the absent server misses more entries than the others are allowed to keep. That forces a
+ * snapshot even if the implementation keeps entries for slow followers.
  */
 const LAST_ROUND_ENTRIES = 40;
 const LAST_ROUND_PADDING = 40;
-/** Of the bytes that the newest snapshot takes, at least this share is on the disk, however well it is compressed. */
+/** At least this share of the latest snapshot's size must be on disk, however well it's compressed. */
 const LEAST_KEPT = 0.05;
 
-/** The fault of one server in each round. */
+/** What happens to one server in each round. */
 export type Fault = 'none' | 'disconnect' | 'crash';
 
 /** One round. */
 export interface Round {
-  /** Commands to submit while the victim is away. */
+  /** How many commands to submit while the victim is away. */
   readonly entries: number;
-  /** Characters that each of them is padded with. */
+  /** How many characters of padding each command gets. */
   readonly padding: number;
-  /** Wait for each of them, whoever leads. */
+  /** If true, wait for each command to commit, whichever server leads. */
   readonly isCertain: boolean;
 }
 
-/** Draws the rounds; in one seed out of five they are as even as in the course's 2021 edition. */
+/** Draws the rounds. One seed in five gets the uniform rounds of the course's 2021 edition. */
 export function drawRounds(draw: Draw): Round[] {
   const isEven = draw.chance(0.2);
   return Array.from({ length: ROUNDS }, (_, i) => {
@@ -47,8 +49,8 @@ export function drawRounds(draw: Draw): Round[] {
 }
 
 /**
- * The script of the snapshot tests: in each round one server is away while the others go on, and comes
- * back to entries that may have been compacted; every third time that server is the leader.
+ * The script of the snapshot tests. In each round, one server is away while the others continue, so the entries that
+ * it missed may be compacted when it returns. In every third round, that server is the leader.
  */
 export async function snapshotRounds(
   cluster: Cluster,
@@ -74,7 +76,7 @@ export async function snapshotRounds(
       atMost: STATE_BYTES - 1,
       of: 'disk',
     });
-    // The log is short because the snapshot is there in its place.
+    // A short log only counts if the snapshot is on disk instead.
     const kept = Math.min(...cluster.servers.map((node) => cluster.shareOfSnapshotKept(node)));
     if (kept < LEAST_KEPT) {
       cluster.world.fail(broken('snapshot kept/gone', {}));

@@ -3,32 +3,32 @@ import type { Draw } from '@lockstep/test-harness/suite';
 import type { Cluster } from './cluster.ts';
 import { ELECTION_MS } from './numbers.ts';
 
-/** Rounds in which the voter has voted for another server. */
+/** The number of useful rounds, in which the voter votes for another server. */
 const ROUNDS = 3;
-/** Now and then the voter itself is elected, and the round proves nothing. */
+/** Sometimes the voter itself wins, and the round proves nothing. */
 const ROUNDS_MAX = 8;
 
-/** Which server votes, for each round, by its place. */
+/** Draws the position of each round's voter. */
 export function drawVoters(draw: Draw): number[] {
   return Array.from({ length: ROUNDS_MAX }, () => draw.integer(0, 2));
 }
 
-/** The additions of a test to the rounds. */
+/** Hooks and options for {@link voteRounds}. */
 export interface VoteRoundOptions {
   /** Called for the voter before it boots, and after the round. */
   readonly prepare?: (voter: NodeId) => void;
   readonly restore?: (voter: NodeId) => void;
-  /** Called for the voter when it has crashed, before it boots again. */
+  /** Called after the voter crashes and before it restarts. */
   readonly whileDown?: (voter: NodeId) => void;
-  /** Rounds in which the voter has voted for another server; 3 unless told otherwise. */
+  /** The number of rounds in which the voter must vote for another server. Default 3. */
   readonly rounds?: number;
   /** The situation that the test is about. */
   readonly situation: string;
 }
 
 /**
- * Two of three servers cannot hear each other, and the third votes for one of them. In the moment in which that one
- * leads the voter crashes, and restarts at once; the other one, which knows of nothing, asks it for its vote in the
+ * Two of three servers can't reach each other, and the third votes for one of them. As soon as that one becomes
+ * leader, the voter crashes and restarts. The other candidate, unaware of the election, then asks for its vote in the
  * same term.
  */
 export async function voteRounds(
@@ -38,7 +38,7 @@ export async function voteRounds(
 ): Promise<void> {
   let reached = 0;
   for (const [round, place] of voters.entries()) {
-    // Equal logs, so that no vote is refused for their sake.
+    // Make the logs equal, so that no vote is refused because of them.
     await cluster.agree(`${round}`, cluster.size, { retry: true });
     const voter = cluster.at(place);
     const [one, other] = [cluster.at(place + 1), cluster.at(place + 2)];

@@ -1,6 +1,6 @@
 import type { Cluster } from './cluster.ts';
 
-/** Waits until `condition` holds, but no longer than that: it may never hold, and the test goes on. */
+/** Waits briefly for `condition`. If it never holds, the test simply continues. */
 export async function waitShortly(
   cluster: Cluster,
   condition: () => boolean,

@@ -2,7 +2,7 @@ import { violations } from '@lockstep/test-harness/suite';
 import { HASHED_WORDS } from './hashed-words.ts';
 
 const ENGLISH = {
-  // What the judges say.
+  // Violations that the judges report.
   'contract/onLeader twice':
     '{node} called onLeader({term}) twice; call it once for each term that the server wins',
   'contract/accepts in another term':
@@ -98,7 +98,7 @@ const ENGLISH = {
     'just accepted it',
   ],
   applies: 'applies {command} at index {index}',
-  // What a server and its service do.
+  // Events of a server and its service.
   takes: 'accepts {command} for index {index} in term {term}',
   'becomes leader': 'becomes leader of term {term}',
   'steps down': 'steps down; {role}',
@@ -109,7 +109,7 @@ const ENGLISH = {
   'applies an entry': 'applies {command} at index {index} (term {term})',
   'hands over a snapshot': 'takes a snapshot up to index {index}',
   restores: 'restores the snapshot up to index {index} (term {term})',
-  // What inspect() shows.
+  // Violations that only inspect() reveals.
   'log matching/commands':
     '{node} has {command} at index {index} and {other} has {before}, both with term {term}',
   'log matching/before': [
@@ -125,7 +125,7 @@ const ENGLISH = {
   'persistent state/voted twice': '{node} changed its vote in term {term} from {before} to {now}',
   'persistent state/commit index': 'the commit index of {node} went back from {before} to {index}',
   nobody: 'nobody',
-  // What the contract rules out.
+  // Answers that the contract forbids.
   'no default export': '{entry} has no default export; export a function that creates a Raft',
   'no Raft': 'the factory in {entry} returned {given} instead of a Raft object',
   'no method': 'the object returned by the factory in {entry} has no method {method}()',
@@ -140,7 +140,7 @@ const ENGLISH = {
   'answer of status': 'status() returned {answer}; expected an integer and a boolean',
   'answer of status, with a hint':
     "status() returned {answer}; expected an integer, a boolean and a server's id",
-  // What the tests say.
+  // Failures that the tests report.
   waited: 'Timed out after {waited} ms waiting for {awaited}. {servers; }',
   server: '{id}: {state}',
   crashed: 'crashed{link}',
@@ -198,7 +198,7 @@ const ENGLISH = {
     'a server took a snapshot, but its disk is nearly empty; Raft must persist the snapshot',
 } as const;
 
-/** All that this lab says of a run. Other languages have a table of their own, by the same ids. */
+/** This lab's sentences for violations and timelines. Translations use the same ids. */
 export const RAFT = violations('raft', ENGLISH, HASHED_WORDS);
 
 export const { broken, say } = RAFT;

@@ -21,14 +21,14 @@ import type {
   RequestVoteReply,
 } from './rpc.ts';
 
-/** The version of the contract that this file is written for. */
+/** The contract version that this file implements. */
 export const contract = RAFT_CONTRACT;
 
 /**
- * Makes the Raft instance of one server; called once for each boot. See `RaftFactory` in @lockstep/api for what the
- * arguments are, and the handout (labs/raft/README.md) for the rest.
+ * Creates the Raft instance of one server; called at every boot. See `RaftFactory` in @lockstep/api for the
+ * arguments, and the handout (labs/raft/README.md) for the rest.
  *
- * It may become an `async` function, which part C will need: the disk is read asynchronously.
+ * Make it `async` for part C, because reading the disk is asynchronous.
  */
 export default function createRaft(
   host: Host,
@@ -37,7 +37,7 @@ export default function createRaft(
   options: RaftOptions,
 ): Raft {
   const server = new RaftServer(host, peers, apply, options);
-  // Only what is listed here can be called by other servers.
+  // Other servers can call only the methods listed here.
   const service: RaftRpc = {
     requestVote: (args) => server.requestVote(args),
     appendEntries: (args) => server.appendEntries(args),
@@ -49,7 +49,7 @@ export default function createRaft(
 
 class RaftServer implements Raft, RaftRpc {
   readonly host: Host;
-  /** The other servers, each with a client for its RPCs. */
+  /** An RPC client for each of the other servers. */
   readonly peers: ReadonlyMap<NodeId, Client<RaftRpc>>;
   readonly apply: Apply;
   readonly options: RaftOptions;
@@ -72,7 +72,7 @@ class RaftServer implements Raft, RaftRpc {
     this.apply = apply;
     this.options = options;
 
-    // Part A: start the election timer here. `host.clock.after` and `host.random` are what you need for it.
+    // Part A: start the election timer here, using `host.clock.after` and `host.random`.
   }
 
   // ---- What the service above calls ----------------------------------------------------------------

@@ -13,10 +13,10 @@ const [MINE, YOURS] = [keyOf(0), keyOf(1)];
 
 const transfer = defineTest<Cluster>({
   id: 'shardkv/Z/transfer',
-  title: 'A transfer, and somebody who looks',
+  title: 'A transfer and a concurrent reader',
   about:
-    'One transaction moves all money from one account to another one, of another group. Meanwhile a second ' +
-    'client reads both accounts, one after the other.',
+    'A transaction moves all the money from one account to an account in another group. Meanwhile, a ' +
+    'second client reads the two accounts one after the other.',
   points: 0,
   servers: 1,
   network: () => labrpc(),

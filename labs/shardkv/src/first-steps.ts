@@ -10,8 +10,8 @@ const first = defineTest<Cluster>({
   id: 'shardkv/0/first-configuration',
   title: 'The first configuration',
   about:
-    'One server of the controller, and an administrator that asks for the latest configuration. Nothing has joined: ' +
-    'it is number 0, and no shard belongs to a group.',
+    'An administrator asks a single controller server for the latest configuration. No group has joined ' +
+    "yet, so it's number 0 and no shard is assigned.",
   points: 0,
   servers: 1,
   network: () => labrpc(),
@@ -23,8 +23,8 @@ const joins = defineTest<Cluster>({
   id: 'shardkv/0/join',
   title: 'Two groups join',
   about:
-    'A group joins and has all shards; another one joins and has half of them. Each join makes a configuration, and ' +
-    'those before it stay as they were.',
+    'One group joins and gets all shards. A second group joins and gets half of them. Each join creates ' +
+    'a new configuration and leaves the earlier ones unchanged.',
   points: 0,
   servers: 1,
   network: () => labrpc(),
@@ -42,6 +42,6 @@ const joins = defineTest<Cluster>({
 /** See `Lab.firstSteps`. */
 export const firstSteps = definePart<Cluster>({
   id: '0',
-  title: 'First steps, which count nothing',
+  title: 'First steps (not graded)',
   tests: [first, joins],
 });

@@ -1,24 +1,24 @@
 import type { GroupId, KvEntry, NodeId, ShardConfiguration } from '@lockstep/api';
 
 /*
- * What controller, groups and clerks say to each other. This is a beginning that is yours to change: nobody else talks
- * to your servers and your clerks. Everything must be plain data.
+ * The RPCs between the controller, the groups and the clerks. This is only a starting point: nothing else talks to
+ * them, so change it as you like. Messages must be plain data.
  */
 
-/** What the controller is asked for. Add what tells a repetition from a new command. */
+/** A request to the controller. Add something that distinguishes a retry from a new command. */
 export type ControllerCommand =
   | { readonly kind: 'query'; readonly number?: number }
   | { readonly kind: 'join'; readonly groups: Readonly<Record<string, readonly NodeId[]>> }
   | { readonly kind: 'leave'; readonly groups: readonly GroupId[] }
   | { readonly kind: 'move'; readonly shard: number; readonly group: GroupId };
 
-/** What a server of the controller serves. */
+/** The RPCs that a controller server offers. */
 export interface ControllerRpc {
-  /** Gives the configuration that was made, or asked for. */
+  /** Returns the configuration that was created or queried. */
   execute(command: ControllerCommand): Promise<ShardConfiguration>;
 }
 
-/** What a client wants done with a key; as in the key/value lab. */
+/** An operation on one key, as in the key/value lab. */
 export interface Operation {
   readonly kind: 'get' | 'put' | 'append' | 'put-if';
   readonly key: string;
@@ -26,7 +26,7 @@ export interface Operation {
   readonly version?: number;
 }
 
-/** What a server of a group serves. Part B adds how a shard goes from one group to another. */
+/** The RPCs that a group's server offers. Part B: add RPCs that move a shard between groups. */
 export interface GroupRpc {
   execute(operation: Operation): Promise<KvEntry>;
 }

@@ -16,15 +16,15 @@ import type {
 } from '@lockstep/api';
 import type { ControllerRpc, ControllerCommand, GroupRpc, Operation } from './rpc.ts';
 
-/** The version of the contract that this file is written for. */
+/** The contract version that this file implements. */
 export const contract = SHARDKV_CONTRACT;
 
 /**
- * What the lab gets from this file: see `ShardKvImplementation` in @lockstep/api for what the arguments are, and the
- * handout (labs/shardkv/README.md) for the rest.
+ * The lab calls these functions. See `ShardKvImplementation` in @lockstep/api for their arguments, and the handout
+ * (labs/shardkv/README.md) for the rest.
  */
 const store: ShardKvImplementation = {
-  /** One boot of one server of the controller. */
+  /** Starts a controller server; called at every boot. */
   async controller(host: Host, peers: readonly NodeId[], deps: ShardDeps, options: ShardOptions) {
     const controller = new Controller(host, peers, deps, options);
     await controller.start();
@@ -33,11 +33,11 @@ const store: ShardKvImplementation = {
     return controller;
   },
 
-  /** An administrator's clerk of the controller. */
+  /** Creates an administrator's client of the controller. */
   administrator: (host: Host, controllers: readonly NodeId[]): ShardAdministrator =>
     new Administrator(host, controllers),
 
-  /** One boot of one server of a group. */
+  /** Starts a group's server; called at every boot. */
   async server(host: Host, place: ShardPlace, deps: ShardDeps, options: ShardOptions) {
     const server = new GroupServer(host, place, deps, options);
     await server.start();
@@ -46,7 +46,7 @@ const store: ShardKvImplementation = {
     return server;
   },
 
-  /** A client of the store. */
+  /** Creates a client of the store. */
   clerk: (host: Host, controllers: readonly NodeId[]): ShardClerk => new Clerk(host, controllers),
 };
 
@@ -68,7 +68,7 @@ class Controller {
     this.options = options;
   }
 
-  /** Starts the Raft below with `deps.raft`, and executes what comes up from its log. */
+  /** Starts Raft with `deps.raft`, and executes the commands that it applies. */
   async start(): Promise<void> {
     throw new NotImplemented('Sharded store part A: the controller');
   }
@@ -78,14 +78,14 @@ class Controller {
     return {};
   }
 
-  /** An administrator, a group or a clerk asks. */
+  /** Handles a request from an administrator, a group or a clerk. */
   async execute(command: ControllerCommand): Promise<ShardConfiguration> {
     void command;
     throw new NotImplemented('Sharded store part A: the controller');
   }
 }
 
-/** Tries again until it is answered. Each change is made once. */
+/** Retries until it gets an answer. Each change must take effect exactly once. */
 class Administrator implements ShardAdministrator {
   readonly host: Host;
   readonly controllers: readonly NodeId[];
@@ -95,32 +95,32 @@ class Administrator implements ShardAdministrator {
     this.controllers = controllers;
   }
 
-  /** Adds groups, and balances; gives the number of the new configuration. */
+  /** Adds groups and rebalances the shards. Returns the new configuration's number. */
   async join(groups: Readonly<Record<string, readonly NodeId[]>>): Promise<number> {
     void groups;
     throw new NotImplemented('Sharded store part A: join()');
   }
 
-  /** Takes groups out, and balances. */
+  /** Removes groups and rebalances the shards. */
   async leave(groups: readonly GroupId[]): Promise<number> {
     void groups;
     throw new NotImplemented('Sharded store part A: leave()');
   }
 
-  /** Assigns one shard to one group, and moves no other. */
+  /** Assigns one shard to one group, without moving any other shard. */
   async move(shard: number, group: GroupId): Promise<number> {
     void [shard, group];
     throw new NotImplemented('Sharded store part A: move()');
   }
 
-  /** The configuration of this number; without one, the latest. */
+  /** Returns the configuration with this number, or the latest if no number is given. */
   async query(number?: number): Promise<ShardConfiguration> {
     void number;
     throw new NotImplemented('Sharded store part A: query()');
   }
 }
 
-/** Serves the shards that are assigned to its group, and hands over those that are not any more. */
+/** Serves the shards that belong to its group, and hands over the ones that no longer do. */
 class GroupServer {
   readonly host: Host;
   readonly place: ShardPlace;
@@ -136,7 +136,7 @@ class GroupServer {
     this.options = options;
   }
 
-  /** Starts the Raft below, and asks the controller for the next configuration from time to time. */
+  /** Starts Raft, and polls the controller for the next configuration. */
   async start(): Promise<void> {
     throw new NotImplemented('Sharded store part B: the server of a group');
   }
@@ -146,14 +146,14 @@ class GroupServer {
     return {};
   }
 
-  /** A clerk asks for an operation on a key. */
+  /** Handles a clerk's operation on a key. */
   async execute(operation: Operation): Promise<KvEntry> {
     void operation;
     throw new NotImplemented('Sharded store part B: the server of a group');
   }
 }
 
-/** Finds the group that serves a key, wherever that has moved, and tries again until it is answered. */
+/** Finds the group that currently serves a key, and retries until it gets an answer. */
 class Clerk implements ShardClerk {
   readonly host: Host;
   readonly controllers: readonly NodeId[];
@@ -168,19 +168,19 @@ class Clerk implements ShardClerk {
     throw new NotImplemented('Sharded store part B: get()');
   }
 
-  /** Replaces the value; gives the new version. */
+  /** Replaces the value, and returns the new version. */
   async put(key: string, value: string): Promise<number> {
     void [key, value];
     throw new NotImplemented('Sharded store part B: put()');
   }
 
-  /** Puts `value` behind what is there; gives the new version. */
+  /** Appends to the value, and returns the new version. */
   async append(key: string, value: string): Promise<number> {
     void [key, value];
     throw new NotImplemented('Sharded store part B: append()');
   }
 
-  /** Replaces the value if the key is at `version`; gives the new version, or `undefined`. */
+  /** Replaces the value if the key is at `version`. Returns the new version, or `undefined` otherwise. */
   async putIf(key: string, value: string, version: number): Promise<number | undefined> {
     void [key, value, version];
     throw new NotImplemented('Sharded store part B: putIf()');

@@ -1,13 +1,13 @@
 /**
- * The messages between servers: the three phases of the Zab paper, as requests of the leader and answers to them.
+ * The messages between servers: the three phases of the Zab paper, as the leader's requests and their replies.
  *
- * They travel as copies, and may hold plain data only: numbers, strings, booleans, arrays, plain objects, … (see
- * `Value` in @lockstep/api). A class instance, a Map or a function in a message is an error at the sender.
+ * Messages are copied, and must be plain data: numbers, strings, booleans, arrays, plain objects, … (see `Value` in
+ * @lockstep/api). Sending a class instance, a Map or a function is an error.
  */
 
 /** Part B: a command with its zxid. */
 export interface Transaction {
-  /** The epoch in which a leader took the command; the other half of the zxid is the position in the history. */
+  /** The epoch in which a leader accepted the command. The other half of the zxid is its position in the history. */
   readonly epoch: number;
   readonly command: unknown;
 }
@@ -19,7 +19,7 @@ export interface NewEpochArgs {
 
 /** Part A. Phase 1: ACK-E; part B adds the current epoch and the history. */
 export interface NewEpochReply {
-  /** The latest epoch that the follower has accepted, from whichever server. */
+  /** The highest epoch that the follower has accepted from any server. */
   readonly epoch: number;
 }
 
@@ -28,17 +28,17 @@ export interface NewLeaderArgs {
   readonly epoch: number;
 }
 
-/** Part A needs the epoch, for a heartbeat; part B transactions, and what is committed. */
+/** Part A needs only the epoch, for heartbeats. Part B: add the transactions, and which ones are committed. */
 export interface ProposeArgs {
   readonly epoch: number;
 }
 
-/** Part A. ACK-LD and ACK; part B has to say what is acknowledged. */
+/** ACK-LD and ACK, for part A. Part B: add what the follower acknowledges. */
 export interface AckReply {
   readonly epoch: number;
 }
 
-/** What the other servers may call here; `host.peer<ZabRpc>(id)` is the typed client of it. */
+/** The RPCs that other servers can call. `host.peer<ZabRpc>(id)` returns a typed client. */
 export interface ZabRpc {
   newEpoch(args: NewEpochArgs): Promise<NewEpochReply>;
   newLeader(args: NewLeaderArgs): Promise<AckReply>;

@@ -20,14 +20,14 @@ import type {
   ZabRpc,
 } from './rpc.ts';
 
-/** The version of the contract that this file is written for: that of every replicated log. */
+/** The contract version that this file implements. All replicated logs share it. */
 export const contract = RAFT_CONTRACT;
 
 /**
- * Makes the Zab instance of one server; called once for each boot. See `RaftFactory` in @lockstep/api for what the
- * arguments are, and the handout (labs/zab/README.md) for the rest.
+ * Creates the Zab instance of one server; called at every boot. See `RaftFactory` in @lockstep/api for the arguments,
+ * and the handout (labs/zab/README.md) for the rest.
  *
- * It may become an `async` function, which part B will need: the disk is read asynchronously.
+ * Make it `async` when you need to read the disk.
  */
 export default function createZab(
   host: Host,
@@ -36,7 +36,7 @@ export default function createZab(
   options: RaftOptions,
 ): Raft {
   const server = new ZabServer(host, peers, apply, options);
-  // Only what is listed here can be called by other servers.
+  // Other servers can call only the methods listed here.
   const service: ZabRpc = {
     newEpoch: (args) => server.newEpoch(args),
     newLeader: (args) => server.newLeader(args),
@@ -48,7 +48,7 @@ export default function createZab(
 
 class ZabServer implements Raft, ZabRpc {
   readonly host: Host;
-  /** The other servers, each with a client for its RPCs. */
+  /** An RPC client for each of the other servers. */
   readonly peers: ReadonlyMap<NodeId, Client<ZabRpc>>;
   readonly apply: Apply;
   readonly options: RaftOptions;
@@ -71,7 +71,7 @@ class ZabServer implements Raft, ZabRpc {
     this.apply = apply;
     this.options = options;
 
-    // Part A: wait for a leader here, and begin phase 1 as a prospective one when none is heard.
+    // Part A: wait for a leader here. If no heartbeat arrives, start phase 1 as a prospective leader.
   }
 
   // ---- What the service above calls ----------------------------------------------------------------
@@ -86,7 +86,7 @@ class ZabServer implements Raft, ZabRpc {
   }
 
   snapshot(index: number, data: unknown): void {
-    // Until part D nothing is forgotten.
+    // Keep the whole log until part D.
     void [index, data];
   }
 

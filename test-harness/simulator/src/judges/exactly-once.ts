@@ -5,9 +5,9 @@ import type { Judge, Observation } from '../suite/types.ts';
 import type { Occurrence, Violation } from '../suite/verdict.ts';
 import { broken, say } from '../suite/words.ts';
 
-/** An observation as the judge of appends needs it. */
+/** An observation in the form that {@link exactlyOnce} needs. */
 export type AppendEvent =
-  /** A token that occurs nowhere else is about to be put behind a key's value. */
+  /** A client is about to append a unique token to a key. */
   | {
       readonly kind: 'append';
       readonly id: string;
@@ -15,7 +15,7 @@ export type AppendEvent =
       readonly key: string;
       readonly token: string;
     }
-  /** A key is written in another way: its tokens may go. */
+  /** A key is overwritten, so its tokens may disappear. */
   | { readonly kind: 'overwrite'; readonly key: string }
   | { readonly kind: 'get'; readonly id: string; readonly client: string; readonly key: string }
   | { readonly kind: 'appended'; readonly id: string }
@@ -25,7 +25,7 @@ interface Get {
   readonly node: NodeId | undefined;
   readonly client: string;
   readonly key: string;
-  /** The moment of the call: counts observations, for times may be equal. */
+  /** The position of the call among all observations. Times can't order events, because they may be equal. */
   readonly call: number;
   readonly callMs: number;
 }
@@ -36,18 +36,21 @@ interface Append extends Get {
   retMs?: number;
 }
 
-/** Tokens are told apart in a value by these. */
+/** Matches the tokens in a value. */
 const TOKEN = /<[^<>]*>/g;
 
-/** A token as a value holds it. */
+/** Wraps a text as a token. */
 export function tokenOf(text: string): string {
   return `<${text}>`;
 }
 
 /**
- * Each append takes effect exactly once: in every value read a token occurs once at most; once its append has returned,
- * in every later read of a key that is never overwritten; and behind those of appends that had returned before its own
- * was called. Judged value by value, without any search: a second opinion beside linearizability.
+ * Checks that each append takes effect exactly once:
+ * - A token occurs at most once in any value that is read.
+ * - Once an append has returned, every later read contains its token, unless the key is ever overwritten.
+ * - A token comes after the tokens of all appends that returned before it was called.
+ *
+ * Each value is checked on its own, without a search, so this is an independent check on linearizability.
  */
 export function exactlyOnce<Seen extends Observation>(
   read: (seen: Seen) => AppendEvent | readonly AppendEvent[] | undefined,
@@ -118,14 +121,14 @@ export function exactlyOnce<Seen extends Observation>(
   };
 }
 
-/** A read, as sentences name it. */
+/** The values that identify a read in a sentence. */
 interface Read {
   readonly key: string;
   readonly client: string;
   readonly span: Sentence;
 }
 
-/** A token that a value holds twice, or behind one whose append came later. */
+/** Reports a token that occurs twice, or after the token of a later append. */
 function misplaced(
   read: Read,
   tokens: readonly string[],
@@ -154,7 +157,7 @@ function misplaced(
   return undefined;
 }
 
-/** A token that is not there, of appends that had returned when the value was asked for. */
+/** Reports a missing token whose append had returned before the read began. */
 function lacking(
   read: Read,
   tokens: readonly string[],
@@ -174,7 +177,7 @@ function momentsOf({ node, callMs, retMs }: Append): Occurrence[] {
   return [callMs, retMs].flatMap((atMs) => (atMs === undefined ? [] : [{ node, atMs }]));
 }
 
-/** An append for a message: `c2's append of it (1140.2 to 1153.0 ms)`. */
+/** Names an append in a message: `c2's append of it (1140.2 to 1153.0 ms)`. */
 function nameOf({ client, callMs, retMs }: Append, token?: string): Sentence {
   const what = token ?? say('exactly once/it', {});
   return say('exactly once/append', { client, what, span: spanOf(callMs, retMs) });

@@ -1,4 +1,4 @@
-/** Judges of properties that more than one system promises. A system's own judges live with its lab. */
+/** Judges for properties that several systems share. A system's own judges are in its lab. */
 export { exactlyOnce, tokenOf } from './exactly-once.ts';
 export type { AppendEvent } from './exactly-once.ts';
 export type { HistoryEvent } from './history.ts';

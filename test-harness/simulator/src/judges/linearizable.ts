@@ -12,15 +12,15 @@ import type { Occurrence, Violation } from '../suite/verdict.ts';
 import { broken, say } from '../suite/words.ts';
 import type { HistoryEvent } from './history.ts';
 
-/** The limit on an explanation's cost: a run that fails should not take much longer than one that passes. */
+/** Limits the cost of an explanation, so that a failing run doesn't take much longer than a passing one. */
 const STEPS_PER_QUESTION = 100;
 /**
- * Operations of which a minimal contradiction is looked for, at the most; of several keys together, so many times
- * fewer. Of more, it is said where the longest linearizable prefix ends.
+ * The most operations for which we look for a minimal contradiction, divided by the number of keys involved. For
+ * longer histories, we report where the longest linearizable prefix ends.
  */
 const MAX_EXPLAINED = 240;
 
-/** An operation while its history grows. */
+/** An operation that may not have returned yet. */
 interface Recorded<Input, Output> {
   readonly client: string;
   readonly call: number;
@@ -30,17 +30,17 @@ interface Recorded<Input, Output> {
 }
 
 /**
- * Linearizability (Herlihy and Wing, 1990) of all operations of a run, decided when it ends, however long that takes:
- * there is no limit, so the answer is never unknown. Operations that did not return may have taken effect or not.
+ * Checks at the end of a run that its operations are linearizable (Herlihy and Wing, 1990). The check has no time
+ * limit, so the answer is never unknown. An operation that didn't return may or may not have taken effect.
  *
- * @param read what an observation means for the history; `undefined`: nothing.
+ * @param read converts an observation to a history event, or returns `undefined` to ignore it.
  */
 export function linearizable<Seen extends Observation, State, Input, Output>(
   model: Model<State, Input, Output>,
   read: (seen: Seen) => HistoryEvent<Input, Output> | undefined,
 ): Judge<Seen> {
   const operations = new Map<string, Recorded<Input, Output>>();
-  /** The place and time of each observation; it is counted, for of two at one time one is still before. */
+  /** The place and time of each observation. Its position orders the history, because times may be equal. */
   const moments: Occurrence[] = [];
   return {
     property: 'linearizability',
@@ -69,7 +69,7 @@ function judge<State, Input, Output>(
   if (verdict.verdict === 'linearizable') return undefined;
   if (verdict.verdict === 'unknown') throw new Error('the checker gave up, though it had no limit');
   const history = verdict.indexes.flatMap((index) => all[index] ?? []);
-  // The sentence asks for the times of all that it names: those are the events that contradict each other.
+  // The explanation looks up the time of every event that it mentions, so collect those events here.
   const events = new Set<Occurrence>();
   const msAt: Clock = (moment) => {
     const event = moments[moment - 1];

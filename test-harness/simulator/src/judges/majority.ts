@@ -4,27 +4,27 @@ import type { Causality, Judge, Mark, Observation, WorldView } from '../suite/ty
 import type { Violation } from '../suite/verdict.ts';
 import { broken, say } from '../suite/words.ts';
 
-/** An observation as the judge of majorities needs it. It is about the node that made it. */
+/** An observation in the form that {@link majority} needs. It's about the node that made it. */
 export type MajorityEvent =
-  /** A server says that it is in this term (ballot, epoch, view). */
+  /** A server reports that it's in this term (or ballot, epoch or view). */
   | { readonly kind: 'term'; readonly term: number }
   /** A server claims to lead this term. */
   | { readonly kind: 'leads'; readonly term: number; readonly among?: readonly NodeId[] }
-  /** A value that occurs nowhere else is about to be handed over, to a server or by a client. */
+  /** A unique value is about to be proposed to a server, or sent by a client. */
   | { readonly kind: 'proposed'; readonly id: string }
-  /** A value counts as committed: a server applies it, or a client is told that it took effect. */
+  /** A value counts as committed: a server applies it, or a client gets an acknowledgement. */
   | {
       readonly kind: 'committed';
       readonly id: string;
       /** For the message, e.g. `applies "x" at index 3`. */
       readonly what: string | Sentence;
-      /** The groups, where any of several may store it: a majority of one of them is needed. */
+      /** The groups that could store the value. A majority of any one of them is enough. */
       readonly groups?: readonly (readonly NodeId[])[];
-      /** It has to survive a crash of all servers, so a copy counts once it can be on its server's disk. */
+      /** True if the value must survive a crash of all servers. A copy then counts only once it can be on disk. */
       readonly isDurable?: boolean;
     };
 
-/** A server's first event, as far as it shows, in a term as late as this one. */
+/** The first known event of a server in this term or a later one. */
 interface Entry {
   readonly term: number;
   readonly mark: Mark;
@@ -34,15 +34,16 @@ interface Entry {
 type MajorityWorld = Pick<WorldView, 'servers' | 'causality'> & Partial<Pick<WorldView, 'isUp'>>;
 
 /**
- * A leader has votes of a majority, and a committed value is stored by one. From outside one cannot see votes and
- * copies, but one can see that there are none. A server that votes has heard of the term, and says so in its status;
- * one that was not heard of since then cannot have voted. One that was not heard of since it could know a value cannot
- * have acknowledged it, and one whose disk has written nothing since then does not keep it. By which way votes and
- * acknowledgements come, and in which form, is the implementation's affair.
+ * Checks that a leader has the votes of a majority, and that a committed value is stored on a majority.
  *
- * `among` and `groups` name the servers of which a majority is needed; without them, it is all servers of the test.
+ * We can't see votes and copies from outside, but causality shows when they can't exist. A server can't have voted
+ * unless the leader has received something from it since it entered the term. It can't have acknowledged a value
+ * unless something has arrived from it since it could know the value. And it can't have persisted the value unless it
+ * has written to disk since then. How votes and acknowledgements travel is up to the implementation.
  *
- * @param read what an observation means; several things in the order in which they hold.
+ * `among` and `groups` list the servers of which a majority is needed. The default is all servers of the test.
+ *
+ * @param read converts an observation to events, in the order in which they apply.
  */
 export function majority<Seen extends Observation>(
   world: MajorityWorld,
@@ -70,7 +71,7 @@ class MajorityWatch {
   readonly #causality: Causality;
   readonly #servers: readonly NodeId[];
   readonly #terms = new Map<NodeId, Entry[]>();
-  /** The boot in which a server has last said its term. */
+  /** The boot in which each server last reported its term. */
   readonly #boots = new Map<NodeId, Mark>();
   readonly #proposals = new Map<string, Mark>();
 
@@ -101,7 +102,7 @@ class MajorityWatch {
     const terms = this.#terms.get(node) ?? [];
     this.#terms.set(node, terms);
     if (term <= (terms.at(-1)?.term ?? -1)) return;
-    // A server may serve, vote and stand for election before its factory has returned and it can be asked for its term.
+    // A server may vote or start an election before its factory returns, which is before we can read its term.
     terms.push({ term, mark: isFirst ? boot : this.#causality.mark(node) });
   }
 
@@ -109,7 +110,7 @@ class MajorityWatch {
     const own = this.#firstIn(term, node);
     const voters = among.filter((server) => {
       if (server === node || this.#hasHeard(node, server, this.#firstIn(term, server))) return true;
-      // It may have voted while it booted, or in the event in which it died.
+      // It may have voted while booting, or in the event in which it crashed.
       return !this.#hasSaidItsTerm(server) && this.#hasHeard(node, server, own);
     });
     if (isMajority(voters, among)) return undefined;
@@ -122,7 +123,7 @@ class MajorityWatch {
     groups: readonly (readonly NodeId[])[],
   ): Violation | undefined {
     const proposal = this.#proposals.get(id);
-    // That it was never proposed is another judge's business.
+    // Another judge reports values that were never proposed.
     if (proposal === undefined) return undefined;
     let violation: Violation | undefined;
     let most = -1;
@@ -147,7 +148,7 @@ class MajorityWatch {
     return since !== undefined && this.#causality.hasHeard(node, server, since);
   }
 
-  /** True if a server has said its term in its present boot. */
+  /** True if a server has reported its term in its current boot. */
   #hasSaidItsTerm(node: NodeId): boolean {
     if (this.#world.isUp?.(node) === false) return false;
     return this.#boots.get(node)?.count === this.#causality.bootOf(node).count;

@@ -2,14 +2,14 @@ import type { Judge, Observation } from '../suite/types.ts';
 import type { Occurrence } from '../suite/verdict.ts';
 import { broken } from '../suite/words.ts';
 
-/** An observation as the judge of locks needs it. */
+/** An observation in the form that {@link mutualExclusion} needs. */
 export interface LockEvent {
   readonly kind: 'acquired' | 'releasing';
   readonly lock: string;
   readonly holder: string;
 }
 
-/** Of those who share a lock, one at most holds it. */
+/** Checks that at most one client holds a lock at a time. */
 export function mutualExclusion<Seen extends Observation>(
   read: (seen: Seen) => LockEvent | undefined,
 ): Judge<Seen> {
