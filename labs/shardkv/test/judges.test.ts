@@ -217,7 +217,7 @@ describe('conservation', () => {
     expect(judge.observe(returned, moment(3))?.message).toBe(
       `c1 read all accounts in one transaction (2.0 to 3.0 ms), and they add up to 1195 instead of 1200: ` +
         `the read shows ${from} at 95 but ` +
-        `not ${to} at 105, although c2 wrote both in one transaction (from 1.0 ms, no answer)`,
+        `not ${to} at 105, although c2 wrote both in one transaction (from 1.0 ms, no reply)`,
     );
   });
 

@@ -170,7 +170,7 @@ describe('the list of further failures', () => {
       written(failing('raft/A/two', '1', 5, { property: 'election safety', message: 'two leaders' })),
     );
     expect(lines).toEqual([
-      '4 further tests failed. With a file of this list in the place of FILE, this shows its timeline:',
+      '4 further tests failed. To see a timeline, replace FILE with a file from this list:',
       '  npx lockstep replay .lockstep/failures/FILE',
       '  agreement (3 tests)',
       '    n1 applied "x" at index 3',

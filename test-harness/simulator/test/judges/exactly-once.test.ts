@@ -46,7 +46,7 @@ describe('the judge of appends', () => {
 
   test('says whose append is there twice, also if it never returned', () => {
     expect(judged([append('<a>', 'c1'), ...read('<a><a>')])).toBe(
-      '"k", read by c3 (1.5 to 3.0 ms), contains <a> twice: c1\'s append of it (from 0.0 ms, no answer) took effect ' +
+      '"k", read by c3 (1.5 to 3.0 ms), contains <a> twice: c1\'s append of it (from 0.0 ms, no reply) took effect ' +
         'more than once. The servers applied a retry without recognizing it as a duplicate.',
     );
   });
