@@ -12,35 +12,35 @@ import { keyOf } from './run-many.ts';
 import { failureContext, jobBase, type Loaded } from './implementation.ts';
 import { isOfRelease } from '../stored-runs/stored-runs.ts';
 
-/** Tests that are recorded by one child: a recording is large, and a child is quickly started. */
+/** How many runs one child process records. Recordings are large, and starting a child is cheap. */
 const BATCH = 4;
 
-/** Wall time for the recording of runs that take their children down, in ms: each takes a process, and may wait. */
+/** The wall-time limit for recording runs that kill their process, in ms. Each needs a new process and may hang. */
 const RETRACE_MS = 15_000;
 
-/** The outcome of recording failing runs again. */
+/** The result of {@link recordFailures}. */
 export interface Recordings {
   readonly failures: readonly Failure[];
-  /** A run that was not the same when it was repeated, in a sentence. That is a defect of ours. */
+  /** Describes a run that differed when it was repeated. That is a bug in Lockstep. */
   readonly defect?: string;
 }
 
-/** A run to record, perhaps one that differs from what its seed alone would give. */
+/** A run to record, possibly with overridden choices. */
 type FailingRow = Row & Pick<AskedRun, 'overrides'>;
 
-/** How {@link recordFailures} goes about it. */
+/** Options for {@link recordFailures}. */
 export interface RecordOptions {
   readonly signal?: AbortSignal | undefined;
-  /** The failure of this very run, if it has been recorded before. */
+  /** Returns an earlier recording of this run, if there is one. */
   readonly known?: (row: Row) => Failure | undefined;
-  /** The further suite files that a test is in: only for those is the failure file bound to them. Default: all. */
+  /** The additional suite files that define a test. Its failure file depends only on those. Default: all. */
   readonly suitesOf?: (test: string) => readonly string[];
 }
 
 /**
- * Makes the failure files of failing runs by running each once more with full recording. Of a run that hung, or came to
- * the end of its stack, that gives what happened before; one that took its child down otherwise is not repeated, and
- * has no trace.
+ * Creates failure files by repeating each failing run with recording on. If a run hung or overflowed its stack, the
+ * recording shows what happened up to that point. Other runs that killed their process aren't repeated and have no
+ * trace.
  */
 export async function recordFailures(
   engine: Engine,
@@ -107,7 +107,7 @@ export async function recordFailures(
   return { failures };
 }
 
-/** Has these take their children down again, with full recording, as far as there is time. */
+/** Repeats runs that killed their process, with recording on, until the time limit. */
 function retrace(
   engine: Engine,
   loaded: Loaded,
@@ -122,7 +122,7 @@ function retrace(
   });
 }
 
-/** A lost run with what its repetition could tell: what had happened before, and in which loop it hung. */
+/** Adds what the repetition revealed to a lost run: its events, and the loop it hung in. */
 function withRecording(row: Row, { trace, verdict }: Row): Row {
   const stack = verdict.status === 'fail' ? verdict.stack : undefined;
   return {
@@ -132,7 +132,7 @@ function withRecording(row: Row, { trace, verdict }: Row): Row {
   };
 }
 
-/** Runs these again with full recording. */
+/** Repeats the runs with recording on. */
 async function record(
   engine: Engine,
   loaded: Loaded,
@@ -144,24 +144,22 @@ async function record(
   const requests = runs.map(({ test, seed, overrides }) =>
     overrides === undefined ? { test, seed } : { test, seed, overrides },
   );
-  // A look inside costs time and decides nothing, so it is saved for the runs that will be read.
+  // Calling `inspect()` takes time and doesn't affect verdicts, so only recorded runs do it.
   const job = { ...jobBase(loaded), inspect: true, ...settings, runs: requests, record: true };
   await engine.runJob(job, (row) => rows.push(row), { signal });
   return rows;
 }
 
-/**
- * A run that `inspect()` changes: it is another one when it is looked into. It counts as it was, and nothing
- * is known of its inside.
- */
+/** Marks a run that `inspect()` changes. The original verdict counts, but the nodes' internal state isn't shown. */
 export function changedByLooks(row: Row): Row {
   if (row.verdict.status === 'pass') return row;
-  const message = 'inspect() changes the run, though it may only look; so nobody has looked inside';
+  const message =
+    "inspect() must not have side effects, but it changes this run, so the servers' state isn't shown";
   const explanation = { kind: 'crash', property: 'contract', message, atMs: 0 } as const;
   return { ...row, verdict: { ...row.verdict, explanation } };
 }
 
-/** Records a run whose repetition differed once more, and names the first event that is not the same. */
+/** Records a nondeterministic run once more, and names the first event that differs. */
 async function describeDifference(
   engine: Engine,
   loaded: Loaded,
@@ -176,10 +174,10 @@ async function describeDifference(
   if (event === undefined)
     return `${start} (${hashes}; two recordings agree, so recording itself changes the run).`;
   const where = `${event.node ?? 'the world'}, ${(event.atUs / 1000).toFixed(3)} ms`;
-  return `${start} (${hashes}). They part at event ${event.sequence}, ${where}: ${event.text}`;
+  return `${start} (${hashes}). They diverge at event ${event.sequence}, ${where}: ${event.text}`;
 }
 
-/** The first event of `a` that `b` does not have at the same place. */
+/** The first event at which the traces differ, taken from `a` unless `a` has ended. */
 export function firstDifference(a: readonly TraceEvent[], b: readonly TraceEvent[]): TraceEvent | undefined {
   const length = Math.max(a.length, b.length);
   for (let i = 0; i < length; i++) {
