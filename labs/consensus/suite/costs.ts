@@ -35,7 +35,7 @@ async function aCommand(cluster: Cluster): Promise<void> {
   const leader = await cluster.checkOneLeader();
   const [calls, from] = [cluster.calls, world.now];
   for (let i = 0; i < COMMANDS; i++) await commit(cluster, leader, `${i}`);
-  world.bound('calls for a command', rounded((cluster.calls - calls) / COMMANDS), { atMost: 6 });
+  world.bound('calls for a command', rounded((cluster.calls - calls) / COMMANDS), { atMost: 6, of: 'calls' });
   world.bound('ms for a command', rounded((world.now - from) / COMMANDS), { atMost: 33 });
 }
 
@@ -49,7 +49,7 @@ async function aNewLeader(cluster: Cluster): Promise<void> {
     everyMs: LOOK_MS,
     violation: () => cluster.liveness('leader election', 'another leader', from),
   });
-  world.bound('calls for a new leader', cluster.calls - calls, { atMost: 60 });
+  world.bound('calls for a new leader', cluster.calls - calls, { atMost: 60, of: 'calls' });
   world.bound('ms until a new leader takes commands', rounded(world.now - from), { atMost: WITHIN_MS });
   await commit(cluster, leader, 'with a new leader');
   world.bound('ms until it has committed one', rounded(world.now - from), { atMost: WITHIN_MS });
@@ -69,8 +69,11 @@ async function anAbsence(cluster: Cluster): Promise<void> {
   cluster.restart(follower);
   await cluster.untilApplied(follower, last, { withinMs: WITHIN_MS, everyMs: LOOK_MS });
   const after = world.counters();
-  world.bound('calls for a server that was away', after.calls - before.calls, { atMost: 60 });
-  world.bound('bytes for a server that was away', after.bytes - before.bytes, { atMost: 40_000 });
+  world.bound('calls for a server that was away', after.calls - before.calls, { atMost: 60, of: 'calls' });
+  world.bound('bytes for a server that was away', after.bytes - before.bytes, {
+    atMost: 40_000,
+    of: 'bytes',
+  });
   world.bound('ms until it is up to date', rounded(world.now - from), { atMost: WITHIN_MS });
 }
 

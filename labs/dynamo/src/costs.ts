@@ -2,27 +2,27 @@ import { FORGET_MS, SETTLE_MS } from '@lockstep/api';
 import type { DynamoUpdate, NodeId } from '@lockstep/api';
 import type { Cluster } from './cluster.ts';
 
-/*
- * The limits on the cost of a store with many keys, for the numbers of keys and servers with which they are called.
- */
+/* The cost limits for a store with many keys. They assume the numbers of keys and servers that the tests use. */
 
-/** A store that is filled, to measure what it costs. */
+/** The data with which a test fills the store. */
 export interface Filling {
   readonly keys: readonly string[];
   readonly valueBytes: number;
 }
 
-/** Keys of which a few are looked at: reading all of them takes long. */
+/** Returns a sample of the keys, because reading all of them is slow. */
 function some({ keys }: Filling): readonly string[] {
   return keys.slice(0, 20);
 }
 
-/** The size of every key, held or sent once. */
+/** Returns the size of one copy of all values. */
 function bytesOf({ keys, valueBytes }: Filling): number {
   return keys.length * valueBytes;
 }
 
-/** One server is cut off while some keys change on each side: that costs a part of what sending all keys does. */
+/**
+ * Changes a few keys on both sides of a partition. Reconciling them must cost only a fraction of sending all keys.
+ */
 export async function boundDifference(cluster: Cluster, filling: Filling): Promise<void> {
   const { world } = cluster;
   const [away, other] = [cluster.at(0), cluster.at(1)];
@@ -35,33 +35,40 @@ export async function boundDifference(cluster: Cluster, filling: Filling): Promi
   const before = world.counters().bytes;
   await cluster.settle(some(filling));
   const after = world.counters().bytes;
-  world.bound('bytes sent to make ten keys equal', after - before, { atMost: bytesOf(filling) / 2 });
+  world.bound('bytes sent to make ten keys equal', after - before, {
+    atMost: bytesOf(filling) / 2,
+    of: 'bytes',
+  });
   await world.sleep(SETTLE_MS);
-  world.bound('bytes sent by equal copies', world.counters().bytes - after, { atMost: bytesOf(filling) / 4 });
+  world.bound('bytes sent by equal copies', world.counters().bytes - after, {
+    atMost: bytesOf(filling) / 4,
+    of: 'bytes',
+  });
 }
 
-/** Each key is on three disks and no more; what is kept beside the values may take half as much. */
+/** Each key must be on no more than three disks. Metadata may add half the size of the values. */
 export function boundDisks(cluster: Cluster, filling: Filling): void {
   const total = disksOf(cluster).reduce((sum, bytes) => sum + bytes, 0);
   cluster.world.bound('bytes on all disks, by those of the values', round(total / bytesOf(filling)), {
     atMost: 4.5,
+    of: 'disk',
   });
 }
 
-/** No server has much more than its share. */
+/** No server may store much more than its share. */
 export function boundShares(cluster: Cluster): void {
   const bytes = disksOf(cluster);
   const share = Math.max(...bytes) / (bytes.reduce((sum, one) => sum + one, 0) / bytes.length);
-  cluster.world.bound('fullest disk, by the mean of all', round(share), { atMost: 1.3 });
+  cluster.world.bound('fullest disk, by the mean of all', round(share), { atMost: 1.3, of: 'disk' });
 }
 
-/** How members change: the first change is from an administrator that one server has answered. */
+/** The circumstances of a membership change. An administrator announces it to one server. */
 export interface Change {
-  /** The servers that crash when the first one has confirmed: it must still tell the others. */
+  /** Which servers crash after the first one has confirmed the change. The others must still learn of it. */
   readonly crashes?: 'none' | 'the first' | 'all';
-  /** True if another server is told of an earlier change, late: the latest counts. */
+  /** True if another server then gets a delayed, older change. The newer one must win. */
   readonly isOvertaken?: boolean;
-  /** So many values clients write meanwhile: they are sent, too. */
+  /** How many values clients write meanwhile. These are sent too. */
   readonly writes?: number;
 }
 
@@ -79,21 +86,22 @@ async function change(
   await cluster.settle([]);
 }
 
-/** A server joins those that there are, and takes over its share of the keys and no more. */
+/** Adds a server, which must take over its share of the keys and no more. */
 export async function boundJoin(cluster: Cluster, filling: Filling, how: Change = {}): Promise<void> {
   const { world } = cluster;
   const before = world.counters().bytes;
   await change(cluster, cluster.servers, 1, how);
-  // After a crash, what was on its way is sent again.
+  // After a crash, data that was in flight is sent again.
   if ((how.crashes ?? 'none') === 'none')
     world.bound('bytes sent when a sixth server joins', world.counters().bytes - before, {
       atMost: 2 * (bytesOf(filling) + (how.writes ?? 0) * filling.valueBytes),
+      of: 'bytes',
     });
   await cluster.look(some(filling));
   boundDisks(cluster, filling);
 }
 
-/** A server leaves, gives away what it has, and is switched off for good. */
+/** Removes a server. It must hand over its keys before it's shut down permanently. */
 export async function boundLeave(cluster: Cluster, filling: Filling, how: Change = {}): Promise<void> {
   const first = cluster.at(0);
   await change(cluster, cluster.servers.slice(1), 2, how);
@@ -102,7 +110,7 @@ export async function boundLeave(cluster: Cluster, filling: Filling, how: Change
   boundDisks(cluster, filling);
 }
 
-/** All servers know that keys were removed: then nothing is left of them. */
+/** Once all servers know that keys were removed, no trace of the keys may remain. */
 export async function boundRemains(cluster: Cluster, filling: Filling): Promise<void> {
   const { world } = cluster;
   await cluster.settle(some(filling));
@@ -111,28 +119,31 @@ export async function boundRemains(cluster: Cluster, filling: Filling): Promise<
   await cluster.settle(some(filling));
 }
 
-/** How long servers that hold the same are listened to, in ms. */
+/** How long the traffic between converged replicas is measured, in ms. */
 const REST_MS = 1000;
 
-/** Servers that hold the same few keys have little to say: no more than of 400 keys. */
+/** Converged replicas with a few keys may send no more than is allowed for 400 keys. */
 export async function boundRest({ world, servers }: Cluster): Promise<void> {
   const before = world.counters().bytes;
   await world.sleep(REST_MS);
   const pairs = (servers.length * (servers.length - 1)) / 2;
   const sent = world.counters().bytes - before;
-  world.bound('bytes sent by equal copies', sent, { atMost: 2000 * pairs });
+  world.bound('bytes sent by equal copies', sent, { atMost: 2000 * pairs, of: 'bytes' });
 }
 
-/** Nothing is left on disks of keys that were removed, 200 or fewer. */
+/** Checks that up to 200 removed keys have left nothing on disk. */
 export function boundNothing({ world, servers }: Cluster): void {
   for (const server of servers)
-    world.bound('bytes on disk after 200 keys were removed', world.diskBytes(server), { atMost: 1000 });
+    world.bound('bytes on disk after 200 keys were removed', world.diskBytes(server), {
+      atMost: 1000,
+      of: 'disk',
+    });
 }
 
-/** So many changes leave no trace in a key that merges by itself, as those of clients leave none in other keys. */
+/** The number of updates in {@link boundData}. As with ordinary keys, their history must not take up space. */
 const CHANGES = 100;
 
-/** What is kept of a key that merges by itself grows with what it holds, and not with its changes. */
+/** The size of a key that merges automatically may grow with its contents, but not with the number of updates. */
 export async function boundData(
   cluster: Cluster,
   key: string,
@@ -142,7 +153,7 @@ export async function boundData(
   for (let i = 0; i < CHANGES; i++) await cluster.update(cluster.at(i), key, change(i));
   await cluster.settle([]);
   for (const [i, bytes] of disksOf(cluster).entries())
-    cluster.world.bound('bytes on disk for one key', bytes - (before[i] ?? 0), { atMost: 2000 });
+    cluster.world.bound('bytes on disk for one key', bytes - (before[i] ?? 0), { atMost: 2000, of: 'disk' });
 }
 
 function disksOf({ servers, world }: Cluster): number[] {

@@ -140,7 +140,10 @@ const clients = defineTest<Cluster>({
     await cluster.put(cluster.at(0), CART, await cluster.read(cluster.at(0), CART));
     await cluster.settle([CART]);
     for (const server of cluster.servers) {
-      cluster.world.bound('bytes on disk for one key', cluster.world.diskBytes(server), { atMost: 2000 });
+      cluster.world.bound('bytes on disk for one key', cluster.world.diskBytes(server), {
+        atMost: 2000,
+        of: 'disk',
+      });
     }
   },
 });

@@ -92,6 +92,7 @@ async function boundSaved(cluster: Cluster, clients: DrawnClients): Promise<void
   const before = await puts();
   cluster.world.bound(`more bytes taken over a planned restart after ${PUTS} puts`, (await puts()) - before, {
     atMost: GROWTH_BYTES,
+    of: 'disk',
   });
   await cluster.run(one, `${VISITORS} clients that write once`, async (machine) => {
     await Promise.all(Array.from({ length: VISITORS }, () => clients.append(clients.make(machine))));
@@ -101,6 +102,7 @@ async function boundSaved(cluster: Cluster, clients: DrawnClients): Promise<void
   await cluster.plannedRestart(server);
   cluster.world.bound('bytes taken over a planned restart', cluster.savedBytes(server), {
     atMost: clients.stateBytes,
+    of: 'disk',
   });
 }
 

@@ -195,6 +195,7 @@ const plannedRestart = defineTest<Cluster, number[]>({
     await cluster.plannedRestart(server);
     cluster.world.bound('bytes taken over a planned restart', cluster.savedBytes(server), {
       atMost: cluster.clients.length * (CLIENT_BYTES + 200),
+      of: 'disk',
     });
     await cluster.run(cluster.client(0), 'a last look', readAll(5));
   },
@@ -223,7 +224,10 @@ const pastClients = defineTest<Cluster>({
     });
     await cluster.plannedRestart(cluster.at(0));
     const perClient = (cluster.savedBytes(cluster.at(0)) - 1100) / PAST_CLIENTS;
-    cluster.world.bound('bytes kept of a past client', Math.round(perClient), { atMost: CLIENT_BYTES });
+    cluster.world.bound('bytes kept of a past client', Math.round(perClient), {
+      atMost: CLIENT_BYTES,
+      of: 'disk',
+    });
     await cluster.run(cluster.client(0), 'a last look', readAll(1));
   },
 });

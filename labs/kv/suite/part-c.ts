@@ -100,7 +100,7 @@ const size = defineTest<Cluster>({
     await cluster.sleep(ELECTION_MS);
     boundLog(cluster);
     const largest = Math.max(...cluster.servers.map((server) => cluster.snapshotBytes(server)));
-    cluster.world.bound('bytes of the snapshot', largest, { atLeast: 1, atMost: SNAPSHOT_BYTES });
+    cluster.world.bound('bytes of the snapshot', largest, { atLeast: 1, atMost: SNAPSHOT_BYTES, of: 'disk' });
   },
 });
 
@@ -129,6 +129,7 @@ const pastClients = defineTest<Cluster>({
     cluster.world.bound('bytes of the snapshot for a past client', perClient, {
       atLeast: 0,
       atMost: CLIENT_BYTES,
+      of: 'disk',
     });
     boundLog(cluster);
   },

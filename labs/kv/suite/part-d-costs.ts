@@ -61,10 +61,14 @@ const index = defineTest<Cluster>({
   async run(cluster) {
     await prepare(cluster);
     const alone = await costOfReads(cluster, 1, READS);
-    cluster.world.bound('writes to disks for a read', alone.writes, { atMost: 0.05 });
-    cluster.world.bound('Raft’s calls for a read, one at a time', alone.raft, { atLeast: 0.5, atMost: 4.5 });
+    cluster.world.bound('writes to disks for a read', alone.writes, { atMost: 0.05, of: 'writes' });
+    cluster.world.bound('Raft’s calls for a read, one at a time', alone.raft, {
+      atLeast: 0.5,
+      atMost: 4.5,
+      of: 'calls',
+    });
     const together = await costOfReads(cluster, 64, 10 * 64);
-    cluster.world.bound('Raft’s calls for a read, 64 at a time', together.raft, { atMost: 0.5 });
+    cluster.world.bound('Raft’s calls for a read, 64 at a time', together.raft, { atMost: 0.5, of: 'calls' });
   },
 });
 
@@ -81,9 +85,9 @@ const lease = defineTest<Cluster>({
   async run(cluster) {
     await prepare(cluster);
     const alone = await costOfReads(cluster, 1, READS);
-    cluster.world.bound('writes to disks for a read', alone.writes, { atMost: 0.05 });
-    cluster.world.bound('Raft’s calls for a read', alone.raft, { atMost: 0.1 });
-    cluster.world.bound('calls of any kind for a read', alone.all, { atMost: 1.2 });
+    cluster.world.bound('writes to disks for a read', alone.writes, { atMost: 0.05, of: 'writes' });
+    cluster.world.bound('Raft’s calls for a read', alone.raft, { atMost: 0.1, of: 'calls' });
+    cluster.world.bound('calls of any kind for a read', alone.all, { atMost: 1.2, of: 'calls' });
   },
 });
 

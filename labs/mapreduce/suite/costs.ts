@@ -56,6 +56,7 @@ export async function checkMidway(cluster: Cluster, job: Expected): Promise<void
   const fetches = done < total ? 0 : fetchesOf(job);
   world.bound('calls in an idle second', world.counters().calls - calls, {
     atMost: 10 * workers.length + fetches,
+    of: 'calls',
   });
 }
 
@@ -67,7 +68,7 @@ function fetchesOf({ mapTasks, keys, inputBytes }: Expected): number {
 /** Bounds the calls of a whole job, which are fetches and heartbeats. */
 export function checkCalls({ world, workers }: Cluster, job: Expected, calls: number, tookMs: number): void {
   const atMost = 200 + fetchesOf(job) + Math.round(workers.length * (tookMs / 50));
-  world.bound('calls', calls, { atMost });
+  world.bound('calls', calls, { atMost, of: 'calls' });
 }
 
 /**

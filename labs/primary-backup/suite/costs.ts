@@ -142,9 +142,12 @@ async function checkIdle(cluster: Cluster): Promise<void> {
   await world.sleep(1_000 * IDLE_S);
   checkCaughtUp(cluster);
   const messages = (world.counters().messages - before.messages) / IDLE_S;
-  world.bound('messages of an idle second', messages, { atMost: 100 * world.servers.length });
+  world.bound('messages of an idle second', messages, { atMost: 100 * world.servers.length, of: 'messages' });
   const bytes = (cluster.channelBytes - before.bytes) / IDLE_S;
-  world.bound('bytes of an idle second', bytes, { atMost: HEARTBEAT_BYTES * (world.servers.length - 1) });
+  world.bound('bytes of an idle second', bytes, {
+    atMost: HEARTBEAT_BYTES * (world.servers.length - 1),
+    of: 'bytes',
+  });
 }
 
 /** Checks that an answer waits for only one round trip, and that the channel carries little more than the log. */
@@ -161,7 +164,10 @@ async function checkAnswers(cluster: Cluster, request: () => Promise<void>): Pro
   world.bound('ms to answer a client', tookMs / REQUESTS, { atMost: 8 });
   const heartbeats = (tookMs / 1_000) * HEARTBEAT_BYTES * (world.servers.length - 1);
   const ratio = (cluster.channelBytes - before.bytes - heartbeats) / (logged() - before.logged);
-  world.bound('bytes on the channel for one of the log', Math.round(100 * ratio) / 100, { atMost: 8 });
+  world.bound('bytes on the channel for one of the log', Math.round(100 * ratio) / 100, {
+    atMost: 8,
+    of: 'bytes',
+  });
 }
 
 /** Checks that the guest keeps running and receiving packets while its disk is busy. */

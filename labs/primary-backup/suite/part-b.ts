@@ -166,7 +166,7 @@ const delay = defineTest<Cluster>({
     // Allow for heartbeats while the guest waits for the next request.
     const heartbeats = ((ended.atMs - began.atMs) / 1000) * 20_000;
     const ratio = (ended.bytes - began.bytes - heartbeats) / recorded;
-    world.bound('bytes on the channel for one of the log', round(ratio), { atMost: 8 });
+    world.bound('bytes on the channel for one of the log', round(ratio), { atMost: 8, of: 'bytes' });
   },
 });
 
@@ -232,7 +232,10 @@ const quiet = defineTest<Cluster>({
     await kv.appendWords(1, 'a', 2);
     const before = world.counters().messages;
     await world.sleep(5_000);
-    world.bound('messages of an idle second', (world.counters().messages - before) / 5, { atMost: 200 });
+    world.bound('messages of an idle second', (world.counters().messages - before) / 5, {
+      atMost: 200,
+      of: 'messages',
+    });
     cluster.checkNobodyWentLive();
     world.reached('nobody went live');
     await kv.appendWords(1, 'a', 2);

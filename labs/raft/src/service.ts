@@ -127,7 +127,7 @@ export class Service {
       command: applied,
     });
     this.states?.applied(index, applied);
-    if (index !== this.lastApplied + 1) return; // out of order: the judges have ended the run
+    if (index !== this.lastApplied + 1) return; // The judges have already ended the run.
     this.commands.push(applied);
     const { snapshots = false, snapshotLag = 0 } = this.#settings;
     if (snapshots && (index + 1) % SNAPSHOT_INTERVAL === 0)

@@ -127,6 +127,7 @@ function boundBurst({ world, size }: Cluster, { commands, miss }: Burst, { calls
   const each = Math.max(0, calls - OTHER_CALLS - idle.calls) / commands;
   world.bound('calls for each of many commands', Math.round(each * 100) / 100, {
     atMost: CALLS_PER_COMMAND * (size - 1),
+    of: 'calls',
   });
 }
 
@@ -137,9 +138,10 @@ function boundCatchingUp(
   { calls, bytes, diskWrites, idle }: Spent,
 ): void {
   const snapshot = world.driver(leader)?.service.snapshotBytes ?? 0;
-  world.bound('calls to catch up', calls, { atMost: TO_CATCH_UP.calls + idle.calls });
-  world.bound('disk writes to catch up', diskWrites, { atMost: TO_CATCH_UP.diskWrites });
+  world.bound('calls to catch up', calls, { atMost: TO_CATCH_UP.calls + idle.calls, of: 'calls' });
+  world.bound('disk writes to catch up', diskWrites, { atMost: TO_CATCH_UP.diskWrites, of: 'writes' });
   world.bound('bytes to catch up', bytes, {
     atMost: 2 * (commands * characters + snapshot) + TO_CATCH_UP.bytes + idle.bytes,
+    of: 'bytes',
   });
 }

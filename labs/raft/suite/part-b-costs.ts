@@ -36,7 +36,10 @@ const rpcBytes = defineTest<Cluster>({
     }
     cluster.reached('ten large commands were agreed on');
     const used = cluster.world.counters().bytes - before;
-    cluster.world.bound('bytes in all messages', used, { atMost: cluster.size * sent + OTHER_BYTES });
+    cluster.world.bound('bytes in all messages', used, {
+      atMost: cluster.size * sent + OTHER_BYTES,
+      of: 'bytes',
+    });
   },
 });
 
@@ -64,6 +67,7 @@ const rpcCounts = defineTest<Cluster>({
     cluster.world.bound('calls until the first leader is seen', cluster.calls, {
       atLeast: 1,
       atMost: FIRST_ELECTION_CALLS,
+      of: 'calls',
     });
 
     for (let attempt = 0; ; attempt++) {
@@ -78,14 +82,17 @@ const rpcCounts = defineTest<Cluster>({
       const used = await callsForManyStarts(cluster);
       if (used === undefined) continue;
       const atMost = (STARTS + 1 + SPARE_AGREEMENTS) * cluster.size;
-      cluster.world.bound(`calls for ${STARTS + 2} commands`, used, { atMost });
+      cluster.world.bound(`calls for ${STARTS + 2} commands`, used, { atMost, of: 'calls' });
       break;
     }
     cluster.reached('a dozen commands were agreed on in one term');
 
     const before = cluster.calls;
     await cluster.sleep(ELECTION_MS);
-    cluster.world.bound('calls in an idle second', cluster.calls - before, { atMost: IDLE_CALLS_PER_SECOND });
+    cluster.world.bound('calls in an idle second', cluster.calls - before, {
+      atMost: IDLE_CALLS_PER_SECOND,
+      of: 'calls',
+    });
   },
 });
 

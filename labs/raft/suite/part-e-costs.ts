@@ -111,7 +111,7 @@ const writeCosts = defineTest<Cluster>({
     cluster.reached('twenty commands were agreed on');
     const writes = cluster.world.counters().diskWrites - before.diskWrites;
     const atMost = WRITES_PER_AGREEMENT * AGREEMENTS * cluster.size;
-    cluster.world.bound(`disk writes for ${AGREEMENTS} commands`, writes, { atMost });
+    cluster.world.bound(`disk writes for ${AGREEMENTS} commands`, writes, { atMost, of: 'writes' });
   },
 });
 
@@ -151,9 +151,15 @@ const catchingUp = defineTest<Cluster>({
     cluster.reached('a follower caught up with two hundred commands');
     const used = world.counters();
     const bytes = starts.reduce((sum, { command }) => sum + commandBytes(command), 0);
-    world.bound('calls to catch up', used.calls - before.calls, { atMost: CALLS });
-    world.bound('disk writes to catch up', used.diskWrites - before.diskWrites, { atMost: WRITES });
-    world.bound('bytes to catch up', used.bytes - before.bytes, { atMost: 2 * bytes + OTHER_BYTES });
+    world.bound('calls to catch up', used.calls - before.calls, { atMost: CALLS, of: 'calls' });
+    world.bound('disk writes to catch up', used.diskWrites - before.diskWrites, {
+      atMost: WRITES,
+      of: 'writes',
+    });
+    world.bound('bytes to catch up', used.bytes - before.bytes, {
+      atMost: 2 * bytes + OTHER_BYTES,
+      of: 'bytes',
+    });
     await cluster.agree('with all', cluster.size, { retry: true });
   },
 });
@@ -189,6 +195,7 @@ const busyCosts = defineTest<Cluster>({
     const each = (cluster.calls - before) / (TOGETHER * WAVES);
     cluster.world.bound('calls for each of many commands', Math.round(each * 100) / 100, {
       atMost: CALLS_PER_COMMAND,
+      of: 'calls',
     });
   },
 });

@@ -211,7 +211,7 @@ async function listen(cluster: Cluster, name: string): Promise<void> {
   const before = cluster.world.counters().bytes;
   await cluster.sleep(2 * LATE_MS);
   const used = cluster.world.counters().bytes - before;
-  cluster.world.bound(name, used, { atMost: (LARGE_COMMANDS * LARGE_CHARACTERS) / 2 });
+  cluster.world.bound(name, used, { atMost: (LARGE_COMMANDS * LARGE_CHARACTERS) / 2, of: 'bytes' });
 }
 
 /** Shorter than any election timeout, so the follower doesn't start an election. */

@@ -60,7 +60,7 @@ export async function checkRepaired(
   await checkBoots(cluster, patience);
   if (!snapshots || !isRaft) return;
   for (const node of cluster.servers)
-    world.bound('bytes of Raft state on disk', cluster.stateBytes(node), { atMost: STATE_BYTES });
+    world.bound('bytes of Raft state on disk', cluster.stateBytes(node), { atMost: STATE_BYTES, of: 'disk' });
 }
 
 /** Checks that sequential commands don't wait for heartbeats, and that each is sent and written about once. */
@@ -79,9 +79,11 @@ async function checkInARow(cluster: Cluster, characters: number): Promise<void> 
   const used = world.counters();
   world.bound(`disk writes for ${IN_A_ROW} commands`, used.diskWrites - before.diskWrites, {
     atMost: WRITES_PER_COMMAND * IN_A_ROW * size,
+    of: 'writes',
   });
   world.bound('bytes in all messages', used.bytes - before.bytes, {
     atMost: size * IN_A_ROW * characters + OTHER_BYTES,
+    of: 'bytes',
   });
 }
 
@@ -93,12 +95,16 @@ async function checkIdle(cluster: Cluster, idleAtFirst: number): Promise<void> {
   const [from, term, { bytes }] = [world.now, cluster.termOf(leader), world.counters()];
   const idle = await idleSecond(cluster);
   const followers = cluster.size - 1;
-  world.bound('calls in an idle second', idle.calls, { atMost: IDLE.calls * followers });
+  world.bound('calls in an idle second', idle.calls, { atMost: IDLE.calls * followers, of: 'calls' });
   world.bound('more calls in an idle second than at first', idle.calls - idleAtFirst, {
     atMost: MORE_IDLE_CALLS,
+    of: 'calls',
   });
-  world.bound('disk writes in an idle second', idle.diskWrites, { atMost: IDLE_WRITES });
-  world.bound('bytes in all messages', world.counters().bytes - bytes, { atMost: IDLE.bytes * followers });
+  world.bound('disk writes in an idle second', idle.diskWrites, { atMost: IDLE_WRITES, of: 'writes' });
+  world.bound('bytes in all messages', world.counters().bytes - bytes, {
+    atMost: IDLE.bytes * followers,
+    of: 'bytes',
+  });
   checkUndisturbed(cluster, term, from);
 }
 

@@ -32,7 +32,7 @@ function readOutcome(answer: unknown, reads: number): TransactionOutcome {
   ) as Partial<TransactionOutcome>;
   if (typeof hasCommitted !== 'boolean' || !Array.isArray(entries) || entries.length !== reads) {
     throw refused(
-      'transact() gave something else than whether it has committed, and an entry for each key to be read',
+      'transact() must return whether it committed, and an entry for each key that it read',
     );
   }
   return { hasCommitted, entries: entries.map((entry) => readEntry(entry, 'transact')) };

@@ -48,5 +48,5 @@ async function boundCalls(cluster: Cluster, what: string): Promise<void> {
   await cluster.sleep(WATCHED_MS);
   const seconds = WATCHED_MS / 1000;
   const busiest = Math.max(...calls().map((count, i) => (count - (before[i] ?? 0)) / seconds));
-  cluster.world.bound(what, Math.round(busiest * 10) / 10, { atMost: CALLS_AT_REST });
+  cluster.world.bound(what, Math.round(busiest * 10) / 10, { atMost: CALLS_AT_REST, of: 'calls' });
 }

@@ -50,6 +50,7 @@ const deletion = defineTest<Cluster>({
     cluster.world.bound('bytes on the disks of all groups', cluster.groupBytes(), {
       atLeast: data,
       atMost: data + BESIDE_DATA,
+      of: 'disk',
     });
     await cluster.run(client, 'a last look', readAll(LARGE_KEYS));
   },
@@ -91,6 +92,7 @@ const nothingLeft = defineTest<Cluster>({
       const largest = Math.max(...old.map((server) => cluster.world.diskBytes(server)));
       cluster.world.bound('bytes on the disk of a server that has no shard', largest, {
         atMost: OF_THE_PAST,
+        of: 'disk',
       });
     }
   },

@@ -208,7 +208,7 @@ async function checkForgotten({ cluster, client, kept, load }: Repaired): Promis
   };
   const few = await after(FIRST);
   const many = await after(FURTHER[load]);
-  cluster.world.bound('bytes kept of what is over', many - few, { atMost: LONGER_NUMBERS });
+  cluster.world.bound('bytes kept of what is over', many - few, { atMost: LONGER_NUMBERS, of: 'disk' });
 }
 
 function anyRequest(cluster: Cluster, clerk: ShardClerk, number: number): Promise<unknown> {
@@ -243,7 +243,10 @@ async function checkLastGroup({ cluster, client, kept }: Repaired, world: Plan['
   await cluster.run(client, 'another look at the last group', readAll());
   if (hasBytes) {
     const bytes = Math.max(...gone.map((server) => cluster.world.diskBytes(server)));
-    cluster.world.bound('bytes on the disk of a server that has no shard', bytes, { atMost: EMPTY_BYTES });
+    cluster.world.bound('bytes on the disk of a server that has no shard', bytes, {
+      atMost: EMPTY_BYTES,
+      of: 'disk',
+    });
   }
   cluster.crash(...gone);
   await cluster.run(
@@ -269,7 +272,10 @@ async function checkRest(cluster: Cluster): Promise<void> {
   const latest = cluster.world.now + N.BACKLOG_MS;
   let most = await callsOfASecond(cluster);
   while (most > N.CALLS_AT_REST && cluster.world.now < latest) most = await callsOfASecond(cluster);
-  cluster.world.bound('calls of a server in a second at rest', most, { atMost: N.CALLS_AT_REST });
+  cluster.world.bound('calls of a server in a second at rest', most, {
+    atMost: N.CALLS_AT_REST,
+    of: 'calls',
+  });
 }
 
 async function callsOfASecond(cluster: Cluster): Promise<number> {

@@ -19,9 +19,9 @@ import { shrinkAndShow } from './shrink.ts';
 /** The options of `lockstep replay`. */
 export interface ReplayOptions {
   readonly impl?: string;
-  /** Rows of the end of the run; default: the way from the cause to the failure. */
+  /** How many of the run's last rows to print. By default, only the events that led to the failure are printed. */
   readonly last?: number;
-  /** Run the code that failed, not what has become of it. */
+  /** Run the code as it was when it failed. */
   readonly recorded?: true;
   readonly shrink?: true;
   readonly inspectBrk?: true;
@@ -32,12 +32,12 @@ export interface ReplayOptions {
   readonly to?: number;
 }
 
-/** Rows of the timeline where it is not known what led to the failure. */
+/** How many rows to print if the events that led to the failure aren't known. */
 const LAST_ROWS = 80;
 
-const NOT_COMPARED = 'Not compared with what was recorded: a run that takes its process down has no hash.';
+const NOT_COMPARED = 'Not compared with the recording: a run that kills its process has no hash.';
 
-/** Runs a recorded failure again. */
+/** Replays a recorded failure. */
 export async function replay(io: Io, source: string, options: ReplayOptions): Promise<number> {
   const window = windowOf(options);
   const shared = readSharedRun(source);
@@ -70,23 +70,20 @@ export async function replay(io: Io, source: string, options: ReplayOptions): Pr
   return show(io, failure, now, row, file, options, window);
 }
 
-/** The stretch that is to be listed; `undefined`: the end. Refuses options that do not go together. */
+/** Returns the time range to list, or `undefined` for the end of the run. Rejects options that conflict. */
 function windowOf({ inspectBrk, shrink, node, last, from, to }: ReplayOptions): Window | undefined {
   if (inspectBrk === true) {
     if (to === undefined) return undefined;
-    throw new UsageError('With --inspect-brk, --from says where the debugger stops, and there is no --to.');
+    throw new UsageError(
+      "--to can't be used with --inspect-brk. Use --from to choose where the debugger stops.",
+    );
   }
   if (node !== undefined)
-    throw new UsageError('--node says where a debugger stops, so it needs --inspect-brk.');
+    throw new UsageError('--node chooses where the debugger stops, so it needs --inspect-brk.');
   if (from === undefined && to === undefined) return undefined;
   if (shrink === true)
-    throw new UsageError(
-      '--from and --to list a part of this run, and --shrink looks for another one: take one of them.',
-    );
-  if (last !== undefined)
-    throw new UsageError(
-      '--last lists the end of the run, and --from and --to a part of it: take one of them.',
-    );
+    throw new UsageError("--from and --to can't be combined with --shrink, which looks for a different run.");
+  if (last !== undefined) throw new UsageError("--last can't be combined with --from or --to.");
   const window = { fromMs: from ?? 0, toMs: to ?? Infinity };
   if (window.fromMs > window.toMs) throw new UsageError('--from must not be later than --to.');
   return window;
