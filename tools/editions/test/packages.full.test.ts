@@ -118,6 +118,16 @@ describe('a course', { timeout: PATIENCE_MS }, () => {
     ).toMatchObject({ status: 0 });
     expect(await lockstep(course, 'submit', 'raft')).toMatchObject({ status: 0 });
 
+    expect(await lockstep(course, 'site', '--out', 'public')).toMatchObject({ status: 0 });
+    const published = readdirSync(join(course, 'public/assets')).map((name) =>
+      name.replace(/-\w+\.\w+$/, ''),
+    );
+    expect(published.filter((name) => /^(lab|reference|bug|tours)/.test(name))).toEqual([
+      'lab-kv',
+      'lab-raft',
+      'tours',
+    ]);
+
     rmSync(join(course, 'work'), { recursive: true });
     const all = filesBelow(course).map((path) => readFileSync(path, 'utf8'));
     const labs = ['raft', 'kv', 'mapreduce', 'primary-backup', 'shardkv', 'paxos', 'zab'];

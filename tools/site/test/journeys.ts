@@ -209,11 +209,11 @@ function editing(): void {
     const tab = await open('#/lab/raft');
     await (await tab.page.waitForSelector('.cm-content'))?.click();
     await tab.control('End');
-    await tab.page.keyboard.type('declare const h: Host; h.clo', { delay: 20 });
-    await tab.text('.cm-tooltip-autocomplete', 'clock');
-    expect(await tab.text('.explanation', 'Clock')).toMatch(/Clock\s*\w+ \w+/);
+    await tab.page.keyboard.type('declare const h: Host; h.serv', { delay: 20 });
+    await tab.text('.cm-tooltip-autocomplete', 'serve');
+    expect(await tab.text('.explanation', 'Host.serve')).toMatch(/\n(\w+ ){4}/);
     await tab.page.keyboard.press('Escape');
-    await tab.text('.cm-lintRange-error', 'clo');
+    await tab.text('.cm-lintRange-error', 'serv');
   });
 
   test('typing survives a closed tab and reaches a second one, and the version that passed comes back', async () => {
@@ -252,7 +252,7 @@ function editing(): void {
     await tab.page.goto(`${site.url}#/lab/kv`);
     await (await tab.page.waitForSelector('.controls input'))?.click();
     await tab.upload(...sourcesIn('examples/submissions/kv/lanes'));
-    expect(await tab.run('B')).toContain('restoreTerm');
+    expect(await tab.run('B')).toMatch(/0 passed.*TypeError.*term/s);
   });
 }
 

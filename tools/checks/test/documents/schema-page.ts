@@ -10,6 +10,7 @@ import {
 } from '@lockstep/grader';
 import { EXPLAINED_VERSION, explainedSchema } from '@lockstep/mutants';
 import { FAILURE_VERSION, failureSchema } from '@lockstep/test-harness/trace';
+import { SHARED_RUN_VERSION, sharedRunSchema } from '../../../site/src/shared-run.ts';
 import { z } from 'zod';
 import { BUGS_VERSION, bugsSchema } from '../../../cli/src/bugs/report.ts';
 import { COMPARISON_VERSION, comparisonSchema } from '../../../cli/src/compare/figures.ts';
@@ -44,6 +45,11 @@ const FORMATS: readonly Format[] = [
     version: FAILURE_VERSION,
     what: 'A failure file. `lockstep test` and `lockstep grade` write it, and `lockstep replay` reads it.',
     schema: failureSchema,
+  },
+  {
+    version: SHARED_RUN_VERSION,
+    what: 'A run shared from the site. A link has the same JSON after `#/run/`, deflated and in base64url.',
+    schema: sharedRunSchema,
   },
   { version: TEST_VERSION, what: 'The output of `lockstep test --json`.', schema: suiteReportSchema },
   { version: LABS_VERSION, what: 'The output of `lockstep labs --json`.', schema: labsSchema },
