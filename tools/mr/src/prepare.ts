@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { readdir, realpath, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { REPO_ROOT } from '@lockstep/test-harness/programs';
+import { entryFile, REPO_ROOT } from '@lockstep/test-harness/programs';
 import { JobRefused, reasonOf, type InputFile } from './job-spec.ts';
 import { plainLine } from './app-setup.ts';
 import { keptApp, type Made } from './kept-app.ts';
@@ -53,7 +53,6 @@ const SOURCE_MAP = /^\/\/# sourceMappingURL=.*\n?$/m;
 async function bundleApp(file: string): Promise<Made> {
   const { build, transform } = await import('esbuild');
   const { outputFiles, metafile } = await build({
-    entryPoints: [file],
     bundle: true,
     write: false,
     metafile: true,
@@ -63,7 +62,7 @@ async function bundleApp(file: string): Promise<Made> {
     logLevel: 'silent',
     sourcemap: 'inline',
     sourcesContent: false,
-    alias: { '@lockstep/api': join(REPO_ROOT, 'libs/api/src/index.ts') },
+    ...entryFile(file, { '@lockstep/api': join(REPO_ROOT, 'libs/api/src/index.ts') }),
     tsconfigRaw: {},
   });
   const code = outputFiles[0]?.text ?? '';
