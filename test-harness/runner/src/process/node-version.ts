@@ -33,3 +33,11 @@ export const WARM_UP_FLAGS: readonly string[] = [
     ? ['--always-sparkplug', '--interrupt-budget=250000', '--min-semi-space-size=16']
     : []),
 ];
+
+/**
+ * Returns the flags that let a child read these paths under the permission model. Node reads the first `*` in a path as
+ * a wildcard for the whole rest, and version 20 crashes if two paths share it, so such paths are merged.
+ */
+export function readFlags(paths: readonly string[]): string[] {
+  return [...new Set(paths.map((path) => `--allow-fs-read=${path.replace(/\*.*/s, '*')}`))];
+}

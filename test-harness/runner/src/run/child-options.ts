@@ -1,6 +1,6 @@
 import type { ChildOptions } from '../process/child-process.ts';
 import { startCompiled } from '../process/compiled-program.ts';
-import { PERMISSION_FLAG, RESERVED_MB, WARM_UP_FLAGS } from '../process/node-version.ts';
+import { PERMISSION_FLAG, readFlags, RESERVED_MB, WARM_UP_FLAGS } from '../process/node-version.ts';
 import { STACK_MB } from '../process/os-walls.ts';
 import { stackEndHere, stackFlag } from '../process/stack-end.ts';
 import type { StackEnd } from '../process/stack-end.ts';
@@ -63,6 +63,6 @@ export function nodeFlags(
     '--no-addons',
     '--no-warnings',
     // The inspector is one of the things that the permission model takes away.
-    ...(isDebugged === true ? [] : [PERMISSION_FLAG, ...reads.map((path) => `--allow-fs-read=${path}`)]),
+    ...(isDebugged === true ? [] : [PERMISSION_FLAG, ...readFlags(reads)]),
   ];
 }

@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { bundlerFolders } from '../../src/bundle/bundle-request.ts';
 import { entryFile } from '../../src/bundle/entry-file.ts';
 import { isBelow, optionsFor } from '../../src/bundle/program-cache.ts';
+import { readFlags } from '../../src/process/node-version.ts';
 
 test.each(['a*b/app.ts', 'ab/a*.ts', '**/app.ts', '[a]{b,c}?!/app.ts'])(
   '%s names one file, not a pattern',
@@ -42,6 +43,11 @@ test('a suite or an alias may lie in a folder with a * in its name', async () =>
     const { outputFiles } = await build({ ...options, bundle: true, write: false });
     expect(outputFiles[0]?.text).toContain('"meant"');
   }
+});
+
+test('paths that share a * become one permission, since Node 20 crashes on two', () => {
+  const flags = readFlags(['/a*b/one.cjs', '/a*b/two.cjs', '/c/three.cjs']);
+  expect(flags).toEqual(['--allow-fs-read=/a*', '--allow-fs-read=/c/three.cjs']);
 });
 
 test('the folders that the bundler gets are absolute, with a drive on Windows', () => {
