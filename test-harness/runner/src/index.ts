@@ -1,5 +1,5 @@
 /**
- * Runs suites on code that is not trusted: reads it, bundles it, and has child processes run it in the simulated world.
+ * Runs suites on untrusted code. It reads the code, bundles it, and runs it in the simulator in child processes.
  *
  * @packageDocumentation
  */

@@ -1,4 +1,4 @@
-/** A lab as the parent process knows it: data, read once from the lab's own definition. */
+/** The data of a lab's definition, as the parent process sees it. */
 export interface LabInfo {
   readonly id: string;
   readonly title: string;
@@ -8,11 +8,11 @@ export interface LabInfo {
   readonly contract: string;
   /** Absolute path of the reference's entry file. */
   readonly reference: string;
-  /** Absolute paths of the entry files of the libraries that the reference imports, by the names that it does it by. */
+  /** The libraries that the reference imports: the absolute path of each entry file, keyed by import name. */
   readonly libraries: Readonly<Record<string, string>>;
   readonly layers: readonly string[];
   readonly parts: readonly PartInfo[];
-  /** Tests that others have replaced, which are in no part: see `Test.replacedBy`. */
+  /** Tests that newer ones have replaced. They're in no part; see `Test.replacedBy`. */
   readonly replaced?: readonly TestInfo[];
   /** See `Lab.costs`. */
   readonly costs?: readonly (readonly string[])[];
@@ -20,7 +20,7 @@ export interface LabInfo {
   readonly place?: number;
   /** See `Lab.firstSteps`. */
   readonly firstSteps?: PartInfo;
-  /** Tests made to be explored; see `Lab.scenarios`. */
+  /** Tests designed for exploration; see `Lab.scenarios`. */
   readonly scenarios: readonly TestInfo[];
   /** See `Lab.searched`. */
   readonly searched?: readonly TestInfo[];
@@ -33,7 +33,7 @@ export interface PartInfo {
   readonly tests: readonly TestInfo[];
 }
 
-/** See `Test`; only what is data. */
+/** The data fields of a `Test`. */
 export interface TestInfo {
   readonly id: string;
   readonly title: string;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { replaceFile } from './bundle/kept-output.mjs';
 import { cacheFolderHere } from './repo.ts';
 
-/** What was noted here under a name; `undefined` where nothing was, or something that `read` can't use. */
+/** Reads a cached value. Returns `undefined` if it's missing or `read` throws. */
 export function readNote<Note>(name: string, read: (data: unknown) => Note): Note | undefined {
   try {
     return read(JSON.parse(readFileSync(fileOf(name), 'utf8')));
@@ -12,13 +12,13 @@ export function readNote<Note>(name: string, read: (data: unknown) => Note): Not
   }
 }
 
-/** Notes in the cache what takes time to find out. Where it can't be written to, that is found out again. */
+/** Caches a value that is slow to compute. Does nothing if the cache isn't writable. */
 export function keepNote(name: string, value: unknown): void {
   try {
     mkdirSync(cacheFolderHere(), { recursive: true });
     replaceFile(fileOf(name), JSON.stringify(value));
   } catch {
-    // As if it had not been kept.
+    // The value will be computed again next time.
   }
 }
 

@@ -1,6 +1,6 @@
-/** Finds the package `lockstep` that a folder lies in. */
+/** Finds the root of the `lockstep` package that contains a folder. */
 export declare function findRoot(from: string): string;
-/** Whether the sources may have changed since programs were made from them. */
+/** Reports whether `root` is a checkout, whose sources may change. */
 export declare function isCheckout(root: string): boolean;
-/** Where programs that are made from sources are kept. */
+/** Returns the folder in which built programs are cached. */
 export declare function cacheFolder(root: string): string;

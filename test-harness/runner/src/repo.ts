@@ -4,37 +4,36 @@ import { fileURLToPath } from 'node:url';
 import { cacheFolder, findRoot, isCheckout } from './places.mjs';
 
 /**
- * The repository that this code belongs to, or the installed package, found from the code's own place, never from the
- * current folder.
+ * The root of the repository or the installed package. It's found from this file's location, never from the current
+ * folder.
  */
 export const REPO_ROOT = findRoot(dirname(fileURLToPath(import.meta.url)));
 
-/** True if the sources may change under this program: in a checkout, not in an installed package. */
+/** True in a checkout, where the sources may change. False in an installed package. */
 export const IS_CHECKOUT = isCheckout(REPO_ROOT);
 
-/** Programs that came with the package. */
+/** The folder with a package's prebuilt programs. */
 export const PREBUILT_FOLDER = join(REPO_ROOT, 'dist', 'programs');
 
 let cache: string | undefined;
 
-/** The folder for programs that are made here; see `places.mjs`. */
+/** Returns the folder in which built programs are cached; see `places.mjs`. */
 export function cacheFolderHere(): string {
   return (cache ??= cacheFolder(REPO_ROOT));
 }
 
-/** The folder of a package that this one depends on, wherever the package manager has put it. */
+/** Finds the folder of a dependency, wherever the package manager put it. */
 export function dependencyFolder(name: string): string {
   for (let folder = REPO_ROOT; ; folder = dirname(folder)) {
     const found = join(folder, 'node_modules', name);
     if (existsSync(join(found, 'package.json'))) return found;
-    if (dirname(folder) === folder)
-      throw new Error(`the package ${name} is not installed beside ${REPO_ROOT}`);
+    if (dirname(folder) === folder) throw new Error(`the package ${name} isn't installed for ${REPO_ROOT}`);
   }
 }
 
 const SOURCE_FOLDERS = ['libs', 'tools', 'test-harness', ''];
 
-/** The file that a specifier such as `@lockstep/simulator/suite` means: a source of ours. */
+/** Resolves a specifier such as `@lockstep/simulator/suite` to a source file of this repository. */
 export function ownModule(specifier: string): string | undefined {
   const [, name = '', path = ''] = /^@lockstep\/([^/]+)(\/.*)?$/.exec(specifier) ?? [];
   const folders = [

@@ -73,11 +73,11 @@ describe('a class as Canvas exports it', () => {
     }
     expect(reasons).toMatchInlineSnapshot(`
       {
-        "climbs.zip": ""../../escaped.ts" leads out of the archive; make the archive of a pla",
+        "climbs.zip": ""../../escaped.ts" points outside the archive; create the archive from",
         "corrupt.tgz": ""nguyễnanh_10039_90039_corrupt.tgz" is damaged: invalid distance too f",
         "corrupt.zip": ""oconnorsean_10016_90016_corrupt.zip" is damaged: End of central direc",
         "link.tgz": ""data.json" is a link; hand in the file itself.",
-        "nothing.zip": ""lixiaoming_10033_90033_nothing.zip" is empty: it has no bytes.",
+        "nothing.zip": ""lixiaoming_10033_90033_nothing.zip" is empty (0 bytes).",
         "secret.zip": ""disk-writer.ts" is encrypted; hand in an archive without a password.",
       }
     `);

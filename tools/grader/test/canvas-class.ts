@@ -114,7 +114,7 @@ const ODDITIES: readonly Oddity[] = [
   {
     file: 'climbs.zip',
     bytes: (good) => makeZip([...good, { name: '../../escaped.ts', content: 'x' }]),
-    expected: refused('leads out of the archive'),
+    expected: refused('points outside the archive'),
   },
   {
     file: 'link.tgz',

@@ -1,6 +1,6 @@
 /*
- * The build child: it bundles one submission after the other, and evaluates none. A hostile source can crash the
- * bundler (nesting that overflows its stack): that ends this process, and reaches no other submission's build.
+ * The build child bundles submissions one at a time, and never evaluates them. A hostile source can crash the
+ * bundler, for example with deep nesting. That ends only this process, so other submissions aren't affected.
  */
 import { writeSync } from 'node:fs';
 import { inputLines } from '../process/input-lines.ts';
@@ -13,7 +13,7 @@ async function main(): Promise<void> {
     send(reply);
     if (hasCrashed(reply)) break;
   }
-  // The bundler's own process may be wedged; nothing is left to wait for.
+  // Exit explicitly, since esbuild's own process may be stuck.
   process.exit(0);
 }
 

@@ -1,69 +1,65 @@
 import type { BuildFailureCode } from '../submission/sources.ts';
 
-/** The order for a build child, as one JSON document on its standard input. */
+/** A request to a build child, sent as one line of JSON on its standard input. */
 export interface BuildRequest {
-  /**
-   * The place of the bundler, as a file URL: the child's own script may lie in a cache folder, far from any package.
-   */
+  /** The file URL of esbuild. The child's script may be in a cache folder, from which esbuild can't be resolved. */
   readonly bundler: string;
   /** Contents by path. */
   readonly files: readonly (readonly [path: string, content: string])[];
-  /** Files that exist but may not be used, with the reason. */
+  /** Files that exist but can't be imported, each with the reason. */
   readonly unread: readonly (readonly [path: string, reason: string])[];
-  /** Files that may be imported by a name, with that name. */
+  /** Libraries that can be imported by name, each with its entry file. */
   readonly libraries: readonly (readonly [name: string, path: string])[];
   readonly entry: string;
-  /** Also what nothing uses: else it is left out. */
+  /** Keeps unused code in the bundle. */
   readonly isWhole: boolean;
   /** Names of the values that `@lockstep/api` exports. */
   readonly apiNames: readonly string[];
 }
 
-/** The answer of a build child. */
+/** A build child's reply. */
 export type BuildReply =
   | {
       readonly ok: true;
       readonly js: string;
-      /** Source map (JSON) whose sources are paths of the request's files. */
+      /** The source map as JSON. Its sources are the paths in the request. */
       readonly map: string;
-      /** The files that the entry reaches. */
+      /** The entry file and the files it imports, directly or indirectly. */
       readonly reached: readonly string[];
     }
   | { readonly ok: false; readonly code: BuildFailureCode; readonly message: string };
 
-/** True if the bundler died of the submission: its child is of no further use. */
+/** Reports whether the submission crashed the bundler. That child can't be reused. */
 export function hasCrashed(reply: BuildReply): boolean {
   return !reply.ok && reply.code === 'build-crashed';
 }
 
-/** The variable that holds what a bundle's entry file exports. */
+/** The variable that holds the exports of a bundle's entry file. */
 export const EXPORTS_NAME = '__lockstepExports';
 
 /**
- * The global through which a bundle gets `@lockstep/api`: the harness's own instances, so that `instanceof RpcError`
+ * The global through which a bundle gets `@lockstep/api`. It shares the harness's classes, so `instanceof RpcError`
  * works.
  */
 export const API_GLOBAL = '__lockstepApi';
 
-/** Bound on the bundled code, in characters. */
+/** The maximum size of a bundle, in characters. */
 export const MAX_BUNDLE_CHARS = 4 << 20;
 
-/** An implementation's code, bundled: what a run child gets. */
+/** An implementation bundled into one script, ready for a run child. */
 export interface Bundle {
   /** For reports: the folder's name, `reference`, or `reference + <patch>`. */
   readonly name: string;
-  /** SHA-256 over the sources (names and contents), in hex: the implementation's identity in artefacts. */
+  /** The SHA-256 of the sources' names and contents, in hex. Failure files identify the implementation by it. */
   readonly hash: string;
   readonly js: string;
-  /** Source map (JSON) of `js`; its sources are relative to the submission's folder, or file URLs for a debugger. */
+  /** The source map of `js` as JSON. Sources are relative to the submission's folder, or file URLs when debugging. */
   readonly map: string;
-  /** This is a lab's reference, as it stands in this repository: its modules are known to keep no state. */
+  /** Set for an unmodified reference, whose modules are known to keep no state. */
   readonly isReference?: true | undefined;
 }
 
-/**
- * The outcome of bundling. A failure is the submission's, said in one sentence, with file and line where there is one.
- */
+/** The result of bundling. A failure is the submission's fault, and its message gives the file and line if known. */
 export type BuildOutcome =
   | { readonly ok: true; readonly bundle: Bundle }
   | { readonly ok: false; readonly code: BuildFailureCode; readonly message: string };

@@ -15,13 +15,13 @@ import { cacheFolderHere, IS_CHECKOUT, PREBUILT_FOLDER } from '../repo.ts';
 
 /** See {@link buildFolder}. */
 export interface BuildFolderOptions {
-  /** For a debugger: absolute sources in the source map. */
+  /** Puts absolute paths in the source map, for a debugger. */
   readonly debug?: boolean;
-  /** All code of the files, also what nothing uses. */
+  /** Keeps unused code in the bundle. */
   readonly isWhole?: boolean;
 }
 
-/** Bundles what was read: the lab's entry file, and what it imports. */
+/** Bundles the lab's entry file and its imports from sources that were already read. */
 export async function buildSources(
   sources: Sources,
   lab: Pick<LabInfo, 'entry'>,
@@ -30,7 +30,7 @@ export async function buildSources(
   return bundleSources(sources, lab.entry, { name: sources.name, ...options, debug: options.debug === true });
 }
 
-/** Reads and bundles what is in a folder or an archive of the person who runs this program. */
+/** Reads and bundles the user's own folder or archive. */
 export async function buildFolder(
   path: string,
   lab: Pick<LabInfo, 'entry'>,
@@ -41,9 +41,9 @@ export async function buildFolder(
 }
 
 /**
- * Bundles the lab's reference: the files of its library's `src` folder, and of those that it imports.
+ * Bundles the lab's reference from its library's `src` folder and the libraries it imports.
  *
- * @param patchFile a bug file, applied in memory; see submission/patch.ts.
+ * @param patchFile a bug file to apply in memory; see submission/patch.ts.
  */
 export async function buildReference(
   lab: Pick<LabInfo, 'reference' | 'libraries'>,
@@ -66,18 +66,18 @@ export async function buildReference(
 }
 
 /**
- * The files of a lab's reference, by path in the library's `src` folder; those of the libraries that it is built from
- * by the library's name and the path there, such as `@lockstep/rsm/waiters.ts`.
+ * The files of a lab's reference, keyed by their paths in its `src` folder. Files of imported libraries have the
+ * library's name as a prefix, as in `@lockstep/rsm/waiters.ts`.
  */
 export interface ReferenceSources {
   readonly files: ReadonlyMap<string, string>;
-  /** Absolute path of one of the files. */
+  /** Returns the absolute path of a file. */
   pathOf(file: string): string;
-  /** Bundles the reference with these contents in place of its files'. The code is our own, so it takes no child. */
+  /** Bundles the reference with some files replaced. The code is trusted, so this needs no child process. */
   bundleWith(name: string, changed: ReadonlyMap<string, string>): Promise<BuildOutcome>;
 }
 
-/** Reads the lab's reference, to make many variants of it. */
+/** Reads the lab's reference once, for building many variants of it. */
 export function readReference(lab: Pick<LabInfo, 'reference' | 'libraries'>): ReferenceSources {
   const { folder, entry } = splitReference(lab.reference);
   const sources = withLibraries(ingestFolder(folder, { isOwn: true }), lab.libraries);
@@ -96,7 +96,7 @@ export function readReference(lab: Pick<LabInfo, 'reference' | 'libraries'>): Re
   };
 }
 
-/** The sources with those of libraries beside them, as a folder that has the library's name. */
+/** Adds each library's files to the sources, in a folder named after the library. */
 function withLibraries(sources: Sources, libraries: LabInfo['libraries']): Sources {
   const files = new Map(sources.files);
   const entries = new Map<string, string>();
@@ -113,7 +113,7 @@ function withLibraries(sources: Sources, libraries: LabInfo['libraries']): Sourc
 
 const bundleSchema = z.object({ name: z.string(), hash: z.string(), js: z.string(), map: z.string() });
 
-/** Our own sources are bundled once, and again when they or the bundling have changed. */
+/** Bundles a reference, using the cache unless the sources or the build program have changed. */
 async function bundleReference(
   sources: Sources,
   entry: string,
@@ -138,12 +138,12 @@ async function bundleReference(
   return { ok: true, bundle: { ...outcome.bundle, isReference: true } };
 }
 
-/** The file in `programs` that holds a lab's reference, bundled when the package was made. */
+/** Returns the path of a lab's prebuilt reference in the folder `programs`. */
 export function prebuiltReference(lab: Pick<LabInfo, 'reference'>, programs: string): string {
   return join(programs, `reference-${basename(dirname(splitReference(lab.reference).folder))}.json`);
 }
 
-/** True if this edition has the lab's reference: those for students lack the ones that their course is about. */
+/** Reports whether this edition has the lab's reference. A students' edition lacks those that students must write. */
 export function hasReference(lab: Pick<LabInfo, 'reference'>): boolean {
   return existsSync(lab.reference) || existsSync(prebuiltReference(lab, PREBUILT_FOLDER));
 }
@@ -156,7 +156,7 @@ function readBundle(file: string): Bundle | undefined {
   }
 }
 
-/** The library's `src` folder, and the entry file in it. */
+/** Splits a reference's path into the library's `src` folder and the entry file. */
 function splitReference(reference: string): { folder: string; entry: string } {
   let folder = dirname(reference);
   while (basename(folder) !== 'src' && dirname(folder) !== folder) folder = dirname(folder);

@@ -16,9 +16,9 @@ import { resolveImport } from './resolve-import.ts';
 const SUBMISSION = 'submission';
 const API = 'lockstep-api';
 
-/** Bundles the request's entry file and what it imports, in this process: foreign sources belong into a child. */
+/** Bundles the request's entry file and its imports in this process. Call it from a child for untrusted sources. */
 export async function bundleRequest(request: BuildRequest): Promise<BuildReply> {
-  // The bundler is large and seldom needed.
+  // esbuild is large and rarely needed, so load it late.
   const esbuild = (await import(request.bundler)) as typeof Bundler;
   try {
     const result = await esbuild.build(optionsFor(request));
@@ -27,7 +27,7 @@ export async function bundleRequest(request: BuildRequest): Promise<BuildReply> 
     };
     const js = escapeForSes(text('.js'));
     if (js.length > MAX_BUNDLE_CHARS) {
-      const message = `${request.entry} and its imports take more than ${MAX_BUNDLE_CHARS} characters bundled.`;
+      const message = `${request.entry} and its imports are longer than ${MAX_BUNDLE_CHARS} characters when bundled.`;
       return { ok: false, code: 'refused-file', message };
     }
     const prefix = `${SUBMISSION}:`;
@@ -62,7 +62,7 @@ function optionsFor(request: BuildRequest): BuildOptions & { write: false; metaf
     format: 'iife',
     globalName: EXPORTS_NAME,
     target: 'es2022',
-    // It becomes a call of Math.pow, which gives the same last bit on every version of Node.
+    // This turns `**` into Math.pow, whose replacement gives the same result on every version of Node.
     supported: { 'exponent-operator': false },
     platform: 'neutral',
     charset: 'ascii',
@@ -72,14 +72,14 @@ function optionsFor(request: BuildRequest): BuildOptions & { write: false; metaf
     treeShaking: !request.isWhole,
     logLevel: 'silent',
     plugins: [memoryPlugin(request)],
-    // Ours, so that no file of the submission or of the current folder has a say, but in what a decorator is.
+    // Ignore every tsconfig.json, except that the submission may choose the kind of decorators.
     tsconfigRaw: {
       compilerOptions: {
         useDefineForClassFields: true,
         experimentalDecorators: hasOldDecorators(new Map(request.files)),
       },
     },
-    // Calls whose argument is no literal never reach the plugin.
+    // Calls with a computed argument never reach the plugin, so make them errors here.
     logOverride: {
       'unsupported-dynamic-import': 'error',
       'unsupported-require-call': 'error',
@@ -88,7 +88,7 @@ function optionsFor(request: BuildRequest): BuildOptions & { write: false; metaf
   };
 }
 
-/** Resolves inside the request's files and nowhere else; nothing is ever looked for on the disk. */
+/** Resolves imports only among the request's files, and never reads the disk. */
 function memoryPlugin(request: BuildRequest): Plugin {
   const files = new Map(request.files);
   const unread = new Map(request.unread);
@@ -103,16 +103,16 @@ function memoryPlugin(request: BuildRequest): Plugin {
     setup(build) {
       build.onResolve({ filter: /.*/ }, ({ kind, path, importer }) => {
         if (kind === 'entry-point') return { path: request.entry, namespace: SUBMISSION };
-        if (kind === 'dynamic-import') return refusal('uses import(), which a submission may not');
+        if (kind === 'dynamic-import') return refusal("uses import(), which isn't allowed in a submission");
         if (kind === 'require-call' || kind === 'require-resolve')
-          return refusal('uses require(), which a submission may not');
+          return refusal("uses require(), which isn't allowed in a submission");
         const found = resolveImport(path, importer, names);
         if (found.to === 'file') return { path: found.path, namespace: SUBMISSION };
         if (found.to === 'refusal') return refusal(found.why, found.code);
         return { path: found.to, namespace: API, sideEffects: false };
       });
       build.onLoad({ filter: /.*/, namespace: SUBMISSION }, async ({ path }) => {
-        // A script's first line that is for the shell is no JavaScript within a function.
+        // A shebang line would be a syntax error inside the bundle's function.
         const contents = (files.get(path) ?? '').replace(/^#![^\r\n]*/, '');
         if (/\.json$/i.test(path)) return { contents, loader: 'json' };
         const seen = await findForbiddenCall(build.esbuild.transform, contents);
@@ -125,11 +125,15 @@ function memoryPlugin(request: BuildRequest): Plugin {
           };
         if (seen.call === undefined) return { contents: withoutSourceMap(contents), loader: 'ts' };
         const place = { file: path, line: seen.call.line, column: seen.call.column };
-        return refusal(`uses ${seen.call.name}, which a submission may not`, 'refused-import', place);
+        return refusal(
+          `uses ${seen.call.name}, which isn't allowed in a submission`,
+          'refused-import',
+          place,
+        );
       });
-      // A file that the bundler has found by a pattern of its own accord: none is ever read.
+      // Never read a file that esbuild found by expanding a pattern.
       build.onLoad({ filter: /.*/, namespace: 'file' }, () =>
-        refusal('uses import() or require() with a pattern, which a submission may not'),
+        refusal("uses import() or require() with a pattern, which isn't allowed in a submission"),
       );
       build.onLoad({ filter: /.*/, namespace: API }, ({ path }) => {
         const lines =
@@ -142,7 +146,7 @@ function memoryPlugin(request: BuildRequest): Plugin {
   };
 }
 
-/** Why the file at this path was not read: itself, or a folder that it would be in. */
+/** Returns the reason why this file, or a folder above it, wasn't read. */
 function reasonOf(path: string, unread: ReadonlyMap<string, string>): string | undefined {
   for (let end = path.length; end > 0; end = path.lastIndexOf('/', end - 1)) {
     const reason = unread.get(path.slice(0, end));
@@ -162,10 +166,10 @@ function refusal(
 const CRASHED = {
   ok: false,
   code: 'build-crashed',
-  message: 'The bundler died on this submission, which is no ordinary code.',
+  message: "The bundler crashed on this submission. Ordinary code doesn't cause that.",
 } as const;
 
-/** The first error in a sentence, with file and line. What the bundler says of anything else is quoted nowhere. */
+/** Describes the first error, with file and line. Errors about files outside the submission are never quoted. */
 function describeFailure(error: unknown, files: ReadonlyMap<string, string>): BuildReply {
   const first: Message | undefined = (error as Partial<BuildFailure>).errors?.[0];
   const location = first?.location ?? undefined;
@@ -173,7 +177,7 @@ function describeFailure(error: unknown, files: ReadonlyMap<string, string>): Bu
   const path = withoutPrefix(location.file, `${SUBMISSION}:`);
   const text = files.get(path);
   if (text === undefined) return CRASHED;
-  // The bundler's text is a line longer than the file.
+  // `withoutSourceMap` added a line to the text.
   const line = Math.min(location.line, text.split('\n').length);
   const code =
     first.detail === 'refused-import' || first.detail === 'refused-file' ? first.detail : codeOf(first);
@@ -187,12 +191,13 @@ function codeOf(message: Message): 'refused-import' | 'syntax' {
 }
 
 const TOP_LEVEL_AWAIT =
-  'uses await outside of a function, which a submission may not: its files are loaded without waiting. ' +
-  'Put this into an async function, and call that when the server starts';
+  "uses await outside of a function, which isn't allowed in a submission because its files load " +
+  'synchronously. Move it into an async function, and call that when the server starts';
 
 function wordsFor(message: Message): string {
-  if (message.id === 'unsupported-dynamic-import') return 'uses import(), which a submission may not';
-  if (/-require(-call)?$/.test(message.id)) return 'uses require(), which a submission may not';
+  if (message.id === 'unsupported-dynamic-import')
+    return "uses import(), which isn't allowed in a submission";
+  if (/-require(-call)?$/.test(message.id)) return "uses require(), which isn't allowed in a submission";
   if (message.text.startsWith('Top-level await')) return TOP_LEVEL_AWAIT;
   const missing = /^No matching export in "[^"]*api" for import "(.*)"$/.exec(message.text);
   if (missing) return `imports "${missing[1]}", which @lockstep/api does not export`;
@@ -209,10 +214,10 @@ function withoutPrefix(text: string, prefix: string): string {
 }
 
 /**
- * SES refuses three character sequences wherever they stand in a source, even inside a string: the two HTML
- * comment marks and a call of `import`. An honest log line, `'n1 --> n2'`, would cost a submission everything.
- * Here they get an escape in them: without effect in a string, template or regular expression, and a syntax
- * error (or, in a method's name, without effect) as code. The printer of esbuild never writes them as code itself.
+ * SES rejects three character sequences anywhere in a source, even inside a string: the two HTML comment markers and
+ * a call of `import`. So a harmless log line like `'n1 --> n2'` would fail the whole submission. This escapes one
+ * character in each. That changes nothing in a string, template, regular expression or method name, and is a syntax
+ * error elsewhere. esbuild never emits these sequences as code.
  */
 function escapeForSes(js: string): string {
   return js

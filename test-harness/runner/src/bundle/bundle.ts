@@ -20,31 +20,31 @@ import { show, digestSources, type BuildFailureCode, type Sources } from '../sub
 import { BUILD_PROGRAM } from './programs.ts';
 import { dependencyFolder } from '../repo.ts';
 
-/** Wall time of one build, in ms; an ordinary one takes 100. */
+/** The wall-time limit of one build, in ms. A typical build takes 100 ms. */
 const BUILD_WALL_MS = 10_000;
-/** The second time, there is so many times as much. */
-const PATIENCE = 3;
-/** Processor time of one child. */
+/** A retry gets this many times as long. */
+const RETRY_FACTOR = 3;
+/** The CPU limit of one child. */
 const BUILD_CPU_SECONDS = 20;
 const BUILD_HEAP_MB = 256;
 const BUILD_DATA_MB = 700 + RESERVED_MB;
 
-/** A child's start takes ten times as long as an ordinary build: it waits for the next submission. */
+/** Starting a child takes ten times as long as a typical build, so children are reused. */
 const waiting = new WaitingChildren(50, 2);
-/** For a build that must not meet what another one has left behind. */
+/** An empty pool, for a build that needs a fresh child. */
 const none = new WaitingChildren(1, 0);
 
 /** See {@link bundleSources}. */
 export interface BundleOptions {
-  /** For reports. */
+  /** The bundle's name in reports. */
   readonly name: string;
-  /** File URLs and contents in the source map, so that a debugger finds the files. */
+  /** Puts file URLs and contents in the source map, so that a debugger finds the files. */
   readonly debug: boolean;
-  /** The bundle has all code of its files, also what nothing uses. */
+  /** Keeps unused code in the bundle. */
   readonly isWhole?: boolean;
 }
 
-/** The bundler is no part of the child's script: it is a program of its own, for each system in a package beside it. */
+/** esbuild isn't bundled into the child's script. It's a native program, in a separate package for each platform. */
 const BUNDLER = dependencyFolder('esbuild');
 const BUNDLER_READS = [BUNDLER, join(dirname(BUNDLER), '@esbuild')];
 
@@ -73,13 +73,13 @@ export async function bundleSources(
   if (!sources.files.has(entry)) return noEntry(sources, entry);
   const request = JSON.stringify(requestFor(sources, entry, options));
   let [reply, end] = await askBuilder(request, BUILD_WALL_MS, waiting);
-  // A second time tells if it was the machine or the submission that broke it; and so does more time.
-  if (reply === undefined) [reply, end] = await askBuilder(request, PATIENCE * BUILD_WALL_MS, none);
+  // Retry in a fresh child with more time, in case the machine was at fault and not the submission.
+  if (reply === undefined) [reply, end] = await askBuilder(request, RETRY_FACTOR * BUILD_WALL_MS, none);
   if (reply === undefined) return died(end);
   return outcomeOf(reply, sources, options);
 }
 
-/** Like {@link bundleSources}, in this process and so in some milliseconds: for sources of our own. */
+/** Like {@link bundleSources}, but in this process, which takes only milliseconds. For trusted sources only. */
 export async function bundleOwnSources(
   sources: Sources,
   entry: string,
@@ -156,7 +156,7 @@ function noEntry(sources: Sources, entry: string): BuildOutcome {
   };
 }
 
-/** The files that a submission holds in place of its entry file. */
+/** Describes what a submission contains instead of its entry file. */
 function whatElse(paths: readonly string[], entry: string): string {
   const below = paths.filter((path) => path.endsWith(`/${entry}`)).map((path) => show(path));
   if (below.length > 0) return `there is ${below.slice(0, 3).join(' and ')}`;
@@ -167,13 +167,13 @@ function whatElse(paths: readonly string[], entry: string): string {
 
 function died(end: ChildEnd): BuildOutcome {
   if (end.killed === 'wall-time' || end.signal === 'SIGXCPU') {
-    const message = `Bundling took more than ${BUILD_CPU_SECONDS} s, which no ordinary code does.`;
+    const message = `Bundling took more than ${BUILD_CPU_SECONDS} s. Ordinary code doesn't take that long.`;
     return { ok: false, code: 'build-timeout', message };
   }
   return {
     ok: false,
     code: 'build-crashed',
-    message: 'The bundler died on this submission, which is no ordinary code.',
+    message: "The bundler crashed on this submission. Ordinary code doesn't cause that.",
   };
 }
 
@@ -191,12 +191,12 @@ function absolutePath(path: string, { root, libraries }: Sources): string {
   return join(root, path);
 }
 
-/** In two pieces: readers of this very file would take the whole for its own map. */
+/** Split in two, or tools would treat it as this file's own source map comment. */
 const MAP_COMMENT = `//# ${'sourceMappingURL'}=`;
 
 /**
- * A bundle as the text of a CommonJS module, for code that is to run in Node itself and not in a simulated world. The
- * module is a function: it takes the exports of `@lockstep/api`, and gives those of the bundle's entry file.
+ * Wraps a bundle as a CommonJS module, to run it directly in Node. The module exports a function that takes the
+ * exports of `@lockstep/api` and returns the exports of the entry file.
  */
 export function toNodeModule({ js, map }: Bundle): string {
   const inline = Buffer.from(map).toString('base64');

@@ -5,32 +5,30 @@ import { simple } from 'acorn-walk';
 import type { Location, transform as Transform, TransformFailure } from 'esbuild';
 import { withoutSourceMap } from './own-map.ts';
 
-/** A call that no submission may contain, and where it stands. */
+/** A call that submissions may not contain, and its position. */
 export interface ForbiddenCall {
   readonly name: 'import()' | 'require()';
-  /** From 1. */
+  /** 1-based. */
   readonly line: number;
-  /** From 0. */
+  /** 0-based. */
   readonly column: number;
 }
 
-/** The result of a closer look at a module: nothing, a call, or why it cannot be read. */
+/** The result of inspecting a module: a forbidden call, no such call, or parse errors. */
 export type Inspection =
   | { readonly call?: ForbiddenCall }
   | { readonly errors: readonly { readonly text: string; readonly location: Partial<Location> | null }[] };
 
-/** Without any of this a text has no such call, however it is written; most texts need not be read more closely. */
+/** A source without a match can't contain a forbidden call, so most sources needn't be parsed. */
 const SUSPECT = /import\s*[(./]|require|\\u/;
 
-/**
- * The name of `require` while it is looked for: the bundler renames it where the module has no variable of that name.
- */
+/** A marker name for `require`. esbuild substitutes it only where the module has no variable of that name. */
 const REQUIRE = '__lockstepRequire';
 
 /**
- * Finds the first `import()` or `require()` of a module. The bundler refuses most of them by itself, but takes one
- * whose argument is a template or a sum for a pattern, and searches the disk for files that fit it before it asks any
- * plugin. So a module that may have one and cannot be read here is never handed to it.
+ * Finds the first `import()` or `require()` in a module. esbuild rejects most of them itself. But it treats a
+ * template or concatenation argument as a pattern, and searches the disk before it asks any plugin. So a suspect
+ * module that can't be parsed here never gets to the bundler.
  */
 export async function findForbiddenCall(transform: typeof Transform, text: string): Promise<Inspection> {
   if (!SUSPECT.test(text)) return {};
@@ -53,13 +51,13 @@ export async function findForbiddenCall(transform: typeof Transform, text: strin
     : { call: { name: found.name, ...place } };
 }
 
-/** Source text that the bundler can print and a parser can't read. */
+/** The error for a source that esbuild accepts but the parser can't handle. */
 const UNREADABLE = {
   text: 'This file is nested too deeply to be read',
   location: { line: 1, column: 0 },
 };
 
-/** The module as JavaScript, without types; the bundler searches for nothing here. */
+/** Strips the types from a module. A transform never searches the disk. */
 function plainScript(transform: typeof Transform, text: string): Promise<{ code: string; map: string }> {
   return transform(withoutSourceMap(text), {
     loader: 'ts',
@@ -73,7 +71,7 @@ function plainScript(transform: typeof Transform, text: string): Promise<{ code:
 
 type Found = { name: ForbiddenCall['name']; start: number; line: number; column: number };
 
-/** A fault that the bundler lets through and the language does not: a faulty regular expression. */
+/** A syntax error that esbuild doesn't detect, such as an invalid regular expression. */
 type Fault = { error: string; line: number; column: number };
 
 function firstCall(code: string): Found | Fault | 'unreadable' | undefined {
@@ -92,7 +90,7 @@ function firstCall(code: string): Found | Fault | 'unreadable' | undefined {
     });
   } catch (error) {
     const { loc, message = '' } = error as { loc?: { line: number; column: number }; message?: string };
-    // At the end of its stack a parser may or may not say so.
+    // The parser doesn't always report a stack overflow as a syntax error.
     return loc === undefined || message.startsWith('Not enough stack')
       ? 'unreadable'
       : { error: message.replace(/ \(\d+:\d+\)$/, ''), ...loc };

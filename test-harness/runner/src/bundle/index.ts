@@ -1,4 +1,4 @@
-/** Turning sources into one script that a run child can load. */
+/** Bundles sources into one script that a run child can load. */
 export {
   buildFolder,
   buildReference,

@@ -2,17 +2,17 @@ import { parse } from 'acorn';
 import { simple } from 'acorn-walk';
 import { LOOP, placeCall, STOP } from '../compartment/inserted-text.ts';
 
-/** A longer text is not worth the time: a place in it is a comfort. */
+/** Longer code isn't instrumented. It would take too long, and instrumentation is only a convenience. */
 const MAX_TEXT = 4_000_000;
 
-/** A part of the parsed text. */
+/** A node of the syntax tree. */
 export interface Part {
   readonly type: string;
   readonly start: number;
   readonly end: number;
 }
 
-/** A function's body, if it has statements. */
+/** A function body with statements. */
 interface FunctionBody extends Part {
   readonly type: 'BlockStatement';
   readonly body: readonly (Part & { readonly directive?: string })[];
@@ -21,10 +21,10 @@ interface FunctionBody extends Part {
 type Insertion = readonly [at: number, text: string];
 
 /**
- * The same code, but each pass of each loop begins with a call that can look at the stack: the engine says that a loop
- * does not end, but not which. What a parser cannot read stays as it is.
+ * Inserts a call at the start of every loop iteration, so that a hang can be traced to its loop. Code that can't be
+ * parsed is returned unchanged.
  */
-export function withToldLoops(js: string): string {
+export function instrumentLoops(js: string): string {
   return withInserted(js, (insert) => {
     const take = ({ body }: { readonly body: Part }): void => {
       if (body.type === 'BlockStatement') insert([body.start + 1, LOOP]);
@@ -41,10 +41,10 @@ export function withToldLoops(js: string): string {
 }
 
 /**
- * The same code, but a debugger can be made to stop on the first line of whichever function comes next: the harness
- * knows when that should be, and not where. Lines stay as they are, so breakpoints hold.
+ * Inserts a conditional breakpoint at the start of every function. The harness knows when to stop, but not which
+ * function will run next. Line numbers don't change, so the user's breakpoints still work.
  */
-export function withStops(js: string): string {
+export function instrumentStops(js: string): string {
   return withInserted(js, (insert) => ({
     Function: ({ body }: { readonly body: FunctionBody | { readonly type: 'an expression' } }): void => {
       if (body.type !== 'BlockStatement') return;
@@ -55,12 +55,12 @@ export function withStops(js: string): string {
 }
 
 /**
- * The same code, but each statement, and each expression that may be left out, tells that it is executed: by its number
- * among the places, which come with it.
+ * Inserts a coverage call before every statement and every conditionally evaluated expression. Each call passes its
+ * index in the returned `places`.
  */
-export function withPlaces(js: string): { readonly js: string; readonly places: readonly Part[] } {
+export function instrumentCoverage(js: string): { readonly js: string; readonly places: readonly Part[] } {
   const places: Part[] = [];
-  const told = withInserted(js, (insert) => {
+  const instrumented = withInserted(js, (insert) => {
     const call = (part: Part): string => placeCall(places.push(part) - 1);
     const all = (body: FunctionBody['body']): void => {
       for (const one of body) {
@@ -95,7 +95,7 @@ export function withPlaces(js: string): { readonly js: string; readonly places: 
       },
     };
   });
-  return told === js ? { js, places: [] } : { js: told, places };
+  return instrumented === js ? { js, places: [] } : { js: instrumented, places };
 }
 
 function withInserted(
@@ -113,7 +113,7 @@ function withInserted(
   } catch {
     return js;
   }
-  // At the same place ends come before beginnings, and that of an expression before its statement's.
+  // At the same position, closing text goes before opening text, and an expression closes before its statement.
   const order = (text: string): number => (text === ')' ? 0 : text === '}' ? 1 : 2);
   insertions.sort(([a, one], [b, other]) => a - b || order(one) - order(other));
   let result = '';

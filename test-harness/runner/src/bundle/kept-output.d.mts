@@ -1,22 +1,22 @@
-/** The knowledge of one output, in a file beside it. */
+/** The cache's record of one output, stored in a file next to it. */
 export interface Index {
-  /** Inputs by path, relative to the root (or absolute when outside), with the hash of their contents. */
+  /** The content hash of each input. Paths are relative to the root, or absolute if they're outside it. */
   readonly inputs: Readonly<Record<string, string>>;
-  /** The look of the inputs then: while it is the same, none has to be read. */
+  /** A hash of the inputs' file metadata. While it matches, the inputs needn't be read. */
   readonly stamp?: string | undefined;
-  /** The output's file or folder, beside the index. */
+  /** The name of the output file or folder, next to the index. */
   readonly output: string;
 }
 
-/** The path of what the index names, if it would come out the same now. */
+/** Returns the path of the cached output if it's still up to date. */
 export declare function keptOutput(root: string, indexFile: string): string | undefined;
 
-/** Writes the index of an output that is in place, and removes what that supersedes. */
+/** Writes the index for a finished output, and removes outdated outputs. */
 export declare function keepOutput(
   root: string,
   indexFile: string,
   made: {
-    /** The files that were read: all that the output depends on, besides the index's name. */
+    /** The files that were read. The output may depend only on these and on the index's name. */
     readonly inputs: readonly string[];
     readonly output: string;
     /** The time before the first file was read. */
@@ -24,11 +24,11 @@ export declare function keepOutput(
   },
 ): void;
 
-/** What a file says of an output; `undefined` where it says nothing of use. */
+/** Reads an index. Returns `undefined` if the file is missing or invalid. */
 export declare function readIndex(file: string): Index | undefined;
 
-/** Puts a file in place all at once. */
+/** Writes a file atomically. */
 export declare function replaceFile(path: string, content: string | Uint8Array): void;
 
-/** SHA-256, in hexadecimal digits. */
+/** Returns the SHA-256 in hex. */
 export declare function digest(content: string | Uint8Array): string;

@@ -1,5 +1,5 @@
-// What was made from sources, and is kept until one of them changes. Plain JavaScript, for the command line of a
-// checkout is found by this before anything has been compiled.
+// A cache of build outputs, each valid until one of its sources changes. It's plain JavaScript because the launcher
+// uses it before anything is compiled.
 import { createHash } from 'node:crypto';
 import {
   existsSync,
@@ -13,21 +13,21 @@ import {
 } from 'node:fs';
 import { basename, dirname, isAbsolute, join } from 'node:path';
 
-/** A file saved so shortly ago may be saved once more and look the same: the clocks of file systems are coarse. */
+/** File timestamps are coarse, so a file this new could change again and keep the same metadata. */
 const SETTLED_MS = 2000;
 const DAY_MS = 24 * 3_600_000;
-/** A superseded output may still be in use by another process; a day later it is not. */
+/** Another process may still be using an outdated output, but not a day later. */
 const KEEP_SUPERSEDED_MS = DAY_MS;
-/** So long after its last use, an output goes; one that is still wanted is made again. */
+/** Outputs that go unused for this long are deleted. */
 const KEEP_MS = 30 * DAY_MS;
 
-/** The end of an output's name: what it depends on besides its inputs, and what is in it. */
+/** An output's name ends with a hash of its settings and a hash of its content. */
 const OUTPUT = /-[0-9a-f]{16}-[0-9a-f]{16}(\.\d+\.tmp)?$/;
 
-/** A file of an installed package, which the first group names. */
+/** Matches a file of an installed package, and captures the package's folder. */
 const INSTALLED = /^(.*node_modules\/(?:@[^/]+\/)?[^/]+)\/.*$/;
 
-/** The path of what the index names, if it would come out the same now. */
+/** Returns the path of the cached output if it's still up to date. */
 export function keptOutput(root, indexFile) {
   const index = readIndex(indexFile);
   if (index === undefined) return undefined;
@@ -37,7 +37,7 @@ export function keptOutput(root, indexFile) {
   return path;
 }
 
-/** The time of the last change is that of the last use, to a day. */
+/** Records the last use in the modification time, at most once a day. */
 function noteUse(path) {
   const now = Date.now();
   try {
@@ -47,18 +47,18 @@ function noteUse(path) {
   }
 }
 
-/** Writes the index of an output that is in place, and removes what that supersedes. */
+/** Writes the index for a finished output, and removes outdated outputs. */
 export function keepOutput(root, indexFile, { inputs: read, output, began }) {
-  // A package is installed whole, so one of its files stands for all: half of the time at each start.
+  // A package is installed as a whole, so its package.json stands for all its files. That halves the check's time.
   const inputs = [...new Set(read.map((input) => input.replace(INSTALLED, '$1/package.json')))];
-  // Saved while it was being read: whether the output has the old text or the new one is not known.
+  // If an input changed during the build, the output could contain either version.
   if (inputs.some((input) => changedSince(root, input, began))) return;
   const digests = Object.fromEntries(inputs.map((input) => [input, digestFile(root, input) ?? '']));
   replaceFile(indexFile, JSON.stringify({ inputs: digests, stamp: stampOf(root, inputs), output }));
   sweep(indexFile, output);
 }
 
-/** The index of an output; `undefined` where the file has none. */
+/** Reads an index. Returns `undefined` if the file is missing or invalid. */
 export function readIndex(file) {
   try {
     const { inputs, output, stamp } = JSON.parse(readFileSync(file, 'utf8')) ?? {};
@@ -68,24 +68,24 @@ export function readIndex(file) {
   }
 }
 
-/** Puts a file in place all at once. */
+/** Writes a file atomically. */
 export function replaceFile(path, content) {
   const temporary = `${path}.${process.pid}.tmp`;
   writeFileSync(temporary, content);
   renameSync(temporary, path);
 }
 
-/** SHA-256, in hexadecimal digits. */
+/** Returns the SHA-256 in hex. */
 export function digest(content) {
   return createHash('sha256').update(content).digest('hex');
 }
 
-/** True if the output would come out the same. */
+/** Reports whether the inputs are unchanged. */
 function isFresh(root, { inputs, stamp: before, output }, indexFile) {
   const stamp = stampOf(root, Object.keys(inputs));
   if (stamp !== undefined && stamp === before) return true;
   if (!Object.entries(inputs).every(([path, hash]) => digestFile(root, path) === hash)) return false;
-  // The same contents in other files, such as those of a copied checkout.
+  // The contents match but the metadata doesn't, as in a copied checkout.
   if (stamp !== undefined) renew(indexFile, { inputs, stamp, output });
   return true;
 }
@@ -94,22 +94,22 @@ function renew(indexFile, index) {
   try {
     replaceFile(indexFile, JSON.stringify(index));
   } catch {
-    // The cache may be read-only: then the inputs are read the next time, too.
+    // The cache may be read-only. The inputs are then read again next time.
   }
 }
 
-/** The looks of files, until other code runs: outputs share sources, and many are asked for in one go. */
+/** Caches file metadata until the next microtask, since outputs share sources and are often checked together. */
 const looks = new Map();
 
 function lookAt(root, input) {
   if (looks.size === 0) queueMicrotask(() => looks.clear());
-  // There are hundreds, and `resolve` would take a fifth of the time.
+  // With hundreds of inputs, `resolve` would take a fifth of the time.
   const path = isAbsolute(input) ? input : `${root}/${input}`;
   if (!looks.has(path)) looks.set(path, look(path));
   return looks.get(path);
 }
 
-/** The facts that show that a file is still the same, without reading it; `undefined` when it is gone. */
+/** Returns the metadata that shows whether a file has changed, or `undefined` if the file is gone. */
 function look(path) {
   const found = statSync(path, { throwIfNoEntry: false });
   if (found === undefined) return undefined;
@@ -117,23 +117,23 @@ function look(path) {
   return { path, stamp: `${mtimeMs} ${ctimeMs} ${size} ${ino}`, changedMs: ctimeMs };
 }
 
-/** By the system's own time of the last change: the other one is copied with a file. */
+/** Uses ctime, because copying a file can preserve its mtime. */
 function changedSince(root, input, ms) {
   const found = lookAt(root, input);
   return found === undefined || found.changedMs >= ms;
 }
 
-/** One stamp for all of these files; `undefined` while it would not show each further change. */
+/** Hashes the metadata of all inputs. Returns `undefined` if one changed too recently for that to be reliable. */
 function stampOf(root, inputs) {
   const settled = Date.now() - SETTLED_MS;
   if (inputs.some((input) => changedSince(root, input, settled))) return undefined;
   return digest(inputs.map((input) => lookAt(root, input).stamp).join('\n'));
 }
 
-/** Files that were read, with their hashes. */
+/** The content hashes computed so far, by path. */
 const hashes = new Map();
 
-/** Hashes the content of a file; `undefined` when it is gone. */
+/** Hashes a file's content. Returns `undefined` if the file is gone. */
 function digestFile(root, input) {
   const { path, stamp } = lookAt(root, input) ?? {};
   if (path === undefined) return undefined;
@@ -148,7 +148,7 @@ function digestFile(root, input) {
   }
 }
 
-/** Removes what a new output supersedes, and what has not been used for long. */
+/** Removes outputs that are outdated or long unused. */
 function sweep(indexFile, keep) {
   const folder = dirname(indexFile);
   const prefix = `${basename(indexFile, '.json')}-`;

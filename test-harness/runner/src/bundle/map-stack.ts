@@ -5,12 +5,11 @@ import { optionsFor, type Program } from './program-cache.ts';
 
 const FRAME = /([^\s()]+\.cjs):(\d+):(\d+)/g;
 
-/** Rewrites a stack of a program's bundle: with the places in the sources. */
+/** Rewrites a bundle's stack trace to refer to the sources. */
 export type ToSources = (stack: string) => string;
 
 /**
- * Finds the sources of a program. It is bundled once more for that: its bundle has no source map, which each process
- * would have to read.
+ * Bundles a program again with a source map. The normal bundle has none, because every process would have to read it.
  */
 export async function sourcesOf(program: Program): Promise<ToSources> {
   const esbuild = await import('esbuild');

@@ -1,9 +1,9 @@
-/** The bundler heeds the last comment of its kind, and looks for no file behind a scheme that it does not know. */
+/** esbuild uses the last such comment, and doesn't look up a URL with an unknown scheme. */
 const NO_SOURCE_MAP = '\n//# sourceMappingURL=none:';
 
 /**
- * A module's text such that the bundler looks for no source map of it. It would open whatever file a comment in the
- * text names, quote it in its errors, and take the map's word for what the sources are called.
+ * Stops esbuild from loading a module's source map. Otherwise it would open any file that a comment names, quote the
+ * file in its errors, and trust the source names in the map.
  */
 export function withoutSourceMap(text: string): string {
   return text + NO_SOURCE_MAP;

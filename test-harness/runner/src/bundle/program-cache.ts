@@ -12,26 +12,26 @@ import {
 import { literalImports } from './entry-file.ts';
 import { digest, keepOutput, keptOutput, readIndex, replaceFile } from './kept-output.mjs';
 
-/** A program of our own that children run: one file, made from sources of this repository. */
+/** One of Lockstep's own programs, bundled from this repository into a single file. */
 export interface Program {
-  /** Names the file in the cache. */
+  /** The start of the file's name in the cache. */
   readonly name: string;
-  /** The program's first module, as text; imports files by paths that begin at the repository. */
+  /** The source of the entry module. Its imports are relative to the repository's root. */
   readonly source: string;
-  /** Packages that stay outside of the bundle. */
+  /** Packages to leave out of the bundle. */
   readonly external?: readonly string[];
-  /** It runs in a page, not in Node. */
+  /** The program runs in a web page. */
   readonly isForBrowsers?: true;
   /** Further options for the bundler. */
   readonly options?: Pick<BuildOptions, 'format' | 'supported'>;
 }
 
 /**
- * The path of the program's bundle: from the cache when each of its sources still has the content that it was made
- * from, else made now. Several processes may do this at the same time.
+ * Returns the path of the program's bundle, and builds it unless the cache is up to date. Safe to call from several
+ * processes at once.
  */
 export async function bundleOf(program: Program): Promise<string> {
-  // Whatever else could change the output is part of the name.
+  // The key covers everything besides the sources that affects the output.
   const key = digest(JSON.stringify([program, bundlerVersion()])).slice(0, 16);
   const indexName = `${program.name}-${key}.json`;
   const prebuilt = IS_CHECKOUT ? undefined : readIndex(join(PREBUILT_FOLDER, indexName));
@@ -52,7 +52,7 @@ export async function bundleOf(program: Program): Promise<string> {
 
 let version: string | undefined;
 
-/** The version of the bundler, which is large and seldom needed, and so not loaded for this. */
+/** Returns esbuild's version without loading esbuild, which is large. */
 export function bundlerVersion(): string {
   if (version === undefined) {
     const manifest = readFileSync(join(dependencyFolder('esbuild'), 'package.json'), 'utf8');
@@ -67,22 +67,24 @@ async function build(program: Program): Promise<{ code: string; inputs: string[]
     throw new Error(whyFailed(error));
   });
   const [file] = result.outputFiles;
-  if (file === undefined) throw new Error(`the bundler gave nothing for ${program.name}`);
+  if (file === undefined) throw new Error(`the bundler produced no output for ${program.name}`);
   const inputs = Object.keys(result.metafile.inputs)
     .filter((input) => !input.startsWith('<'))
     .map((input) => repoPath(resolve(REPO_ROOT, input)));
   return { code: file.text, inputs };
 }
 
-/** The first error of the bundler in a sentence, with its place. */
+/** Describes esbuild's first error, with its position. */
 function whyFailed(error: unknown): string {
   const first = (error as Partial<BuildFailure>).errors?.[0];
   if (first === undefined) return error instanceof Error ? error.message : String(error);
   const [, file] = /^No matching export in "(.*)" for import "default"$/.exec(first.text) ?? [];
   if (file !== undefined) {
     const what =
-      basename(file) === 'lab.ts' ? 'what defineLab gives' : 'a part made by definePart, or an array of them';
-    return `${resolve(REPO_ROOT, file)} has no default export; it has to export, as its default, ${what}`;
+      basename(file) === 'lab.ts'
+        ? 'the result of defineLab'
+        : 'a part made by definePart, or an array of them';
+    return `${resolve(REPO_ROOT, file)} has no default export. Its default export must be ${what}`;
   }
   const place =
     first.location === null ? '' : `${first.location.file}:${first.location.line}:${first.location.column}: `;
@@ -99,7 +101,7 @@ export function isBelow(folder: string, path: string, paths: nodePath.PlatformPa
   return way.split(paths.sep)[0] !== '..' && !paths.isAbsolute(way);
 }
 
-/** How a program is bundled. */
+/** Returns the esbuild options for a program. */
 export function optionsFor(program: Program): BuildOptions & { write: false; metafile: true } {
   return {
     stdin: { contents: program.source, resolveDir: REPO_ROOT, sourcefile: '<program>', loader: 'ts' },
@@ -113,8 +115,8 @@ export function optionsFor(program: Program): BuildOptions & { write: false; met
     charset: 'ascii',
     logLevel: 'silent',
     external: [...(program.external ?? [])],
-    // Nothing that lies in the current folder, or beside a suite from elsewhere, has a say in our own build.
-    // Fields by assignment: in this V8, defining them costs a call into an initializer for each object of the hot path.
+    // Ignore any tsconfig.json in the current folder or next to an external suite.
+    // Compile class fields to assignments: in V8, defining them costs an extra call per object on the hot path.
     tsconfigRaw: { compilerOptions: { useDefineForClassFields: false } },
     nodePaths: [],
     // Relative, because the repository's own path may have a `*` in it.
@@ -125,7 +127,7 @@ export function optionsFor(program: Program): BuildOptions & { write: false; met
   };
 }
 
-/** A page carries its program along, so that is small. */
+/** Every page embeds its program, so keep that small. */
 const FOR_BROWSERS = {
   platform: 'browser',
   format: 'iife',
@@ -138,7 +140,7 @@ const FOR_BROWSERS = {
   },
 } satisfies BuildOptions;
 
-/** Packages are ours, and those that we depend on, wherever the file lies that imports them. */
+/** Resolves package imports from this repository, even in files that lie outside it. */
 const fromThisRepository: Plugin = {
   name: 'from-this-repository',
   setup(build) {

@@ -3,17 +3,17 @@ import type { Program } from './program-cache.ts';
 import type { LabInfo } from '../lab-info.ts';
 import { REPO_ROOT } from '../repo.ts';
 
-/** Bundles one submission; see build-child.ts. */
+/** The program that bundles submissions; see build-child.ts. */
 export const BUILD_PROGRAM: Program = {
   name: 'build',
   source: `import './test-harness/runner/src/bundle/build-child.ts';`,
 };
 
-/** The place of a lab. */
+/** A lab's id and folder. */
 export type LabPlace = Pick<LabInfo, 'id' | 'folder'>;
 
 /**
- * The run child of one lab: the hardening first, then the world, the lab, and further suite files.
+ * The run child for one lab. It hardens the process first, then loads the simulator, the lab and any extra suites.
  *
  * @param suites absolute paths.
  */
@@ -21,7 +21,7 @@ export function labProgram(labId: string, labFolder: string, suites: readonly st
   return program([{ id: labId, folder: labFolder }], suites);
 }
 
-/** The run child of several labs, which is started once, and has warmed up when the second one comes. */
+/** One run child for several labs, so that it's already warm for the second lab. */
 export function labsProgram(labs: readonly LabPlace[]): Program {
   return program(labs, []);
 }
@@ -39,7 +39,7 @@ function program(labs: readonly LabPlace[], suites: readonly string[]): Program 
   return { name: `run-${labs.map(({ id }) => id).join('-')}`, source: lines.join('\n') };
 }
 
-/** A path as the program's source has it: the same in every copy of the repository. */
+/** Quotes a path for an import. Paths inside the repository are relative, so every copy gets the same source. */
 function quote(path: string): string {
   const way = relative(REPO_ROOT, path);
   const isOutside = way.startsWith('..') || isAbsolute(way);

@@ -1,34 +1,34 @@
 import { posix } from 'node:path';
 import type { BuildFailureCode } from '../submission/sources.ts';
 
-/** The file that an import leads to, or why it leads nowhere. */
+/** The target of an import, or the reason why it's rejected. */
 export type Resolution =
   | { readonly to: 'file'; readonly path: string }
   | { readonly to: 'api' | 'nothing' }
   | { readonly to: 'refusal'; readonly code: BuildFailureCode; readonly why: string };
 
-/** The files that a submission consists of. */
+/** The files of a submission. */
 export interface FileNames {
   has(path: string): boolean;
-  /** Why a file that exists may not be used. */
+  /** Returns the reason why an existing file can't be imported. */
   reason(path: string): string | undefined;
-  /** The file that a library's name leads to, where there are libraries. */
+  /** Returns the entry file of the library with this name, if there is one. */
   library(name: string): string | undefined;
 }
 
 const SUFFIXES = ['', '.ts', '.mts', '.json'];
 const INDEXES = ['index.ts', 'index.mts'];
 
-/** Files that people may take for TypeScript, and nothing reads here. */
+/** Script files that people may try to import, but that aren't read. */
 const OTHER_SCRIPT = /\.(?:js|mjs|cjs|jsx|tsx|cts)$/;
 
 /**
- * Finds what `specifier` means in the file `importer`: a file of the submission, or `@lockstep/api`, and nothing else.
- * (A reference of ours may be built from libraries, too.)
+ * Resolves `specifier` in the file `importer`. A submission can import only its own files and `@lockstep/api`. A
+ * reference can also import its libraries.
  */
 export function resolveImport(specifier: string, importer: string, files: FileNames): Resolution {
   if (specifier === '@lockstep/api') return { to: 'api' };
-  // Types alone; a submission may import the module for its effect on the compiler.
+  // This module has only types, and is imported for the compiler's sake.
   if (specifier === '@lockstep/api/globals') return { to: 'nothing' };
   const library = files.library(specifier);
   if (library !== undefined) return { to: 'file', path: library };
@@ -61,7 +61,7 @@ export function resolveImport(specifier: string, importer: string, files: FileNa
   return refuse(`imports ${quoted}, but the submission has ${which}`);
 }
 
-/** TypeScript lets people write the name of the compiler's output: `./log.js` for `./log.ts`. */
+/** TypeScript allows importing `./log.ts` as `./log.js`. */
 function fromOutput(base: string): string[] {
   if (base.endsWith('.js')) return [`${base.slice(0, -3)}.ts`];
   return base.endsWith('.mjs') ? [`${base.slice(0, -4)}.mts`] : [];

@@ -1,6 +1,6 @@
 /*
- * The run child: the one place where foreign code is evaluated. The program that a lab's runs need is bundled into one
- * file, which hardens the process, then answers one request after the other, until there are no more.
+ * The run child is the only place where untrusted code is evaluated. It's bundled with a lab into one file. It
+ * hardens the process, then answers requests one at a time until its input ends.
  */
 import '../compartment/lockdown.ts';
 import * as api from '@lockstep/api';
@@ -15,7 +15,7 @@ import { makeImplementation } from '../compartment/compartment.ts';
 import { cut } from '@lockstep/simulator/trace';
 import { runSimulation } from '@lockstep/simulator/node';
 import { LOOP_NAME, PLACE_NAME, STOP_NAME } from '../compartment/inserted-text.ts';
-import { DebuggerStop, LoopFinder, PlaceKeeper } from './watchers.ts';
+import { DebuggerStop, LoopFinder, CoverageRecorder } from './watchers.ts';
 import { describeLab } from '../protocol/lab-description.ts';
 import { dropPrivileges } from './drop-privileges.ts';
 import { inputLines } from '../process/input-lines.ts';
@@ -28,22 +28,22 @@ import type { CodeRequest, DescribeRequest, RunRequest } from '../protocol/wire.
 /** See start-program.cjs. */
 declare const module: { readonly compiled?: () => Buffer };
 
-/** Exit status of a child that could not do its work. */
+/** The exit status after an internal error. */
 const FAILED = 70;
 
 /** Enough events for a server to boot and start the layer below it. */
 const PROBE_EVENTS = 500;
 
-/** Taken before the lab's own modules are evaluated: what they throw is reported, too. */
+/** This runs before the lab's modules are evaluated, so errors in them are reported too. */
 const privileged = dropPrivileges();
-process.on('uncaughtException', dieOf);
+process.on('uncaughtException', exitWithError);
 
-/** Serves requests for these labs; never returns to the caller's module. */
+/** Serves requests for these labs, and exits the process when they end. */
 export function serve(labs: readonly Lab[], suites: readonly unknown[]): void {
   const further = suites.flatMap(partsOf);
   const whole = labs.map((lab) => defineLab({ ...lab, parts: mergeParts([...lab.parts, ...further]) }));
-  // From a macrotask: module top level is a microtask, where the simulation can't be driven.
-  setImmediate(() => void serveAll(whole).then(() => privileged.exit(0), dieOf));
+  // Start from a macrotask. A module's top level runs in a microtask, where the simulator can't drain the queue.
+  setImmediate(() => void serveAll(whole).then(() => privileged.exit(0), exitWithError));
 }
 
 async function serveAll(labs: readonly Lab[]): Promise<void> {
@@ -51,31 +51,31 @@ async function serveAll(labs: readonly Lab[]): Promise<void> {
     const request = JSON.parse(line) as RunRequest | DescribeRequest;
     const channel = new ResultChannel(request.token, privileged);
     const lab = request.kind === 'run' ? labs.find(({ id }) => id === request.lab) : labs[0];
-    if (lab === undefined) throw new Error('the lab that is asked for is not in this program');
+    if (lab === undefined) throw new Error("this program doesn't contain the requested lab");
     if (request.kind === 'describe') await describe(lab, channel);
     else if (!(await runAll(lab, request, channel))) return;
   }
 }
 
-function dieOf(error: unknown): void {
+function exitWithError(error: unknown): void {
   process.stderr.write(`${describeDefect(error)}\n`);
   privileged.exit(FAILED);
 }
 
-/** A suite file's default export: one part, or several. */
+/** Returns the parts in a suite file's default export. */
 function partsOf(suite: unknown): Part<unknown>[] {
   const parts = Array.isArray(suite) ? (suite as unknown[]) : [suite];
   for (const part of parts) {
     if (typeof part !== 'object' || part === null || !('tests' in part)) {
       throw new TypeError(
-        'a suite file exports, as its default, a part made by definePart, or an array of them',
+        'the default export of a suite file must be a part made by definePart, or an array of them',
       );
     }
   }
   return parts as Part<unknown>[];
 }
 
-/** A suite may add tests to a part that the lab has already. */
+/** Merges parts with the same id, since a suite may add tests to an existing part. */
 function mergeParts(parts: readonly Part<unknown>[]): Part<unknown>[] {
   const merged = new Map<string, Part<unknown>>();
   for (const part of parts) {
@@ -90,7 +90,7 @@ async function describe(lab: Lab, channel: ResultChannel): Promise<void> {
   channel.send({ kind: 'end' });
 }
 
-/** The watchers of code while it runs. */
+/** The hooks that instrumented code calls. */
 interface Watchers {
   readonly loops: LoopFinder | undefined;
   readonly stop: DebuggerStop | undefined;
@@ -102,24 +102,24 @@ interface LoadedCode {
   readonly references: Layers;
 }
 
-/** Code of the request before: often the next one has the same, of which the engine has learned much by then. */
+/** The code of the previous request. The next one often has the same code, which V8 has already optimized. */
 let known: ReadonlyMap<string, Implementation> = new Map();
 
-/** Looks at the implementation alone, in the code of all requests that want its places. */
-const places = new PlaceKeeper();
+/** Collects coverage of the implementation, but not of its lower layers. */
+const places = new CoverageRecorder();
 
 function loadCode(request: RunRequest, { loops, stop }: Watchers): LoadedCode {
   const isWatched = loops !== undefined || stop !== undefined;
   const loaded = new Map<string, Implementation>();
-  const load = (code: CodeRequest, label: string, own?: PlaceKeeper): Implementation => {
+  const load = (code: CodeRequest, label: string, own?: CoverageRecorder): Implementation => {
     const key = [label, request.isOneForAll, code.name, code.map, code.js].join('\n');
     const implementation = (isWatched ? undefined : known.get(key)) ?? make(code, label, own);
     if (!isWatched) loaded.set(key, implementation);
     return implementation;
   };
-  const make = (code: CodeRequest, label: string, own?: PlaceKeeper): Implementation => {
+  const make = (code: CodeRequest, label: string, own?: CoverageRecorder): Implementation => {
     const debug = stop === undefined ? {} : { debug: true, onLoaded: () => stop.codeLoaded() };
-    // What one run has evaluated for all says nothing of that run.
+    // Code that is loaded once for all runs doesn't count towards the first run's coverage.
     const forAll = own !== undefined && request.isOneForAll ? { onLoaded: () => void own.take() } : {};
     const inserted = (describe: (error: unknown) => string): Record<string, (place: number) => unknown> => ({
       ...(loops === undefined ? {} : { [LOOP_NAME]: loops.caller(describe) }),
@@ -150,7 +150,7 @@ function loadCode(request: RunRequest, { loops, stop }: Watchers): LoadedCode {
   return all;
 }
 
-/** False if the child must not go on: after a hang its state is not to be trusted. */
+/** Returns false if the child must exit, because its state can't be trusted after a hang. */
 async function runAll(lab: Lab, request: RunRequest, channel: ResultChannel): Promise<boolean> {
   const compiled = request.sendsCompiled ? module.compiled?.() : undefined;
   if (compiled !== undefined) channel.send({ kind: 'compiled', data: compiled.toString('base64') });
@@ -190,9 +190,9 @@ async function runAll(lab: Lab, request: RunRequest, channel: ResultChannel): Pr
       channel.send({ kind: 'row', run: index, wallMs: channel.nowMs() - begun, result: sent, ...told });
       if (request.untilFailure && result.verdict.status === 'fail') break;
     } catch (error) {
-      if (watchdog.bittenAt !== undefined) {
-        // The interrupted code may have left anything behind: the rest is for another child.
-        const { trace, ...hang } = watchdog.bittenAt;
+      if (watchdog.timedOutAt !== undefined) {
+        // The interrupted code may have corrupted anything, so a new child does the remaining runs.
+        const { trace, ...hang } = watchdog.timedOutAt;
         const seen = trace === undefined ? {} : { trace: lastEvents(trace) };
         channel.send({ kind: 'hang', run: index, ...hang, ...seen });
         return false;

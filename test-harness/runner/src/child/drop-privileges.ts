@@ -1,4 +1,4 @@
-/** The privileged of the process that the child itself goes on needing. */
+/** The process functions that the child still needs. */
 export interface Privileged {
   readonly exit: (code: number) => never;
   readonly hrtime: () => bigint;
@@ -39,15 +39,15 @@ const GLOBALS = [
 ];
 
 /**
- * Takes from the process what is no longer needed in it. Foreign code cannot reach `process` anyway; if it ever does,
- * it finds less there.
+ * Removes the capabilities that the child no longer needs. Untrusted code shouldn't be able to reach `process` at
+ * all, so this is a second line of defence.
  */
 export function dropPrivileges(): Privileged {
   const exit = process.exit.bind(process);
   const hrtime = process.hrtime.bigint.bind(process.hrtime);
   for (const name of PROCESS_MEMBERS) remove(process, name);
   for (const name of GLOBALS) remove(globalThis, name);
-  // Rejections within the simulation it reports itself; this is for those between two runs.
+  // The simulator reports rejections during a run. This handles those between runs.
   process.on('unhandledRejection', () => undefined);
   return { exit, hrtime };
 }

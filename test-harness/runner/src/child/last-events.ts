@@ -1,11 +1,11 @@
 import type { TraceEvent } from '@lockstep/simulator/trace';
 
-/** Characters of a trace that a parent is given: more than the longest honest run fills. */
+/** The most trace text that is sent to the parent. No ordinary run produces this much. */
 const MAX_CHARS = 32 * 2 ** 20;
-/** The room that an event takes besides its text. */
+/** The size of an event apart from its text. */
 const FRAME_CHARS = 120;
 
-/** The end of a trace, as much of it as a parent has memory for: code that never ends fills any recording. */
+/** Returns the end of a trace, as much as fits in `maxChars`. Code that never stops can produce any amount. */
 export function lastEvents(trace: readonly TraceEvent[], maxChars = MAX_CHARS): readonly TraceEvent[] {
   let chars = 0;
   let first = trace.length;

@@ -3,7 +3,7 @@ import type { Privileged } from './drop-privileges.ts';
 import { BEAT_MS } from '../protocol/wire.ts';
 import type { ChildMessage } from '../protocol/wire.ts';
 
-/** The child's one way out: lines on file descriptor 3. */
+/** The child's only output: lines of JSON on file descriptor 3. */
 export class ResultChannel {
   readonly #token: string;
   readonly #privileged: Privileged;
@@ -20,12 +20,12 @@ export class ResultChannel {
     for (let sent = 0; sent < bytes.length;) sent += writeSome(bytes, sent);
   }
 
-  /** Shows the parent, once in a while, that there is life. */
+  /** Sends a heartbeat if nothing was sent for a while. */
   beat(): void {
     if (this.nowMs() - this.#lastMs > BEAT_MS) this.send({ kind: 'beat' });
   }
 
-  /** Wall time of this machine, in ms. */
+  /** Returns the real time in ms. */
   nowMs(): number {
     return Number(this.#privileged.hrtime() / 1000n) / 1000;
   }

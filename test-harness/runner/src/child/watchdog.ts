@@ -3,23 +3,23 @@ import type { LoopFinder } from './watchers.ts';
 import type { ResultChannel } from './result-channel.ts';
 import type { RunPosition } from '@lockstep/simulator/suite';
 
-// Taken before any foreign code runs.
+// Captured before any untrusted code runs.
 const processorTime = process.cpuUsage.bind(process);
 const memoryUsage = process.memoryUsage.bind(process);
 const nowMs = performance.now.bind(performance);
 
-/** Slices are watched together for this part of what one may take: each watch costs half a millisecond. */
+/** Starting the timeout costs half a millisecond, so slices are batched for this fraction of the limit. */
 const SHARE = 0.1;
 
-/** The bound of the heap, in bytes. `node:v8` knows it as well, and takes a tenth of the child's start to load. */
+/** The heap limit in bytes. `node:v8` knows it too, but loading that would add a tenth to the start-up time. */
 const HEAP_LIMIT = Number(/--max-old-space-size=(\d+)/.exec(process.execArgv.join(' '))?.[1]) * 2 ** 20;
 
 const SLICE_NAME = '__lockstepSlice';
 
-/** Stops code that does not give control back: loops, endless microtasks, regular expressions that backtrack on. */
+/** Interrupts code that never yields: endless loops, endless microtasks and runaway regular expressions. */
 export class Watchdog {
-  /** The place where the wall clock ended a slice; the state that it left is not to be trusted. */
-  bittenAt:
+  /** Where the run was when a slice timed out. The process's state can't be trusted after that. */
+  timedOutAt:
     | (RunPosition & { readonly cpuMs: number; readonly isFilling?: boolean; readonly stack?: string })
     | undefined;
   readonly #limitMs: number | undefined;
@@ -28,8 +28,8 @@ export class Watchdog {
   readonly #script = new Script(`${SLICE_NAME}()`);
 
   /**
-   * @param limitMs bound on one slice; without one (in a debugger) nothing is stopped.
-   * @param loops knows in which loop the code is, if its loops are told.
+   * @param limitMs the time limit for one slice. There is none when debugging.
+   * @param loops finds the running loop, if loops are instrumented.
    */
   constructor(limitMs: number | undefined, channel: Pick<ResultChannel, 'beat'>, loops?: LoopFinder) {
     this.#loops = loops;
@@ -37,7 +37,7 @@ export class Watchdog {
     this.#channel = channel;
   }
 
-  /** Runs slices, of which each says whether there is another one. */
+  /** Runs slices under the time limit. `slice` returns true if another one follows. */
   run(slice: () => boolean, position: () => RunPosition): void {
     this.#channel.beat();
     if (this.#limitMs === undefined) return void slice();
@@ -55,7 +55,7 @@ export class Watchdog {
         const { user, system } = processorTime(begun);
         const stack = this.#loops?.stack ?? '';
         const cpuMs = (user + system) / 1000;
-        this.bittenAt = {
+        this.timedOutAt = {
           ...position(),
           cpuMs,
           ...(isHeapFilling() ? { isFilling: true } : {}),
@@ -67,7 +67,7 @@ export class Watchdog {
   }
 }
 
-/** Garbage that is not collected yet stays well below the half. */
+/** Uncollected garbage alone stays well below half of the limit. */
 function isHeapFilling(): boolean {
   return memoryUsage().heapUsed > HEAP_LIMIT / 2;
 }

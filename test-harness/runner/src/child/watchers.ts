@@ -1,32 +1,32 @@
 import { MAX_PLACES } from '../compartment/inserted-text.ts';
 import type { NodeId } from '@lockstep/api';
 
-// Taken before any foreign code runs.
+// Captured before any untrusted code runs.
 const nowMs = performance.now.bind(performance);
 
-/** Passes of loops between two looks at the clock. */
+/** The number of loop iterations between two clock reads. */
 const PASSES = 64;
 
-/** A loop that is under way at this share of a slice's time is taken for the one that does not end. */
+/** A loop that is running after this fraction of the time limit is assumed to be the endless one. */
 const SHARE = 0.7;
 
-/** Finds the loop that keeps a slice from its end, in code with told loops. */
+/** Finds the loop in which a slice hangs. The code must be instrumented by `instrumentLoops`. */
 export class LoopFinder {
   #passes = 0;
   #dueMs = Infinity;
-  /** Frames of the code from that loop on; empty when there is none. */
+  /** The stack trace at that loop, or empty if none was found. */
   stack = '';
 
-  /** A slice begins, which may take so long. */
+  /** Starts a slice with this time limit. */
   begin(limitMs: number): void {
     this.stack = '';
     this.#dueMs = nowMs() + limitMs * SHARE;
   }
 
   /**
-   * The function that loops call.
+   * Returns the function that instrumented loops call.
    *
-   * @param describeStack maps a stack of this code to its sources.
+   * @param describeStack maps a stack trace of this code to its sources.
    */
   caller(describeStack: (error: unknown) => string): () => void {
     return () => {
@@ -38,17 +38,17 @@ export class LoopFinder {
   }
 }
 
-/** Keeps which places of the code a run executes, in code that tells them. */
-export class PlaceKeeper {
-  // Stores into a typed array are slow where all prototypes are frozen.
+/** Records which places a run executes. The code must be instrumented by `instrumentCoverage`. */
+export class CoverageRecorder {
+  // Typed arrays are slow to write once the prototypes are frozen.
   readonly #isExecuted = new DataView(new ArrayBuffer(MAX_PLACES));
   #executed: number[] = [];
 
-  /** The function that places call, with their numbers. */
+  /** Returns the function that instrumented code calls with the index of a place. */
   caller(): (place: number) => void {
     const isExecuted = this.#isExecuted;
     return (place) => {
-      // The code could call it with anything.
+      // Untrusted code could pass anything.
       if (typeof place !== 'number' || !(place >= 0 && place < MAX_PLACES)) return;
       if (isExecuted.getUint8(place) !== 0) return;
       isExecuted.setUint8(place, 1);
@@ -56,7 +56,7 @@ export class PlaceKeeper {
     };
   }
 
-  /** Places that were executed since this was last asked. */
+  /** Returns the places executed since the last call. */
   take(): readonly number[] {
     const executed = this.#executed;
     for (const place of executed) this.#isExecuted.setUint8(place, 0);
@@ -65,26 +65,26 @@ export class PlaceKeeper {
   }
 }
 
-/** The event at which a debugger should stop by itself. */
+/** The event at which the debugger stops automatically. */
 interface StopAt {
-  /** At an event of this node; any node's when absent. */
+  /** Stop at an event of this node. Default: any node. */
   readonly node?: NodeId;
-  /** At the first such event from this virtual time on. */
+  /** Stop at the first such event at or after this virtual time. */
   readonly fromMs?: number;
-  /** The port at which it finds this process, on the loopback interface. */
+  /** The inspector's port on the loopback interface. */
   readonly port: number;
 }
 
 /**
- * Stops once for the person at the debugger: by default as soon as the code has been evaluated for the first time,
- * since only then can the breakpoints that were set in its files take hold. At a node or a time, the code itself stops,
- * on the first line of what the event calls; see `withStops`.
+ * Pauses the debugger once. By default it pauses right after the code is first evaluated, because breakpoints in the
+ * user's files work only from then on. Given a node or a time, it pauses on the first line that the event runs; see
+ * `instrumentStops`.
  */
 export class DebuggerStop {
   readonly #at: StopAt;
   readonly #isTimed: boolean;
   #isDone = false;
-  /** The event is under way in which the code is to stop. */
+  /** The event to stop in is running now. */
   #isDue = false;
 
   constructor(at: StopAt) {
@@ -93,8 +93,8 @@ export class DebuggerStop {
   }
 
   /**
-   * Waits until a debugger is there. The port opens only now: an editor that attached before would have said that it is
-   * ready before anything waits for it, and never again.
+   * Waits for a debugger to attach. The port opens only now, because an editor that attached earlier would send its
+   * ready signal before anything waits for it.
    */
   async ready(): Promise<void> {
     const inspector = await import('node:inspector');
@@ -110,12 +110,12 @@ export class DebuggerStop {
     this.#isDue = this.#isTimed && !this.#isDone && isThere && atMs >= (this.#at.fromMs ?? 0);
   }
 
-  /** The event is over, and the harness asks the node what it holds: that is nothing to stop in. */
+  /** Don't stop while the harness inspects the node after an event. */
   nodeLook(): void {
     this.#isDue = false;
   }
 
-  /** True for the function to stop in: the first of the code that the event calls. */
+  /** Returns true once, in the first function that the chosen event calls. */
   isDue(): boolean {
     const isDue = this.#isDue;
     this.#isDue = false;
@@ -126,7 +126,7 @@ export class DebuggerStop {
   #stop(): void {
     if (this.#isDone) return;
     this.#isDone = true;
-    // Your code is loaded, and breakpoints in it hold from here: set them, and continue.
+    // Your code is loaded. Set your breakpoints now, then continue.
     // oxlint-disable-next-line no-debugger -- this is what it is for
     debugger;
   }

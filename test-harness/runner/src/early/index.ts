@@ -7,16 +7,16 @@ import { REPO_ROOT } from '../repo.ts';
 import { childOptions } from '../run/child-options.ts';
 
 /*
- * Apart from everything else, so that little has to be loaded before a child can start: until it is ready takes as long
- * as all that the parent has to do before it can ask it something.
+ * This module has few imports, so that children can start early. A child takes about as long to start as the parent
+ * takes to prepare its first request.
  */
 
 /**
- * Starts run children of labs that will soon have jobs; they have to be closed in the end. Whatever goes wrong here
- * does so again where it is looked at: then nothing has been started, and a job starts its own child.
+ * Starts run children for labs that will soon have jobs. The caller must close them. Errors are ignored here: the job
+ * then starts its own child, and reports the error.
  *
- * @param suites files of further tests, as they will be given with the jobs.
- * @param jobs that each child may have, one after the other.
+ * @param suites the extra suite files that the jobs will have.
+ * @param jobs the number of jobs that each child may run.
  */
 export async function startEarly(
   labIds: readonly string[],
@@ -36,7 +36,7 @@ export async function startEarly(
     );
     await Promise.all(keepers.map((keeper) => keeper.prepare(options)));
   } catch {
-    // See above.
+    // The job will hit the same error and report it.
   }
   return keepers;
 }

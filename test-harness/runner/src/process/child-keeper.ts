@@ -4,26 +4,26 @@ import { osWalls } from './os-walls.ts';
 import { WaitingChildren } from './waiting-children.ts';
 import type { Kept } from './waiting-children.ts';
 
-/** A child's heap fills with the code of earlier jobs, and some of it may never be let go. */
-const QUESTIONS_OF_A_CHILD = 200;
+/** Code from earlier jobs builds up in a child's heap, and some of it is never freed. */
+const MAX_REQUESTS = 200;
 
-/** The end of a child that has done all that it was asked for. */
+/** The result for a child that answered and is still running. */
 const DONE: ChildEnd = { exitCode: 0, signal: null, errorText: '' };
 
-/** A question to a kept child. Its document is made once there is a child: while that starts, there is time for it. */
+/** A request whose input is built lazily, while the child is starting. */
 export type KeptQuestion = Omit<Question, 'input'> & { readonly input: () => string };
 
-/** Children that are shared end with this process at the latest; a lab's takes some 100 MB. */
+/** A lab's child uses about 100 MB. Shared children end with this process at the latest. */
 const MAX_SHARED = 4;
 
-const forAll = new WaitingChildren(QUESTIONS_OF_A_CHILD, MAX_SHARED);
+const forAll = new WaitingChildren(MAX_REQUESTS, MAX_SHARED);
 let shared: WaitingChildren | undefined;
 
 /**
- * Has the children of closed keepers wait for the next ones of this process: for one whose submissions are all its own,
- * such as tests. Most of a small run's time is its child's start.
+ * Makes all keepers in this process share their idle children, since starting a child dominates a small run. Use it
+ * only if all code is trusted, as in tests.
  *
- * @returns the end of it. Children wait for the next time.
+ * @returns a function that turns sharing off. Idle children are kept for the next time.
  */
 export function shareChildren(): () => void {
   shared = forAll;
@@ -32,7 +32,7 @@ export function shareChildren(): () => void {
   };
 }
 
-/** Keeps a child between two questions, so that not each of them pays for a start. Asks one at a time. */
+/** Reuses a child for several requests, one at a time, to save its start-up time. */
 export class ChildKeeper {
   readonly #maxQuestions: number;
   readonly #waiting: WaitingChildren | undefined;
@@ -41,20 +41,22 @@ export class ChildKeeper {
   #isAsking = false;
 
   /**
-   * @param maxQuestions questions after which a child is let go.
-   * @param waiting where children come from and go to; by default, they are started and ended.
+   * @param maxQuestions the number of requests after which a child is released.
+   * @param waiting a pool of idle children. Without one, children are started and killed as needed.
    */
-  constructor(maxQuestions = QUESTIONS_OF_A_CHILD, waiting = shared) {
+  constructor(maxQuestions = MAX_REQUESTS, waiting = shared) {
     this.#maxQuestions = maxQuestions;
     this.#waiting = waiting;
   }
 
-  /** True if the next question is the first one for its child. */
+  /** True if the next request will be the child's first. */
   get isNew(): boolean {
     return this.#kept === undefined || this.#kept.questions === 0;
   }
 
-  /** The answer of the kept child, if it is one of these options, or of a new one. Resolves with how it ended. */
+  /**
+   * Sends a request to the current child, or to a new one if the options differ. Resolves with how the child ended.
+   */
   async ask(options: ChildOptions, question: KeptQuestion): Promise<ChildEnd> {
     if (question.signal?.aborted === true) return { ...DONE, exitCode: null, killed: 'aborted' };
     const kept = await this.#ready(options);
@@ -68,7 +70,7 @@ export class ChildKeeper {
     return end ?? DONE;
   }
 
-  /** Starts the child before there is a question for it. */
+  /** Starts the child ahead of its first request. */
   async prepare(options: ChildOptions): Promise<void> {
     await this.#ready(options);
   }
@@ -80,7 +82,7 @@ export class ChildKeeper {
     return (this.#kept ??= { child: await Child.start(options), options: key, questions: 0 });
   }
 
-  /** Lets the child go. */
+  /** Returns the child to the pool, or kills it. */
   async close(): Promise<void> {
     const kept = this.#kept;
     this.#kept = undefined;

@@ -4,46 +4,48 @@ import { constants } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Socket } from 'node:net';
 import type { Readable } from 'node:stream';
-import { doubtWalls, osWalls, withinWalls } from './os-walls.ts';
+import { recheckSandbox, osWalls, sandboxed } from './os-walls.ts';
 import type { OsWall } from './os-walls.ts';
 import { systemOf } from './system.ts';
 
-/** A child of ours: one script, documents in, lines out. */
+/** How to start a child process, which reads requests and writes lines. */
 export interface ChildOptions {
-  /** Absolute path of the script, a bundle of our own. */
+  /** The absolute path of the script, which is one of Lockstep's own bundles. */
   readonly script: string;
-  /** The arguments of the script. */
+  /** The script's arguments. */
   readonly args?: readonly string[];
-  /** Flags of Node for the child. */
+  /** Flags for Node. */
   readonly nodeFlags: readonly string[];
-  /** Absolute paths that it reads besides its script. */
+  /** The absolute paths that the child reads besides its script. */
   readonly reads?: readonly string[];
-  /** Bound on the memory that the process may have beside its code, in MiB; needs `prlimit`. */
+  /** The limit on the process's data segment, in MiB. Needs `prlimit`. */
   readonly dataMb: number;
-  /** Bound on its stack, in MiB; needs `prlimit`. */
+  /** The stack limit in MiB. Needs `prlimit`. */
   readonly stackMb?: number;
-  /** Bound on its processor time, in s; needs `prlimit`. */
+  /** The CPU limit in seconds. Needs `prlimit`. */
   readonly cpuSeconds?: number;
-  /** The longest line that is taken, in bytes; a longer one costs the child its life. */
+  /** The maximum length of a line in bytes. A child that exceeds it is killed. */
   readonly maxLineBytes: number;
-  /** A debugger is to reach the child, and its address the person at the terminal. */
+  /** Lets a debugger attach to the child, and prints the debugger's address. */
   readonly isDebugged?: boolean;
 }
 
-/** One document for a child, and how long its answer may take. */
+/** A request to a child, with time limits for the answer. */
 export interface Question {
-  /** Written to its standard input, as one line. */
+  /** Written to the child's standard input as one line. */
   readonly input: string;
-  /** Called with each line that the child writes to file descriptor 3; whether the answer ends with this one. */
+  /**
+   * Called with each line that the child writes to file descriptor 3. Returns true for the last line of the answer.
+   */
   readonly onLine: (line: string) => boolean;
-  /** Bound on the wall time of the whole answer. */
+  /** The wall-time limit for the whole answer. */
   readonly wallMs?: number;
-  /** Bound on the wall time between two lines. */
+  /** The wall-time limit between two lines. */
   readonly silenceMs?: number;
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Why the parent ended a child. */
+/** Why the parent killed a child. */
 export type KillReason = 'wall-time' | 'silence' | 'flood' | 'aborted';
 
 /** How a child ended. */
@@ -51,51 +53,51 @@ export interface ChildEnd {
   readonly exitCode: number | null;
   readonly signal: string | null;
   readonly killed?: KillReason;
-  /** The last of what it wrote to its standard error. */
+  /** The end of the child's standard error. */
   readonly errorText: string;
 }
 
 const system = systemOf();
 
-/** How much of the standard error is kept, in characters. */
+/** How many characters of standard error are kept. */
 const MAX_ERROR_TEXT = 16_384;
 
-/** Leaders of the process groups that are alive. */
+/** The running children. Each leads its own process group. */
 const alive = new Set<ChildProcess>();
 let watchesExit = false;
 
 /**
- * A child process: an empty environment, no current folder of a user's, a process group of its own, which is killed for
- * sure in the end. Answers one question after the other; never rejects because of what the child does.
+ * A child process that answers requests one at a time. It gets an empty environment, runs outside the user's folders,
+ * and has its own process group, which is always killed in the end. Nothing the child does makes a method reject.
  */
 export class Child {
   readonly #process: ChildProcess;
   readonly #ended: Promise<ChildEnd>;
   #killed: KillReason | undefined;
-  #hasSpoken = false;
-  /** Takes the lines of the answer under way. */
-  #heed: (line: string) => void = () => undefined;
+  #hasOutput = false;
+  /** Receives the lines of the current answer. */
+  #onLine: (line: string) => void = () => undefined;
 
   private constructor(process: ChildProcess, options: ChildOptions, walls: readonly OsWall[]) {
     this.#process = process;
     const errorText = collectErrors(process, options.isDebugged === true);
     readLines(process.stdio[3] as Readable, options.maxLineBytes, {
       line: (line) => {
-        this.#hasSpoken = true;
-        this.#heed(line);
+        this.#hasOutput = true;
+        this.#onLine(line);
       },
       tooLong: () => this.#kill('flood'),
     });
     this.#ended = this.#untilEnded(errorText, walls);
   }
 
-  /** Starts a child behind the walls that this machine has. Rejects when the machine cannot start processes. */
+  /** Starts a child in the sandbox that this machine supports. Rejects if the process can't be started. */
   static async start(options: ChildOptions): Promise<Child> {
     const walls = osWalls().filter((wall) => options.isDebugged !== true || wall === 'limits');
     return new Child(await start(options, walls), options, walls);
   }
 
-  /** Resolves when the answer is over: with how the child ended, or with `undefined` when it lives on. */
+  /** Resolves when the answer is complete or the child has ended. The result is `undefined` if it's still running. */
   async ask({ input, onLine, wallMs, silenceMs, signal }: Question): Promise<ChildEnd | undefined> {
     const abort = (): void => this.#kill('aborted');
     signal?.addEventListener('abort', abort, { once: true });
@@ -103,7 +105,7 @@ export class Child {
     const wall = wallMs === undefined ? undefined : setTimeout(() => this.#kill('wall-time'), wallMs);
     const silence = silenceMs === undefined ? undefined : setTimeout(() => this.#kill('silence'), silenceMs);
     const answered = new Promise<undefined>((resolve) => {
-      this.#heed = (line) => {
+      this.#onLine = (line) => {
         silence?.refresh();
         if (this.#killed === undefined && onLine(line)) resolve(undefined);
       };
@@ -119,7 +121,7 @@ export class Child {
     }
   }
 
-  /** There is nothing to ask for now: this process may end before the child does, which it then takes along. */
+  /** Marks the child as idle, so it doesn't keep this process alive. It's killed when this process exits. */
   rest(): void {
     this.#hold(false);
   }
@@ -127,17 +129,17 @@ export class Child {
   #hold(isHeld: boolean): void {
     const how = isHeld ? 'ref' : 'unref';
     this.#process[how]();
-    // All of them are pipes, which are sockets.
+    // Node implements the pipes as sockets.
     for (const pipe of this.#process.stdio) (pipe as Socket | null)?.[how]();
   }
 
-  /** There will be no further question. Resolves when the child has ended. */
+  /** Closes the child's input, and resolves when it has exited. */
   end(): Promise<ChildEnd> {
     this.#process.stdin?.end();
     return this.#ended;
   }
 
-  /** Ends the child, which has nothing more to say. */
+  /** Kills the child, and resolves when it has exited. */
   stop(): Promise<ChildEnd> {
     this.#killed ??= 'aborted';
     killGroup(this.#process);
@@ -153,17 +155,17 @@ export class Child {
     try {
       const [exitCode, signal] = readStatus(await ended(this.#process), walls);
       const killed = this.#killed;
-      if (!this.#hasSpoken && killed === undefined) doubtWalls();
+      if (!this.#hasOutput && killed === undefined) recheckSandbox();
       return { exitCode, signal, errorText: errorText(), ...(killed === undefined ? {} : { killed }) };
     } finally {
-      // Whatever the child has left behind in its group ends with it.
+      // Kill any processes that the child left in its group.
       killGroup(this.#process);
       alive.delete(this.#process);
     }
   }
 }
 
-/** Asks a child of its own one question, and waits for its end. */
+/** Starts a child, sends it one request, and waits for it to exit. */
 export async function runChild(
   options: ChildOptions & Omit<Question, 'onLine'> & { readonly onLine: (line: string) => void },
 ): Promise<ChildEnd> {
@@ -179,7 +181,7 @@ export async function runChild(
   return (await asked) ?? end;
 }
 
-/** A busy machine may be out of processes or memory for a moment. */
+/** A busy machine may briefly run out of processes or memory, so retry. */
 const START_DELAYS_MS = [0, 200, 1000, 5000];
 
 async function start(options: ChildOptions, walls: readonly OsWall[]): Promise<ChildProcess> {
@@ -204,7 +206,7 @@ async function tryStart(options: ChildOptions, walls: readonly OsWall[]): Promis
     ...(stackMb === undefined ? {} : { stackMb }),
     ...(cpuSeconds === undefined ? {} : { cpuSeconds }),
   };
-  const { command, args } = withinWalls([process.execPath, ...nodeFlags, script, ...given], needs, walls);
+  const { command, args } = sandboxed([process.execPath, ...nodeFlags, script, ...given], needs, walls);
   const child = spawn(command, args, {
     stdio: ['pipe', 'ignore', 'pipe', 'pipe'],
     ...system.spawnOptions,
@@ -220,7 +222,7 @@ async function tryStart(options: ChildOptions, walls: readonly OsWall[]): Promis
       for (const one of alive) killGroup(one);
     });
   }
-  // A child that dies early closes the pipe; how it died says more than this would.
+  // A child that dies early closes the pipe. Its exit status says more than this error would.
   child.stdin?.on('error', () => undefined);
   return child;
 }
@@ -234,7 +236,7 @@ function ended(child: ChildProcess): Promise<Status> {
   });
 }
 
-/** The program that starts the child in its namespaces reports a signal as shells do. Here both look the same. */
+/** bwrap reports a signal as exit status 128 + n, like a shell. This converts that back to the signal. */
 function readStatus([exitCode, signal]: Status, walls: readonly OsWall[]): Status {
   if (!walls.includes('bubblewrap') || exitCode === null || exitCode <= 128) return [exitCode, signal];
   const name = Object.entries(constants.signals).find(([, number]) => number === exitCode - 128)?.[0];
@@ -251,7 +253,7 @@ function killGroup(child: ChildProcess): void {
   }
 }
 
-/** Cuts a stream into lines; what follows the last line break is no line. */
+/** Splits a stream into lines. Text after the last line break is dropped. */
 function readLines(
   stream: Readable,
   maxBytes: number,
@@ -265,7 +267,7 @@ function readLines(
     for (let end = rest.indexOf(10); end !== -1; end = rest.indexOf(10)) {
       parts.push(rest.subarray(0, end));
       const whole = Buffer.concat(parts);
-      // A long line is in memory often enough while it is read.
+      // Release the chunks now, so that a long line isn't held in memory once more.
       parts = [];
       size = 0;
       on.line(whole.toString('utf8'));

@@ -6,16 +6,16 @@ import { cacheFolderHere, REPO_ROOT } from '../repo.ts';
 import type { ChildOptions } from './child-process.ts';
 
 /*
- * The engine's compiled form of a program is kept, so that run children need not compile it again: that is a quarter of
- * their start. A child sends it before any code of others is in its process.
+ * Caches V8's compiled code for a program, which saves a quarter of a run child's start-up time. A child sends the
+ * compiled code before it loads any untrusted code.
  */
 
 const STARTER = join(REPO_ROOT, 'test-harness/runner/src/process/start-program.cjs');
 
-/** Length of the digest before what is kept. */
+/** The length of the digest at the start of a cache file. */
 const DIGEST_BYTES = 32;
 
-/** How a child starts a program that others like it have started before. */
+/** Returns the script and arguments that start a program with its code cache. */
 export function startCompiled(program: string): Required<Pick<ChildOptions, 'script' | 'args' | 'reads'>> {
   if (!existsSync(STARTER)) return { script: program, args: [], reads: [] };
   const compiled = fileFor(program);
@@ -23,7 +23,7 @@ export function startCompiled(program: string): Required<Pick<ChildOptions, 'scr
   return { script: STARTER, args: files, reads: files };
 }
 
-/** True if a child that is started in this way should send what it has compiled: it could be kept, and is not there. */
+/** Reports whether the child should send its compiled code: the cache is writable and doesn't have it yet. */
 export function lacksCompiled(program: string, { script }: ChildOptions): boolean {
   if (script !== STARTER || existsSync(fileFor(program))) return false;
   try {
@@ -34,17 +34,17 @@ export function lacksCompiled(program: string, { script }: ChildOptions): boolea
   }
 }
 
-/** Keeps what a child has sent, in Base64. */
+/** Saves compiled code that a child sent as Base64. */
 export function keepCompiled(program: string, data: string): void {
   try {
     const compiled = Buffer.from(data, 'base64');
     replaceFile(fileFor(program), Buffer.concat([digestOf(compiled), compiled]));
   } catch {
-    // The next child compiles, too.
+    // The next child will just compile the program again.
   }
 }
 
-/** The engine looks whether a file is its own, and not whether it is damaged: it would run what is there. */
+/** V8 checks that the cache is from its own version, but not whether it's corrupted. */
 function isWhole(file: string): boolean {
   try {
     const kept = readFileSync(file);
@@ -54,7 +54,7 @@ function isWhole(file: string): boolean {
   }
 }
 
-/** Takes a file away that is of no use, so that another one can be kept. */
+/** Deletes an unusable cache file, so that a new one can be saved. */
 function isGone(file: string): boolean {
   try {
     rmSync(file, { force: true });
@@ -68,7 +68,7 @@ function digestOf(bytes: Uint8Array): Buffer {
   return createHash('sha256').update(bytes).digest();
 }
 
-/** Each version of the engine has its own; the program's name has its content's hash in it. */
+/** Each Node version has its own cache file. The program's name already includes a content hash. */
 function fileFor(program: string): string {
   return join(cacheFolderHere(), `${basename(program, '.cjs')}-${process.version}-${process.arch}.compiled`);
 }

@@ -1,6 +1,6 @@
 import { readSync } from 'node:fs';
 
-/** The lines of the standard input. Waiting for the next one blocks: nothing else is under way. */
+/** Yields the lines of standard input. Reads block, since the child has nothing else to do. */
 export function* inputLines(): Generator<string> {
   const chunk = Buffer.alloc(65_536);
   let parts: Buffer[] = [];

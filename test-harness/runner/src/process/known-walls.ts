@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { cacheFolderHere } from '../repo.ts';
 
 /*
- * That walls stand is remembered from one command to the next: finding it out takes a start of Node. Should it no
- * longer be so, children do not start, and it is found out again. A wrong memory can keep no wall away.
+ * Remembers between commands that the sandbox layers work, since testing them means starting Node. If they stop
+ * working, children fail to start and the layers are tested again. So a stale record can never turn a layer off.
  */
 
-/** True if these walls were seen to stand, on this machine in the state that it is in. */
-export function areKnownToStand(walls: readonly string[]): boolean {
+/** Reports whether these layers are known to work on this machine in its current state. */
+export function areKnownToWork(walls: readonly string[]): boolean {
   const place = describeHere(walls);
   try {
     return place !== undefined && readFileSync(file(), 'utf8') === place;
@@ -17,17 +17,17 @@ export function areKnownToStand(walls: readonly string[]): boolean {
   }
 }
 
-/** Remembers that these walls stand. */
+/** Records that these layers work. */
 export function rememberWalls(walls: readonly string[]): void {
   const place = describeHere(walls);
   try {
     if (place !== undefined) writeFileSync(file(), place);
   } catch {
-    // Then it is found out each time.
+    // The layers will be tested again next time.
   }
 }
 
-/** Has it found out again. */
+/** Deletes the record, so that the layers are tested again. */
 export function forgetWalls(): void {
   rmSync(file(), { force: true });
 }
@@ -36,9 +36,7 @@ function file(): string {
   return join(cacheFolderHere(), 'walls.json');
 }
 
-/**
- * The state of the machine that the answer depends on; `undefined` where the system can't tell its state from others.
- */
+/** Describes the machine state that the result depends on. Returns `undefined` if the system doesn't expose it. */
 function describeHere(walls: readonly string[]): string | undefined {
   try {
     const boot = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();

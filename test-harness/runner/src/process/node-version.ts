@@ -1,31 +1,30 @@
-/*
- * The differences between the versions of Node that Lockstep runs on. Everything else is the same, trace hashes
- * included.
- */
+/* The differences between the supported versions of Node. Everything else is the same, including trace hashes. */
 
-/** Majors on which runs were compared, trace hash by trace hash. */
+/** The major versions on which trace hashes were compared. */
 export const COMPARED_MAJORS: readonly number[] = [20, 22, 24, 26];
 
-/** Major version of the Node that runs this. */
+/** The major version of the running Node. */
 export const NODE_MAJOR = Number(process.versions.node.split('.')[0]);
 
-/** Switches on the permission model. Versions 20 and 22 know the first name, 22 and later ones the second. */
+/**
+ * Turns on the permission model. Node 20 and 22 accept the experimental name, and 22 and later accept the short one.
+ */
 export const PERMISSION_FLAG = process.allowedNodeEnvironmentFlags.has('--permission')
   ? '--permission'
   : '--experimental-permission';
 
 /**
- * Address space that Node takes at its start and never fills, in MiB: since version 24 some 500 more than before. The
- * limit on a process's data counts it all the same.
+ * The extra address space that Node 24 and later reserve at start-up, in MiB. It's never used, but it counts against
+ * the data limit.
  */
 export const RESERVED_MB = NODE_MAJOR >= 24 ? 512 : 0;
 
 /**
- * Flags for two children that warm up beside each other, with no core to spare for the optimizing compiler. Where it
- * puts fewer functions into their callers, one seed of a suite takes 5 to 15 % less time, and twelve take as long.
+ * V8 flags for two children that warm up side by side, with no spare core for the optimizing compiler. Less inlining
+ * makes one seed of a suite 5 to 15 % faster, and twelve seeds no slower.
  *
- * The others are for version 20, which compiles much for a use that never comes. Later ones go about it in smaller
- * steps, and gain nothing.
+ * The other flags stop Node 20 from optimizing code that rarely runs. Later versions have more compiler tiers and
+ * don't need them.
  */
 export const WARM_UP_FLAGS: readonly string[] = [
   '--max-inlined-bytecode-size-cumulative=230',

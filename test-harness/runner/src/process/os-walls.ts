@@ -2,71 +2,68 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { cacheFolderHere, REPO_ROOT } from '../repo.ts';
-import { areKnownToStand, forgetWalls, rememberWalls } from './known-walls.ts';
+import { areKnownToWork, forgetWalls, rememberWalls } from './known-walls.ts';
 import { RESERVED_MB } from './node-version.ts';
 
 /*
- * Walls that the operating system lends: around the walls of the language and of Node, for the day when one of those
- * has a hole. Which of them a machine has is found out by trying.
+ * The operating system's sandbox layers, or "walls". They back up the compartment and Node's permission model, in
+ * case one of those has a hole. The available layers are found by trying them.
  */
 
-/** A wall of the operating system. */
+/** A sandbox layer that the operating system provides. */
 export type OsWall =
-  /** Limits on memory, the stack, files and cores (`prlimit`). */
+  /** Limits on memory, the stack, files and core dumps (`prlimit`). */
   | 'limits'
-  /** Namespaces of its own: no files but the program's, no network, no other processes (`bwrap`). */
+  /** Separate namespaces that hide the network, other processes and all but the program's files (`bwrap`). */
   | 'bubblewrap'
-  /** Another user without any capability (`setpriv`), where namespaces are not to be had. */
+  /** Another user without capabilities (`setpriv`), for machines without namespaces. */
   | 'other-user'
-  /** A network namespace of its own (`unshare`), beside `other-user`. */
+  /** A separate network namespace (`unshare`), used together with `other-user`. */
   | 'no-network';
 
-/** The parts of the file system that a child needs to see. */
+/** The files and resources that a child needs. */
 export interface Needs {
   /** Absolute path of the script. */
   readonly script: string;
-  /** Further absolute paths. */
+  /** Other absolute paths that it reads. */
   readonly reads: readonly string[];
-  /** Bound on memory beside the code, in MiB. */
+  /** The limit on the data segment, in MiB. */
   readonly dataMb: number;
-  /** Bound on the stack, in MiB. */
+  /** The stack limit in MiB. */
   readonly stackMb?: number;
-  /** Bound on processor time, in s. */
+  /** The CPU limit in seconds. */
   readonly cpuSeconds?: number;
 }
 
-/** The command that starts a child behind the walls that stand. */
-export interface WalledCommand {
+/** A command that starts a child in the sandbox. */
+export interface SandboxedCommand {
   readonly command: string;
   readonly args: readonly string[];
 }
 
-/** The stack that `limits` leaves a process that is to have a bounded one, in MiB: the custom of main threads. */
+/** The stack limit in MiB, when one is set. This is the usual size for a main thread. */
 export const STACK_MB = 8;
 
 const NOBODY = '65534';
 const PROBE_MS = 5000;
 
 let mode: 'auto' | 'off' = 'auto';
-let standing: readonly OsWall[] | undefined;
+let available: readonly OsWall[] | undefined;
 
-/**
- * Leaves out all walls of the operating system, or puts up again those that the machine has. For the whole process: it
- * is a fact of the machine, not of a job.
- */
+/** Turns the operating system's sandbox off, or back on. It applies to the whole process, not to one job. */
 export function useOsWalls(wanted: 'auto' | 'off'): void {
   mode = wanted;
 }
 
-/** The walls that children of this process get. Tried out once. */
+/** Returns the sandbox layers that children get. They're tested on the first call. */
 export function osWalls(): readonly OsWall[] {
   if (mode === 'off') return [];
-  standing ??= probe();
-  return standing;
+  available ??= probe();
+  return available;
 }
 
-/** Puts the walls around `node`, a command with its arguments. */
-export function withinWalls(node: readonly string[], needs: Needs, walls: readonly OsWall[]): WalledCommand {
+/** Wraps the command line `node` in the given sandbox layers. */
+export function sandboxed(node: readonly string[], needs: Needs, walls: readonly OsWall[]): SandboxedCommand {
   let command = [...node];
   if (walls.includes('bubblewrap')) command = [...bubblewrap(needs), ...command];
   if (walls.includes('other-user')) command = [...otherUser(), ...command];
@@ -85,7 +82,7 @@ function limits({ dataMb, stackMb, cpuSeconds }: Needs): string[] {
 
 function bubblewrap({ script, reads }: Needs): string[] {
   const system = ['/usr', '/lib', '/lib64', '/bin', '/etc/ld.so.cache'].filter((path) => existsSync(path));
-  // A package may be a link to where it is installed, and Node follows links.
+  // A package may be a symbolic link, which Node follows.
   const wanted = [process.execPath, script, ...reads].filter((path) => existsSync(path));
   const shown = [...new Set([...system, ...wanted.map((path) => realpathSync(path)), ...wanted])];
   return [
@@ -120,9 +117,9 @@ function otherUser(): string[] {
   return [find('setpriv') ?? 'setpriv', ...who, ...privileged, '--'];
 }
 
-/** Has the walls tried out again: a child that they were put around did not start. */
-export function doubtWalls(): void {
-  standing = undefined;
+/** Tests the sandbox layers again before the next start. Called when a child failed to start. */
+export function recheckSandbox(): void {
+  available = undefined;
   forgetWalls();
 }
 
@@ -130,20 +127,20 @@ function probe(): readonly OsWall[] {
   const limits = existing(['limits']);
   const [bubblewrap] = existing(['bubblewrap']);
   const forRoot = process.getuid?.() === 0 ? existing(['other-user', 'no-network']) : [];
-  // Most machines have all that there are programs for: that takes one start of Node, and not one for each wall.
+  // Usually every installed layer works, so try them all at once first. That starts Node only once.
   const all = [...limits, ...(bubblewrap === undefined ? forRoot : [bubblewrap])];
-  if (all.length === 0 || areKnownToStand(all)) return all;
-  if (stands(all)) {
+  if (all.length === 0 || areKnownToWork(all)) return all;
+  if (works(all)) {
     rememberWalls(all);
     return all;
   }
-  const walls = limits.filter((wall) => stands([wall]));
-  if (bubblewrap !== undefined && stands([...walls, bubblewrap])) return [...walls, bubblewrap];
-  for (const wall of forRoot) if (stands([...walls, wall])) walls.push(wall);
+  const walls = limits.filter((wall) => works([wall]));
+  if (bubblewrap !== undefined && works([...walls, bubblewrap])) return [...walls, bubblewrap];
+  for (const wall of forRoot) if (works([...walls, wall])) walls.push(wall);
   return walls;
 }
 
-/** The program that puts up each wall. */
+/** The program that provides each layer. */
 const PROGRAMS: Readonly<Record<OsWall, string>> = {
   limits: 'prlimit',
   bubblewrap: 'bwrap',
@@ -155,17 +152,17 @@ function existing(walls: readonly OsWall[]): OsWall[] {
   return walls.filter((wall) => find(PROGRAMS[wall]) !== undefined);
 }
 
-/** True if Node runs behind these walls. */
-function stands(walls: readonly OsWall[]): boolean {
+/** Reports whether Node starts inside these layers. */
+function works(walls: readonly OsWall[]): boolean {
   const needs: Needs = { script: process.execPath, reads: [], dataMb: 512 + RESERVED_MB, stackMb: STACK_MB };
-  const { command, args } = withinWalls([process.execPath, '--version'], needs, walls);
+  const { command, args } = sandboxed([process.execPath, '--version'], needs, walls);
   const options = { cwd: '/', env: {}, timeout: PROBE_MS, encoding: 'utf8' } as const;
   const { status, stdout } = spawnSync(command, args, options);
   const isRunning = status === 0 && stdout.trim() === process.version;
   return isRunning && (!walls.includes('other-user') || isOpenToOthers());
 }
 
-/** True if another user may read the programs that children run. */
+/** Reports whether the other user can read the programs that children run. */
 function isOpenToOthers(): boolean {
   const open = ['-x', REPO_ROOT, '-a', '-x', cacheFolderHere()];
   const [command = '', ...args] = [...otherUser(), find('test') ?? 'test', ...open];
@@ -174,7 +171,7 @@ function isOpenToOthers(): boolean {
 
 const found = new Map<string, string | undefined>();
 
-/** The path of a program of the system, in the system's own folders alone. */
+/** Finds a program in the system's own folders, ignoring PATH. */
 function find(program: string): string | undefined {
   if (!found.has(program)) {
     const folders = ['/usr/bin', '/bin', '/usr/sbin', '/sbin'];

@@ -2,36 +2,35 @@ import type { ChildEnd } from './child-process.ts';
 import { osWalls, STACK_MB } from './os-walls.ts';
 
 /*
- * How deep calls can go is not the same in every run: frames of compiled code are smaller, and when code is compiled
- * depends on how busy the machine is, and on what other nodes have called of the same code. Who catches the error at
- * the end of the stack can measure that, which gives a run an input that no seed repeats, and two servers a way around
- * the network. So the engine is told of more stack than the system gives. Who comes to its end takes the process down,
- * and has nothing to catch.
+ * The maximum call depth varies between runs. Optimized code has smaller frames, and when code gets optimized depends
+ * on the machine's load and on what other nodes have called. Code that catches a stack overflow can measure the
+ * depth. That would make runs irreproducible, and let two servers communicate without the network. So V8 is told that
+ * the stack is larger than it really is. An overflow then kills the process, and there is no error to catch.
  */
 
-/** The end of code whose calls go deeper than the stack: an error of the language, or the death of its process. */
+/** What a stack overflow does: throw an error, or kill the process. */
 export type StackEnd = 'thrown' | 'fatal';
 
 /**
- * The limit that the engine is told then, in KiB. A call with very many arguments moves the stack's end by their size
- * at once; below a stack the system leaves 128 MiB free, so that it cannot come to lie in anything else.
+ * The stack size that V8 is told in `fatal` mode, in KiB. A call with very many arguments can jump this far past the
+ * real stack. The system leaves 128 MiB unmapped below a stack, so the jump can't land in other memory.
  */
-const MORE_THAN_THERE_IS_KB = 4 * STACK_MB * 1024;
+const OVERSIZED_STACK_KB = 4 * STACK_MB * 1024;
 
-/** The limit at which the engine itself says that it is enough, in KiB. */
+/** The stack size at which V8 throws in `thrown` mode, in KiB. */
 const ENGINE_LIMIT_KB = 900;
 
-/** The wanted end, as far as this machine can do it. */
+/** Returns the wanted mode, or `thrown` if this machine can't limit the stack. */
 export function stackEndHere(wanted: StackEnd): StackEnd {
   return osWalls().includes('limits') ? wanted : 'thrown';
 }
 
-/** The flag of Node that makes it so, together with a bound of {@link STACK_MB} where the end is fatal. */
+/** Returns the Node flag for a mode. `fatal` also needs a stack limit of {@link STACK_MB}. */
 export function stackFlag(end: StackEnd): string {
-  return `--stack-size=${end === 'fatal' ? MORE_THAN_THERE_IS_KB : ENGINE_LIMIT_KB}`;
+  return `--stack-size=${end === 'fatal' ? OVERSIZED_STACK_KB : ENGINE_LIMIT_KB}`;
 }
 
-/** True if a process died of the end of its stack. Some walls report a signal as a shell does. */
+/** Reports whether a process died of a stack overflow. Some sandbox layers report a signal as 128 + n. */
 export function diedOfStack({ signal, exitCode }: Pick<ChildEnd, 'signal' | 'exitCode'>): boolean {
   return signal === 'SIGSEGV' || (signal === null && exitCode === 128 + 11);
 }

@@ -1,18 +1,18 @@
 'use strict';
-// Starts a program of ours: `node start-program.cjs PROGRAM COMPILED`. The second file has what the engine compiled of
-// it earlier; where that is missing, or is another engine's, it compiles anew.
+// Starts a program with its code cache: `node start-program.cjs PROGRAM COMPILED`. If the cache is missing or comes
+// from another V8 version, the program is compiled again.
 const { readFileSync } = require('node:fs');
 const { Script } = require('node:vm');
 
 const [program, compiled] = process.argv.slice(2);
 let cachedData;
 try {
-  // Behind a digest, which the parent has checked.
+  // Skip the digest, which the parent has checked.
   cachedData = readFileSync(compiled).subarray(32);
 } catch {
-  // The first start.
+  // There is no cache on the first start.
 }
-// What stands before the program is on its first line, so that all lines keep their numbers.
+// The wrapper shares the program's first line, so line numbers don't change.
 const source = `(function (exports, require, module) {${readFileSync(program, 'utf8')}\n})`;
 const script = new Script(source, { filename: program, cachedData });
 module.compiled = () => script.createCachedData();

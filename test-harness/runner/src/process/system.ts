@@ -1,14 +1,14 @@
 import type { ChildProcess, SpawnOptions } from 'node:child_process';
 
-/** The differences between operating systems when a child is started and ended. */
+/** How children are started and killed on one operating system. */
 export interface System {
-  /** For a child that knows nothing of this process: neither its environment nor its folder. */
+  /** Hides this process's environment and current folder from the child. */
   readonly spawnOptions: Pick<SpawnOptions, 'cwd' | 'detached' | 'env' | 'windowsHide'>;
   /** Kills a child, and its process group where the system has groups. May throw if they have already exited. */
   end(child: Pick<ChildProcess, 'pid' | 'kill'>): void;
 }
 
-/** The system that this process runs on, or another one as it would be seen from here. */
+/** Returns the behaviour for a platform. The parameters are for tests. */
 export function systemOf(
   platform: NodeJS.Platform = process.platform,
   environment: NodeJS.ProcessEnv = process.env,
@@ -21,12 +21,12 @@ export function systemOf(
       end: ({ pid }) => void (pid !== undefined && kill(-pid, 'SIGKILL')),
     };
   }
-  // Without it, programs there find neither the system's libraries nor its random numbers.
+  // Without SystemRoot, programs can't find the system's libraries or its random number generator.
   const root = environment['SystemRoot'] ?? 'C:\\Windows';
   return {
-    // A detached process would open a window of its own.
+    // A detached process would open its own window.
     spawnOptions: { cwd: `${root.slice(0, 2)}\\`, env: { ...own, SystemRoot: root }, windowsHide: true },
-    // By its handle: Windows soon gives the id of a child that has exited to another program.
+    // Kill by handle, because Windows quickly reuses the ids of processes that have exited.
     end: (child) => void child.kill('SIGKILL'),
   };
 }

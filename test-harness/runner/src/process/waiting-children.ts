@@ -1,40 +1,40 @@
 import type { Child } from './child-process.ts';
 
-/** A child that may answer more than one question. */
+/** A child that can be reused. */
 export interface Kept {
   readonly child: Child;
-  /** Its options and the walls around it, as text. */
+  /** The child's options and sandbox layers, serialized for comparison. */
   readonly options: string;
   questions: number;
 }
 
-/** The time that a child waits at most for its next question, in ms: it holds some 100 MB of memory. */
+/** How long an idle child is kept, in ms. Each holds about 100 MB of memory. */
 const LONGEST_WAIT_MS = 30_000;
 
-/** Children that have answered, and wait for the next question: for work that leaves nothing behind in them. */
+/** A pool of idle children. Use it only for work that leaves no state behind. */
 export class WaitingChildren {
   readonly #maxQuestions: number;
   readonly #maxWaiting: number;
-  /** With the timers that end them. */
+  /** Each idle child, with the timer that will kill it. */
   readonly #waiting = new Map<Kept, NodeJS.Timeout>();
 
   /**
-   * @param maxQuestions questions after which a child is let go.
-   * @param maxWaiting children that may wait; of more, the one that has waited longest is let go.
+   * @param maxQuestions the number of requests after which a child is killed.
+   * @param maxWaiting the size of the pool. When it's full, the child that has been idle longest is killed.
    */
   constructor(maxQuestions: number, maxWaiting: number) {
     this.#maxQuestions = maxQuestions;
     this.#maxWaiting = maxWaiting;
   }
 
-  /** One that was started with these options. */
+  /** Takes an idle child that was started with these options. */
   take(options: string): Kept | undefined {
     const kept = [...this.#waiting.keys()].find((one) => one.options === options);
     if (kept !== undefined) this.#remove(kept);
     return kept;
   }
 
-  /** Takes a child that has nothing to do, or ends it. A waiting child does not keep this process alive. */
+  /** Adds an idle child to the pool, or kills it if it's used up. Idle children don't keep this process alive. */
   async add(kept: Kept): Promise<void> {
     if (kept.questions >= this.#maxQuestions) return void (await kept.child.stop());
     kept.child.rest();

@@ -1,4 +1,4 @@
-/** Programs of our own for child processes, and where they are kept: apart from all that runs suites. */
+/** Builds and caches Lockstep's own programs, without loading the code that runs suites. */
 export { entryFile } from '../bundle/entry-file.ts';
 export { replaceFile } from '../bundle/kept-output.mjs';
 export { bundleOf, bundlerVersion } from '../bundle/program-cache.ts';

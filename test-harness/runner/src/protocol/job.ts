@@ -2,123 +2,124 @@ import type { RunResult } from '@lockstep/simulator/suite';
 import type { Bundle } from '../bundle/build-request.ts';
 import type { LabInfo } from '../lab-info.ts';
 
-/** One run that is asked for. */
+/** A request for one run. */
 export interface AskedRun {
   readonly test: string;
   readonly seed: string;
-  /** Choices that replace the seed's own. */
+  /** Choices that override the seed's. */
   readonly overrides?: Readonly<Record<string, number>>;
   /** Replaces the plan that the test would draw. */
   readonly plan?: unknown;
-  /** The run fails when it comes to more events. */
+  /** The run fails if it exceeds this number of events. */
   readonly maxEvents?: number;
 }
 
-/** The runs that children are asked to make, in that order. */
+/** A list of runs to make, in order, and the code to run. */
 export interface Job {
   readonly lab: LabInfo;
   readonly implementation: Bundle;
   readonly layers: Readonly<Record<string, Bundle>>;
-  /** References of layers that are not references themselves; see `Test.asksOfLayers`. */
+  /** The references for layers that use other code; see `Test.asksOfLayers`. */
   readonly references?: Readonly<Record<string, Bundle>>;
-  /** Further suite files (a teacher's hidden tests, a student's scenario), absolute paths. */
+  /** The absolute paths of extra suite files, such as hidden tests or a student's scenario. */
   readonly suites?: readonly string[];
-  /** Labs that have jobs after each other, this one among them: a kept child does them all. Without further suites. */
+  /** All labs that one reused child will run, including this one. Can't be combined with `suites`. */
   readonly together?: readonly Pick<LabInfo, 'id' | 'folder'>[];
   readonly runs: readonly AskedRun[];
   /**
-   * In place of `runs`: so many runs of a search at the most, which varies the worlds that the lab's tests draw until a
-   * run breaks the code.
+   * Replaces `runs` with a search of at most this many runs. The search varies the worlds that the lab's tests draw,
+   * until a run fails.
    */
   readonly search?: { readonly seed: string; readonly runs: number };
-  /** Stop after the first run that fails. */
+  /** Stops after the first failing run. */
   readonly untilFailure?: boolean;
-  /** Record full traces: for replays and failure artefacts. */
+  /** Records full traces, for replays and failure files. */
   readonly record?: boolean;
-  /** These runs are known to take their process down: it need not be seen twice. */
+  /** These runs are known to kill their process, so the first time needn't be confirmed. */
   readonly areLost?: boolean;
-  /** Say of a run that hangs in which loop it does; all loops are slower then. */
+  /** Reports the loop in which a run hangs. This slows down all loops. */
   readonly tellLoops?: boolean;
-  /** Say of each run which places of the implementation it has executed; see `unexecutedLines`. */
+  /** Reports which places of the implementation each run executed; see `unexecutedLines`. */
   readonly tellPlaces?: boolean;
-  /** Keep the value of every choice made, for shrinking and exploration. */
+  /** Records the value of every choice, for shrinking and exploration. */
   readonly recordChoices?: boolean;
-  /** Measure what exploration needs. */
+  /** Collects the data that exploration needs. */
   readonly explore?: boolean;
   readonly inspect?: boolean;
   /**
-   * Rows of earlier jobs of the same code: runs that took their process down there count in {@link Limits.lostRuns}.
+   * The rows of earlier jobs for the same code. Runs that killed their process count towards {@link Limits.lostRuns}.
    */
   readonly earlier?: readonly Row[];
-  /** Wall time that earlier jobs of the same code took, in ms; counts in {@link Limits.wallMs}. Default 0. */
+  /** The wall time of earlier jobs for the same code, in ms. It counts towards {@link Limits.wallMs}. Default: 0. */
   readonly spentMs?: number;
   readonly limits?: Partial<Limits>;
-  /** `--inspect-brk` for the child; lifts all wall limits. */
+  /** Makes the child wait for a debugger, and turns off all wall-time limits. */
   readonly debug?: { readonly node?: string; readonly fromMs?: number; readonly port?: number };
 }
 
-/** Limits outside the simulation: backstops, which never decide between pass and fail of code that ends. */
+/** Limits outside the simulation. They're backstops, and never decide the verdict of code that terminates. */
 export interface Limits {
   /**
-   * Wall time of one slice of the simulation, in ms. Exceeded: run again alone with ten times as much before `hang` is
-   * said, and with a hundred times as much when a busy machine gave it less than half of this in processor time.
+   * The wall-time limit for one slice of the simulation, in ms. A run that exceeds it is retried alone with ten times
+   * the limit before it counts as a hang. If a busy machine gave it too little CPU time, it's retried with a hundred
+   * times the limit.
    */
   readonly sliceMs: number;
-  /** Heap of the run child, in MiB. */
+  /** The run child's heap size in MiB. */
   readonly heapMb: number;
-  /** Wall time that runs may take in vain (hangs, crashes), in ms; then the others are charged without being made. */
+  /** The wall time that hangs and crashes may waste, in ms. After that, the remaining runs fail without being run. */
   readonly lostMs: number;
-  /** Runs of one test that may take their process down; then its other seeds are charged without being made. */
+  /** How many runs of one test may kill their process. After that, its other seeds fail without being run. */
   readonly lostRuns: number;
-  /** Tests that may lose runs in this way; then those without a single pass are charged. No bound unless told. */
+  /** How many tests may lose runs this way. After that, tests without a single pass fail too. Default: no limit. */
   readonly lostTests: number;
   /**
-   * Wall time of the whole job and of earlier ones, in ms; then whatever has not ended is charged. No bound unless
-   * told.
+   * The wall-time limit for this job and earlier ones, in ms. After that, all unfinished runs fail. Default: no
+   * limit.
    */
   readonly wallMs: number;
 }
 
-/** One row of a job: a run that ended, or one that took its child down. */
+/** The result of one run, including a run that killed its child. */
 export interface Row extends RunResult {
-  /** Wall time of this run, in ms. Not part of what is reproducible. */
+  /** The run's wall time in ms. Unlike the other fields, it isn't reproducible. */
   readonly wallMs: number;
-  /** With `tellPlaces`: numbers of the places that it has executed. */
+  /** With `tellPlaces`, the indexes of the places that the run executed. */
   readonly places?: readonly number[];
-  /** The run was not made: others like it took their process down. */
+  /** The run was skipped, because similar runs killed their process. */
   readonly notRun?: true;
 }
 
-/** A run in which the harness or a suite has thrown. */
+/** A run in which the harness or a suite threw an error. */
 export interface RunDefect {
   readonly test: string;
   readonly seed: string;
-  /** The error that was thrown, in a line. */
+  /** The first line of the error's message. */
   readonly message: string;
-  /** The place of that in one of the job's further suite files, or of the call that led there: `hidden.ts:12`. */
+  /** The innermost stack frame in one of the job's extra suite files, such as `hidden.ts:12`. */
   readonly place?: string;
 }
 
-/** The outcome of a job as a whole. */
+/** The outcome of a job. */
 export interface JobOutcome {
   readonly rows: readonly Row[];
-  /** Our own fault, if any: a sentence. Runs without a row were not graded. */
+  /** Describes an internal error, if there was one. Runs without a row weren't graded. */
   readonly internalError?: string;
-  /** The fault is the harness's or a suite's, in one of the runs: any machine would come to it. */
+  /** The error came from the harness or a suite during a run, so it would happen on any machine. */
   readonly isOfRun?: true;
-  /** All runs with such a fault: they have no row. */
+  /** The runs with such an error. They have no row. */
   readonly defects?: readonly RunDefect[];
-  /** With `search`. */
+  /** Set if the job had a `search`. */
   readonly search?: Searched;
 }
 
 /** The outcome of a search. */
 export interface Searched {
-  /** Runs that were made. */
+  /** The number of runs made. */
   readonly runs: number;
-  /** The run that breaks the code. */
+  /** The run that failed, if any. */
   readonly found?: {
-    /** The number that its seed was made of; see `searchedSeed`. */
+    /** The number from which the run's seed was derived; see `searchedSeed`. */
     readonly number: number;
     readonly overrides: Readonly<Record<string, number>>;
     readonly row: Row;

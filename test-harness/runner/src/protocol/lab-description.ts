@@ -1,10 +1,10 @@
 import { avoidableSituations, type Lab, type Part, type Test } from '@lockstep/simulator/suite';
 import type { LabInfo, PartInfo, TestInfo } from '../lab-info.ts';
 
-/** The definition of a lab as data; paths are relative to the lab's folder. */
+/** A lab's definition as data. Paths are relative to the lab's folder. */
 export type LabDescription = Omit<LabInfo, 'folder'>;
 
-/** The part of a lab that is data. */
+/** Extracts the data from a lab's definition. */
 export function describeLab(lab: Lab): LabDescription {
   const replaced = lab.parts.flatMap(({ tests }) => tests.filter(isReplaced));
   return {

@@ -4,9 +4,9 @@ import type { PhraseOfText, TraceEvent } from '@lockstep/simulator/trace';
 import type { RunResult } from '@lockstep/simulator/suite';
 
 /*
- * The messages between a run child and its parent. The child gets lines of JSON on its standard input, and answers each
- * with lines of JSON on file descriptor 3, each with the token of its request: whatever else finds the descriptor can't
- * write a line that counts.
+ * The messages between a run child and its parent. The child reads lines of JSON from its standard input, and answers
+ * with lines of JSON on file descriptor 3. Each answer repeats the request's token, so other code that finds the
+ * descriptor can't forge one.
  */
 
 /** Code for the child to load. */
@@ -16,41 +16,41 @@ export interface CodeRequest {
   readonly map: string;
 }
 
-/** The child's job. */
+/** A request to make runs. */
 export interface RunRequest {
   readonly kind: 'run';
   readonly token: string;
-  /** Which of its labs is meant. */
+  /** The id of one of the child's labs. */
   readonly lab: string;
   readonly implementation: CodeRequest;
   readonly layers: Readonly<Record<string, CodeRequest>>;
   readonly references: Readonly<Record<string, CodeRequest>>;
-  /** All of this code is references, so each is evaluated once for all boots. */
+  /** All the code is references, so each module is evaluated only once for all boots. */
   readonly isOneForAll: boolean;
-  /** Before all else, the child sends what the engine has compiled of its program. */
+  /** Asks the child to send its compiled code first. */
   readonly sendsCompiled: boolean;
   readonly runs: readonly AskedRun[];
-  /** Nothing more is run after the first run that fails. */
+  /** Stops after the first failing run. */
   readonly untilFailure: boolean;
   readonly sliceMs: number;
   readonly record: boolean;
   readonly recordChoices: boolean;
   readonly inspect: boolean;
   readonly explore: boolean;
-  /** The loops of all code here are told; see `withToldLoops`. */
+  /** The loops of all code are instrumented; see `instrumentLoops`. */
   readonly tellLoops: boolean;
-  /** The implementation's places are told; see `withPlaces`. */
+  /** The implementation is instrumented for coverage; see `instrumentCoverage`. */
   readonly tellPlaces: boolean;
   readonly debug?: { readonly node?: string; readonly fromMs?: number; readonly port: number };
 }
 
-/** Asks what the program's first lab consists of. */
+/** A request to describe the program's first lab. */
 export interface DescribeRequest {
   readonly kind: 'describe';
   readonly token: string;
 }
 
-/** A line of the child's. Runs go by their position in the request. */
+/** A message from the child. `run` is an index into the request's runs. */
 export type ChildMessage =
   | { readonly kind: 'lab'; readonly lab: unknown }
   /** In Base64. */
@@ -64,26 +64,26 @@ export type ChildMessage =
       /** See `Row.places`. */
       readonly places?: readonly number[];
     }
-  /** The run did not give control back within a slice. The child ends after it: its state is not to be trusted. */
+  /** A slice timed out. The child exits after this message, because its state can't be trusted. */
   | {
       readonly kind: 'hang';
       readonly run: number;
       readonly node?: NodeId;
       readonly atMs: number;
-      /** Processor time that the slice has had, in ms. */
+      /** The CPU time that the slice got, in ms. */
       readonly cpuMs: number;
       /** Most of the heap was in use. */
       readonly isFilling?: boolean;
-      /** With `tellLoops`: frames of the code from the loop on that did not end. */
+      /** With `tellLoops`, the stack trace at the endless loop. */
       readonly stack?: string;
-      /** With `record`: what had happened before. */
+      /** With `record`, the events before the hang. */
       readonly trace?: readonly TraceEvent[];
       readonly phrases?: readonly PhraseOfText[];
     }
-  /** The harness or the suite is at fault. */
+  /** The harness or the suite threw an error. */
   | { readonly kind: 'defect'; readonly run: number; readonly message: string }
   | { readonly kind: 'beat' }
   | { readonly kind: 'end' };
 
-/** Milliseconds between two signs of life, at most, while a run is under way. */
+/** The interval between heartbeats during a run, in ms. */
 export const BEAT_MS = 1000;

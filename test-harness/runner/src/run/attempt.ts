@@ -12,18 +12,18 @@ import { firstIssue, parseChildLine } from '../protocol/row-schema.ts';
 import type { ChildMessage, RunRequest, CodeRequest } from '../protocol/wire.ts';
 import type { Bundle } from '../bundle/build-request.ts';
 
-/** Wall time of one slice unless told otherwise, in ms. */
+/** The default wall-time limit for one slice, in ms. */
 export const DEFAULT_SLICE_MS = 500;
-/** The port at which a debugger finds the child, and looks by itself. */
+/** The default port of Node's inspector. */
 const DEBUGGER_PORT = 9229;
-/** A child that says nothing for so long is stuck where its own watchdog can't reach. */
+/** A child that is silent for this long is stuck somewhere its watchdog can't interrupt. */
 const SILENCE_MS = 60_000;
 
 /** The outcome of one child's runs. */
 export interface Attempt {
-  /** Runs by their position in the job that the child has begun, but not ended. */
+  /** The index in the job of a run that the child started but didn't finish. */
   readonly openRun: number | undefined;
-  /** The run that did not give control back, where it was, and how much processor time (ms) it had for that. */
+  /** The run that hung, where it was, and how much CPU time it got in ms. */
   readonly hang:
     | (RunPosition & {
         readonly run: number;
@@ -32,39 +32,39 @@ export interface Attempt {
         readonly stack?: string;
       })
     | undefined;
-  /** Every run was done, and the child ended as it should. */
+  /** The child finished every run. */
   readonly isComplete: boolean;
-  /** The child did anything at all. */
+  /** The child reported any progress at all. */
   readonly hasBegun: boolean;
   readonly end: ChildEnd;
-  /** The heap that the code may fill, recorded or not. */
+  /** The heap available to the code, not counting the extra space for a recording. */
   readonly heapMb: number;
-  /** Faults of the harness or the suite, by run. */
+  /** Errors thrown by the harness or the suite, by run. */
   readonly defects: ReadonlyMap<number, string>;
 }
 
-/** The further options of `runJob`. */
+/** The options of `runJob`. */
 export interface RunJobOptions {
-  /** Ends the job early: the outcome has the rows so far. */
+  /** Aborts the job. The outcome then has the rows so far. */
   readonly signal?: AbortSignal | undefined;
   /**
-   * Keeps the child for the next job, which saves its start. Only for code that means no harm to the jobs that follow:
-   * variants of one implementation.
+   * Keeps the child for the next job, to save its start-up time. Use it only for code that won't attack later jobs,
+   * such as variants of one implementation.
    */
   readonly keeper?: ChildKeeper | undefined;
 }
 
-/** The options of an attempt, besides the job's. */
+/** The options of one attempt. */
 export interface AttemptOptions extends RunJobOptions {
-  /** Default: `fatal`, where the machine can make it so, and no debugger is to look at it. */
+  /** Default: `fatal`, unless the machine doesn't support that or a debugger is attached. */
   readonly stackEnd?: StackEnd;
 }
 
 /**
- * Has one child do these runs of the job.
+ * Makes some of the job's runs in one child.
  *
- * @param runs positions in the job's list.
- * @param onRow called with the position and the row of each run that ended.
+ * @param runs indexes into the job's runs.
+ * @param onRow called with the index and the row of each finished run.
  */
 export async function attempt(
   job: Job,
@@ -81,7 +81,7 @@ export async function attempt(
   const isDebugged = job.debug !== undefined;
   const { record, recordChoices, limits } = job;
   const child = childOptions(script, { heapMb: limits?.heapMb, record, recordChoices, isDebugged, stackEnd });
-  // If others' code has run before, it might be that code that speaks.
+  // Accept compiled code only from a child that hasn't run untrusted code yet.
   const sendsCompiled = suites.length === 0 && keeper.isNew && lacksCompiled(script, child);
   const compiled = (data: string): void => {
     if (sendsCompiled) keepCompiled(script, data);
@@ -122,26 +122,26 @@ function requestFor(
   };
 }
 
-/** The receivers of a child's messages. */
-interface Heard {
+/** Callbacks for a child's messages. */
+interface Listeners {
   readonly onRow: (run: number, row: Row) => void;
   readonly compiled: (data: string) => void;
 }
 
-/** Reads the child's lines; believes only those that carry the token and fit the runs that were asked for, in order. */
+/** Reads the child's lines. It accepts only lines with the right token, for the requested runs, in order. */
 class MessageReader {
   readonly #job: Job;
   readonly #runs: readonly number[];
   readonly #token: string;
-  readonly #on: Heard;
+  readonly #on: Listeners;
   readonly #defects = new Map<number, string>();
-  /** Position in `#runs` of the run that is expected to be under way. */
+  /** The index in `#runs` of the run that should be in progress. */
   #next = 0;
   #isOpen = false;
   #hang: Attempt['hang'];
   #isComplete = false;
 
-  constructor(job: Job, runs: readonly number[], token: string, on: Heard) {
+  constructor(job: Job, runs: readonly number[], token: string, on: Listeners) {
     this.#job = job;
     this.#runs = runs;
     this.#token = token;
@@ -158,7 +158,7 @@ class MessageReader {
     };
   }
 
-  /** True once the child has nothing more to say. */
+  /** Returns true at the child's last message. */
   read(line: string): boolean {
     const message = parseChildLine(line, this.#token);
     if (message === undefined) return false;
@@ -168,7 +168,7 @@ class MessageReader {
 
   #take(message: NonNullable<ReturnType<typeof parseChildLine>>): void {
     if (!('kind' in message))
-      return this.#defect(this.#next, `the child's answer has no valid form: ${firstIssue(message)}`);
+      return this.#defect(this.#next, `the child's answer is malformed: ${firstIssue(message)}`);
     switch (message.kind) {
       case 'compiled':
         if (this.#next === 0 && !this.#isOpen) this.#on.compiled(message.data);
@@ -179,7 +179,7 @@ class MessageReader {
       case 'row':
         return this.#row(message);
       case 'hang':
-        return this.#heedHang(message);
+        return this.#takeHang(message);
       case 'defect':
         return this.#defect(message.run, message.message);
       case 'end':
@@ -209,7 +209,7 @@ class MessageReader {
     this.#on.onRow(position, { ...result, wallMs, ...(places === undefined ? {} : { places }) });
   }
 
-  #heedHang(message: Extract<ChildMessage, { kind: 'hang' }>): void {
+  #takeHang(message: Extract<ChildMessage, { kind: 'hang' }>): void {
     if (!this.#isUnderWay(message.run)) return;
     const run = this.#close();
     if (run !== undefined) this.#hang = { ...message, run };
@@ -222,17 +222,17 @@ class MessageReader {
   }
 }
 
-/** The code that a child is to load. */
+/** The code for a child to load. */
 type JobCode = Pick<RunRequest, 'implementation' | 'layers' | 'references' | 'isOneForAll'>;
 
-/** The job's code as its child gets it. What reads code is loaded where calls have to be inserted. */
+/** Prepares the job's code for its child. The parser is loaded only if the code needs instrumenting. */
 export async function codeOf(job: Job): Promise<JobCode> {
-  const isAsItWas = job.tellLoops !== true && job.debug === undefined;
-  const tellsPlaces = isAsItWas && job.tellPlaces === true;
+  const isUninstrumented = job.tellLoops !== true && job.debug === undefined;
+  const hasCoverage = isUninstrumented && job.tellPlaces === true;
   const request = async ({ name, js, map }: Bundle): Promise<CodeRequest> => {
-    if (isAsItWas) return { name, js, map };
-    const { withStops, withToldLoops } = await import('../bundle/inserted-calls.ts');
-    return { name, js: job.tellLoops === true ? withToldLoops(js) : withStops(js), map };
+    if (isUninstrumented) return { name, js, map };
+    const { instrumentStops, instrumentLoops } = await import('../bundle/inserted-calls.ts');
+    return { name, js: job.tellLoops === true ? instrumentLoops(js) : instrumentStops(js), map };
   };
   const requests = async (
     bundles: Readonly<Record<string, Bundle>> = {},
@@ -241,19 +241,19 @@ export async function codeOf(job: Job): Promise<JobCode> {
     return Object.fromEntries(await Promise.all(entries));
   };
   const own = await request(job.implementation);
-  const { withPlaces } = tellsPlaces ? await import('../bundle/inserted-calls.ts') : {};
+  const { instrumentCoverage } = hasCoverage ? await import('../bundle/inserted-calls.ts') : {};
   return {
-    implementation: withPlaces === undefined ? own : { ...own, js: withPlaces(own.js).js },
+    implementation: instrumentCoverage === undefined ? own : { ...own, js: instrumentCoverage(own.js).js },
     layers: await requests(job.layers),
     references: await requests(job.references),
-    // Places of a module's top level are told in each boot, or in a search never.
-    isOneForAll: isAsItWas && (!tellsPlaces || job.explore === true) && isAllOurs(job),
+    // Coverage of a module's top level needs a fresh instance for each boot. A search doesn't count it.
+    isOneForAll: isUninstrumented && (!hasCoverage || job.explore === true) && isAllOurs(job),
   };
 }
 
 /**
- * True if servers may share the instances of their code. Anything else among it could write on what it comes to, such
- * as the class of an object that it was handed: then even a reference is evaluated for each boot.
+ * Reports whether servers may share one instance of the code. Untrusted code could modify shared objects, such as the
+ * class of an argument. So if there is any, even references are evaluated for each boot.
  */
 function isAllOurs({ implementation, layers, references = {} }: Job): boolean {
   const all = [implementation, ...Object.values(layers), ...Object.values(references)];

@@ -5,34 +5,34 @@ import { STACK_MB } from '../process/os-walls.ts';
 import { stackEndHere, stackFlag } from '../process/stack-end.ts';
 import type { StackEnd } from '../process/stack-end.ts';
 
-/** Heap of a run child unless told otherwise, in MiB. */
+/** A run child's default heap size in MiB. */
 export const DEFAULT_HEAP_MB = 256;
-/** The size that a child's heap may have before it is looked through as a whole, in MiB. */
+/** The heap size in MiB at which the first full garbage collection runs. */
 const INITIAL_HEAP_MB = 64;
-/** The memory that a process may have besides its heap: code, stacks, buffers. In MiB. */
+/** The memory in MiB that a process may use outside its heap, for code, stacks and buffers. */
 export const DATA_BESIDE_HEAP_MB = 400 + RESERVED_MB;
-/** A recording is kept in the child's heap until its run has ended. */
+/** Extra heap for a recording, which stays in the child until the run ends. */
 const RECORDING_HEAP_MB = 256;
 
-/** How one run child differs from the usual. */
-export interface ChildWishes {
-  /** The heap that the code may fill, in MiB, recorded or not. */
+/** The settings of a run child that can differ from the defaults. */
+export interface ChildSettings {
+  /** The heap available to the code in MiB, not counting the extra space for a recording. */
   readonly heapMb?: number | undefined;
   readonly record?: boolean | undefined;
   readonly recordChoices?: boolean | undefined;
   /** The child opens a port for a debugger. */
   readonly isDebugged?: boolean;
-  /** Default: `fatal`, where the machine can make it so, and no debugger is to look at it. */
+  /** Default: `fatal`, unless the machine doesn't support that or a debugger is attached. */
   readonly stackEnd?: StackEnd | undefined;
 }
 
-/** Everything that decides how a run child is started. */
-export function childOptions(script: string, wishes: ChildWishes = {}): ChildOptions {
-  const { heapMb: ownHeapMb = DEFAULT_HEAP_MB, record, recordChoices, isDebugged = false } = wishes;
+/** Returns the options for starting a run child. */
+export function childOptions(script: string, settings: ChildSettings = {}): ChildOptions {
+  const { heapMb: ownHeapMb = DEFAULT_HEAP_MB, record, recordChoices, isDebugged = false } = settings;
   const heapMb = ownHeapMb + (record === true ? RECORDING_HEAP_MB : 0);
-  const stackEnd = stackEndHere(isDebugged ? 'thrown' : (wishes.stackEnd ?? 'fatal'));
-  // Code that was compiled with other flags is refused by the engine, so it is kept for the usual ones.
-  const isUsual = heapMb === DEFAULT_HEAP_MB && !isDebugged && wishes.stackEnd === undefined;
+  const stackEnd = stackEndHere(isDebugged ? 'thrown' : (settings.stackEnd ?? 'fatal'));
+  // V8 rejects code that was compiled with other flags, so only the default flags use the code cache.
+  const isUsual = heapMb === DEFAULT_HEAP_MB && !isDebugged && settings.stackEnd === undefined;
   const start = isUsual ? startCompiled(script) : { script, args: [], reads: [] };
   return {
     ...start,
@@ -44,25 +44,26 @@ export function childOptions(script: string, wishes: ChildWishes = {}): ChildOpt
   };
 }
 
-/** Flags that make a run child the same everywhere, and leave it nothing but its own script to read. */
+/** Returns flags that make a run child behave the same everywhere, and let it read only the given files. */
 export function nodeFlags(
   reads: readonly string[],
   heapMb: number,
-  { isDebugged, stackEnd }: Pick<ChildWishes, 'isDebugged' | 'stackEnd'> = {},
+  { isDebugged, stackEnd }: Pick<ChildSettings, 'isDebugged' | 'stackEnd'> = {},
 ): string[] {
   return [
     stackFlag(stackEnd ?? 'thrown'),
     `--max-old-space-size=${heapMb}`,
     '--max-semi-space-size=16',
-    // Up to there nothing is collected that would be collected again with the rest of its run.
+    // Most garbage dies with its run, so collecting earlier would be wasted work.
     `--initial-old-space-size=${Math.min(INITIAL_HEAP_MB, Math.floor(heapMb / 4))}`,
     ...WARM_UP_FLAGS,
     '--disable-proto=delete',
-    // An interpreted pattern backtracks further than a compiled one, and all nodes share what is compiled.
+    // An interpreted regular expression can backtrack further than a compiled one, and all nodes share the compiled
+    // form.
     '--no-regexp-tier-up',
     '--no-addons',
     '--no-warnings',
-    // The inspector is one of the things that the permission model takes away.
+    // The permission model disables the inspector.
     ...(isDebugged === true ? [] : [PERMISSION_FLAG, ...readFlags(reads)]),
   ];
 }

@@ -3,24 +3,28 @@ import { sourcesOf, type ToSources } from '../bundle/map-stack.ts';
 import { labProgram } from '../bundle/programs.ts';
 import type { Job, RunDefect } from '../protocol/job.ts';
 
-/** An error that a test, a judge or the harness has thrown. */
+/** An error thrown by a test, a judge or the harness. */
 export interface DescribedDefect {
   readonly defect: RunDefect;
-  /** For people: a sentence, and below it what only those should see who may know the seeds. */
+  /** A one-line summary, followed by details that reveal the seed. */
   readonly text: string;
 }
 
-/** @param thrown by run: the error's message, and its stack from the next line on. */
+/**
+ * Describes the errors that runs threw.
+ *
+ * @param thrown for each run, the error's message followed by its stack trace.
+ */
 export async function describeDefects(
   job: Job,
   thrown: readonly (readonly [run: number, text: string])[],
 ): Promise<DescribedDefect[]> {
   const { suites = [] } = job;
-  // Its own suites are what the person can put right; where to look is worth a second.
+  // Users can fix their own suites, so it's worth a second to find the source line.
   const toSources =
     suites.length === 0 || thrown.length === 0
-      ? asItIs
-      : await sourcesOf(labProgram(job.lab.id, job.lab.folder, suites)).catch(() => asItIs);
+      ? unchanged
+      : await sourcesOf(labProgram(job.lab.id, job.lab.folder, suites)).catch(() => unchanged);
   return thrown.map(([run, text]) => {
     const { test, seed } = job.runs[run] ?? { test: '?', seed: '?' };
     const [message = '', ...frames] = text.split('\n');
@@ -35,9 +39,9 @@ export async function describeDefects(
   });
 }
 
-const asItIs: ToSources = (stack) => stack;
+const unchanged: ToSources = (stack) => stack;
 
-/** The first frame that is in one of these files. */
+/** Returns the first stack frame in one of these files. */
 function placeIn(suites: readonly string[], stack: string): string | undefined {
   for (const [, file = '', line = ''] of stack.matchAll(/([^\s()]+):(\d+):\d+/g))
     if (suites.includes(file)) return `${basename(file)}:${line}`;

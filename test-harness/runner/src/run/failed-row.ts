@@ -6,21 +6,21 @@ import { say } from './words.ts';
 
 const NO_COUNTERS = { calls: 0, messages: 0, bytes: 0, events: 0, timers: 0, diskWrites: 0, diskBytes: 0 };
 
-/** Why a run has no result of its own. */
-export interface Death extends Pick<Violation, 'kind' | 'property' | 'message' | 'phrase' | 'node'> {
+/** Why a run couldn't report its own result. */
+export interface RunFailure extends Pick<Violation, 'kind' | 'property' | 'message' | 'phrase' | 'node'> {
   /** Virtual time in ms. */
   readonly atMs?: number;
-  /** Frames of the code, where it threw, or did not end. */
+  /** The stack trace where the code threw or hung. */
   readonly stack?: string;
-  /** The events before, where they are known. */
+  /** The events before the failure, if known. */
   readonly trace?: readonly TraceEvent[];
   readonly phrases?: Row['phrases'];
 }
 
-/** The row of a run that took its child down: its verdict, and little else that could be known. */
+/** Builds the row for a run that killed its child. Little is known about it besides the verdict. */
 export function failedRow(
   run: { readonly test: string; readonly seed: string; readonly plan?: unknown },
-  { trace, phrases = [], ...death }: Death,
+  { trace, phrases = [], ...death }: RunFailure,
   isRecorded = true,
 ): Row {
   return {
@@ -39,10 +39,10 @@ export function failedRow(
   };
 }
 
-/** The end of a trace that the world could not write itself. */
+/** Builds the last event of a trace, which the simulator couldn't record itself. */
 function lastEvent(
   trace: readonly TraceEvent[],
-  { kind, property, node, atMs = 0, stack = '' }: Death,
+  { kind, property, node, atMs = 0, stack = '' }: RunFailure,
 ): TraceEvent {
   const [loop = ''] = stack.split('\n');
   const what =

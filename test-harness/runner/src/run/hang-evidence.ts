@@ -1,20 +1,20 @@
-/** A slice that the wall clock has ended. */
-interface Bitten {
-  /** Processor time that the process had during the slice, in ms. */
+/** A slice that hit the wall-time limit. */
+interface TimedOutSlice {
+  /** The CPU time that the process got during the slice, in ms. */
   readonly cpuMs: number;
-  /** Most of the heap was in use: with more time the process may run out of memory, on a faster machine it has. */
+  /** Most of the heap was in use. With more time or a faster machine, the process might have run out of memory. */
   readonly isFilling?: boolean;
 }
 
-/** True if the slice was perhaps too long: not for want of a processor, since it had one for half of the limit. */
-export function isLikely({ cpuMs, isFilling }: Bitten, sliceMs: number): boolean {
+/** Reports whether the slice probably hung: it got CPU time for at least half of the limit. */
+export function isLikely({ cpuMs, isFilling }: TimedOutSlice, sliceMs: number): boolean {
   return isFilling !== true && cpuMs >= sliceMs / 2;
 }
 
 /**
- * True if the slice was too long for sure, whatever else the machine had to do: on the processor's own clock, too. Half
- * of the limit would be no proof, for a slice that is long, and right, may take that much.
+ * Reports whether the slice certainly hung, however busy the machine was: it exceeded the limit in CPU time too. Half
+ * of the limit isn't proof, since a slow but correct slice may take that long.
  */
-export function isProven({ cpuMs, isFilling }: Bitten, sliceMs: number): boolean {
+export function isProven({ cpuMs, isFilling }: TimedOutSlice, sliceMs: number): boolean {
   return isFilling !== true && cpuMs >= sliceMs;
 }

@@ -14,10 +14,10 @@ import { firstIssue, labDescriptionSchema, parseChildLine } from '../protocol/ro
 const DESCRIBE_WALL_MS = 20_000;
 
 /**
- * All labs of this repository, in the order of the course. A folder `labs/<id>` with a `lab.ts` is one; nothing else
- * names it. The package for a course may have parts of further labs, for the suites of its own: they have no handout.
+ * Finds all labs, in the order of the course. Every folder `labs/<id>` with a `lab.ts` is a lab; there is no list. A
+ * students' package may hold parts of other labs for its suites. Those have no handout, and are skipped.
  *
- * @param wanted only this one, and those that it is built on; none at all where there is no lab of this name.
+ * @param wanted finds only this lab and its lower layers, or nothing if there is no such lab.
  */
 export async function discoverLabs(wanted?: string): Promise<LabInfo[]> {
   const folder = join(REPO_ROOT, 'labs');
@@ -43,23 +43,24 @@ function placeOf({ place = Number.MAX_SAFE_INTEGER }: LabInfo): number {
 }
 
 /**
- * The lab with further suite files (a teacher's hidden tests, a student's own scenario) beside its own.
+ * Adds extra suite files to a lab, such as hidden tests or a student's scenario.
  *
- * @param suites absolute paths; each file's default export is a part, or an array of parts.
- * @throws when a file is no suite, with a sentence that says why.
+ * @param suites absolute paths. Each file's default export is a part or an array of parts.
+ * @throws if a file isn't a valid suite.
  */
 export async function withSuites(lab: LabInfo, suites: readonly string[]): Promise<LabInfo> {
   return suites.length === 0 ? lab : labIn(lab.folder, suites);
 }
 
-/** The lab whose `lab.ts` lies in `folder`; the folder's name must be its id. */
+/** Loads the lab whose `lab.ts` is in `folder`. The folder's name must be the lab's id. */
 export async function labIn(folder: string, suites: readonly string[] = []): Promise<LabInfo> {
   const id = basename(folder);
   const script = await bundleOf(labProgram(id, folder, suites));
   const description = readCached(script) ?? (await ask(script, id, suites));
   if (description.id !== id) {
     throw new Error(
-      `the lab.ts in the folder ${id} says that its id is "${description.id}"; it must be the folder's name`,
+      `the lab.ts in the folder ${id} has the id "${description.id}", but the id must match the folder's ` +
+        'name',
     );
   }
   const libraries = Object.entries(description.libraries).map(([name, path]) => [
@@ -74,15 +75,12 @@ export async function labIn(folder: string, suites: readonly string[] = []): Pro
   };
 }
 
-/** The bundle's name has its content's hash in it, so what it says of itself stays true. */
+/** The bundle's name includes a content hash, so its cached description never goes stale. */
 function cacheFile(script: string): string {
   return script.replace(/\.cjs$/, '.lab.json');
 }
 
-/**
- * A description that was kept has been through the schema, which takes its time: a digest shows that it is still the
- * same.
- */
+/** A cached description has already passed the slow schema check. A digest shows that it hasn't changed since. */
 function readCached(script: string): LabDescription | undefined {
   try {
     const [digest, text = ''] = readFileSync(cacheFile(script), 'utf8').split('\n');
@@ -119,7 +117,7 @@ async function ask(script: string, id: string, suites: readonly string[]): Promi
   const parsed = labDescriptionSchema.safeParse(lab);
   if (!parsed.success) {
     const why = lab === undefined ? end.errorText.slice(0, 2000) : firstIssue(parsed.error);
-    throw new Error(suites.length > 0 ? why : `the lab.ts of the lab ${id} does not describe a lab: ${why}`);
+    throw new Error(suites.length > 0 ? why : `the lab.ts of ${id} isn't a valid lab: ${why}`);
   }
   keep(script, parsed.data);
   return parsed.data;

@@ -1,31 +1,31 @@
 import { worded } from '@lockstep/simulator/trace';
 import type { Job, Row } from '../protocol/job.ts';
 import { MEMORY_PROPERTY } from './lost-run.ts';
-import type { Death } from './failed-row.ts';
+import type { RunFailure } from './failed-row.ts';
 import { broken } from './words.ts';
 
-/** Tests of a submission in which a loss was confirmed, after which a loss is believed at once. */
-const BELIEVED_AFTER_TESTS = 3;
-/** See `Limits.lostRuns`; unless the job says otherwise. */
+/** Once this many tests have had a confirmed loss, later losses are accepted without a retry. */
+const CONFIRMED_AFTER_TESTS = 3;
+/** The default for `Limits.lostRuns`. */
 const DEFAULT_LOST_RUNS = 3;
-/** Wall time that runs may take in vain, unless the job says otherwise, in ms; then the others are charged. */
+/** The default for `Limits.lostMs`. */
 const DEFAULT_LOST_MS = 180_000;
 
-/** The runs of a job that took their child down, and what they mean for the others. */
+/** Tracks a job's lost runs, which killed their child, and decides which other runs to skip. */
 export class Losses {
   readonly #limits: NonNullable<Job['limits']>;
-  readonly #areTold: boolean;
-  /** By test. */
+  readonly #areKnownLost: boolean;
+  /** The lost runs of each test. */
   readonly #rows = new Map<string, Row[]>();
   readonly #passedTests = new Set<string>();
-  /** Tests of which a run was lost twice: among others, and alone. */
+  /** The tests with a run that was lost again when retried alone. */
   readonly #confirmedTests = new Set<string>();
-  /** The wall time that they took. */
+  /** The wall time that lost runs took. */
   wallMs = 0;
 
   constructor({ limits = {}, areLost = false, earlier = [] }: Job) {
     this.#limits = limits;
-    this.#areTold = areLost;
+    this.#areKnownLost = areLost;
     for (const row of earlier) {
       if (row.verdict.status === 'pass') this.notePass(row.test);
       else if (row.traceHash === '' && row.notRun !== true) this.note(row);
@@ -40,17 +40,19 @@ export class Losses {
     this.#rows.set(row.test, [...(this.#rows.get(row.test) ?? []), row]);
   }
 
-  /** A run of this test was lost alone, too. */
+  /** Records that a run of this test was lost again when retried alone. */
   confirm(test: string): void {
     this.#confirmedTests.add(test);
   }
 
-  /** True when a loss needs no second look any more. */
-  get areBelieved(): boolean {
-    return this.#areTold || this.#confirmedTests.size >= BELIEVED_AFTER_TESTS;
+  /** True once losses no longer need a retry. */
+  get areConfirmed(): boolean {
+    return this.#areKnownLost || this.#confirmedTests.size >= CONFIRMED_AFTER_TESTS;
   }
 
-  /** True if one was for want of memory. Others may only seem to hang: when a heap is full depends on the machine. */
+  /**
+   * True if a run ran out of memory. Others may then only seem to hang, since slower machines fill the heap later.
+   */
   get fillMemory(): boolean {
     return this.#all.some(({ verdict }) => verdict.status === 'fail' && verdict.property === MEMORY_PROPERTY);
   }
@@ -60,25 +62,28 @@ export class Losses {
   }
 
   /**
-   * The end that a further run of this test is charged with. After some runs of a test have taken their process down,
-   * its other seeds are not worth a process each; and when lost runs have taken too much time in all, nothing else is.
+   * Returns the failure to record for a run that should be skipped. Once several runs of a test are lost, its other
+   * seeds aren't worth a process each. Once lost runs have wasted too much time, no run is.
    */
-  whyHopeless(test: string): Death | undefined {
+  skipReason(test: string): RunFailure | undefined {
     const { lostMs = DEFAULT_LOST_MS, lostRuns = DEFAULT_LOST_RUNS, lostTests = Infinity } = this.#limits;
     const own = this.#rows.get(test) ?? [];
     if (own.length >= lostRuns)
-      return charged(own.at(-1), `${lostRuns === 1 ? 'a run' : `${lostRuns} runs`} of this test ended so`);
+      return skipped(
+        own.at(-1),
+        `${lostRuns === 1 ? 'a run' : `${lostRuns} runs`} of this test already failed this way`,
+      );
     const last = this.#all.at(-1);
     if (this.#rows.size >= lostTests && !this.#passedTests.has(test)) {
       const names = [...this.#rows.keys()].slice(0, lostTests).join(', ');
-      return charged(last, `runs of ${names} ended so`);
+      return skipped(last, `runs of ${names} already failed this way`);
     }
     if (this.wallMs <= lostMs) return undefined;
-    return charged(last, `other runs have held up everything for ${lostMs / 1000} s`);
+    return skipped(last, `other runs already wasted ${lostMs / 1000} s`);
   }
 
-  /** The end of all further runs once the job's wall time is over. */
-  overdue(): Death {
+  /** Returns the failure for all remaining runs once the job's wall time is up. */
+  overdue(): RunFailure {
     const { property, message, phrase } = broken(
       'bounded time/all',
       { limit: (this.#limits.wallMs ?? 0) / 1000 },
@@ -88,7 +93,7 @@ export class Losses {
   }
 }
 
-function charged(like: Row | undefined, why: string): Death | undefined {
+function skipped(like: Row | undefined, why: string): RunFailure | undefined {
   if (like?.verdict.status !== 'fail') return undefined;
   const { kind, property, message, phrase } = like.verdict;
   const what = worded(message, phrase);

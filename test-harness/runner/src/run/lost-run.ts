@@ -4,23 +4,20 @@ import { OVERFLOW, STACK_PROPERTY } from '@lockstep/simulator/world';
 import type { Row } from '../protocol/job.ts';
 import { STACK_MB } from '../process/os-walls.ts';
 import { diedOfStack } from '../process/stack-end.ts';
-import type { Death } from './failed-row.ts';
+import type { RunFailure } from './failed-row.ts';
 import { broken } from './words.ts';
 
-/** The property that a run breaks which fills its memory. */
+/** The property that a run violates by running out of memory. */
 export const MEMORY_PROPERTY = 'bounded memory';
 
-/**
- * True if a run that took its child down can be made again to see what had happened before: where the child did not
- * live to say it, another one does.
- */
+/** Reports whether a lost run can be repeated in a new child to recover the events before its failure. */
 export function canBeRetraced({ verdict, traceHash, notRun }: Row): boolean {
   if (verdict.status !== 'fail' || traceHash !== '' || notRun === true) return false;
   return verdict.kind === 'hang' || verdict.property === STACK_PROPERTY;
 }
 
-/** Says why a child died, from how it ended. */
-export function describeDeath(end: ChildEnd, heapMb: number): Death {
+/** Works out why a child died from how it ended. */
+export function describeExit(end: ChildEnd, heapMb: number): RunFailure {
   const { killed, signal, exitCode, errorText } = end;
   if (killed === 'silence' || killed === 'wall-time') {
     return broken('yields control/silent', {}, { kind: 'hang' });
@@ -31,17 +28,17 @@ export function describeDeath(end: ChildEnd, heapMb: number): Death {
   if (diedOfStack(end)) return broken('bounded stack/hidden', { limit: STACK_MB }, crash);
   if (/out of memory|Allocation failed|Cannot allocate|bad_alloc/i.test(errorText))
     return broken('bounded memory/full', { limit: heapMb }, crash);
-  const words = lastWords(errorText);
+  const words = firstErrorLine(errorText);
   return signal === null
     ? broken('no crash/exit', { status: exitCode ?? 'unknown', words }, crash)
     : broken('no crash/signal', { signal, words }, crash);
 }
 
 /**
- * The death of a run that came to the end of its stack, by what it came to where that is an error: a crash, or a
- * handler that threw it. `undefined` when the code caught it, or something else happened before.
+ * Describes a stack overflow, from a rerun in which it was thrown as an error. Returns `undefined` if the code caught
+ * the error, or if something else went wrong first.
  */
-export function describeOverflow({ verdict, trace = [], phrases = [] }: Row): Death | undefined {
+export function describeOverflow({ verdict, trace = [], phrases = [] }: Row): RunFailure | undefined {
   const thrown = trace.find(({ kind, text }) => kind === 'threw' && text.includes(OVERFLOW));
   if (thrown !== undefined) {
     const { text, node, atUs, sequence } = thrown;
@@ -65,7 +62,7 @@ export function describeOverflow({ verdict, trace = [], phrases = [] }: Row): De
   };
 }
 
-function lastWords(errorText: string): string {
+function firstErrorLine(errorText: string): string {
   const line = errorText.split('\n').find((candidate) => candidate.trim() !== '');
   return line === undefined
     ? ''

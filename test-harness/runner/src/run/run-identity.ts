@@ -4,11 +4,11 @@ import type { LabInfo } from '../lab-info.ts';
 import { BUILD_PROGRAM, labProgram } from '../bundle/programs.ts';
 
 /**
- * The identity of all that decides how a run ends beside the implementation, the test and the seed: of the programs
- * that bundle and run it (world, judges and suites are in there). Equal for equal sources of this repository and of the
- * suites.
+ * Identifies everything that decides a run's result apart from the implementation, the test and the seed. It hashes
+ * the build and run programs, which contain the simulator, the judges and the suites. The same sources always give
+ * the same identity.
  *
- * @param suites absolute paths of further suite files.
+ * @param suites the absolute paths of extra suite files.
  */
 export async function runIdentity(
   lab: Pick<LabInfo, 'id' | 'folder'>,
@@ -16,7 +16,7 @@ export async function runIdentity(
 ): Promise<string> {
   const programs = [labProgram(lab.id, lab.folder, suites), BUILD_PROGRAM];
   const bundles = await Promise.all(programs.map((program) => bundleOf(program)));
-  // A bundle's name has the hash of its content in it.
+  // A bundle's name ends with its content hash.
   return bundles.map((path) => contentHash(path)).join(' ');
 }
 

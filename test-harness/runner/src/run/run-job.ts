@@ -1,6 +1,6 @@
 import { attempt, DEFAULT_SLICE_MS, type Attempt, type RunJobOptions } from './attempt.ts';
-import { failedRow, type Death } from './failed-row.ts';
-import { describeDeath, describeOverflow } from './lost-run.ts';
+import { failedRow, type RunFailure } from './failed-row.ts';
+import { describeExit, describeOverflow } from './lost-run.ts';
 import { isLikely, isProven } from './hang-evidence.ts';
 import type { Job, JobOutcome, Row } from '../protocol/job.ts';
 import { describeDefects } from './describe-defect.ts';
@@ -9,18 +9,18 @@ import { diedOfStack, type StackEnd } from '../process/stack-end.ts';
 import { searchJob } from './search-job.ts';
 import { broken } from './words.ts';
 
-/** A run that was lost is made again, alone, with so many times the limit for a slice. */
-const PATIENCE = 10;
-/** And that many times more, where it may have been about to run out of memory: then that is the reason to tell. */
-const PATIENCE_WITH_MEMORY = 4;
-/** Children in a row that died before they began. */
+/** A lost run is retried alone with this many times the slice limit. */
+const RETRY_FACTOR = 10;
+/** A run that may be about to run out of memory gets this much more again, so that the real cause is reported. */
+const MEMORY_RETRY_FACTOR = 4;
+/** The job gives up after this many children in a row die before their first run. */
 const MAX_INFRASTRUCTURE_FAILURES = 3;
 
 /**
- * Does the runs of a job, one after the other, in a child process. A run that takes its child down gets a row like
- * every other one, and the rest goes on in a new child.
+ * Makes a job's runs in order in a child process. A run that kills its child still gets a row, and the remaining runs
+ * continue in a new child.
  *
- * @param onRow called with each row as soon as it is known.
+ * @param onRow called with each row as soon as it's known.
  */
 export async function runJob(
   job: Job,
@@ -40,18 +40,18 @@ export async function runJob(
 
 type Hang = NonNullable<Attempt['hang']>;
 
-/** How an attempt differs from the usual. */
+/** Settings for one attempt that override the job's. */
 interface AttemptChanges {
   readonly stackEnd?: StackEnd;
-  /** Records the runs, whether the job wants it or not. */
+  /** Records the runs even if the job doesn't ask for that. */
   readonly record?: true;
-  /** Takes the rows; the usual way is that they count. */
+  /** Receives the rows instead of the job. */
   readonly onRow?: (run: number, row: Row) => void;
 }
 
 /**
- * Does a job in rounds: a child makes the runs that have no row yet. When it is lost, the run that was under way is
- * made again alone, unless enough others have been lost for good; then the next round begins.
+ * Runs a job in rounds. In each round, a child makes the runs that have no row yet. If the child dies, its current
+ * run is retried alone, unless enough other losses are already confirmed. Then the next round starts.
  */
 class JobDriver {
   readonly #job: Job;
@@ -61,7 +61,7 @@ class JobDriver {
   readonly #losses: Losses;
   readonly #rows = new Map<number, Row>();
   readonly #defects = new Map<number, string>();
-  /** Ends the attempt under way when the job's whole wall time is over. */
+  /** Aborts the current attempt when the job's wall time is up. */
   readonly #wall = new AbortController();
   #infrastructureFailures = 0;
   #hasFailed = false;
@@ -87,16 +87,16 @@ class JobDriver {
 
   async #runAll(): Promise<JobOutcome> {
     for (;;) {
-      for (const run of this.#openRuns()) this.#chargeIfHopeless(run);
+      for (const run of this.#openRuns()) this.#skipIfPointless(run);
       const open = this.#openRuns();
       if (open.length === 0 || this.#isOver) return this.outcome();
       const result = await this.#attempt(open, this.#sliceMs);
       if (result.hang !== undefined) await this.#judgeHang(result.hang);
-      else if (result.openRun !== undefined) await this.#judgeDeath(result.openRun, result);
+      else if (result.openRun !== undefined) await this.#judgeExit(result.openRun, result);
       else if (!result.isComplete && !result.hasBegun) this.#infrastructureFailures++;
       if (this.#infrastructureFailures >= MAX_INFRASTRUCTURE_FAILURES) {
         return this.outcome(
-          `the run child did not start: ${describeDeath(result.end, result.heapMb).message}`,
+          `the run child did not start: ${describeExit(result.end, result.heapMb).message}`,
         );
       }
     }
@@ -128,7 +128,7 @@ class JobDriver {
       },
       { ...this.#options, signal: this.#signal, ...(stackEnd === undefined ? {} : { stackEnd }) },
     );
-    // At the end of a stack that only says so, it may be our own code that has no room left.
+    // When overflows are thrown, our own code may be the one that hits the limit, so ignore its errors.
     if (stackEnd !== 'thrown') for (const [run, message] of result.defects) this.#defects.set(run, message);
     if (result.hang !== undefined || result.openRun !== undefined)
       this.#losses.wallMs += performance.now() - lastProgress;
@@ -146,40 +146,40 @@ class JobDriver {
     this.#onRow(row);
   }
 
-  /** The wall clock of a busy machine proves nothing. */
+  /** On a busy machine, a wall-time timeout alone doesn't prove a hang. */
   async #judgeHang(candidate: Hang): Promise<void> {
-    const { areBelieved, fillMemory } = this.#losses;
-    if (areBelieved && !fillMemory && isLikely(candidate, this.#sliceMs))
+    const { areConfirmed, fillMemory } = this.#losses;
+    if (areConfirmed && !fillMemory && isLikely(candidate, this.#sliceMs))
       return this.#lose(candidate.run, hang(candidate, this.#sliceMs));
     return this.#judgeAlone(candidate.run);
   }
 
   /**
-   * The run was under way when its child died: perhaps of what earlier runs had left behind, perhaps by a hand from
-   * outside (a machine short of memory kills any process).
+   * Handles a run whose child died. The cause may be state from earlier runs, or an outside kill: a machine that is
+   * short of memory may kill any process.
    */
-  async #judgeDeath(run: number, death: Attempt): Promise<void> {
+  async #judgeExit(run: number, death: Attempt): Promise<void> {
     if (death.end.killed === 'aborted') return;
     const isFromOutside = death.end.signal === 'SIGKILL' && death.end.killed === undefined;
-    const isBelieved = this.#losses.areBelieved && !isFromOutside;
-    if (diedOfStack(death.end) && (!isBelieved || this.#job.record === true)) {
+    const isConfirmed = this.#losses.areConfirmed && !isFromOutside;
+    if (diedOfStack(death.end) && (!isConfirmed || this.#job.record === true)) {
       await this.#seeOverflow(run);
       if (this.#isSettled(run)) return;
     }
-    if (isBelieved) this.#lose(run, describeDeath(death.end, death.heapMb));
+    if (isConfirmed) this.#lose(run, describeExit(death.end, death.heapMb));
     else await this.#judgeAlone(run);
   }
 
   /**
-   * Makes a run again in a child of its own. If it hangs there with ten times the limit, it is lost, provided that the
-   * slice had all the processor time that it may take. Otherwise once more, with ten times as much again; then whatever
-   * comes of it counts, for it may be that the code only waits.
+   * Retries a run in its own child with ten times the limit. If it hangs again and got its full CPU time, it's lost.
+   * Otherwise it gets one more try with a still higher limit. That result is final, since the code may just be
+   * waiting.
    */
   async #judgeAlone(run: number): Promise<void> {
-    let limitMs = this.#sliceMs * PATIENCE;
+    let limitMs = this.#sliceMs * RETRY_FACTOR;
     let result = await this.#attempt([run], limitMs);
     if (result.hang !== undefined && !isProven(result.hang, this.#sliceMs)) {
-      limitMs *= result.hang.isFilling === true ? PATIENCE_WITH_MEMORY : PATIENCE;
+      limitMs *= result.hang.isFilling === true ? MEMORY_RETRY_FACTOR : RETRY_FACTOR;
       result = await this.#attempt([run], limitMs);
     }
     if (this.#isSettled(run) || result.end.killed === 'aborted') return;
@@ -188,18 +188,19 @@ class JobDriver {
       return;
     }
     this.#losses.confirm(this.#job.runs[run]?.test ?? '');
-    if (result.hang === undefined) this.#lose(run, describeDeath(result.end, result.heapMb));
+    if (result.hang === undefined) this.#lose(run, describeExit(result.end, result.heapMb));
     else this.#lose(run, hang(result.hang, limitMs));
   }
 
   /**
-   * Calls of this run seem to have gone deeper than the stack, and a process that dies of it can't say where. One whose
-   * engine throws an error can, unless the submission catches it. What else such a run comes to does not count.
+   * Locates an apparent stack overflow. A process that dies of one can't report where, so this reruns it with
+   * overflows thrown as errors. That works unless the submission catches the error. Any other result of the rerun is
+   * ignored.
    */
   async #seeOverflow(run: number): Promise<void> {
     const rows: Row[] = [];
     const onRow = (_: number, row: Row): void => void rows.push(row);
-    await this.#attempt([run], this.#sliceMs * PATIENCE, { stackEnd: 'thrown', record: true, onRow });
+    await this.#attempt([run], this.#sliceMs * RETRY_FACTOR, { stackEnd: 'thrown', record: true, onRow });
     const death = rows[0] === undefined ? undefined : describeOverflow(rows[0]);
     if (death !== undefined && !this.#isOver) this.#lose(run, death);
   }
@@ -208,7 +209,7 @@ class JobDriver {
     return this.#rows.has(run) || this.#defects.has(run) || this.#isOver;
   }
 
-  #lose(run: number, death: Death): void {
+  #lose(run: number, death: RunFailure): void {
     const asked = this.#job.runs[run];
     if (asked === undefined) return;
     const row = failedRow(asked, death, this.#job.record === true);
@@ -216,17 +217,15 @@ class JobDriver {
     this.#take(run, row);
   }
 
-  /** Gives a run that is not worth making the row of one that ended as it would. */
-  #chargeIfHopeless(run: number): void {
+  /** Fails a run without making it, if it isn't worth making. */
+  #skipIfPointless(run: number): void {
     const asked = this.#job.runs[run];
     if (asked === undefined) return;
-    const hopeless = this.#wall.signal.aborted
-      ? this.#losses.overdue()
-      : this.#losses.whyHopeless(asked.test);
-    if (hopeless !== undefined) this.#take(run, { ...failedRow(asked, hopeless), notRun: true });
+    const reason = this.#wall.signal.aborted ? this.#losses.overdue() : this.#losses.skipReason(asked.test);
+    if (reason !== undefined) this.#take(run, { ...failedRow(asked, reason), notRun: true });
   }
 
-  /** The outcome so far; `fault` says why there is no more. */
+  /** Returns the outcome so far. `fault` says why the job stopped early. */
   async outcome(fault?: string): Promise<JobOutcome> {
     const rows = [...this.#rows].sort(([a], [b]) => a - b).map(([, row]) => row);
     const thrown = [...this.#defects].sort(([a], [b]) => a - b);
@@ -241,7 +240,7 @@ class JobDriver {
   }
 }
 
-function hang({ node, atMs, stack, trace, phrases }: Hang, limitMs: number): Death {
+function hang({ node, atMs, stack, trace, phrases }: Hang, limitMs: number): RunFailure {
   const limit = limitMs / 1000;
   return {
     ...(node === undefined

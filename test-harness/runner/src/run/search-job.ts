@@ -5,13 +5,13 @@ import { ChildKeeper } from '../process/child-keeper.ts';
 import type { AskedRun, Job, JobOutcome, Limits, Row, RunDefect, Searched } from '../protocol/job.ts';
 import type { RunJobOptions } from './attempt.ts';
 
-/** How the runs of a search are made. */
+/** The function that makes a search's runs. */
 type RunJob = (job: Job, onRow: (row: Row) => void, options: RunJobOptions) => Promise<JobOutcome>;
 
-/** The subject of a search: a job that does not name its runs. */
+/** A job without its runs. */
 type Base = Omit<Job, 'runs' | 'search'>;
 
-/** A search goes on when some of its runs have taken their process down: each counts for itself. */
+/** A search continues after lost runs, and judges each one separately. */
 const EACH_COUNTS: Partial<Limits> = {
   lostRuns: Number.MAX_SAFE_INTEGER,
   lostMs: Number.MAX_SAFE_INTEGER,
@@ -20,27 +20,27 @@ const EACH_COUNTS: Partial<Limits> = {
 /** 64 bits in hex. */
 const SEED_DIGITS = 16;
 
-/** The seed of a search's run with this number. It says nothing of the search's own seed, so nothing of other runs. */
+/** Derives the seed for a search's run. The result reveals nothing about the search's seed or its other runs. */
 export function searchedSeed(search: string, number: number): string {
   const digest = createHash('sha256').update(JSON.stringify(['lockstep searched seed', search, number]));
   return digest.digest('hex').slice(0, SEED_DIGITS);
 }
 
-/** How code is searched; see `SearchOptions`. */
+/** The options of a search; see `SearchOptions`. */
 export interface CodeSearch extends Omit<SearchOptions<Row>, 'tests' | 'run'>, RunJobOptions {
-  /** Children at the same time, without a `keeper`. What is found does not depend on their number. Default 1. */
+  /** The number of parallel children, if there is no `keeper`. It doesn't affect the result. Default: 1. */
   readonly jobs?: number;
-  /** Runs at the most. */
+  /** The maximum number of runs. */
   readonly maxRuns?: number;
-  /** The seed that a run is made with; the search names its seeds `SEED.NUMBER`. Default: that name. */
+  /** Maps the search's name for a run, `SEED.NUMBER`, to the seed to use. Default: the name itself. */
   readonly seedOf?: (name: string) => string;
   readonly onRow?: (row: Row) => void;
 }
 
 /**
- * Searches the plans of a lab's drawn worlds for one that breaks this code.
+ * Searches a lab's random worlds for one in which this code fails.
  *
- * @throws with the runner's words when it is at fault.
+ * @throws on an internal error of the runner.
  */
 export async function searchCode(
   base: Base,
@@ -58,7 +58,7 @@ export async function searchCode(
       tests: (base.lab.searched ?? []).map(({ id }) => id),
       run: (batch) => runs.make(batch, keepers),
       isOver: (state) => signal?.aborted === true || runs.areDone || isOver(state),
-      // A branch of the code that few runs have come to.
+      // Favour runs that reach rarely executed code.
       alsoShown: ({ places = [] }) => places,
     });
     return { ...report, defects: runs.defects };
@@ -68,9 +68,9 @@ export async function searchCode(
 }
 
 /**
- * Makes the runs of a job's search, until one breaks the code: a function of the code, the seed and their number.
+ * Runs a job's search until a run fails. The result depends only on the code, the seed and the number of runs.
  *
- * @param wanted what `job.search` says.
+ * @param wanted the value of `job.search`.
  */
 export async function searchJob(
   job: Job,
@@ -111,7 +111,7 @@ export async function searchJob(
 }
 
 class SearchRuns {
-  /** Runs in which a test has thrown: they say nothing of the code. */
+  /** The runs in which a test threw an error. They say nothing about the code. */
   readonly defects: RunDefect[] = [];
   readonly #base: Base;
   readonly #options: CodeSearch;
@@ -124,7 +124,7 @@ class SearchRuns {
     options: CodeSearch,
     run: (job: Job, onRow: (row: Row) => void, keeper: ChildKeeper) => Promise<JobOutcome>,
   ) {
-    // Where any violation ends the search, those after it need not be made.
+    // If any violation ends the search, the runs after it can be skipped.
     const untilFailure = options.isWanted === undefined;
     const limits = { ...base.limits, ...EACH_COUNTS };
     this.#base = { ...base, untilFailure, explore: true, tellPlaces: true, limits };
@@ -137,7 +137,9 @@ class SearchRuns {
     return this.#left === 0;
   }
 
-  /** Makes as many of these as are left to make, each child its share; their rows in the same order. */
+  /**
+   * Splits the batch among the children, up to the remaining number of runs. Returns the rows in the batch's order.
+   */
   async make(
     batch: readonly SearchRun[],
     keepers: readonly ChildKeeper[],
@@ -161,7 +163,7 @@ class SearchRuns {
     const spentMs = (this.#base.spentMs ?? 0) + performance.now() - this.#started;
     const outcome = await this.#run({ ...this.#base, runs, spentMs }, onRow, keeper);
     const { rows, internalError, isOfRun, defects = [] } = outcome;
-    // After a failure or an interruption the last ones are missing.
+    // After a failure or an interruption, the last rows are missing.
     if (internalError === undefined || this.#options.signal?.aborted === true)
       return runs.map((_, i) => rows[i]);
     if (isOfRun !== true) throw new Error(internalError);
@@ -169,7 +171,7 @@ class SearchRuns {
       this.defects.push(...defects);
       return [undefined];
     }
-    // Which row is whose can't be told where some are missing.
+    // With rows missing in the middle, they can't be matched to their runs. So repeat the runs one by one.
     const alone: (Row | undefined)[] = [];
     for (const run of runs) alone.push(...(await this.#make([run], keeper, () => undefined)));
     return alone;

@@ -1,24 +1,25 @@
 import { violations } from '@lockstep/simulator/suite';
 
-/** The sentences on runs whose process ended before it could report, or did not end. */
+/** The sentences for runs that hung, or whose process died before it could report. */
 export const RUNNER = violations('runner', {
-  'yields control/silent': 'the process gave no sign of life any more',
-  'yields control/node': 'the code of {node} did not give control back within {limit} s of real time',
-  'yields control/code': 'the code did not give control back within {limit} s of real time',
+  'yields control/silent': 'the process stopped responding',
+  'yields control/node': 'the code on {node} kept running for {limit} s of real time without returning',
+  'yields control/code': 'the code kept running for {limit} s of real time without returning',
   'bounded time/all': 'all runs together took more than {limit} s of real time',
-  'bounded output/flood': 'the process said more than a run has to say',
-  'bounded memory/killed': 'the process was killed from outside, as a system does that runs out of memory',
+  'bounded output/flood': 'the process produced too much output',
+  'bounded memory/killed':
+    'the process was killed from outside, probably because the machine ran out of memory',
   'bounded memory/full': 'the process ran out of memory ({limit} MiB)',
   'bounded stack/hidden':
-    'calls went deeper than the stack ({limit} MiB); code that catches the error hides where that was',
-  'bounded stack/thrown': 'calls went deeper than the stack: {error}',
+    'the stack overflowed ({limit} MiB); the location is unknown if the code catches the error',
+  'bounded stack/thrown': 'the stack overflowed: {error}',
   'no crash/exit': 'the process died with exit status {status}{words}',
-  'no crash/signal': 'the process died by {signal}{words}',
+  'no crash/signal': 'the process was killed by {signal}{words}',
   'not run': 'not run: {what}',
   'not run after others': 'not run: {why} ({what})',
-  'endless/loop': 'what runs here does not come to an end: a loop {place}',
-  'endless/somewhere': 'what runs here does not come to an end',
-  'endless/death': 'what runs here took the process down',
+  'endless/loop': "this code never returns: it's stuck in a loop {place}",
+  'endless/somewhere': 'this code never returns',
+  'endless/death': 'this code crashed the process',
   'missing name': 'there is no `{name}` here: a node has the language, and what its host gives',
 });
 

@@ -1,22 +1,22 @@
 import { isIgnored, Refusal, show } from './sources.ts';
 import type { SourceCollector } from './sources.ts';
 
-/** The kind of an archive's entry. */
+/** The kind of an entry in an archive. */
 export type EntryKind = 'file' | 'folder' | 'link' | 'other';
 
 /**
- * The path of an entry that is to be looked at; `undefined` for one to be ignored.
+ * Returns the path of an entry that should be read, or `undefined` to skip it.
  *
- * @throws {@link Refusal} for what could lead out of the archive.
+ * @throws {@link Refusal} for an entry that could point outside the archive.
  */
 export function admitEntry(raw: string, kind: EntryKind, collector: SourceCollector): string | undefined {
-  // Some tools for Windows write backslashes.
+  // Some Windows tools write backslashes.
   const name = raw.replaceAll('\\', '/');
   const parts = name.split('/').filter((part) => part !== '' && part !== '.');
   if (name.startsWith('/') || /^[A-Za-z]:/.test(name) || parts.includes('..') || name.includes('\0')) {
     throw new Refusal(
       'refused-file',
-      `${show(raw)} leads out of the archive; make the archive of a plain folder.`,
+      `${show(raw)} points outside the archive; create the archive from a plain folder.`,
     );
   }
   if (parts.some(isIgnored)) return undefined;

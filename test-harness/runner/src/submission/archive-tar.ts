@@ -7,10 +7,10 @@ import type { EntryKind } from './archive-entry.ts';
 import { describeBytes, INGEST_LIMITS, Refusal } from './sources.ts';
 import type { SourceCollector } from './sources.ts';
 
-/** Bytes given to the decompressor at a time. */
+/** The number of bytes passed to the decompressor at a time. */
 const CHUNK = 64 * 1024;
 
-/** Reads the source files of a tar archive. Rejects with {@link Refusal}, or with what the library finds wrong. */
+/** Reads the source files of a tar archive. Rejects with a {@link Refusal} or the tar library's error. */
 export async function readTar(
   bytes: Buffer,
   isCompressed: boolean,
@@ -45,7 +45,7 @@ class TarReader {
 
   constructor(collector: SourceCollector) {
     this.#collector = collector;
-    // Strict: what the library would only warn about is a damaged archive.
+    // Treat the library's warnings as a damaged archive.
     this.#parser = new Parser({
       strict: true,
       onReadEntry: (entry) => {
@@ -68,7 +68,7 @@ class TarReader {
   end(): void {
     this.#parser.end();
     if (this.#failure !== undefined) throw this.#failure;
-    if (!this.#hasEntries) throw new Error('it holds nothing');
+    if (!this.#hasEntries) throw new Error('it is empty');
   }
 
   #fail(error: unknown): void {

@@ -6,16 +6,16 @@ import type { EntryKind } from './archive-entry.ts';
 import { INGEST_LIMITS, Refusal, show } from './sources.ts';
 import type { SourceCollector } from './sources.ts';
 
-/** The upper half of the external attributes holds the mode, when the archive was made on Unix. */
+/** In an archive made on Unix, the upper half of the external attributes holds the file mode. */
 const MODE_SHIFT = 16;
 const KIND_MASK = 0o170000;
 const REGULAR = 0o100000;
 const FOLDER = 0o040000;
 const LINK = 0o120000;
-/** General purpose flag: the name is UTF-8. */
+/** The general-purpose flag that marks names as UTF-8. */
 const UTF8_NAMES = 1 << 11;
 
-/** Reads the source files of a zip archive. Rejects with {@link Refusal}, or with what the library finds wrong. */
+/** Reads the source files of a zip archive. Rejects with a {@link Refusal} or the zip library's error. */
 export async function readZip(bytes: Buffer, collector: SourceCollector): Promise<void> {
   const zip = await open(bytes);
   try {
@@ -40,7 +40,7 @@ export async function readZip(bytes: Buffer, collector: SourceCollector): Promis
 
 function open(bytes: Buffer): Promise<ZipFile> {
   return new Promise((resolve, reject) => {
-    // Names are decoded here, and checked by our own rules; sizes are checked by the library while it unpacks.
+    // We decode and check names ourselves. The library checks sizes while it unpacks.
     const options = { lazyEntries: true, decodeStrings: false, validateEntrySizes: true, autoClose: false };
     fromBuffer(bytes, options, (error, zip) => (error === null ? resolve(zip) : reject(error)));
   });
@@ -59,15 +59,15 @@ function nextEntry(zip: ZipFile): Promise<Entry | undefined> {
   });
 }
 
-/** Some tools write UTF-8 without saying so; what is valid UTF-8 hardly ever is anything else. */
+/** Some tools write UTF-8 without setting the flag. A name that is valid UTF-8 is almost never anything else. */
 function nameOf(entry: Entry): string {
-  // Without decoding, the library leaves the name as the bytes that it is.
+  // With `decodeStrings` off, the library returns the raw bytes.
   const raw = Buffer.from(entry.fileNameRaw);
   if ((entry.generalPurposeBitFlag & UTF8_NAMES) === 0) {
     try {
       return new TextDecoder('utf-8', { fatal: true }).decode(raw);
     } catch {
-      // An old code page then.
+      // Fall back to the legacy code page.
     }
   }
   return getFileNameLowLevel(entry.generalPurposeBitFlag, raw, entry.extraFields, true);
@@ -90,7 +90,7 @@ async function contents(zip: ZipFile, entry: Entry): Promise<Uint8Array> {
   let size = 0;
   for await (const chunk of stream as AsyncIterable<Buffer>) {
     size += chunk.length;
-    // The size that the header promised was small enough; the library stops what keeps no promise, and so do we.
+    // The header's size was within the limit, but the header may lie. The library checks this too.
     if (size > INGEST_LIMITS.fileBytes) throw new Error('a file is larger than its header says');
     chunks.push(chunk);
   }

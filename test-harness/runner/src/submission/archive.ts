@@ -3,21 +3,21 @@ import { ARCHIVE_NAME, Refusal, show, SourceCollector } from './sources.ts';
 import type { Sources } from './sources.ts';
 
 /**
- * Reads the source files out of an archive, in memory: nothing of it is ever unpacked onto a disk. What it is, its
- * first bytes say; people rename files.
+ * Reads the source files of an archive in memory, without ever writing to disk. The format is detected from the first
+ * bytes, because people rename files.
  *
  * @param bytes the whole archive.
- * @param path where it came from, for its name.
- * @throws {@link Refusal} with one sentence for the person who handed it in.
+ * @param path the archive's path, used for its name.
+ * @throws {@link Refusal} with a message for the student.
  */
 export async function readArchive(bytes: Uint8Array, path: string): Promise<Sources> {
   const collector = new SourceCollector('archive');
   const name = basename(path);
-  if (bytes.length === 0) throw new Refusal('refused-file', `${show(name)} is empty: it has no bytes.`);
+  if (bytes.length === 0) throw new Refusal('refused-file', `${show(name)} is empty (0 bytes).`);
   const data = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const isCompressed = data[0] === 0x1f && data[1] === 0x8b;
   try {
-    // Most submissions are folders: the formats are loaded when one is there.
+    // Most submissions are folders, so load the archive libraries only when needed.
     if (data[0] === 0x50 && data[1] === 0x4b) {
       const { readZip } = await import('./archive-zip.ts');
       await readZip(data, collector);
@@ -32,7 +32,7 @@ export async function readArchive(bytes: Uint8Array, path: string): Promise<Sour
   return collector.finish(name.replace(ARCHIVE_NAME, ''), path);
 }
 
-/** The first sentence of what a library says; the others are advice. */
+/** Keeps the first sentence of a library's error. The rest is advice for programmers. */
 function describe(error: unknown): string {
   const text = error instanceof Error ? error.message : 'it cannot be read';
   return (text.split('. ')[0] ?? text)

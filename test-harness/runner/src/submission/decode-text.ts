@@ -2,18 +2,18 @@ import { isUtf8 } from 'node:buffer';
 import { decodeAs, legacyReadings } from './legacy-text.ts';
 import type { Reading } from './legacy-text.ts';
 
-/** Text from a file as people save it, or why it cannot be told what it says. */
+/** A file's decoded text, or the reason why it can't be decoded. */
 export type DecodedText =
   | { readonly ok: true; readonly text: string; readonly encoding: string }
   | {
       readonly ok: false;
-      /** The first line that cannot be read, from 1. */
+      /** The first line that can't be read, 1-based. */
       readonly line: number;
-      /** The fault there, and the way to mend it, to follow on the name of the file and the line: `is not UTF-8 …`. */
+      /** The problem and its fix, worded to follow the file name and line: `is not UTF-8 …`. */
       readonly reason: string;
     };
 
-/** The marks that stand before text to say how it is written. */
+/** Byte order marks. */
 const MARKS = [
   { encoding: 'utf-8', bytes: [0xef, 0xbb, 0xbf] },
   { encoding: 'utf-16le', bytes: [0xff, 0xfe] },
@@ -23,10 +23,10 @@ const MARKS = [
 const REMEDY = 'save the file as UTF-8 (in a spreadsheet: "CSV UTF-8")';
 
 /**
- * Decodes a text file: UTF-8, UTF-16, and a code page from before Unicode where only one makes sense. Nothing is
- * guessed.
+ * Decodes a text file in UTF-8, UTF-16 or a legacy code page. A code page is used only if no other one fits; this
+ * never guesses.
  *
- * @param encoding what the file is in when it is not marked as Unicode, as far as the user has said so.
+ * @param encoding the encoding that the user named, used if the file has no byte order mark.
  */
 export function decodeText(bytes: Uint8Array, encoding?: string): DecodedText {
   const mark = MARKS.find(({ bytes: start }) => start.every((byte, i) => bytes[i] === byte));
@@ -38,7 +38,7 @@ export function decodeText(bytes: Uint8Array, encoding?: string): DecodedText {
   return { ok: false, line, reason: `is not in ${known}; ${REMEDY}` };
 }
 
-/** UTF-8, or UTF-16 whose text is mostly ASCII: every other byte is 0 then. */
+/** Detects UTF-8, and mostly-ASCII UTF-16, in which every other byte is 0. */
 function unmarkedUnicode(bytes: Uint8Array): string | undefined {
   if (bytes.length >= 8 && bytes.length % 2 === 0 && bytes.includes(0)) {
     const zeros = [0, 0];
@@ -65,7 +65,7 @@ function decodeLegacy(bytes: Uint8Array): DecodedText {
   return { ok: false, line, reason: `is not UTF-8 text${which}; ${REMEDY}` };
 }
 
-/** The first word that the readings do not agree on, as each of them has it. */
+/** Quotes the first word on which the readings differ, once for each reading. */
 function wordsApart(readings: readonly Reading[]): string[] {
   const words = readings.map(({ text }) => text.split(/[\x00-\x20]+/));
   const [first = []] = words;
@@ -75,7 +75,7 @@ function wordsApart(readings: readonly Reading[]): string[] {
   );
 }
 
-/** Text in a code page rarely forms valid UTF-8 sequences, so these are a damaged UTF-8 file. */
+/** Detects a damaged UTF-8 file. Text in a code page rarely forms valid UTF-8 sequences. */
 function isMostlyUtf8(bytes: Uint8Array): boolean {
   const beyondAscii = new TextDecoder().decode(bytes).match(/[^\x00-\x7f]/gu) ?? [];
   const invalid = beyondAscii.filter((character) => character === '\ufffd').length;
@@ -101,10 +101,7 @@ function linesOf(bytes: Uint8Array): Uint8Array[] {
   return [...lines, bytes.subarray(start)];
 }
 
-/**
- * The text of a source file. Letters whose encoding cannot be told become U+FFFD where they make no difference: in
- * comments.
- */
+/** Decodes a source file. Undecodable characters are allowed in comments, where they become U+FFFD. */
 export function decodeCode(bytes: Uint8Array): DecodedText {
   const decoded = decodeText(bytes);
   if (decoded.ok) return decoded;
@@ -113,7 +110,7 @@ export function decodeCode(bytes: Uint8Array): DecodedText {
   return { ...decoded, reason: decoded.reason.replace(/ \(in a spreadsheet: .*\)$/, '') };
 }
 
-/** True if a line has such letters in comments alone, as far as the line itself shows. */
+/** Reports whether a line's undecodable characters are all in a comment, judging by that line alone. */
 function isHarmless(line: string): boolean {
   const at = line.indexOf('\ufffd');
   if (at === -1) return true;

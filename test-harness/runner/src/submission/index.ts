@@ -1,4 +1,4 @@
-/** Reading what was handed in, into memory. Nothing here evaluates foreign code. */
+/** Reads submissions into memory. Nothing here evaluates untrusted code. */
 export { readArchive } from './archive.ts';
 export { decodeText } from './decode-text.ts';
 export type { DecodedText } from './decode-text.ts';

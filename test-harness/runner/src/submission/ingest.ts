@@ -23,20 +23,19 @@ import {
   type BuildFailureCode,
 } from './sources.ts';
 
-/** How strict reading is. */
+/** Options for reading a submission. */
 export interface IngestOptions {
   /**
-   * The files belong to the user of this program, and may have several names: package stores, backups and copies of
-   * checkouts share files in this way. In a hand-in, such a name could lead to another student's file. The folder
-   * itself may be a link, too.
+   * The files belong to the current user, so hard links are allowed, and the folder itself may be a symbolic link.
+   * Package stores and backups use hard links. In a student's submission, one could point to another student's file.
    */
   readonly isOwn?: boolean;
 }
 
 /**
- * Reads a submission into memory: a folder, or an archive (`.zip`, `.tgz`, `.tar.gz`, `.tar`).
+ * Reads a submission into memory from a folder or an archive (`.zip`, `.tgz`, `.tar.gz`, `.tar`).
  *
- * @throws {@link Refusal} with one sentence for the person who handed it in.
+ * @throws {@link Refusal} with a message for the student.
  */
 export async function ingest(path: string, options: IngestOptions = {}): Promise<Sources> {
   const absolute = placeOf(path, options);
@@ -54,10 +53,10 @@ export async function ingest(path: string, options: IngestOptions = {}): Promise
 }
 
 /**
- * Reads a submission's folder into memory. Takes nothing that could lead outside: links and special files
- * are refused. What is no TypeScript or JSON file is ignored, and so are `node_modules` and dot files.
+ * Reads a submission's folder into memory. Links and special files are refused, since they could point outside it.
+ * Only TypeScript and JSON files are read; `node_modules` and dot files are skipped.
  *
- * @throws {@link Refusal} with one sentence for the person who handed the folder in.
+ * @throws {@link Refusal} with a message for the student.
  */
 export function ingestFolder(folder: string, options: IngestOptions = {}): Sources {
   const root = placeOf(folder, options);
@@ -70,9 +69,9 @@ export function ingestFolder(folder: string, options: IngestOptions = {}): Sourc
 }
 
 /**
- * Reads files that were handed in one by one.
+ * Reads files that were handed in individually.
  *
- * @param files absolute paths, by the names under which they were handed in.
+ * @param files absolute paths, keyed by the names they were handed in under.
  * @throws {@link Refusal}
  */
 export function ingestFiles(name: string, root: string, files: ReadonlyMap<string, string>): Sources {
@@ -141,7 +140,7 @@ function takeFile(
 }
 
 /**
- * Opens without following a link or waiting for a pipe, and makes sure that it is still the file that was looked at.
+ * Reads a file without following links or blocking on a pipe, and checks that it hasn't been swapped since `stats`.
  */
 function readOnce(absolute: string, stats: Stats, path: string): Uint8Array {
   const changed = new Refusal('refused-file', `${show(path)} changed while it was read; hand it in again.`);
@@ -156,7 +155,7 @@ function readOnce(absolute: string, stats: Stats, path: string): Uint8Array {
   }
   try {
     const opened = fstatSync(file);
-    // Some versions of Node on Windows say different devices of one file, by its name and when it is open.
+    // On Windows, some versions of Node report different devices for a path and for its open file.
     const isSameDevice = process.platform === 'win32' || opened.dev === stats.dev;
     const isSame = isSameDevice && opened.ino === stats.ino && opened.size === stats.size;
     if (!opened.isFile() || !isSame) throw changed;
@@ -177,19 +176,19 @@ function statOf(path: string): Stats | undefined {
   try {
     return lstatSync(path, { throwIfNoEntry: false });
   } catch (error) {
-    // Below a file there is nothing, either.
+    // A path below a regular file doesn't exist either.
     if ((error as NodeJS.ErrnoException).code === 'ENOTDIR') return undefined;
     throw error;
   }
 }
 
-/** Something that was handed in. */
+/** The location of a submission. */
 export interface Handin {
-  /** For reports; see `Submission.name` in the grader. */
+  /** The name in reports; see `Submission.name` in the grader. */
   readonly name: string;
-  /** Absolute path of a folder or an archive; of the folder around them for single files. */
+  /** The absolute path of a folder or an archive. For individual files, the folder that contains them. */
   readonly path: string;
-  /** Single files: absolute paths by the names under which they were handed in. */
+  /** Individual files: absolute paths, keyed by the names they were handed in under. */
   readonly files?: ReadonlyMap<string, string>;
 }
 
@@ -198,7 +197,7 @@ export type ReadOutcome =
   | { readonly ok: true; readonly sources: Sources }
   | { readonly ok: false; readonly code: BuildFailureCode; readonly message: string };
 
-/** Reads a submission into memory, once: whatever is done with it later is done with what was read. */
+/** Reads a submission into memory once. All later steps use that copy. */
 export async function readSubmission(handin: Handin, options: IngestOptions = {}): Promise<ReadOutcome> {
   try {
     const sources =

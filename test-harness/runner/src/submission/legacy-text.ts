@@ -1,17 +1,17 @@
 /*
- * Text in a code page from before Unicode does not say which one it is in. It can be told where only one reading makes
- * words of languages that are written in that code page. A list of names soon settles it; one word often does not, and
- * then nothing is guessed. (Libraries that guess by statistics need longer texts: they take Łukasz for Latvian, and
- * most Chinese names for anything else.)
+ * Text in a legacy code page doesn't say which code page it uses. We accept a code page only if it's the only one
+ * that yields plausible words in its languages. A list of names usually settles that; a single word often doesn't,
+ * and then we don't guess. (Statistical detectors need longer texts. They take Łukasz for Latvian, and miss most
+ * Chinese names.)
  */
 
-/** One way to read the bytes. */
+/** One possible decoding of the bytes. */
 export interface Reading {
   readonly encoding: string;
   readonly text: string;
 }
 
-/** The letters beyond A to Z of each language, in lower case. */
+/** Each language's lower-case letters beyond A to Z. */
 const WESTERN = [
   'äöüß', // German
   'àâæçéèêëîïôœùûüÿ', // French
@@ -37,7 +37,7 @@ const CENTRAL = [
 const TURKISH = ['çğıiöşüâîû\u0307'];
 const BALTIC = ['ąčęėįšųūž', 'āčēģīķļņšūž', 'äöõüšž'];
 
-/** Each word of other languages as a whole. */
+/** For other scripts, a pattern that each whole word must match. */
 const CYRILLIC = [/^\p{Script=Cyrillic}+$/u];
 const GREEK = [/^(?:(?!ς.)\p{Script=Greek})+$/u];
 const JAPANESE = [/^[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}ー]+$/u];
@@ -47,7 +47,7 @@ const CHINESE = [/^\p{Script=Han}+$/u];
 interface CodePage {
   readonly encoding: string;
   readonly languages: readonly (string | RegExp)[];
-  /** The bytes of ordinary text: Han characters in daily use come first in the Chinese code pages. */
+  /** The bytes of ordinary text. The Chinese code pages put the common characters first. */
   readonly bytes?: RegExp;
 }
 
@@ -70,8 +70,8 @@ const CODE_PAGES: readonly CodePage[] = [
 ];
 
 /**
- * The readings that make sense, each text once: those in a single language, or else those of which each word is in one,
- * as in a list of names. One: the bytes can be told. Several, or none: they cannot.
+ * Returns the distinct plausible decodings. Those in a single language win. Otherwise each word may be in a different
+ * language, as in a list of names. The encoding is known only if there is exactly one result.
  */
 export function legacyReadings(bytes: Uint8Array): Reading[] {
   // One character for each byte. TextDecoder's "latin1" is really windows-1252.
@@ -91,17 +91,17 @@ export function legacyReadings(bytes: Uint8Array): Reading[] {
   return best.filter(isFirst).map(({ encoding, text }) => ({ encoding, text }));
 }
 
-/** Marks that may stand beside the letters of a word. */
+/** Punctuation that may appear next to a word. */
 const TYPOGRAPHY =
   /[\u2018\u2019\u201c\u201d\u201e\u2013\u2014\u2026\u20ac\u00a0«»\u3000-\u303f\uff01-\uff5e]/gu;
 
-/** The words that have more than ASCII in them. */
+/** Returns the words that contain non-ASCII characters. */
 function foreignWords(text: string): string[] {
   const words = text.replace(TYPOGRAPHY, ' ').split(/[^A-Za-z\u0080-\uffff]+/);
   return words.filter((word) => /[^\x00-\x7f]/.test(word));
 }
 
-/** A capital after a small letter, one of them beyond ASCII: `JosÈ`. */
+/** Matches a capital after a lower-case letter, where one of them is non-ASCII, as in `JosÈ`. */
 const ODD_CAPITAL = /\p{Ll}(?![A-Z])\p{Lu}|(?![a-z])\p{Ll}\p{Lu}/u;
 
 function isOf(language: string | RegExp, word: string): boolean {
@@ -113,10 +113,10 @@ function isOf(language: string | RegExp, word: string): boolean {
     .every((char) => char <= '\x7f' || language.includes(char));
 }
 
-/** Windows-1252 from 0x80 to 0x9f; Node 20 takes it for Latin-1, which has control characters there. */
+/** Windows-1252 from 0x80 to 0x9f. Node 20 decodes it as Latin-1, which has control characters there. */
 const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
 
-/** The text in this encoding; `undefined` where the bytes are none, or there is no such encoding. */
+/** Decodes the bytes. Returns `undefined` if they're invalid or the encoding is unknown. */
 export function decodeAs(encoding: string, bytes: Uint8Array): string | undefined {
   try {
     const decoder = new TextDecoder(encoding, { fatal: true });

@@ -2,46 +2,46 @@ import * as z from 'zod';
 
 const changeSchema = z.strictObject({
   /**
-   * A file of the reference, relative to its `src` folder; or of a library that it is built from, behind the library's
-   * name: `@lockstep/rsm/waiters.ts`.
+   * A file of the reference, relative to its `src` folder. A library's file has the library's name as a prefix:
+   * `@lockstep/rsm/waiters.ts`.
    */
   file: z.string().min(1),
-  /** A text that occurs in the file exactly once. */
+  /** Text that occurs exactly once in the file. */
   find: z.string().min(1),
   replace: z.string(),
 });
 
 const bugSchema = z.strictObject({
-  /** Kebab-case; unique among the bugs of a lab. */
+  /** In kebab-case, and unique within the lab. */
   id: z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'must be kebab-case, like "grants-two-votes"'),
   title: z.string().min(1),
   /** The properties that the bug may break. A correct variant of the reference leaves this out. */
   breaks: z.array(z.string().min(1)).min(1).default([]),
-  /** The mistake that people make here, and its effect. */
+  /** The mistake that people make, and its effect. */
   why: z.string().min(1),
-  /** The id of a lab below whose reference it changes; default: the lab's own reference. */
+  /** The id of the lower layer whose reference the bug changes. Default: the lab's own reference. */
   layer: z.string().min(1).optional(),
-  /** The id of the test that catches it most surely: what a quick check of the catalogue runs. */
+  /** The id of the test that catches the bug most reliably. The quick check of the catalogue runs only this test. */
   caughtBy: z.string().min(1).optional(),
   changes: z.array(changeSchema).min(1),
 });
 
 /**
- * A bug: data that changes some texts of the reference in memory, so that the suite can be tried on it.
- * Each change's `find` must occur in its file exactly once.
+ * A bug is a set of text replacements that are applied to the reference in memory, to test the suite. Each change's
+ * `find` must occur exactly once in its file.
  */
 export type Bug = z.infer<typeof bugSchema>;
 
-/** A bug file that is malformed, or that no longer fits the sources it was written for. */
+/** A bug file is malformed, or no longer applies to the reference. */
 export class PatchError extends Error {
   override readonly name = 'PatchError';
 }
 
 /**
- * Reads a bug file.
+ * Parses a bug file.
  *
- * @param text its contents, JSON.
- * @param name names the file in errors.
+ * @param text the file's JSON.
+ * @param name the file's name, for error messages.
  * @throws {@link PatchError}
  */
 export function parseBug(text: string, name: string): Bug {
@@ -59,10 +59,10 @@ export function parseBug(text: string, name: string): Bug {
 }
 
 /**
- * The sources with the bug in them. All texts are looked up in the sources as they are, so the order of
- * the changes has no meaning; they must not overlap.
+ * Returns the sources with the bug applied. All changes are matched against the original text, so their order doesn't
+ * matter. They must not overlap.
  *
- * @throws {@link PatchError} naming the bug, the file, and how often the text occurs.
+ * @throws {@link PatchError} if a change doesn't match exactly once.
  */
 export function applyBug(bug: Bug, files: ReadonlyMap<string, string>): Map<string, string> {
   const patched = new Map(files);

@@ -13,62 +13,58 @@ export type BuildFailureCode =
   | 'build-timeout'
   | 'bad-patch';
 
-/**
- * Bounds on what is read from a submission. A thousandfold of an honest one, so that only abuse meets them.
- */
+/** Limits on what is read from a submission. They're about a thousand times an ordinary submission's size. */
 export const INGEST_LIMITS = {
-  /** Folders within folders. */
+  /** The nesting depth of folders. */
   depth: 12,
-  /** Characters of the name of a file or folder. */
+  /** The length of a file or folder name. */
   nameCharacters: 255,
-  /** Characters of a whole path. */
+  /** The length of a whole path. */
   pathCharacters: 1000,
-  /** Names seen, of whatever kind. */
+  /** The number of entries of any kind. */
   entries: 20_000,
-  /** Source files read. */
+  /** The number of source files. */
   files: 2000,
-  /** Bytes of one source file. */
+  /** The size of one source file. */
   fileBytes: 1 << 20,
-  /** Bytes of all source files together. */
+  /** The total size of all source files. */
   totalBytes: 16 << 20,
-  /** Bytes of an archive as it was handed in. */
+  /** The size of an archive. */
   archiveBytes: 128 << 20,
-  /** Bytes that a compressed tar may unpack to: what is ignored in it must be unpacked all the same. */
+  /** The unpacked size of a compressed tar. Ignored files count, since they must be unpacked too. */
   unpackedBytes: 256 << 20,
 } as const;
 
-/**
- * The source files of a submission, held in memory: read once, so that a later change on the disk changes nothing.
- */
+/** A submission's source files in memory. They're read once, so later changes on disk have no effect. */
 export interface Sources {
-  /** The folder's or archive's own name, for reports. */
+  /** The name of the folder or archive, for reports. */
   readonly name: string;
   /** Absolute path of the folder or archive. */
   readonly root: string;
-  /** Contents by path, with `/` and in Unicode's composed form. A single folder around everything is left out. */
+  /** Contents by path. Paths use `/` and Unicode NFC. A folder that wraps everything is stripped. */
   readonly files: ReadonlyMap<string, string>;
-  /** Files that are there but were not read, with the reason: said only when one of them is imported. */
+  /** Files that exist but weren't read, each with the reason. It's reported only if the file is imported. */
   readonly unread: ReadonlyMap<string, string>;
-  /** Archives within, which are not unpacked: said only when there is no source. */
+  /** Nested archives, which aren't unpacked. They're reported only if there are no sources. */
   readonly archives?: readonly string[];
   /** Paths of the files that aren't sources, such as `raft.rar`. */
   readonly ignored?: readonly string[];
-  /** Of the files that come from elsewhere: libraries that may be imported by name. */
+  /** The libraries among the files, which can be imported by name. */
   readonly libraries?: Libraries;
 }
 
-/** Names that archives go by. */
+/** Matches the file extensions of archives. */
 export const ARCHIVE_NAME = /\.(zip|tgz|tar\.gz|tar)$/i;
 
-/** Libraries among the sources. */
+/** Describes the libraries among the sources. */
 interface Libraries {
-  /** The path of the file that each name leads to. */
+  /** The entry file of each library, by import name. */
   readonly entries: ReadonlyMap<string, string>;
-  /** The folders of the files whose paths begin with a prefix. */
+  /** The real folder for each path prefix. */
   readonly roots: ReadonlyMap<string, string>;
 }
 
-/** Why a submission is not taken. */
+/** The reason why a submission is rejected. */
 export class Refusal extends Error {
   override readonly name = 'Refusal';
   readonly code: BuildFailureCode;
@@ -80,51 +76,51 @@ export class Refusal extends Error {
 }
 
 const SOURCE = /\.(ts|mts|json)$/i;
-/** Left there by package managers, archives and editors; never followed, never counted. */
+/** Folders that package managers and archive tools leave behind. They're neither read nor counted. */
 const IGNORED = new Set(['node_modules', '__MACOSX']);
 
-/** True for a name that is not looked at, nor below it. */
+/** Reports whether a file or folder should be skipped entirely. */
 export function isIgnored(name: string): boolean {
   return name.startsWith('.') || IGNORED.has(name);
 }
 
-const LINK = 'is a link, which is not followed; hand in what it leads to';
+const LINK = "is a link, and links aren't followed; hand in the file itself";
 
-/** Collects a submission's source files within {@link INGEST_LIMITS}, wherever they come from. */
+/** Collects a submission's source files from a folder or an archive, and enforces {@link INGEST_LIMITS}. */
 export class SourceCollector {
   readonly #files = new Map<string, string>();
   readonly #unread = new Map<string, string>();
   readonly #links = new Set<string>();
   readonly #ignored: string[] = [];
-  /** Paths as they were spelled. */
+  /** The paths before Unicode normalization. */
   readonly #spellings = new Set<string>();
   readonly #what: string;
   #entries = 0;
   #bytes = 0;
 
-  /** @param what "folder" or "archive", for sentences. */
+  /** @param what "folder" or "archive", for messages. */
   constructor(what: string) {
     this.#what = what;
   }
 
-  /** Counts one more name of whatever kind. */
+  /** Counts one more entry of any kind. */
   countEntry(): void {
     if (++this.#entries > INGEST_LIMITS.entries) {
       throw new Refusal('refused-file', `The ${this.#what} holds more than ${INGEST_LIMITS.entries} files.`);
     }
   }
 
-  /** True if the file at this path would be read, if it is small enough. */
+  /** Reports whether the path names a source file. */
   wants(path: string): boolean {
     return SOURCE.test(path);
   }
 
-  /** A file that is not read. */
+  /** Records a file that isn't a source. */
   ignore(path: string): void {
     this.#ignored.push(path);
   }
 
-  /** Refuses a path that is too long, or that has a name in it that is. */
+  /** Refuses a path if it, or a name in it, is too long. */
   checkLength(path: string): void {
     const { nameCharacters, pathCharacters } = INGEST_LIMITS;
     const isNameLong = path.split('/').some((name) => name.length > nameCharacters);
@@ -144,9 +140,9 @@ export class SourceCollector {
   }
 
   /**
-   * Makes room for a source file of this size; false when it is too large to be read.
+   * Reserves room for a source file. Returns false if the file is too large to read.
    *
-   * @throws {@link Refusal} when there are too many of them, or one of this name already.
+   * @throws {@link Refusal} if there are too many files, or the name is a duplicate.
    */
   open(path: string, size: number): boolean {
     const key = path.normalize('NFC');
@@ -174,7 +170,7 @@ export class SourceCollector {
     return true;
   }
 
-  /** Takes the contents of a file for which there was room. */
+  /** Adds the contents of a file that `open` accepted. */
   take(path: string, bytes: Uint8Array): void {
     this.#spellings.add(path);
     const decoded = /\.json$/i.test(path) ? decodeText(bytes) : decodeCode(bytes);
@@ -182,21 +178,21 @@ export class SourceCollector {
     else this.leave(path, `${decoded.reason} (line ${decoded.line})`);
   }
 
-  /** Notes a file that is there but is not read. */
+  /** Records a source file that wasn't read, with the reason. */
   leave(path: string, reason: string): void {
     this.#spellings.add(path);
     this.#unread.set(path.normalize('NFC'), reason);
   }
 
-  /** Notes a link, which is never followed. Most have nothing to do with the work: `CLAUDE.md`, `README`. */
+  /** Records a link, which is never followed. Most links are unrelated to the code, such as a `README`. */
   leaveLink(path: string): void {
     this.#links.add(path.normalize('NFC'));
   }
 
   /**
-   * The collected sources, without a single folder around everything.
+   * Returns the collected sources, stripping a folder that wraps everything.
    *
-   * @throws {@link Refusal} for files in a link, which no folder has: unpacked, such an archive writes elsewhere.
+   * @throws {@link Refusal} if a file lies below a link. Unpacking such an archive would write outside its folder.
    */
   finish(name: string, root: string): Sources {
     const paths = [...this.#files.keys(), ...this.#unread.keys()];
@@ -232,12 +228,12 @@ function byPath([a]: readonly [string, string], [b]: readonly [string, string]):
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** A size as people say it: `1 MiB`. */
+/** Formats a size, such as `1 MiB`. */
 export function describeBytes(bytes: number): string {
   return bytes >= 1 << 20 ? `${bytes >> 20} MiB` : `${bytes} bytes`;
 }
 
-/** A path as it may be shown on a terminal: its control characters escaped, its length bounded. */
+/** Quotes a path for a terminal, with control characters escaped and its length limited. */
 export function show(path: string): string {
   const quoted = JSON.stringify(path.length > 200 ? `${path.slice(0, 200)}…` : path);
   let shown = '';
@@ -250,26 +246,26 @@ function escaped(char: string): string {
   return code.length > 4 ? `\\u{${code}}` : `\\u${code.padStart(4, '0')}`;
 }
 
-/** SHA-256 over names and contents, in hex: independent of the order, and of where the files lie. */
+/** Returns the SHA-256 of the names and contents in hex. The files' order and location don't matter. */
 export function digestSources(files: Iterable<readonly [path: string, content: string]>): string {
   const hash = createHash('sha256');
   const sorted = [...files].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
   for (const [path, content] of sorted) {
-    // Lengths first, so that no two different sets of files give the same bytes.
+    // The lengths come first, so that different sets of files never give the same bytes.
     hash.update(`${Buffer.byteLength(path)} ${Buffer.byteLength(content)} ${path} ${content}`);
   }
   return hash.digest('hex');
 }
 
-/** The compiler's settings in a submission's folder. */
+/** The name of a submission's compiler settings file. */
 export const SETTINGS = 'tsconfig.json';
 
-/** On a line of its own, and in no comment: new settings files have it as one. */
+/** Matches the setting outside comments. The file from `tsc --init` has it commented out. */
 const WANTED = /^[^/\n]*"experimentalDecorators"\s*:\s*true/m;
 
 /**
- * True if a submission's settings ask for TypeScript's first kind of decorators. They are called with other arguments
- * than the language's own, so the same code does something else.
+ * Reports whether a submission turns on TypeScript's experimental decorators. They get different arguments than
+ * standard decorators, so the same code behaves differently.
  */
 export function hasOldDecorators(files: ReadonlyMap<string, string>): boolean {
   return WANTED.test(files.get(SETTINGS) ?? '');

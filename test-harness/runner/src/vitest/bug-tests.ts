@@ -15,21 +15,21 @@ import type { Violation } from '@lockstep/simulator/suite';
 /** The part of vitest that {@link catalogueTests} needs. */
 export interface CatalogueVitest extends Vitest {
   readonly afterAll: (body: () => Promise<void>) => unknown;
-  /** Each violation has to be a sentence of a table, so that it can be said in each language. */
+  /** Requires every violation to come from a `words.ts` table, so that it can be translated. */
   readonly areTranslated?: true;
-  /** Runs one bug for each test that is named, which shows that it can fail; the other bugs only have to fit. */
+  /** Runs only one bug per `caughtBy` test, to show that the test can fail. The other bugs only have to apply. */
   readonly isSample?: boolean;
 }
 
-/** With these, one after the other, until the bug is caught; most are with the first. */
+/** These seeds are tried in order until the bug is caught. The first one usually catches it. */
 const SEEDS = ['1', '2', '3'];
-/** Wall time of one bug, on a machine that is busy with other things; not what decides anything. */
+/** A generous timeout for one bug on a busy machine. */
 const BUG_TIMEOUT_MS = 120_000;
 
 /**
- * Makes vitest tests of a lab's catalogue of bugs (labs/LAB/bugs): that its files are in order, and, bug by bug, that
- * the bug still fits the reference, and that the test which its file names in `caughtBy` catches it for one of the
- * properties that it states. `lockstep bugs` tries all tests on all bugs; that takes its time.
+ * Defines vitest tests for a lab's catalogue of bugs in labs/LAB/bugs. They check that the files are consistent, that
+ * each bug still applies, and that its `caughtBy` test reports a property that the bug declares. The much slower
+ * `lockstep bugs` runs every test on every bug.
  *
  * @example await catalogueTests('raft', { describe, test, afterAll });
  */
@@ -39,7 +39,7 @@ export async function catalogueTests(labId: string, vitest: CatalogueVitest): Pr
   testsOfBugs(labs, lab, join(lab.folder, 'bugs'), vitest);
 }
 
-/** See {@link catalogueTests}; `folder` has the bugs. */
+/** Like {@link catalogueTests}, for the bugs in `folder`. */
 export function testsOfBugs(
   labs: readonly LabInfo[],
   lab: LabInfo,
@@ -103,7 +103,7 @@ function filesInOrder(
 ): void {
   test('names each bug after its file', async () => {
     const wrong = bugs.find(({ id }, i) => `${id}.json` !== names[i]);
-    if (wrong !== undefined) throw new Error(`the bug "${wrong.id}" is in a file of another name`);
+    if (wrong !== undefined) throw new Error(`the bug "${wrong.id}" doesn't match its file name`);
   });
   test('has no two bugs that are the same change', async () => {
     const known = new Map<string, string>();
@@ -123,14 +123,14 @@ function filesInOrder(
   });
 }
 
-/** Tries bugs one after the other, in a child that is kept. */
+/** Runs bugs one after another in a reused child. */
 class Trials {
   readonly #labs: readonly LabInfo[];
   readonly #lab: LabInfo;
   readonly #keeper = new ChildKeeper();
-  /** The sources that bugs change, by lab: read once. */
+  /** The reference sources by lab, each read once. */
   readonly #sources = new Map<string, ReferenceSources>();
-  /** The references below; built once. */
+  /** The references of the lower layers, built once. */
   #layers: Promise<Record<string, Bundle>> | undefined;
 
   constructor(labs: readonly LabInfo[], lab: LabInfo) {
@@ -139,12 +139,12 @@ class Trials {
   }
 
   /**
-   * The bug as its test sees it.
+   * Returns the violation that the bug's test reports.
    *
-   * @throws when the test does not catch it, or fails for a reason that the bug does not state.
+   * @throws if the test misses the bug, or reports a property that the bug doesn't declare.
    */
   async expectCaught(bug: Bug): Promise<Violation> {
-    if (bug.caughtBy === undefined) throw new Error(`its file says nothing under "caughtBy"`);
+    if (bug.caughtBy === undefined) throw new Error('the bug file has no "caughtBy"');
     const { implementation, layers } = await this.#bundlesWith(bug);
     for (const seed of SEEDS) {
       const job = { lab: this.#lab, implementation, layers, runs: [{ test: bug.caughtBy, seed }] };
@@ -182,9 +182,9 @@ class Trials {
   }
 
   /**
-   * The sources that a bug is in, and their files with it.
+   * Returns the sources that a bug changes, and their files with the bug applied.
    *
-   * @throws when the bug does not fit.
+   * @throws if the bug doesn't apply.
    */
   changedBy(bug: Bug): { readonly sources: ReferenceSources; readonly files: ReferenceSources['files'] } {
     const lab = bug.layer === undefined ? this.#lab : labById(this.#labs, bug.layer);
@@ -197,5 +197,5 @@ class Trials {
 function violationOf(bug: Bug, { verdict }: Row): Violation[] {
   if (verdict.status === 'pass') return [];
   if (bug.breaks.includes(verdict.property)) return [verdict];
-  throw new Error(`it breaks what it does not state, ${verdict.property}: ${verdict.message}`);
+  throw new Error(`it breaks a property that it doesn't declare, ${verdict.property}: ${verdict.message}`);
 }

@@ -8,15 +8,14 @@ import type { JobOutcome, Row } from '../protocol/job.ts';
 import { discoverLabs } from '../run/labs.ts';
 import { builtOrThrow, labById, layerBundles } from '../bundle/reference-bundles.ts';
 
-/** The part of vitest that the adapter needs; a test file passes its `describe` and `test`. */
+/** The part of vitest that the adapter needs. A test file passes in its `describe` and `test`. */
 export interface Vitest {
   readonly describe: (name: string, body: () => void) => unknown;
   readonly test: (name: string, body: () => Promise<void>, timeoutMs?: number) => unknown;
 }
 
 /**
- * The part of vitest that {@link suiteTests} needs. With `afterAll`, one child runs all tests, in a fraction of the
- * time.
+ * The part of vitest that {@link suiteTests} needs. With `afterAll`, one child runs all tests, which is much faster.
  */
 export interface SuiteVitest extends Vitest {
   readonly afterAll?: (body: () => Promise<void>) => unknown;
@@ -24,17 +23,18 @@ export interface SuiteVitest extends Vitest {
 
 /** See {@link suiteTests}. */
 export interface SuiteTestsOptions {
-  /** A submission's folder, instead of the reference. */
+  /** A submission's folder to test instead of the reference. */
   readonly impl?: string;
 }
 
 const FULL_SEEDS = 200;
-/** Wall time of one seed of one test, on a machine that is busy with other things; not what decides a verdict. */
+/** A generous timeout for one run on a busy machine. It doesn't affect verdicts. */
 const SEED_TIMEOUT_MS = 60_000;
 
 /**
- * Makes a vitest test of each test of a lab's suite, run in a run child like everywhere else. Seeds come from
- * LOCKSTEP_SEED (this one), LOCKSTEP_SEEDS (so many), or LOCKSTEP_FULL=1 (200); else there is one.
+ * Defines a vitest test for each test in a lab's suite. The tests run in a run child, as they do everywhere else.
+ * There is one seed by default. LOCKSTEP_SEED picks a seed, LOCKSTEP_SEEDS sets their number, and LOCKSTEP_FULL=1
+ * uses 200.
  *
  * @example await suiteTests('raft', { afterAll, describe, test });
  */
@@ -63,13 +63,13 @@ export async function suiteTests(
   }
 }
 
-/** The seeds that the environment asks for. */
+/** Returns the seeds that the environment asks for. */
 export function seedsFrom(env: Readonly<Record<string, string | undefined>>): string[] {
   const { LOCKSTEP_SEED: seed, LOCKSTEP_SEEDS: count, LOCKSTEP_FULL: full } = env;
   if (seed !== undefined && seed !== '') return [seed];
   const wanted = count === undefined || count === '' ? (full === '1' ? FULL_SEEDS : 1) : Number(count);
   if (!Number.isSafeInteger(wanted) || wanted < 1)
-    throw new Error(`LOCKSTEP_SEEDS must be a number from 1, not ${count}`);
+    throw new Error(`LOCKSTEP_SEEDS must be a whole number, 1 or more, not ${count}`);
   return Array.from({ length: wanted }, (_, index) => String(index + 1));
 }
 
@@ -98,7 +98,7 @@ async function runOne(
   if (complaint !== undefined) throw new SuiteFailure(complaint);
 }
 
-/** A test of the suite that did not pass. Its message says all; a stack of ours would say nothing. */
+/** A failed test of the suite. The message explains it, and the harness's stack trace would only add noise. */
 class SuiteFailure extends Error {
   override readonly name = 'SuiteFailure';
 
@@ -108,7 +108,7 @@ class SuiteFailure extends Error {
   }
 }
 
-/** Why the runs of a test are no pass; `undefined` when they are. */
+/** Explains why a test's runs don't amount to a pass. Returns `undefined` if they do. */
 export function judge(
   lab: LabInfo,
   test: TestInfo,

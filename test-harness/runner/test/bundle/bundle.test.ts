@@ -108,10 +108,10 @@ describe('bundling a submission', () => {
   it('looks for no files that fit a pattern, and says where it stands', async () => {
     const pattern = (call: string): string => `type T = number;\n\nexport default (x: T) => ${call};`;
     expect(await failure(pattern('import(`../../../../../../../../${x}.json`)'))).toBe(
-      'refused-import: echo.ts:3: uses import(), which a submission may not.',
+      "refused-import: echo.ts:3: uses import(), which isn't allowed in a submission.",
     );
     expect(await failure(pattern('require(`../../../../../../../../${x}.json`)'))).toBe(
-      'refused-import: echo.ts:3: uses require(), which a submission may not.',
+      "refused-import: echo.ts:3: uses require(), which isn't allowed in a submission.",
     );
   });
 
@@ -152,7 +152,7 @@ describe('bundling a submission', () => {
     expect(await buildFolder(folder, await echoLab())).toMatchObject({
       code: 'refused-file',
       message: expect.stringMatching(
-        /^echo\.ts:1: imports "\.\/lib\/x\.ts", but .* is a link, which is not/,
+        /^echo\.ts:1: imports "\.\/lib\/x\.ts", but .* is a link, and links aren't/,
       ) as string,
     });
   });

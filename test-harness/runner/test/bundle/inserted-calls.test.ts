@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withPlaces, withStops, withToldLoops } from '../../src/bundle/inserted-calls.ts';
+import { instrumentCoverage, instrumentStops, instrumentLoops } from '../../src/bundle/inserted-calls.ts';
 import { LOOP_NAME, PLACE_NAME, positionWithout, STOP_NAME } from '../../src/compartment/inserted-text.ts';
 
 const CODE = `let passes = '';
@@ -17,7 +17,7 @@ function run(code: string, atLoop: () => void): unknown {
 
 it('told loops do what they did, and each pass calls', () => {
   let calls = 0;
-  const told = withToldLoops(`(function () { ${CODE} })`);
+  const told = instrumentLoops(`(function () { ${CODE} })`);
   const same = run(`return ${told}()`, () => calls++);
   expect(same).toBe(run(CODE, () => undefined));
   expect(calls).toBe(2 + 2 + 1 + 2 + 2 + 1 + 1);
@@ -25,20 +25,20 @@ it('told loops do what they did, and each pass calls', () => {
 
 it('a place in them is known in the code as it was', () => {
   const line = 'for (;;) { for (;;) { boom(); } }';
-  const told = withToldLoops(`let x;\n${line}`);
+  const told = instrumentLoops(`let x;\n${line}`);
   const column = (told.split('\n')[1] ?? '').indexOf('boom') + 1;
   expect(positionWithout({ line: 2, column }, told)).toEqual({ line: 2, column: line.indexOf('boom') + 1 });
 });
 
 it('each function can stop before its first statement', () => {
   const code = `'use strict'; class A { vote() { return 1; } idle() {} } const f = (x) => { x; }; new A().vote(); f();`;
-  const stops = withStops(code);
+  const stops = instrumentStops(code);
   expect(stops).toContain(`vote() { if(${STOP_NAME}())debugger;return 1; } idle() {}`);
   expect(stops.split(STOP_NAME)).toHaveLength(3);
 });
 
 it('functions without statements are passed over', () => {
-  const stops = withStops(
+  const stops = instrumentStops(
     'const add = (a) => (b) => a + b; const mix = (B) => class extends B {}; () => { add(1); };',
   );
   expect(stops.split(STOP_NAME)).toHaveLength(2);
@@ -51,7 +51,7 @@ it('told places do what they did, and each says when it is executed', () => {
   switch (n) { case 1: return (() => ({ one: n }))().one || 'never'; default: }
   return n > 6 ? [1].map((x) => x + n && 'seven')[0] : n
 })`;
-  const { js, places } = withPlaces(code);
+  const { js, places } = instrumentCoverage(code);
   // oxlint-disable-next-line no-implied-eval, typescript/no-implied-eval -- text of this file
   const make = new Function(PLACE_NAME, `return ${js.replace(/^\S+?;/, '')}`) as (
     call: (place: number) => void,
@@ -67,5 +67,5 @@ it('told places do what they did, and each says when it is executed', () => {
 });
 
 it('what cannot be read stays as it is', () => {
-  expect(withToldLoops('for (;;')).toBe('for (;;');
+  expect(instrumentLoops('for (;;')).toBe('for (;;');
 });

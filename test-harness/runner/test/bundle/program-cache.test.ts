@@ -116,7 +116,7 @@ describe('labs', () => {
 
   it('are refused with a sentence when they are none', async () => {
     const folder = folderOf({ 'lab.ts': `export default { id: 'other' };` });
-    await expect(labIn(folder)).rejects.toThrow(/does not describe a lab/);
+    await expect(labIn(folder)).rejects.toThrow(/isn't a valid lab/);
     const throwing = folderOf({ 'lab.ts': `throw new Error('half written');` });
     await expect(labIn(throwing)).rejects.toThrow(/half written/);
   });

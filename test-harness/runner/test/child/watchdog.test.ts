@@ -14,7 +14,7 @@ describe('the watchdog', () => {
     const last = (): boolean => (sum += 1) < 0;
     watchdog.run(last, position);
     watchdog.run(last, position);
-    expect([sum, beats.length, watchdog.bittenAt]).toEqual([2, 2, undefined]);
+    expect([sum, beats.length, watchdog.timedOutAt]).toEqual([2, 2, undefined]);
   });
 
   it('watches short slices together', () => {
@@ -41,13 +41,13 @@ describe('the watchdog', () => {
       for (;;);
     };
     expect(() => watchdog.run(loop, position)).toThrow('timed out');
-    expect(watchdog.bittenAt).toMatchObject({ node: 'n1', atMs: 7 });
+    expect(watchdog.timedOutAt).toMatchObject({ node: 'n1', atMs: 7 });
   });
 
   it('tells one that had hardly any processor time', () => {
     const watchdog = makeWatchdog();
     const wait = (): boolean => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0) === 'ok';
     expect(() => watchdog.run(wait, position)).toThrow('timed out');
-    expect(watchdog.bittenAt?.cpuMs).toBeLessThan(LIMIT_MS / 2);
+    expect(watchdog.timedOutAt?.cpuMs).toBeLessThan(LIMIT_MS / 2);
   });
 });

@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { areKnownToStand, forgetWalls, rememberWalls } from '../../src/process/known-walls.ts';
+import { areKnownToWork, forgetWalls, rememberWalls } from '../../src/process/known-walls.ts';
 import { runChild } from '../../src/process/child-process.ts';
 
 afterAll(forgetWalls);
@@ -10,14 +10,14 @@ const isLinux = process.platform === 'linux';
 describe('walls that were seen to stand', () => {
   it('are known the next time, and others are not', () => {
     rememberWalls(['limits']);
-    expect(areKnownToStand(['limits'])).toBe(isLinux);
-    expect(areKnownToStand(['limits', 'bubblewrap'])).toBe(false);
+    expect(areKnownToWork(['limits'])).toBe(isLinux);
+    expect(areKnownToWork(['limits', 'bubblewrap'])).toBe(false);
   });
 
   it('are tried out again when a child did not start', async () => {
     rememberWalls(['limits']);
     const child = { script: '/no/such/script.cjs', nodeFlags: [], dataMb: 1000, maxLineBytes: 1000 };
     await runChild({ ...child, input: '', onLine: () => undefined });
-    expect(areKnownToStand(['limits'])).toBe(false);
+    expect(areKnownToWork(['limits'])).toBe(false);
   });
 });

@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { useOsWalls } from '../../src/process/os-walls.ts';
 import { runChild } from '../../src/process/child-process.ts';
 import { failedRow } from '../../src/run/failed-row.ts';
-import { describeDeath } from '../../src/run/lost-run.ts';
+import { describeExit } from '../../src/run/lost-run.ts';
 import { parseChildLine } from '../../src/protocol/row-schema.ts';
 import { folderOf } from '../run/echo.ts';
 
@@ -96,13 +96,13 @@ describe('a child process', () => {
   it('is described by how it died', () => {
     const end = { exitCode: null, signal: 'SIGABRT', errorText: '' };
     expect(
-      describeDeath({ ...end, errorText: '\nFATAL ERROR: … JavaScript heap out of memory\n' }, 64).message,
+      describeExit({ ...end, errorText: '\nFATAL ERROR: … JavaScript heap out of memory\n' }, 64).message,
     ).toBe('the process ran out of memory (64 MiB)');
-    expect(describeDeath({ ...end, signal: 'SIGABRT' }, 64).message).toBe('the process died by SIGABRT');
-    expect(describeDeath({ ...end, signal: 'SIGSEGV' }, 64).property).toBe('bounded stack');
+    expect(describeExit({ ...end, signal: 'SIGABRT' }, 64).message).toBe('the process was killed by SIGABRT');
+    expect(describeExit({ ...end, signal: 'SIGSEGV' }, 64).property).toBe('bounded stack');
     // As a wall reports it that is the process's parent.
-    expect(describeDeath({ ...end, signal: null, exitCode: 139 }, 64).property).toBe('bounded stack');
-    expect(describeDeath({ exitCode: 7, signal: null, errorText: '\n\u001b[31mbad\n' }, 64).message).toBe(
+    expect(describeExit({ ...end, signal: null, exitCode: 139 }, 64).property).toBe('bounded stack');
+    expect(describeExit({ exitCode: 7, signal: null, errorText: '\n\u001b[31mbad\n' }, 64).message).toBe(
       'the process died with exit status 7: [31mbad',
     );
   });

@@ -27,7 +27,7 @@ it('a hang is believed at the first limit after hangs in three tests', async () 
   );
   const { rows } = await runJob(job, () => undefined);
   const limits = rows.map(
-    ({ verdict }) => verdict.status === 'fail' && /within (.*) s of/.exec(verdict.message)?.[1],
+    ({ verdict }) => verdict.status === 'fail' && /running for (.*) s of/.exec(verdict.message)?.[1],
   );
   expect(limits).toEqual(['0.3', '0.3', '0.3', '0.03']);
 });

@@ -94,7 +94,7 @@ describe('a job', () => {
   it('says what is wrong with tests from elsewhere that have no default export', async () => {
     const folder = folderOf({ 'hidden.ts': 'export const part = {};' });
     await expect(withSuites(await echoLab(), [`${folder}/hidden.ts`])).rejects.toThrow(
-      `${folder}/hidden.ts has no default export; it has to export, as its default, a part made by definePart`,
+      `${folder}/hidden.ts has no default export. Its default export must be a part made by definePart`,
     );
   });
 
@@ -135,7 +135,7 @@ describe('a run that takes its child down', () => {
       status: 'fail',
       kind: 'hang',
       property: 'yields control',
-      message: 'the code of n1 did not give control back within 1 s of real time',
+      message: 'the code on n1 kept running for 1 s of real time without returning',
       node: 'n1',
       atMs: 5,
     });
@@ -187,8 +187,8 @@ describe('a run that takes its child down', () => {
       record: false,
       runs: [...runs(A, '1', '2', '3', '4', '5'), ...runs(B, '1')],
     });
-    const hung = 'hang: the code of n1 did not give control back within 0.3 s of real time';
-    const charged = 'hang: not run: 3 runs of this test ended so';
+    const hung = 'hang: the code on n1 kept running for 0.3 s of real time without returning';
+    const charged = 'hang: not run: 3 runs of this test already failed this way';
     const lines = table(await runJob(job, () => undefined));
     expect(lines.map((line) => line.replace(/ \(.*\)$/, ''))).toEqual([
       `${A} 1 ${hung}`,
@@ -226,7 +226,7 @@ describe('a run that takes its child down', () => {
       runs: [...runs(A, '1'), ...runs(B, '1')],
     });
     const lines = table(await runJob(job, () => undefined));
-    expect(lines[1]).toMatch(/^echo\/B\/long 1 hang: not run: other runs have held up everything for 0\.2 s/);
+    expect(lines[1]).toMatch(/^echo\/B\/long 1 hang: not run: other runs already wasted 0\.2 s/);
   });
 
   it('gives up tests without a pass when others have lost runs, if told so', async () => {
@@ -238,7 +238,7 @@ describe('a run that takes its child down', () => {
     });
     const lines = table(await runJob(job, () => undefined));
     expect(lines[2]).toMatch(
-      /^echo\/B\/long 1 hang: not run: runs of echo\/A\/boot, echo\/A\/single ended so/,
+      /^echo\/B\/long 1 hang: not run: runs of echo\/A\/boot, echo\/A\/single already failed this way/,
     );
   });
 
@@ -248,8 +248,8 @@ describe('a run that takes its child down', () => {
     const { rows: earlier } = await runJob(job, () => undefined);
     const more = { ...job, earlier, runs: [...runs(A, '2'), ...runs('echo/A/boot', '1')] };
     const lines = table(await runJob(more, () => undefined));
-    expect(lines[0]).toMatch(/^echo\/A\/single 2 hang: not run: a run of this test ended so/);
-    expect(lines[1]).toMatch(/^echo\/A\/boot 1 hang: the code of n1 did not give control back/);
+    expect(lines[0]).toMatch(/^echo\/A\/single 2 hang: not run: a run of this test already failed this way/);
+    expect(lines[1]).toMatch(/^echo\/A\/boot 1 hang: the code on n1 kept running/);
   });
 
   it('ends with the wall time of the whole job, of which every run within it is left alone', async () => {

@@ -79,7 +79,7 @@ describe.each(FORMATS)('a %s archive', (_name, make) => {
     ['C:\\raft.ts', '"C:\\\\raft.ts"'],
   ])('is refused for the name %s, which leads outside', async (name, shown) => {
     expect(await refused([{ name: 'raft.ts' }, { name, content: 'x' }])).toBe(
-      `${shown} leads out of the archive; make the archive of a plain folder.`,
+      `${shown} points outside the archive; create the archive from a plain folder.`,
     );
   });
 
@@ -143,7 +143,7 @@ describe('what is no good archive', () => {
     expect(await refusalOf(Buffer.from('hello'))).toBe(
       '"ann.zip" is neither a zip archive nor a tar archive.',
     );
-    expect(await refusalOf(Buffer.alloc(0))).toBe('"ann.zip" is empty: it has no bytes.');
+    expect(await refusalOf(Buffer.alloc(0))).toBe('"ann.zip" is empty (0 bytes).');
   });
 
   it('is one with names and paths that nobody could read, but not in what is ignored', async () => {

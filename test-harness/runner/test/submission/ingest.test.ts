@@ -55,7 +55,7 @@ describe('reading a submission', () => {
     symlinkSync('.', join(folder, 'here'));
     const { files, unread } = ingestFolder(folder);
     expect([...files.keys()]).toEqual(['raft.ts']);
-    const reason = 'is a link, which is not followed; hand in what it leads to';
+    const reason = "is a link, and links aren't followed; hand in the file itself";
     expect(new Map(unread)).toEqual(new Map(['CLAUDE.md', 'here'].map((name) => [name, reason])));
   });
 

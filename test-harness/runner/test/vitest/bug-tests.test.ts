@@ -47,7 +47,7 @@ describe('a catalogue of bugs as vitest tests', () => {
       'x.json': bug('y'),
     };
     const found = await complaints(files);
-    expect(found.get('names each bug after its file')).toBe('the bug "y" is in a file of another name');
+    expect(found.get('names each bug after its file')).toBe('the bug "y" doesn\'t match its file name');
     expect(found.get('has no two bugs that are the same change')).toMatch('"throws" and "y"');
     expect(found.get('has a row for every bug in its README, and for no other')).toMatch(/throws, y/);
   });
@@ -62,8 +62,8 @@ describe('a catalogue of bugs as vitest tests', () => {
       'stale.json': bug('stale', { changes: [{ file: 'index.ts', find: 'no such text', replace: '' }] }),
     });
     expect(found.get('harmless is caught by echo/A/single')).toMatch('passes with the seeds 1, 2, 3');
-    expect(found.get('otherwise is caught by echo/A/single')).toMatch(/does not state, no crash/);
-    expect(found.get('nameless is caught by some test')).toMatch(/nothing under "caughtBy"/);
+    expect(found.get('otherwise is caught by echo/A/single')).toMatch(/doesn't declare, no crash/);
+    expect(found.get('nameless is caught by some test')).toMatch(/has no "caughtBy"/);
     expect(found.get('stale is caught by echo/A/single')).toMatch(/no longer fits/);
   });
 

@@ -22,7 +22,7 @@ describe('suites as vitest tests', () => {
     expect(seedsFrom({ LOCKSTEP_SEEDS: '3' })).toEqual(['1', '2', '3']);
     expect(seedsFrom({ LOCKSTEP_SEED: 'abc', LOCKSTEP_SEEDS: '3' })).toEqual(['abc']);
     expect(seedsFrom({ LOCKSTEP_FULL: '1' })).toHaveLength(200);
-    expect(() => seedsFrom({ LOCKSTEP_SEEDS: 'many' })).toThrow(/must be a number/);
+    expect(() => seedsFrom({ LOCKSTEP_SEEDS: 'many' })).toThrow(/must be a whole number/);
   });
 
   it('fail with the property, the time, the node, the seed and the replay', async () => {

@@ -13,7 +13,7 @@ const ESCAPED = { name: 'lib/escaped.ts', content: 'x' };
 const ATTACKS = [
   {
     leaves: 'escaped.ts',
-    refusal: /leads out of the archive/,
+    refusal: /points outside the archive/,
     entries: [ENTRY, { ...ESCAPED, name: '../escaped.ts' }],
   },
   {
