@@ -1,4 +1,4 @@
-// The command line of a checkout: made from the sources, and made again when one of them has changed.
+// In a checkout, the command line is bundled from the sources, and rebuilt whenever one of them changes.
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -7,26 +7,26 @@ import { ownCache } from '../../../test-harness/runner/src/own-cache.mjs';
 
 const root = resolve(dirname(fileURLToPath(import.meta.url)), '../../..');
 
-/** The inputs of the output besides the files that the bundler reads. */
+/** Files that affect the bundle although the bundler doesn't read them. */
 const OWN_INPUTS = ['tools/cli/bin/checkout.mjs', 'node_modules/esbuild/package.json'];
 
-/** The URL of the command line's first module. */
+/** Returns the URL of the command line's entry module, building it if needed. */
 export async function commandLineOfCheckout() {
   if (!existsSync(join(root, 'node_modules/esbuild'))) {
-    throw new Error(`The dependencies are not installed: run "npm ci" in ${root}.`);
+    throw new Error(`The dependencies aren't installed. Run "npm ci" in ${root}.`);
   }
   const folder =
     ownCache(root) ?? (await import('../../../test-harness/runner/src/places.mjs')).cacheFolder(root);
-  // One that was copied with its checkout finds what belongs to it where it was made.
+  // A bundle refers to its checkout by absolute path, so a copied checkout needs its own.
   const index = join(folder, `cli-${digest(root).slice(0, 16)}.json`);
   return pathToFileURL(join(keptOutput(root, index) ?? (await make(index)), 'main.mjs')).href;
 }
 
-/** Bundles the command line: its files by name, `main.mjs` among them, and the sources that they were made from. */
+/** Bundles the command line. Returns its files by name, including `main.mjs`, and the sources they came from. */
 export async function bundleCommandLine(options = {}) {
   const esbuild = await import('esbuild');
   const { outputFiles, metafile } = await esbuild.build({
-    // What starts a package asks for its places before anything else.
+    // The launcher of an installed package loads `places` before anything else.
     // The paths are relative because esbuild would read a `*` in the root's path as a wildcard.
     entryPoints: { main: './tools/cli/src/main.ts', places: './test-harness/runner/src/places.mjs' },
     bundle: true,
@@ -42,11 +42,11 @@ export async function bundleCommandLine(options = {}) {
     charset: 'ascii',
     logLevel: 'silent',
     external: ['esbuild', 'typescript'],
-    // Ours, so that no tsconfig.json is looked for.
+    // With explicit settings, esbuild doesn't look for a tsconfig.json.
     tsconfigRaw: {
       compilerOptions: { useDefineForClassFields: true, jsx: 'react-jsx', jsxImportSource: 'preact' },
     },
-    // Packages in the older module format ask for Node's own modules in their way.
+    // CommonJS packages load Node's modules with `require`.
     banner: {
       js: "import { createRequire as requireFrom } from 'node:module';\nconst require = requireFrom(import.meta.url);",
     },
@@ -60,12 +60,12 @@ async function make(index) {
   process.stderr.write('lockstep: building the command line (its sources are new)\n');
   const began = Date.now();
   const { files, inputs } = await bundleCommandLine({
-    // The output may lie outside of the checkout, and finds from this what belongs to it.
+    // The bundle may be stored outside the checkout, and uses this to find it.
     define: { 'import.meta.url': JSON.stringify(import.meta.url) },
     plugins: [installedHere],
   });
   const path = `${index.replace(/\.json$/, '')}-${digest(JSON.stringify(files)).slice(0, 16)}`;
-  // Put in place all at once: another process may be doing the same, or reading it.
+  // Rename the folder into place, since another process may be building or reading it.
   const temporary = `${path}.${process.pid}.tmp`;
   mkdirSync(temporary, { recursive: true });
   for (const [name, text] of files) writeFileSync(join(temporary, name), text);
@@ -75,7 +75,7 @@ async function make(index) {
   return path;
 }
 
-/** Packages outside of the bundle are imported from where they are installed, wherever the bundle lies. */
+/** Imports external packages by absolute path, so that the bundle works from any folder. */
 const installedHere = {
   name: 'installed-here',
   setup(build) {

@@ -119,8 +119,8 @@ describe('a bug that no test has seen', () => {
     const changesNoRun = await new ReferenceRuns(traces('a')).areThoseOf(trial, ['t']);
     const { io, said } = quietIo();
     showBugs(io, [reportOf(trial, ['t'], changesNoRun)]);
-    expect(said.join('\n').includes('it changes no run')).toBe(isUnreached);
-    expect(said.at(-1)?.endsWith('1 changed no run: no test comes to the code.')).toBe(isUnreached);
+    expect(said.join('\n').includes('no run differs')).toBe(isUnreached);
+    expect(said.at(-1)?.endsWith('1 changed no run, because no test reaches the code.')).toBe(isUnreached);
   });
 });
 
@@ -254,7 +254,7 @@ describe('lockstep bugs --refresh', () => {
     const patched = applyBug(refreshed, new Map([[file, grown]])).get(file);
     expect(patched).toBe(grown.replace('return a + b;', 'return a + b + 1;'));
     expect(refreshed).toEqual({ ...place.bug, changes: refreshed.changes });
-    expect(said.at(-1)).toBe('0 bugs still apply, 1 carried over, 0 to be mended by hand.');
+    expect(said.at(-1)).toBe('0 bugs still apply, 1 updated, 0 to fix by hand.');
     expect(status).toBe(EXIT.ok);
   });
 
@@ -264,7 +264,7 @@ describe('lockstep bugs --refresh', () => {
       const repository = new Repository(place, before);
       repository.change(before.replace('return a + b;', 'return add(a, b);'));
       const { status, said } = repository.refresh();
-      expect(said[0]).toMatch(/^adds-one: the same lines of \S*sum.ts have changed; mend it by hand.$/);
+      expect(said[0]).toMatch(/^adds-one: it conflicts with changes to \S*sum.ts. Fix it by hand.$/);
       expect(repository.bug()).toEqual(place.bug);
       expect(status).toBe(EXIT.failed);
     },
@@ -272,7 +272,7 @@ describe('lockstep bugs --refresh', () => {
 
   it.each([OWN, IN_A_LIBRARY, IN_A_LAYER])('leaves a bug in $path alone that fits', (place) => {
     const { status, said } = new Repository(place, before).refresh();
-    expect(said).toEqual(['1 bug still applies, 0 carried over, 0 to be mended by hand.']);
+    expect(said).toEqual(['1 bug still applies, 0 updated, 0 to fix by hand.']);
     expect(status).toBe(EXIT.ok);
   });
 });

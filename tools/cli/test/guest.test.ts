@@ -28,7 +28,7 @@ describe('lockstep guest run', () => {
   test('0: a program prints its lines and switches the machine off', async () => {
     const { status, out, err } = await guestRun(built('compute.machine.elf'));
     expect([status, out.split('\n').length]).toEqual([0, 20]);
-    expect(err).toMatch(/^switched off with code 0 after 32,5\d\d,\d\d\d instructions$/);
+    expect(err).toMatch(/^halted with code 0 after 32,5\d\d,\d\d\d instructions$/);
   });
 
   test('0: a test that ends by storing 1 to tohost', async () => {
@@ -38,7 +38,7 @@ describe('lockstep guest run', () => {
   test('1: a test that stores the number of its failure', async () => {
     const { status, err } = await guestRun(built('tohost-fail.elf'));
     expect(status).toBe(1);
-    expect(err).toMatch(/^switched off with code 5 /);
+    expect(err).toMatch(/^halted with code 5 /);
   });
 
   test('2: a file that is no such program', async () => {
@@ -48,12 +48,12 @@ describe('lockstep guest run', () => {
       status: 2,
       err: expect.stringContaining("can't be loaded: it is no ELF file."),
     });
-    expect((await guestRun(built('nothing.elf'))).err).toContain("can't be read (ENOENT)");
+    expect((await guestRun(built('nothing.elf'))).err).toContain('(ENOENT)');
   });
 
   test('4: a program that waits for a packet, or runs for longer than told', async () => {
     expect((await guestRun(built('echo.machine.elf'))).status).toBe(4);
     const { status, err } = await guestRun(built('compute.machine.elf'), '--instructions', '1000');
-    expect([status, err]).toEqual([4, 'not finished after 1,000 instructions']);
+    expect([status, err]).toEqual([4, 'still running after 1,000 instructions']);
   });
 });

@@ -112,7 +112,7 @@ describe('code that fails', () => {
     expectSafe(err);
     const fault = await replay({ seed: HOSTILE, traceHash: '0123456789abcdef' });
     expect(fault.status).toBe(3);
-    expect(fault.err).toContain("Our own fault, not the code's:");
+    expect(fault.err).toContain('Internal error in Lockstep, not in the code under test:');
     expectSafe(fault.err);
     const verdict = { ...(recorded['verdict'] as object), property: HOSTILE };
     const shrunk = await replay({ verdict }, '--shrink');

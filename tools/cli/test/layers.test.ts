@@ -67,7 +67,7 @@ describe('lockstep test --patch', () => {
     const { status, err } = await lockstep(['test', 'mapreduce', '--patch', UNCONFIRMED], {
       cwd: makeFolder(),
     });
-    expect(err).toContain('is in no layer of MapReduce');
+    expect(err).toContain("a layer that MapReduce doesn't use");
     expect(status).toBe(2);
   });
 });

@@ -50,7 +50,7 @@ describe('a suite of one’s own', () => {
     expect([status, err]).toEqual([
       2,
       expect.stringContaining(
-        "The test raft/H/one threw an error, at a.ts:8: Cannot read properties of undefined (reading 'foo').",
+        "The test raft/H/one threw an error at a.ts:8: Cannot read properties of undefined (reading 'foo').",
       ),
     ]);
   });
@@ -58,7 +58,7 @@ describe('a suite of one’s own', () => {
   test('is named where it cannot be loaded, and not those beside it', async () => {
     const cwd = makeFolder({ 'a.ts': suiteWith(''), 'b.ts': `throw new Error('half written');` });
     const { status, err } = await lockstep(['test', 'raft', '--suite', 'a.ts', '--suite', 'b.ts'], { cwd });
-    expect([status, err.trim()]).toEqual([2, 'lockstep: b.ts cannot be used as a suite: half written']);
+    expect([status, err.trim()]).toEqual([2, "lockstep: Can't use b.ts as a suite: half written"]);
   });
 
   test('is not needed to replay a failure of the lab’s own tests', async () => {

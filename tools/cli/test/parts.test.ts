@@ -20,7 +20,7 @@ describe('names', () => {
   });
 
   test('are all listed when none is near', () => {
-    expect(suggest('zebra', names)).toBe('There is raft, kv, shardkv, mapreduce, primary-backup.');
+    expect(suggest('zebra', names)).toBe('Available: raft, kv, shardkv, mapreduce, primary-backup.');
   });
 });
 

@@ -181,8 +181,8 @@ test('the failure of a hang shows what had happened before, and how to stop it t
   const { io, said } = quietIo();
   showFailure(io, failure, { file: 'failure.json' });
   const out = said.join('\n');
-  expect(out).toMatch(/at 0\.0 ms on (n\d): the code of \1 did not give control back/);
-  expect(out).toMatch(/here it comes[^]* yields control: what runs here does not come to an end/);
+  expect(out).toMatch(/at 0\.0 ms on (n\d): the code on \1 kept running/);
+  expect(out).toMatch(/here it comes[^]* yields control: this code never returns/);
   expect(out).toMatch(/replay failure\.json --inspect-brk --node n\d --from 0ms/);
   expect(out).not.toContain('--shrink');
 });
@@ -246,14 +246,14 @@ describe('a test that fails', () => {
   });
 
   test('may have been recorded on another major of Node, and its replay says so', async () => {
-    expect((await replay({ nodeMajor: 18 })).err).toContain('It was recorded on Node 18');
+    expect((await replay({ nodeMajor: 18 })).err).toContain('was recorded on Node 18');
   });
 
   test('may become another run where the harness or the suite is another one, which is no fault', async () => {
     const traceHash = '0123456789abcdef';
     expect((await replay({ traceHash })).status).toBe(3);
     const { status, out, err } = await replay({ traceHash, runIdentity: 'node 20 of an earlier state' });
-    expect(err).toContain('The harness or the suite is not the one that recorded the failure');
+    expect(err).toContain('The harness or the suite has changed since the failure was recorded');
     expect(out).not.toContain('the same as when it was recorded');
     expect(status).toBe(1);
   });

@@ -56,7 +56,7 @@ describe('lockstep test with several labs', () => {
     [['--impl', 'work'], 'there is no work/raft'],
     [['--patch', 'bug.json'], '--patch is for one lab at a time'],
     [['--watch'], '--watch is for one lab at a time'],
-    [['--with', 'raft=paxos'], 'names no layer of Raft'],
+    [['--with', 'raft=paxos'], 'Raft has no lower layer'],
     [['--part', 'E'], 'MapReduce has no part "E"'],
     [['--test', 'election'], 'MapReduce has no test "election"'],
   ])('refuses %j before anything runs', async (options, why) => {

@@ -30,7 +30,7 @@ test('a failure is listed from its cause on, beside its page', () => {
 test('view runs a failure again and writes its page where it is told to', async () => {
   const cwd = makeFolder({ [FILE]: recorded });
   const { status, out } = await lockstep(['view', FILE, '--out', 'page.html'], { cwd });
-  expect(out).toBe('The page is page.html\n');
+  expect(out).toBe('Wrote the page to page.html\n');
   expect(existsSync(join(cwd, 'page.html'))).toBe(true);
   expect(status).toBe(0);
 });
@@ -80,6 +80,6 @@ test('the code that failed is run again though its folder has changed since, or 
   expect(out).toContain('the same as when it was recorded');
   rmSync(join(cwd, '.lockstep/failures/code'), { recursive: true });
   const without = await lockstep(['replay', file, '--recorded'], { cwd });
-  expect(without.err).toContain('The code that failed is not beside');
+  expect(without.err).toContain("isn't saved next to");
   expect(without.status).toBe(2);
 });

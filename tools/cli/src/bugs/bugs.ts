@@ -21,18 +21,18 @@ import { showBugs, WANTED_CHANCE } from './view.ts';
 /** The options of `lockstep bugs`. */
 export interface BugsOptions {
   readonly bug?: readonly string[];
-  /** How many seeds every test runs with. */
+  /** The number of seeds on which every test runs. */
   readonly seeds: number;
-  /** How many seeds to try in all. With those beyond `seeds`, tests run only until one fails. */
+  /** The total number of seeds. On seeds beyond `seeds`, tests run only until one fails. */
   readonly rate?: number;
   readonly jobs?: number;
-  /** Only general tests, written for no bug in particular, until the first failure, whatever broke. */
+  /** Runs only the general tests, and stops at the first failure of any kind. */
   readonly general?: true;
   readonly json?: true;
   readonly refresh?: true;
 }
 
-/** Runs the suite on the reference with each bug of the lab's catalogue. */
+/** Applies each bug in the lab's catalogue to the reference, and runs the suite on it. */
 export async function bugs(io: Io, labId: string, options: BugsOptions): Promise<number> {
   const labs = await engine.discoverLabs();
   const lab = findLab(labs, labId);
@@ -55,7 +55,7 @@ export async function bugs(io: Io, labId: string, options: BugsOptions): Promise
   return reports.every(isFine) ? EXIT.ok : EXIT.failed;
 }
 
-/** Tries one bug after the other, and adds to `reports`. Tells whether it was interrupted. */
+/** Tests each bug in turn and appends to `reports`. Returns true if it was interrupted. */
 async function tryAll(
   io: Io,
   { labs, lab, layers }: Pick<Loaded, 'lab' | 'layers'> & { readonly labs: readonly LabInfo[] },
@@ -69,7 +69,7 @@ async function tryAll(
   const seeds = seedsOf(options);
   const progress = new Progress(io, 'bugs');
   const parallel = options.jobs ?? defaultJobs();
-  // All of it is our own code, so that one bug can have the children of another.
+  // All this code is ours, so the bugs can share child processes.
   const keepers = Array.from({ length: parallel }, () => new ChildKeeper());
   const runsOf =
     (base: Omit<Job, 'runs'>, name: string): RunTests =>
@@ -119,7 +119,7 @@ async function withBug(...args: Parameters<typeof buildWithBug>): ReturnType<typ
     return await buildWithBug(...args);
   } catch (error) {
     if (error instanceof UsageError)
-      throw new UsageError(`${error.message} If the reference has moved on, try --refresh.`);
+      throw new UsageError(`${error.message} If the reference has changed, try --refresh.`);
     throw error;
   }
 }
@@ -129,7 +129,7 @@ function seedsOf({ seeds, rate = 0 }: BugsOptions): { matrix: string[]; rate: st
   return { matrix: first(seeds), rate: first(rate) };
 }
 
-/** Caught, for the reasons that it states, and often enough when that was measured. */
+/** Reports whether the bug was caught for the reasons it declares and, with `--rate`, often enough. */
 function isGood({ seedsCaught, chanceAtLeast, caughtBy }: BugReport, { rate }: BugsOptions): boolean {
   if (seedsCaught === 0 || caughtBy.some(({ isStated }) => !isStated)) return false;
   return rate === undefined || chanceAtLeast >= WANTED_CHANCE;

@@ -4,8 +4,8 @@ import { structuredPatch } from 'diff';
 type Change = Bug['changes'][number];
 
 /**
- * The difference between two versions of a file as changes of a bug file: as few lines as possible, and as many as it
- * takes for each text to occur exactly once. Both versions end with a line break.
+ * Turns the difference between two versions of a file into the changes of a bug file. Each change has just enough
+ * context to match exactly once. Both versions must end with a line break.
  */
 export function changesBetween(file: string, before: string, after: string): Change[] {
   const lines = before.split('\n');
@@ -17,7 +17,7 @@ export function changesBetween(file: string, before: string, after: string): Cha
   });
 }
 
-/** Widens a range of lines, by one above and one below in turn, until its text is not empty and occurs once. */
+/** Widens a range of lines, alternately up and down, until its text is non-empty and unique. */
 function anchored(
   file: string,
   source: string,
@@ -27,7 +27,7 @@ function anchored(
 ): Change {
   let { from, to } = range;
   const text = (): string => lines.slice(from, to).join('\n');
-  // Lines that go without replacement take their line break along: that of a neighbour.
+  // A pure deletion needs a neighbouring line, so that the line break is deleted too.
   const isNarrow = (): boolean => added.length === 0 && to - from === range.to - range.from;
   for (let turn = 0; text() === '' || isNarrow() || !isUnique(source, text()); turn++) {
     if (turn % 2 === 0 && from > 0) from--;

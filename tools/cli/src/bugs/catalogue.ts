@@ -5,16 +5,16 @@ import { join } from 'node:path';
 import { UsageError } from '../shared/exit.ts';
 import { suggest } from '../shared/nearest.ts';
 
-/** A bug of a lab's catalogue, and its file. */
+/** A bug from a lab's catalogue, with the path of its file. */
 export interface CataloguedBug {
   readonly file: string;
   readonly bug: Bug;
 }
 
 /**
- * The bugs of a lab, in the order of their ids; with `wanted`, only these.
+ * Reads a lab's bugs, sorted by id. If `wanted` is given, reads only those.
  *
- * @throws {UsageError} when a wanted one is not there, or a file is malformed.
+ * @throws {UsageError} if a wanted bug doesn't exist, or a file is malformed.
  */
 export function readCatalogue(lab: LabInfo, wanted?: readonly string[]): CataloguedBug[] {
   const folder = join(lab.folder, 'bugs');

@@ -2,8 +2,8 @@ import type { Row } from '@lockstep/test-harness/runner';
 import type { Bug } from '@lockstep/test-harness/load';
 
 /**
- * Makes runs of these tests with these seeds, on the reference with the bug in it. A run that was given up has no row;
- * with `bail`, the first failure gives up the others.
+ * Runs these tests with these seeds on the buggy reference. With `bail`, the first failure cancels the remaining
+ * runs. A cancelled run has no row.
  */
 export type RunTests = (
   tests: readonly string[],
@@ -11,27 +11,27 @@ export type RunTests = (
   options?: { readonly bail: boolean },
 ) => Promise<readonly Row[]>;
 
-/** How one bug fared. */
+/** The results for one bug. */
 export interface Trial {
   readonly bug: Bug;
-  /** Seeds for which every test was run, so that tests can be compared. */
+  /** The seeds on which every test ran, so that tests can be compared. */
   readonly matrixSeeds: readonly string[];
-  /** The runs with these seeds. */
+  /** The runs on `matrixSeeds`. */
   readonly matrixRuns: readonly Row[];
-  /** Seeds that were tried, those included; with the others, tests were run only until one failed. */
+  /** All seeds, including `matrixSeeds`. On the extra seeds, tests ran only until one failed. */
   readonly seeds: readonly string[];
-  /** Seeds with which a test failed, and one of the properties that the bug says it breaks was what failed. */
+  /** The seeds on which a test reported a property that the bug declares it breaks. */
   readonly caught: ReadonlySet<string>;
   /** All failing runs. */
   readonly failures: readonly Row[];
 }
 
-/** True if a run failed for a reason that the bug states. */
+/** Reports whether a run violated a property that the bug declares it breaks. */
 export function isStated(bug: Bug, { verdict }: Pick<Row, 'verdict'>): boolean {
   return verdict.status === 'fail' && bug.breaks.includes(verdict.property);
 }
 
-/** Tries tests on a bug, seed by seed, until one fails, for whatever reason. */
+/** Runs the tests seed by seed until one fails for any reason. */
 export async function findBug(
   bug: Bug,
   tests: readonly string[],
@@ -50,10 +50,9 @@ export async function findBug(
 }
 
 /**
- * Tries the suite on a bug: all tests with the first seeds; then, with further ones, each seed until the first test
- * fails, which is what grading comes down to. Tests that have caught the bug most often come first, the cheaper of two
- * alike before the other, so that a further seed costs one run for most bugs. What is caught does not depend on that
- * order.
+ * Runs all tests on the `matrix` seeds. On each extra `rate` seed, runs tests only until one catches the bug, since
+ * that is all grading needs. Tests that caught the bug most often go first, with ties going to the cheaper test, so
+ * an extra seed usually costs one run. The order doesn't affect the result.
  */
 export async function tryBug(
   bug: Bug,

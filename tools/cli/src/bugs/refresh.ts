@@ -11,19 +11,19 @@ import { count } from '../shared/table.ts';
 import { changesBetween } from './carry-over.ts';
 import type { CataloguedBug } from './catalogue.ts';
 
-/** Sources of the reference, by their names in bug files. */
+/** The reference's source files, keyed by the names that bug files use. */
 type Sources = ReadonlyMap<string, string>;
 
-/** The path of a file of the reference, by its name in a bug file. */
+/** Maps a name in a bug file to the path of the reference's file. */
 type PathOf = (name: string) => string;
 
 /**
- * Carries bugs over to a reference that has moved on. A bug whose texts no longer occur once is merged, as Git merges
- * branches: what the reference was when the bug file was last committed is the base, the bug is one side, and today's
- * reference is the other. Files are rewritten: look at the difference before you commit it.
+ * Updates bug files after the reference has changed. A bug that no longer applies gets a three-way merge. The base is
+ * the reference at the bug file's last commit, one side is the bug, and the other is the current reference. Review
+ * the rewritten files before you commit them.
  *
- * @param labs where the layers below `lab` are looked for, whose references bugs may be in.
- * @returns 1 when some bug could not be carried over.
+ * @param labs all labs, since a bug may be in a lower layer of `lab`.
+ * @returns 1 if a bug couldn't be merged.
  */
 export function refreshBugs(
   io: Io,
@@ -44,38 +44,35 @@ export function refreshBugs(
     }
     refreshed++;
     rewrite(file, outcome);
-    io.out(
-      said(io, `${bug.id}: carried over; look at the difference in ${basename(file)} before you keep it.`),
-    );
+    io.out(said(io, `${bug.id}: updated. Review the changes to ${basename(file)} before you commit them.`));
   }
   const kept = catalogue.length - refreshed - lost;
   const bugs = count(kept, 'bug');
   io.out(
     kept === 1
-      ? said(io, `${bugs} still applies, ${refreshed} carried over, ${lost} to be mended by hand.`)
-      : said(io, `${bugs} still apply, ${refreshed} carried over, ${lost} to be mended by hand.`),
+      ? said(io, `${bugs} still applies, ${refreshed} updated, ${lost} to fix by hand.`)
+      : said(io, `${bugs} still apply, ${refreshed} updated, ${lost} to fix by hand.`),
   );
   return lost === 0 ? EXIT.ok : EXIT.failed;
 }
 
-/** The bug's changes for today's sources, or why there are none. */
+/** Returns the bug's changes for the current sources, or a message if the merge fails. */
 function carryOver(bug: Bug, current: Sources, earlier: Sources | undefined): Bug['changes'] | string {
-  if (earlier === undefined)
-    return 'its history is not here (is this a clone with all commits?); mend it by hand.';
+  if (earlier === undefined) return 'its git history is missing (is this a shallow clone?). Fix it by hand.';
   const buggy = applied(bug, earlier);
-  if (buggy === undefined) return 'it did not fit when it was last committed either; mend it by hand.';
+  if (buggy === undefined) return "it didn't apply at its last commit either. Fix it by hand.";
   const changes: Bug['changes'] = [];
   for (const [name, base] of earlier) {
     const today = current.get(name);
-    if (today === undefined) return `the reference has no file ${name} any more; mend it by hand.`;
+    if (today === undefined) return `the reference no longer has the file ${name}. Fix it by hand.`;
     const merged = mergeThree(today, base, buggy.get(name) ?? base);
-    if (merged === undefined) return `the same lines of ${name} have changed; mend it by hand.`;
+    if (merged === undefined) return `it conflicts with changes to ${name}. Fix it by hand.`;
     changes.push(...changesBetween(name, today, merged));
   }
-  return changes.length === 0 ? 'nothing is left of it: the reference now does the same.' : changes;
+  return changes.length === 0 ? 'the bug is now empty, because the reference does the same thing.' : changes;
 }
 
-/** A lab's reference has its own files, and those of the libraries that it is built from, behind their names. */
+/** Bug files name a library's files with the library as a prefix, and the reference's own files without one. */
 function pathsOf({ reference, libraries }: LabInfo): PathOf {
   return (name) => {
     const library = Object.entries(libraries).find(([prefix]) => name.startsWith(`${prefix}/`));
@@ -122,7 +119,7 @@ function git(folder: string, args: readonly string[]): string | undefined {
   }
 }
 
-/** The text that has both changes in it; nothing when they are in each other's way. */
+/** Returns the merged text, or `undefined` on a conflict. */
 function mergeThree(ours: string, base: string, theirs: string): string | undefined {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-refresh-'));
   try {
@@ -142,7 +139,7 @@ function readIfThere(path: string): string | undefined {
   return existsSync(path) ? readFileSync(path, 'utf8') : undefined;
 }
 
-/** Everything else in the file stays as it was written. */
+/** Replaces the changes in a bug file and keeps its other fields. */
 function rewrite(file: string, changes: Bug['changes']): void {
   const data: unknown = JSON.parse(readFileSync(file, 'utf8'));
   writeFileSync(file, `${JSON.stringify({ ...(data as object), changes }, null, 2)}\n`);

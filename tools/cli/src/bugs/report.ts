@@ -4,44 +4,48 @@ import * as z from 'zod';
 import { GRADER_SEEDS } from '../shared/options.ts';
 import { isStated, type Trial } from './kill-rate.ts';
 
-/** The version of what `lockstep bugs --json` prints. */
+/** The format version of `lockstep bugs --json`. */
 export const BUGS_VERSION = 'lockstep-bugs/2';
 
 const bugReport = z.strictObject({
   id: z.string(),
   title: z.string(),
-  seeds: z.int().describe('Seeds tried.'),
-  seedsCaught: z.int().describe('Seeds with which a test failed for a property that the bug names.'),
-  chance: z.number().describe('The chance to be caught at the default seeds of a grading: what was seen.'),
-  chanceAtLeast: z.number().describe('The same from the lower end of the 95 % interval (Wilson).'),
+  seeds: z.int().describe('The number of seeds tried.'),
+  seedsCaught: z
+    .int()
+    .describe('The number of seeds on which a test reported a property that the bug declares.'),
+  chance: z
+    .number()
+    .describe('The estimated probability that grading with the default number of seeds catches the bug.'),
+  chanceAtLeast: z.number().describe('The same probability, from the lower end of the 95 % Wilson interval.'),
   changesNoRun: z
     .literal(true)
     .exactOptional()
-    .describe('Every run is the same as the reference’s: no test comes to the code that the bug is in.'),
+    .describe('Every run matches the reference’s, so no test reaches the buggy code.'),
   caughtBy: z
     .array(
       z.strictObject({
         test: z.string(),
-        seeds: z
+        seeds: z.int().describe('The number of matrix seeds on which this test failed.'),
+        furtherSeeds: z
           .int()
-          .describe('Of the seeds that all tests were run with, those with which this one failed.'),
-        furtherSeeds: z.int().describe('Of the other seeds, those that this test was the first to catch.'),
+          .describe('The number of extra seeds on which this test was the first to catch the bug.'),
         kind: z.string(),
         property: z.string(),
-        message: z.string().describe('Of the first failing seed.'),
+        message: z.string().describe('The message from the first failing seed.'),
         phrase: phraseSchema.exactOptional(),
-        isStated: z.boolean().describe('Whether the bug names that property.'),
+        isStated: z.boolean().describe('Whether the bug declares that it breaks this property.'),
       }),
     )
-    .describe('The tests that failed, each with every property that broke.'),
+    .describe('The tests that failed, with one entry for each violated property.'),
 });
 
 /** The output of `lockstep bugs --json`. */
 export const bugsSchema = z.strictObject({
   version: z.literal(BUGS_VERSION),
   lab: z.string(),
-  matrixSeeds: z.array(z.string()).describe('Every test was run with these.'),
-  seeds: z.array(z.string()).describe('All seeds; with the others, until the first test failed.'),
+  matrixSeeds: z.array(z.string()).describe('The seeds on which every test ran.'),
+  seeds: z.array(z.string()).describe('All seeds. On the extra seeds, tests ran only until one failed.'),
   graderSeeds: z.int(),
   bugs: z.array(bugReport),
 });
@@ -50,9 +54,9 @@ export const bugsSchema = z.strictObject({
 export type BugReport = z.infer<typeof bugReport>;
 
 /**
- * Sums up how a bug fared, test by test in the order of the suite.
+ * Summarizes the results for one bug, test by test in the suite's order.
  *
- * @param changesNoRun whether every run was the reference's own.
+ * @param changesNoRun whether every run was identical to the reference's.
  */
 export function reportOf(trial: Trial, tests: readonly string[], changesNoRun = false): BugReport {
   const { bug, seeds, caught, matrixSeeds, failures } = trial;
@@ -93,7 +97,7 @@ export function reportOf(trial: Trial, tests: readonly string[], changesNoRun = 
   };
 }
 
-/** At least once in a grading, when one seed catches it with probability `p`. */
+/** The probability that at least one of the grader's seeds catches a bug, if each does with probability `p`. */
 function chanceToBeCaught(p: number): number {
   let missed = 1;
   for (let i = 0; i < GRADER_SEEDS; i++) missed *= 1 - p;

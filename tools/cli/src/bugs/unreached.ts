@@ -2,19 +2,19 @@ import type { Row } from '@lockstep/test-harness/runner';
 import type { RunTests, Trial } from './kill-rate.ts';
 
 /**
- * Tells which bugs no run has come to: those with which every run is the reference's own, by its trace hash. The
- * reference's runs are made once, for the first bug that no test has seen anything of.
+ * Detects bugs that no test reaches: every run has the same trace hash as the reference's. The reference runs only
+ * once, when the first bug goes uncaught.
  */
 export class ReferenceRuns {
   readonly #run: RunTests;
   #hashes: Promise<ReadonlyMap<string, string>> | undefined;
 
-  /** @param run makes runs of the reference as it is. */
+  /** @param run runs the unchanged reference. */
   constructor(run: RunTests) {
     this.#run = run;
   }
 
-  /** True if the bug has changed none of the runs that every test was made with. */
+  /** Reports whether all runs on the matrix seeds are identical to the reference's. */
   async areThoseOf({ matrixRuns, matrixSeeds, failures }: Trial, tests: readonly string[]): Promise<boolean> {
     if (failures.length > 0) return false;
     this.#hashes ??= this.#run(tests, matrixSeeds).then(

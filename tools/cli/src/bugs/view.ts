@@ -5,13 +5,13 @@ import { GRADER_SEEDS } from '../shared/options.ts';
 import { count, outOf, renderTable } from '../shared/table.ts';
 import type { BugReport } from './report.ts';
 
-/** The chance to be caught in a grading that every bug of a catalogue should reach, at the least. */
+/** Grading should catch every catalogued bug with at least this probability. */
 export const WANTED_CHANCE = 0.95;
 
-/** True if enough seeds were tried for a chance of that size to show at all. */
+/** With fewer seeds, the confidence interval is too wide to be worth showing. */
 const TELLING_SEEDS = 50;
 
-/** Prints the kill matrix, and what it comes down to. */
+/** Prints which tests catch which bug, and a summary. */
 export function showBugs(io: Io, reports: readonly BugReport[], general?: true): void {
   const rows = reports.flatMap((report) => [headOf(io, report), ...testsOf(io, report)]);
   const columns = [
@@ -26,10 +26,14 @@ export function showBugs(io: Io, reports: readonly BugReport[], general?: true):
   if (general !== true) return;
   const unseen = reports.filter(({ id }) => isHeldOut(id));
   const found = unseen.filter(({ seedsCaught }) => seedsCaught > 0).length;
-  io.out(io.colors.bold(said(io, `Of the ${unseen.length} that general tests were not tuned on: ${found}.`)));
+  io.out(
+    io.colors.bold(
+      said(io, `Of the ${unseen.length} bugs that the general tests weren't tuned on, ${found} were caught.`),
+    ),
+  );
 }
 
-/** Half of all bugs, by a hash of the id: general tests are tuned on the others alone. */
+/** Selects half of all bugs by a hash of the id. General tests are tuned only on the other half. */
 export function isHeldOut(id: string): boolean {
   return Number.parseInt(createHash('sha256').update(id).digest('hex').slice(0, 2), 16) % 2 === 1;
 }
@@ -38,7 +42,7 @@ function headOf(io: Io, { id, seeds, seedsCaught, chanceAtLeast, changesNoRun }:
   const { bold, red, yellow } = io.colors;
   const chance = seeds < TELLING_SEEDS ? '' : `≥ ${percent(chanceAtLeast)}`;
   const isWeak = seeds >= TELLING_SEEDS && chanceAtLeast < WANTED_CHANCE;
-  const missed = red(said(io, changesNoRun === true ? 'not reached: it changes no run' : 'not caught'));
+  const missed = red(said(io, changesNoRun === true ? 'not reached: no run differs' : 'not caught'));
   const remark = seedsCaught === 0 ? missed : isWeak ? yellow(said(io, 'weak')) : '';
   return [bold(id), outOf(io, seedsCaught, seeds), chance, remark];
 }
@@ -49,7 +53,9 @@ function testsOf(io: Io, { caughtBy }: BugReport): string[][] {
     const { test, seeds, furtherSeeds, property, isStated } = caught;
     const further = furtherSeeds === 0 ? '' : ` + ${furtherSeeds}`;
     const reason = fit(visibleText(`${said(io, property)}: ${saidVerdict(io, caught)}`), room);
-    const remark = isStated ? reason : io.colors.yellow(`${said(io, 'not among what it breaks')}: ${reason}`);
+    const remark = isStated
+      ? reason
+      : io.colors.yellow(`${said(io, 'not declared in the bug file')}: ${reason}`);
     return [`  ${test}`, `${seeds}${further}`, '', remark];
   });
 }
@@ -58,7 +64,7 @@ function summaryOf(reports: readonly BugReport[]): string[] {
   const caught = reports.filter(({ seedsCaught }) => seedsCaught > 0).length;
   const seeds = Math.max(0, ...reports.map((report) => report.seeds));
   const unreached = reports.filter(({ changesNoRun }) => changesNoRun === true).length;
-  const rest = unreached === 0 ? '' : ` ${unreached} changed no run: no test comes to the code.`;
+  const rest = unreached === 0 ? '' : ` ${unreached} changed no run, because no test reaches the code.`;
   const first = `${caught} of ${count(reports.length, 'bug')} caught, with ${count(seeds, 'seed')}.${rest}`;
   if (seeds < TELLING_SEEDS) return [first];
   const good = reports.filter(({ chanceAtLeast }) => chanceAtLeast >= WANTED_CHANCE).length;
@@ -66,9 +72,9 @@ function summaryOf(reports: readonly BugReport[]): string[] {
   const median = rates[Math.floor(rates.length / 2)] ?? 0;
   return [
     first,
-    `${good} of ${reports.length} are caught by a grading with ${GRADER_SEEDS} seeds with a chance of at least ` +
-      `${percent(WANTED_CHANCE)} (from the lower end of the 95 % interval).`,
-    `One seed catches the median bug with a chance of ${percent(median)}.`,
+    `${good} of ${reports.length} bugs are caught by grading with ${GRADER_SEEDS} seeds with a ` +
+      `probability of at least ${percent(WANTED_CHANCE)} (lower end of the 95 % interval).`,
+    `A single seed catches the median bug with a probability of ${percent(median)}.`,
   ];
 }
 

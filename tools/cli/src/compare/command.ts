@@ -8,11 +8,12 @@ export function addCompare(program: Command, io: Io, settle: (status: number) =>
   program
     .command('compare')
     .description(
-      'Show side by side what replicated logs cost, or with "kv dynamo" what two stores do when the network is cut.',
+      'Compare the costs of replicated logs. With "kv dynamo", compare how the two stores behave during a ' +
+        'partition.',
     )
-    .argument('[lab...]', 'the labs whose references to compare (default: all that are a replicated log)')
-    .option('--seeds <n>', 'run each with n seeds, the same for all; the figures are medians', parseCount, 5)
-    .option('--pages <folder>', 'write pages there, too: the figures, and a run of each')
+    .argument('[lab...]', 'the labs whose references to compare (default: all replicated logs)')
+    .option('--seeds <n>', 'run each lab on the same n seeds, and report medians', parseCount, 5)
+    .option('--pages <folder>', 'also write HTML pages with the figures and one run of each lab')
     .option('--json', 'print JSON (lockstep-compare/1, see docs/results-schema.md)')
     .action(async (labs: string[], options: CompareOptions) => {
       const { compare } = await import('./compare.ts');

@@ -32,36 +32,37 @@ export interface CompareOptions {
   readonly json?: true;
 }
 
-/** Tests that several labs have: one is measured, and pages show a run of the other one. */
+/** Two tests that the compared labs share: one to measure, and one to show on the pages. */
 interface Arena {
   readonly measured: string;
   readonly shown: string;
   readonly legend: string;
 }
 
-/** Tests of the suite that all replicated logs share. */
+/** From the suite that all replicated logs share. */
 const LOGS: Arena = {
   measured: 'E/costs',
   shown: 'B/rejoin',
-  legend: 'A call is a request and its answer; ms are milliseconds of the simulated network.',
+  legend: 'A call is a request and its reply. Times are in simulated milliseconds.',
 };
 
-/** A demonstration that every store has that keeps shopping carts. */
+/** A demo that every store with shopping carts has. */
 const STORES: Arena = {
   measured: 'Z/carts',
   shown: 'Z/carts',
   legend:
-    'Three clients fill shopping carts, each beside a server of its own. For a third of the time the network is cut, ' +
-    'with one of them on the smaller side. A stale read lacks what another client was told is there.',
+    'Three clients fill shopping carts, each through its own server. For a third of the time the network ' +
+    'is partitioned, with one client on the minority side. A stale read misses an item that was already ' +
+    'confirmed to another client.',
 };
 
-/** One algorithm, ready to be run. */
+/** An algorithm to compare. */
 interface Contender {
   readonly lab: LabInfo;
   readonly loaded: Loaded;
 }
 
-/** Runs the same tests with the same seeds on several replicated logs, and shows what they cost. */
+/** Runs the same tests with the same seeds on several systems, and prints their costs. */
 export async function compare(io: Io, ids: readonly string[], options: CompareOptions): Promise<number> {
   const labs = await engine.discoverLabs();
   const chosen = ids.map((id) => findLab(labs, id));
@@ -85,12 +86,12 @@ export async function compare(io: Io, ids: readonly string[], options: CompareOp
     if (options.pages !== undefined) await writePages(io, contenders, arena, figures, options, signal);
     const failed = contenders.filter((_, i) => columns[i]?.some(({ verdict }) => verdict.status === 'fail'));
     for (const { lab } of failed)
-      io.err(said(io, `${lab.title} has failed the test; its figures are of runs that passed.`));
+      io.err(said(io, `${lab.title} failed the test. Its figures come only from the runs that passed.`));
     return failed.length === 0 ? EXIT.ok : EXIT.failed;
   });
 }
 
-/** The stores that were asked for, each with its demonstrations; `undefined` if one of them keeps no carts. */
+/** Loads the chosen stores with their demos. Returns `undefined` if one of them has no shopping cart demo. */
 async function loadStores(
   labs: readonly LabInfo[],
   chosen: readonly LabInfo[],
@@ -107,13 +108,14 @@ async function loadStores(
   return contenders.length === 0 ? undefined : contenders;
 }
 
-/** All run as if they were of one lab, so that tests, seeds and choices are the same. */
+/** Loads all logs into the same lab, so that they get the same tests, seeds and choices. */
 async function loadLogs(labs: readonly LabInfo[], asked: readonly LabInfo[]): Promise<Contender[]> {
   const arena = labs.find((lab) => testIds(lab).includes(`${lab.id}/${LOGS.measured}`));
-  if (arena === undefined) throw new UsageError('No lab here has the tests that replicated logs share.');
+  if (arena === undefined)
+    throw new UsageError('None of the installed labs has the shared tests for replicated logs.');
   const chosen = asked.length === 0 ? labs.filter(({ contract }) => contract === arena.contract) : asked;
   const stranger = chosen.find(({ contract }) => contract !== arena.contract);
-  if (stranger !== undefined) throw new UsageError(`${stranger.title} is no replicated log.`);
+  if (stranger !== undefined) throw new UsageError(`${stranger.title} isn't a replicated log.`);
   const shelf = new ReferenceShelf(engine, labs);
   return Promise.all(
     chosen.map(async (lab) => {
@@ -126,10 +128,10 @@ async function loadLogs(labs: readonly LabInfo[], asked: readonly LabInfo[]): Pr
 }
 
 function notHere({ title }: LabInfo): UsageError {
-  return new UsageError(`The reference of ${title} is not in this edition.`);
+  return new UsageError(`This edition doesn't include the reference for ${title}.`);
 }
 
-/** The format of `--json`. */
+/** Builds the output of `--json`. */
 function describe(
   contenders: readonly Contender[],
   { seeds }: CompareOptions,
@@ -176,7 +178,7 @@ async function writePages(
     const page = `${lab.id}.html`;
     writeWhole(
       resolve(folder, page),
-      // The test is everyone's, whichever lab it was taken from.
+      // All labs share this test, so show its id without a lab.
       await renderRunPage({
         ...view,
         test: { ...view.test, id: shown },
@@ -189,5 +191,5 @@ async function writePages(
   const index = join(folder, 'index.html');
   writeWhole(resolve(index), renderComparisonPage({ figures, runs, about }));
   const tell = json === true ? io.err : io.out;
-  tell(said(io, `The pages begin with ${shortPath(resolve(index))}`));
+  tell(said(io, `To see the pages, open ${shortPath(resolve(index))}`));
 }

@@ -1,33 +1,33 @@
 import type { Row } from '@lockstep/test-harness/runner';
 import { z } from 'zod';
 
-/** The version of what `lockstep compare --json` prints. */
+/** The format version of `lockstep compare --json`. */
 export const COMPARISON_VERSION = 'lockstep-compare/1';
 
 /** The format of `lockstep compare --json`. */
 export const comparisonSchema = z.strictObject({
   version: z.literal(COMPARISON_VERSION),
-  labs: z.array(z.string()).describe('Whose references were compared.'),
-  seeds: z.int().describe('Runs of each, with the seeds from 1 on.'),
+  labs: z.array(z.string()).describe('The labs whose references were compared.'),
+  seeds: z.int().describe('The number of runs per lab. Seeds start at 1.'),
   figures: z.array(
     z.strictObject({
       name: z.string(),
       values: z
         .array(z.number().nullable())
-        .describe('The median for each lab; `null` where no run has come so far.'),
+        .describe('The median for each lab, or `null` if no run measured it.'),
     }),
   ),
 });
 
-/** One thing that was measured, with a value for each algorithm. */
+/** One measurement, with a value for each algorithm. */
 export interface Figure {
   readonly name: string;
-  /** `undefined` where no run has come so far. */
+  /** A value is `undefined` if no run measured it. */
   readonly values: readonly (number | undefined)[];
 }
 
 /**
- * The measurements of runs, in the order in which they did.
+ * Returns the medians of the passing runs' measurements, in the order they were taken.
  *
  * @param columns the runs of each algorithm.
  */
@@ -44,7 +44,7 @@ export function figuresOf(columns: readonly (readonly Pick<Row, 'bounds' | 'verd
   }));
 }
 
-/** The middle value; of two in the middle the lower one, so that it is one that was measured. */
+/** With an even count, takes the lower middle value, so that the result is a measured one. */
 function median(values: readonly number[]): number | undefined {
   return values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)];
 }

@@ -7,15 +7,15 @@ export function addCourse(program: Command, io: Io, settle: (status: number) => 
   program
     .command('course')
     .description(
-      'Write a repository for the students of a course: handouts, starters, suites, and no solutions.',
+      'Create a repository for your students, with handouts, starters and suites but no solutions.',
     )
-    .argument('<folder>', 'where')
-    .option('--labs <ids>', 'its labs, e.g. raft,kv (default: all)')
+    .argument('<folder>', 'the folder to create')
+    .option('--labs <ids>', 'the labs to include, e.g. raft,kv (default: all)')
+    .option('--reference <ids>', 'include the compiled references of these labs, e.g. after their deadline')
     .option(
-      '--reference <ids>',
-      'labs whose reference students may run, compiled, e.g. when their time is over',
+      '--update',
+      "update Lockstep and the suites in an existing course, without changing anyone's work",
     )
-    .option('--update', "bring this version's program and suites into a course, and leave all work as it is")
     .action(async (folder: string, options: CourseOptions) => {
       const { makeCourse } = await import('./course.ts');
       settle(await makeCourse(io, folder, options));

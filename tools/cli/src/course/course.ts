@@ -20,7 +20,7 @@ export interface CourseOptions {
   readonly update?: true;
 }
 
-/** Writes the repository of a course, or brings new suites into one. */
+/** Creates a course repository, or updates an existing one. */
 export async function makeCourse(io: Io, folder: string, options: CourseOptions): Promise<number> {
   const target = resolve(folder);
   const all = await engine.discoverLabs();
@@ -48,7 +48,7 @@ export async function makeCourse(io: Io, folder: string, options: CourseOptions)
   return EXIT.ok;
 }
 
-/** A part of the course's package.json: what the next update has to know of the last. */
+/** The fields of the course's package.json that an update reads. */
 interface CourseManifest {
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly lockstep?: { readonly references?: readonly string[] };
@@ -59,12 +59,12 @@ function readManifest(target: string): CourseManifest {
   return existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8')) as CourseManifest) : {};
 }
 
-/** The labs whose references students get: those named now, and those that they have already. */
+/** Lists the labs whose references students get, from this command and from earlier ones. */
 function givenReferences(target: string, { reference }: CourseOptions): string[] {
   return [...new Set([...(readManifest(target).lockstep?.references ?? []), ...wordsOf(reference ?? '')])];
 }
 
-/** The files that an update writes anew: the program, and the documents that go with it. */
+/** Writes the files that every update replaces: package.json and the handouts. */
 function writeOurs(
   target: string,
   labs: readonly LabInfo[],
@@ -86,7 +86,7 @@ function writeOurs(
   }
 }
 
-/** The files of a course once it is written. */
+/** Writes the files that belong to the teacher. Updates leave them alone. */
 function writeTheirs(target: string, labs: readonly LabInfo[]): void {
   place(join(target, 'README.md'), readmeText(labs));
   place(join(target, '.gitignore'), GIT_IGNORE);
@@ -94,8 +94,8 @@ function writeTheirs(target: string, labs: readonly LabInfo[]): void {
 }
 
 /**
- * The labs that were named, else all. An update keeps those that the course has: their references would be published
- * otherwise.
+ * Returns the named labs, or all labs. An update keeps the course's existing labs, because dropping one could publish
+ * its reference.
  */
 function chooseLabs(all: readonly LabInfo[], target: string, { labs, update }: CourseOptions): LabInfo[] {
   const named = wordsOf(labs ?? '').map((id) => findLab(all, id));
@@ -111,41 +111,44 @@ function checkFolder(target: string, isUpdate: boolean): void {
   const names = existsSync(target) ? readdirSync(target).filter((name) => name !== '.git') : [];
   const isCourse = names.includes('lockstep') && names.includes('labs');
   if (isUpdate && !isCourse) {
-    throw new UsageError(`${shortPath(target)} holds no course that "lockstep course" has written.`);
+    throw new UsageError(`${shortPath(target)} isn't a course created by "lockstep course".`);
   }
   if (!isUpdate && isCourse) {
-    throw new UsageError(`${shortPath(target)} holds a course already: --update brings it up to date.`);
+    throw new UsageError(`${shortPath(target)} already contains a course. Use --update to update it.`);
   }
   if (!isUpdate && names.length > 0) {
-    throw new UsageError(`${shortPath(target)} is not empty; a course begins in a folder of its own.`);
+    throw new UsageError(`${shortPath(target)} is not empty. Choose a new or empty folder for the course.`);
   }
 }
 
-/** A checkout makes the programs of a package when they are asked for. */
+/** A checkout has no prebuilt programs, so build them now. */
 function makePrograms(io: Io): void {
-  io.err(`lockstep: ${said(io, 'building the programs that students get')}`);
+  io.err("building the programs for the students' package");
   const script = join(REPO_ROOT, 'tools/editions/src/prepare.ts');
   const { status, stderr } = spawnSync(process.execPath, ['--import', 'tsx', script], {
     cwd: REPO_ROOT,
     encoding: 'utf8',
     stdio: ['ignore', 'ignore', 'pipe'],
   });
-  if (status !== 0) throw new Error(`the programs cannot be built: ${stderr}`);
+  if (status !== 0) throw new Error(`can't build the programs: ${stderr}`);
 }
 
 function reportUpdate(io: Io, target: string, added: readonly LabInfo[]): void {
   io.out(
-    said(io, `${shortPath(target)} has the program, suites and handouts of this version; work is as it was.`),
+    said(
+      io,
+      `Updated Lockstep, the suites and the handouts in ${shortPath(target)}. Existing work is unchanged.`,
+    ),
   );
   for (const { id, title } of added) {
     io.out(
       said(
         io,
-        `${title} is new, with work/${id} to begin with: name it in README.md and .github/workflows/labs.yml.`,
+        `Added ${title}, with its starter in work/${id}. List it in README.md and .github/workflows/labs.yml.`,
       ),
     );
   }
-  io.out(said(io, 'Commit and push it. Students then pull, and run "npm install".'));
+  io.out(said(io, 'Commit and push the changes. Students then pull and run "npm install".'));
 }
 
 function report(io: Io, target: string, labs: readonly LabInfo[]): void {
@@ -156,11 +159,11 @@ function report(io: Io, target: string, labs: readonly LabInfo[]): void {
     io.out(said(io, `${title} runs on the student's own ${layers.join(', ')}.`));
   }
   io.out('');
-  io.out(said(io, 'Next: publish it as a repository of your own, and grade what comes back with'));
+  io.out(said(io, 'Next: publish the folder as your own repository. To grade the submissions, run'));
   io.out(`  ${ownCommand()} grade CLASS --lab ${labs[0]?.id ?? 'raft'}`);
   if (layered.length > 0) {
     const [id = 'raft'] = layered[0]?.layers ?? [];
     const command = `${ownCommand()} course ${path} --update --reference ${id}`;
-    io.out(said(io, `When ${id} is over, "${command}" adds our own, compiled.`));
+    io.out(said(io, `After the deadline for ${id}, run "${command}" to add our compiled reference.`));
   }
 }

@@ -1,7 +1,7 @@
 import { toJson } from '@lockstep/grader';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 
-/** The settings of the repository for npm. */
+/** Returns the course's package.json. */
 export function manifestText(tarball: string, engines: string): string {
   return toJson({
     name: 'distributed-systems-labs',
@@ -13,7 +13,7 @@ export function manifestText(tarball: string, engines: string): string {
   });
 }
 
-/** The page that students read first. */
+/** Returns the course's README. */
 export function readmeText(labs: readonly LabInfo[]): string {
   const [first] = labs;
   const id = first?.id ?? 'raft';
@@ -23,7 +23,7 @@ export function readmeText(labs: readonly LabInfo[]): string {
   );
   return `# Distributed systems: the labs
 
-You need Node 20.20 or later. Once, in this folder:
+You need Node 20.20 or later. First, run this in this folder:
 
 \`\`\`sh
 npm install
@@ -33,15 +33,15 @@ npm install
 |---|---|---|
 ${rows.join('\n')}
 
-\`npx lockstep test ${id} --part A --watch\` runs a part again on every save. When a test fails, you see what broke,
-when and on which server, and a command that repeats exactly this run.
+\`npx lockstep test ${id} --part A --watch\` reruns a part every time you save. When a test fails, it shows
+what broke, when and on which server, and prints a command that replays the exact run.
 
-\`npx lockstep submit ${id}\` looks at your work as the grader will, says what would be refused, and writes the file
-to hand in. Commit your work: \`git add work && git commit\`.
+\`npx lockstep submit ${id}\` checks that the grader will accept your work, and writes the file to hand in.
+Remember to commit your work: \`git add work && git commit\`.
 `;
 }
 
-/** A workflow for GitHub that tests each push. */
+/** Returns a GitHub workflow that tests every push. */
 export function workflowText(labs: readonly LabInfo[]): string {
   return `name: labs
 on: [push]
@@ -64,24 +64,21 @@ jobs:
 `;
 }
 
-/** The files that git leaves out: all but people's work. */
+/** The course's .gitignore. */
 export const GIT_IGNORE = `node_modules/
 .lockstep/
 *-submission.zip
 `;
 
-/** True if a file of a lab's folder is part of its handout: a text in some language, or a picture. */
+/** Reports whether a file in a lab's folder is a handout, in any language, or one of its pictures. */
 export function isOfHandout(name: string): boolean {
   return /^README(\.[\w-]+)?\.md$|\.svg$/.test(name);
 }
 
-/** The questions at the end are answered by runs of our own systems, which no course has. */
+/** The questions at the end of a handout need our references, which a course doesn't have. */
 const QUESTIONS = /^## (Questions|问题)\n[^]*/m;
 
-/**
- * A handout as it stands in a course's repository: links to what the course has not got lead nowhere, so their text
- * alone is left.
- */
+/** Adapts a handout for a course repository. Links to files that the course lacks become plain text. */
 export function handoutText(text: string, lab: LabInfo, labs: readonly LabInfo[]): string {
   return text
     .replace(QUESTIONS, '')

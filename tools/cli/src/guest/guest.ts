@@ -22,8 +22,8 @@ export interface GuestRunOptions {
 }
 
 /**
- * Runs a program until it switches the machine off, and prints its lines. The status is 0 if its code was 0. The
- * official instruction tests end in this way, too: a store to `tohost` gives the number of the test that failed.
+ * Runs a program until it halts the machine, and prints its output. Returns 0 if the program's exit code was 0. The
+ * official instruction tests work too: they store the number of the failed test to `tohost`.
  */
 export async function runGuest(io: Io, file: string, options: GuestRunOptions): Promise<number> {
   const machine = load(file, options.memory);
@@ -47,12 +47,12 @@ function load(file: string, memory: number): Machine {
     const why: string = `${file}: ${error instanceof Error ? error.message : ''}`;
     if (error instanceof MachineError) throw new UsageError(why);
     if (error instanceof Error && 'code' in error)
-      throw new UsageError(`${file} can't be read (${String(error.code)}).`);
+      throw new UsageError(`Can't read ${file} (${String(error.code)}).`);
     throw error;
   }
 }
 
-/** The input that an exit asks for, undefined if none, or the status to end with. */
+/** Handles a machine exit. Returns the input to inject, if any, or the command's exit status. */
 async function answer(
   io: Io,
   machine: Machine,
@@ -76,7 +76,7 @@ async function answer(
     case 'wfi':
       return wake(io, machine, disk);
     case 'halt':
-      io.err(said(io, `switched off with code ${exit.code} after ${count(machine)}`));
+      io.err(said(io, `halted with code ${exit.code} after ${count(machine)}`));
       return exit.code === 0 ? EXIT.ok : EXIT.failed;
     case 'fault':
       io.err(
@@ -87,12 +87,12 @@ async function answer(
       );
       return EXIT.failed;
     case 'count':
-      io.err(said(io, `not finished after ${count(machine)}`));
+      io.err(said(io, `still running after ${count(machine)}`));
       return EXIT.unknown;
   }
 }
 
-/** The input that a waiting machine gets next. */
+/** Returns the next input for a machine that is waiting for an interrupt. */
 async function wake(io: Io, machine: Machine, disk: Uint8Array): Promise<Input | number> {
   const request = machine.pendingDisk[0];
   if (request !== undefined) return transfer(request, disk);
@@ -101,7 +101,7 @@ async function wake(io: Io, machine: Machine, disk: Uint8Array): Promise<Input |
     await new Promise((resolve) => setTimeout(resolve, Math.ceil(timer.delayUs / 1000)));
     return { kind: 'timer' };
   }
-  io.err(said(io, `waits for a packet, and none will come, after ${count(machine)}`));
+  io.err(said(io, `stuck waiting for a packet after ${count(machine)}; there is no network`));
   return EXIT.unknown;
 }
 

@@ -5,7 +5,7 @@ import { engine } from '../shared/harness.ts';
 import { said, type Io } from '../shared/io.ts';
 import { count, formatPoints, renderTable } from '../shared/table.ts';
 
-/** The version of what `lockstep labs --json` prints. */
+/** The format version of `lockstep labs --json`. */
 export const LABS_VERSION = 'lockstep-labs/1';
 
 /** The format of `lockstep labs --json`. */
@@ -17,7 +17,7 @@ export const labsSchema = z.strictObject({
       title: z.string(),
       entry: z.string().describe('The entry file of a submission.'),
       contract: z.string(),
-      layers: z.array(z.string()).describe('Labs whose implementation lies below, bottom first.'),
+      layers: z.array(z.string()).describe('The labs that this one runs on, lowest layer first.'),
       parts: z.array(
         z.strictObject({
           id: z.string(),
@@ -29,7 +29,7 @@ export const labsSchema = z.strictObject({
               about: z.string(),
               points: z.number(),
               servers: z.int(),
-              course: z.array(z.string()).describe("The course's tests that this one answers for."),
+              course: z.array(z.string()).describe('The tests of the original course that this test covers.'),
             }),
           ),
         }),
@@ -38,7 +38,7 @@ export const labsSchema = z.strictObject({
   ),
 });
 
-/** Lists what there is to do. */
+/** Lists the labs and their tests. */
 export async function labs(io: Io, { json }: { readonly json?: true }): Promise<number> {
   const all = await engine.discoverLabs();
   if (json === true) io.out(JSON.stringify(describe(all), null, 2));

@@ -1,4 +1,4 @@
-/** The languages that the program speaks to people. Files and `--json` are in English always. */
+/** The languages of Lockstep's output. Data files and `--json` are always in English. */
 export const LANGUAGES = ['en', 'zh-CN'] as const;
 
 /** One of {@link LANGUAGES}. */
@@ -19,15 +19,14 @@ export function languageOf(
 }
 
 /**
- * The one of {@link LANGUAGES} that a tag names, as browsers, systems and people write it: `zh`, `zh_CN`,
- * `zh-Hans-SG`. Traditional Chinese is another language.
+ * Maps a tag such as `zh`, `zh_CN` or `zh-Hans-SG` to one of {@link LANGUAGES}. Traditional Chinese doesn't match.
  */
 export function languageNamed(tag: string): Language | undefined {
   if (/^en([_-]|$)/i.test(tag)) return 'en';
   return /^zh([_-]Hans)?([_-](CN|SG|MY))?$/i.test(tag) ? 'zh-CN' : undefined;
 }
 
-/** The language of `--lang` among arguments that have not been looked at yet; nothing where it names none of ours. */
+/** Finds `--lang` in unparsed arguments. Returns `undefined` if it's missing or names an unsupported language. */
 export function languageIn(args: readonly string[]): Language | undefined {
   const at = args.findLastIndex((arg) => arg === '--lang' || arg.startsWith('--lang='));
   const value = args[at]?.split('=')[1] ?? args[at + 1] ?? '';

@@ -7,31 +7,27 @@ import type { MutantsOptions } from './mutants.ts';
 export function addMutants(program: Command, io: Io, settle: (status: number) => void): void {
   program
     .command('mutants')
-    .description(
-      'Change the reference in every small way, one at a time, and show which changes the suite does not notice.',
-    )
+    .description('Make small changes to the reference, one at a time, and show which ones the suite misses.')
     .argument('<lab>', 'the lab, e.g. raft')
-    .addOption(new Option('--seeds <n>', 'seeds for each test').default(GRADER_SEEDS).argParser(parseCount))
-    .option('--sample <n>', 'only so many mutants, the same ones each time', parseCount)
+    .addOption(new Option('--seeds <n>', 'seeds per test').default(GRADER_SEEDS).argParser(parseCount))
+    .option('--sample <n>', 'test a sample of n mutants, the same ones each time', parseCount)
     .option(
       '--file <path>',
-      "only mutants of this file of the library's src folder, or one such as @lockstep/rsm/rsm.ts; may be repeated",
+      "mutate only this file, relative to the library's src folder or like @lockstep/rsm/rsm.ts; may be " +
+        'repeated',
       collect,
     )
-    .option('--operator <name>', 'only changes of this kind, e.g. "left out"; may be repeated', collect)
-    .option(
-      '--again <file>',
-      'only the unexplained survivors of an earlier run, from what it wrote with --json',
-    )
-    .option('--part <letter>', 'only the tests of this part', join)
-    .option('--general', 'only tests that were written for no fault in particular')
-    .option('--jobs <n>', 'children at the same time (default: one a core)', parseCount)
+    .option('--operator <name>', 'make only this kind of change, e.g. "left out"; may be repeated', collect)
+    .option('--again <file>', 'retest only the unexplained survivors in this --json file from an earlier run')
+    .option('--part <letter>', 'run only the tests of this part', join)
+    .option('--general', 'run only the general tests, which target no particular bug')
+    .option('--jobs <n>', 'number of parallel processes (default: one per core)', parseCount)
     .option('--json <file>', 'write the outcomes as JSON (lockstep-mutants/1, see docs/results-schema.md)')
     .addHelpText(
       'after',
       `
-A survivor is explained by an entry of labs/<lab>/mutants.json, or ends the command with status 1; the first seed is
-enough for an explained one. Mutants that do not compile do not count.`,
+The command exits with 1 if a mutant survives and labs/<lab>/mutants.json doesn't explain it.
+Explained mutants run with the first seed only. Mutants that don't compile aren't counted.`,
     )
     .action(async (lab: string, options: MutantsOptions) => {
       const { mutants } = await import('./mutants.ts');

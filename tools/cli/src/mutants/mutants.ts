@@ -32,23 +32,24 @@ import { defaultJobs } from '../shared/options.ts';
 import { Progress } from '../shared/progress.ts';
 import { count, renderTable } from '../shared/table.ts';
 
-/** The version of what `lockstep mutants --json` writes. */
+/** The format version of `lockstep mutants --json`. */
 export const MUTANTS_VERSION = 'lockstep-mutants/1';
 
 const mutantReport = z.strictObject({
   file: z.string(),
   line: z.int(),
   operator: z.string().describe('The kind of change.'),
-  before: z.string().describe('The lines that it touches, spaces collapsed.'),
+  before: z.string().describe('The changed lines before the change, with white space collapsed.'),
   after: z.string(),
-  occurrence: z.int().describe('Which of several equal lines of the file.'),
+  occurrence: z.int().describe('Tells identical lines in the file apart.'),
   fate: z
     .enum(['killed', 'survived', 'unreached', 'unbuilt'])
     .describe(
-      '`unreached`: no run calls the function. `unbuilt`: the bundler refuses it, or sees no difference.',
+      "`unreached`: no run calls the function. `unbuilt`: the mutant doesn't build, or its bundle is " +
+        'unchanged.',
     ),
   runs: z.int(),
-  changed: z.int().describe('Runs whose trace was not the same as the reference’s.'),
+  changed: z.int().describe('The number of runs whose trace differs from the reference’s.'),
   killer: z
     .strictObject({
       test: z.string(),
@@ -58,7 +59,10 @@ const mutantReport = z.strictObject({
       message: z.string(),
     })
     .exactOptional(),
-  explanation: z.string().exactOptional().describe('Why it may survive, from the list of the lab.'),
+  explanation: z
+    .string()
+    .exactOptional()
+    .describe('Why the mutant may survive, from the lab’s mutants.json.'),
 });
 
 /** The format of `lockstep mutants --json`. */
@@ -75,7 +79,7 @@ export interface MutantsOptions {
   readonly sample?: number;
   readonly file?: readonly string[];
   readonly operator?: readonly string[];
-  /** The file of an earlier run with `--json`: only its unexplained survivors are tried. */
+  /** The `--json` file of an earlier run. Only its unexplained survivors are tested. */
   readonly again?: string;
   readonly part?: string;
   readonly general?: true;
@@ -83,7 +87,7 @@ export interface MutantsOptions {
   readonly json?: string;
 }
 
-/** Runs the suite on mutants of the reference, and shows those that live. */
+/** Runs the suite on mutants of the reference, and prints the survivors. */
 export async function mutants(io: Io, labId: string, options: MutantsOptions): Promise<number> {
   const labs = await engine.discoverLabs();
   const lab = findLab(labs, labId);
@@ -100,7 +104,8 @@ export async function mutants(io: Io, labId: string, options: MutantsOptions): P
   const seeds = Array.from({ length: options.seeds }, (_, i) => homeSeed(i));
   const progress = new Progress(io, 'mutants', 'mutants');
   progress.line(
-    `${lab.id}: ${count(chosen.length, 'mutant')} of ${all.length}, ${count(seeds.length, 'seed')} a test`,
+    `${lab.id}: ${count(chosen.length, 'mutant')} of ${all.length}, ${count(seeds.length, 'seed')} per ` +
+      'test',
   );
   progress.planned(chosen.length);
   const { outcomes, isInterrupted } = await interruptible(async (signal) => {
@@ -121,7 +126,7 @@ export async function mutants(io: Io, labId: string, options: MutantsOptions): P
   return result.unexplained.length + result.refuted.length === 0 ? EXIT.ok : EXIT.failed;
 }
 
-/** A survivor of the first seed is told of when the others have been tried, too. */
+/** Reports a mutant once its outcome is final. One that survives the first seed still has other seeds to face. */
 function tell(progress: Progress, { mutant, fate, isFinal }: Outcome): void {
   if (!isFinal) return;
   progress.tick(`${mutant.file}:${mutant.line}`);
@@ -164,7 +169,7 @@ function choose(
   const unknownOperator = operators?.find((name) => !OPERATOR_NAMES.includes(name));
   if (unknownOperator !== undefined) {
     throw new UsageError(
-      `No kind of change is called "${unknownOperator}". ${suggest(unknownOperator, OPERATOR_NAMES)}`,
+      `There is no operator "${unknownOperator}". ${suggest(unknownOperator, OPERATOR_NAMES)}`,
     );
   }
   const own = all.filter(
@@ -176,18 +181,18 @@ function choose(
   return size === undefined ? own : sample(own, size);
 }
 
-/** Which mutants an earlier run left alive, and unexplained. */
+/** Reads the unexplained survivors of an earlier run. */
 function readSurvivors(file: string): ReadonlySet<string> {
   let data: unknown;
   try {
     data = JSON.parse(readFileSync(resolve(file), 'utf8'));
   } catch (error) {
-    throw new UsageError(`--again: ${file} cannot be read: ${(error as Error).message}.`);
+    throw new UsageError(`--again: can't read ${file}: ${(error as Error).message}.`);
   }
   const parsed = mutantsSchema.safeParse(data);
   if (!parsed.success) {
     throw new UsageError(
-      `--again: ${file} is not what "lockstep mutants --json" writes (${MUTANTS_VERSION}).`,
+      `--again: ${file} isn't the output of "lockstep mutants --json" (${MUTANTS_VERSION}).`,
     );
   }
   const alive = parsed.data.mutants.filter(
@@ -236,11 +241,11 @@ function show(io: Io, outcomes: readonly Outcome[], result: Account, list: strin
   for (const { mutant, killer } of refuted) {
     const [where, why] = [`${mutant.file}:${mutant.line}`, `${killer?.test ?? ''}: ${killer?.message ?? ''}`];
     const by = fit(visibleText(why), 80);
-    io.out(said(io, `${io.colors.red(where)} is called equivalent in ${list}, and was noticed by ${by}`));
+    io.out(said(io, `${io.colors.red(where)} is listed as equivalent in ${list}, but was caught by ${by}`));
     io.out(`  ${mutant.before}\n  ${mutant.after}`);
   }
   for (const { file, after } of stale)
-    io.err(said(io, `${list} explains what is no mutant any more: ${file}: ${after}`));
+    io.err(said(io, `${list} lists a mutant that no longer exists: ${file}: ${after}`));
   const counted = outcomes.filter(({ fate }) => fate !== 'unbuilt').length;
   const killed = outcomes.filter(({ fate }) => fate === 'killed').length;
   const [all, survivors] = [count(counted, 'mutant'), count(explained.length, 'survivor')];

@@ -5,12 +5,12 @@ import type { Io } from '../shared/io.ts';
 export function addNew(program: Command, io: Io, settle: (status: number) => void): void {
   program
     .command('new')
-    .description('Make a folder to work on a lab in. Adds to a folder that is there, and overwrites nothing.')
+    .description("Create a folder with a lab's starter code. Existing files are never overwritten.")
     .argument('<lab>', 'the lab, e.g. raft')
-    .argument('[folder]', 'where (default: work/<lab>)')
+    .argument('[folder]', 'the folder to create (default: work/<lab>)')
     .option(
       '--suite',
-      'make a folder for tests of your own instead, which "test --suite" and "grade --suite" take',
+      'create a folder for your own tests instead, to use with "test --suite" and "grade --suite"',
     )
     .action(async (lab: string, folder: string | undefined, { suite }: { readonly suite?: true }) => {
       const { makeSuite, makeWork } = await import('./new.ts');

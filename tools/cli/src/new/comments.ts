@@ -1,7 +1,7 @@
-/** The comments of a source file, with the space before each. No text of a starter looks like one. */
+/** Matches a comment and the spaces before it. No starter has a string that looks like a comment. */
 const COMMENT = /( *)(?:\/\/.*|\/\*[^]*?\*\/)/g;
 
-/** Source code with its comments as `say` has them: each is asked for as one line, and may come back as several. */
+/** Translates the comments in source code. `say` gets each comment as one line, and may return several lines. */
 export function withComments(source: string, say: (text: string) => string): string {
   return source.replace(COMMENT, (comment: string, indent: string) => {
     const [start = ''] = /\/\/|\/\*\*?/.exec(comment) ?? [];

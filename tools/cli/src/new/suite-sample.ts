@@ -4,20 +4,20 @@ import { relative, sep } from 'node:path';
 import { importedLabs } from '../shared/imported-labs.ts';
 import { submissionCompilerOptions } from '../shared/submission-types.ts';
 
-/** A test of one's own, to begin with. */
+/** Returns the source of a sample suite. */
 export function sampleSuite({ id }: LabInfo): string {
   return `import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '@lockstep/lab-${id}/cluster';
 
-// ${id}/H/… : tests of your own are a part of their own, beside the lab's. Its suite shows what a cluster can do.
+// Your tests form an extra part, with ids like ${id}/H/first. See the lab's own suite for examples.
 const first = defineTest<Cluster>({
   id: '${id}/H/first',
   title: 'A first test',
-  about: 'What has to hold, and why.',
+  about: 'Describe what this test checks, and why.',
   points: 1,
   servers: 3,
   async run(cluster) {
-    // An editor lists what the cluster can do; its world fails a run, and says why.
+    // Your editor lists the cluster's methods. Use the cluster's world to fail the run with a reason.
     await Promise.resolve(cluster);
   },
 });
@@ -26,7 +26,7 @@ export default definePart<Cluster>({ id: 'H', title: 'Hidden tests', tests: [fir
 `;
 }
 
-/** Settings with which an editor finds the types of suites, where this program is installed. */
+/** Returns a tsconfig.json that points an editor to the suite types in this installation. */
 export function suiteSettings(lab: LabInfo, folder: string, root: string): string {
   const base = relative(folder, root).split(sep).join('/');
   const { paths: _, ...options } = submissionCompilerOptions(`${base}/libs/api/src`) as Record<

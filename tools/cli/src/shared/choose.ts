@@ -4,7 +4,7 @@ import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { UsageError } from './exit.ts';
 import { suggest } from './nearest.ts';
 
-/** The lab of this name. */
+/** Finds a lab by its id. Throws a {@link UsageError} with suggestions if there is none. */
 export function findLab(labs: readonly LabInfo[], name: string): LabInfo {
   const lab = labs.find(({ id }) => id === name);
   if (lab !== undefined) return lab;
@@ -12,10 +12,10 @@ export function findLab(labs: readonly LabInfo[], name: string): LabInfo {
   throw new UsageError(`There is no lab "${name}". ${suggest(name, ids)}`);
 }
 
-/** The part before the first one that counts; see `Lab.firstSteps`. */
+/** The id of the ungraded first part; see `Lab.firstSteps`. */
 export const FIRST_STEPS = '0';
 
-/** The lab as a choice of tests sees it: with its first steps when they are asked for. */
+/** Returns the lab with its first steps added, if the user chose them. */
 export function labFor(lab: LabInfo, { part, pattern }: TestChoice): LabInfo {
   const { firstSteps } = lab;
   const areFirst = [
@@ -26,26 +26,26 @@ export function labFor(lab: LabInfo, { part, pattern }: TestChoice): LabInfo {
   return { ...lab, parts: [firstSteps, ...(areFirst.includes(false) ? lab.parts : [])] };
 }
 
-/** The lab with the replaced tests that `--test` names, each back in its part. */
+/** Returns the lab with the replaced tests that `--test` names put back into their parts. */
 export function withNamedTests(lab: LabInfo, { pattern }: TestChoice): LabInfo {
   const named = pattern?.split(',').flatMap((one) => replacedTestsMatching(lab, (id) => matches(id, one)));
   return restoreTests(lab, named ?? []);
 }
 
-/** The ids of all that a lab itself can run. */
+/** Lists the ids of all tests and scenarios that the lab can run without extra suites. */
 export function testIds({ parts, firstSteps, scenarios, searched = [], replaced = [] }: LabInfo): string[] {
   const tests = [...(firstSteps === undefined ? [] : [firstSteps]), ...parts].flatMap((part) => part.tests);
   return [...tests, ...replaced, ...scenarios, ...searched].map(({ id }) => id);
 }
 
-/** Which tests of a lab to run. Either can name several, with commas between them. */
+/** The tests to run. Both fields accept a comma-separated list. */
 export interface TestChoice {
   readonly part?: string;
-  /** An id, a part of one, or a pattern with `*`. */
+  /** An id, a substring of an id, or a pattern with `*`. */
   readonly pattern?: string;
 }
 
-/** The tests of a lab that are meant, in the lab's order. */
+/** Returns the chosen tests, in the lab's order. */
 export function chooseTests(given: LabInfo, choice: TestChoice): TestInfo[] {
   const { part, pattern } = choice;
   const lab = withNamedTests(given, choice);
@@ -59,7 +59,7 @@ export function chooseTests(given: LabInfo, choice: TestChoice): TestInfo[] {
   return [...inParts, ...scenarios, ...searched].filter((test) => chosen.has(test));
 }
 
-/** Those of these tests that were written for no fault in particular. */
+/** Keeps the general tests, which don't target a particular bug. */
 export function generalOf({ title }: LabInfo, tests: readonly TestInfo[]): TestInfo[] {
   const chosen = tests.filter(({ general }) => general === true);
   if (chosen.length === 0) throw new UsageError(`${title} has no general tests.`);
@@ -89,7 +89,7 @@ function matching(lab: LabInfo, tests: readonly TestInfo[], pattern: string): Te
   throw new UsageError(`${lab.title} has no test "${pattern}". ${suggest(pattern, ids)}`);
 }
 
-/** A whole id is that test alone; anything else is looked for inside of ids. */
+/** A full id must match exactly. Any other pattern may match anywhere in the id. */
 function matches(id: string, pattern: string): boolean {
   if (pattern.split('/').length === 3 && !pattern.includes('*')) return id === pattern;
   const escaped = pattern.replace(/[.+?^${}()|[\]\\]/g, '\\$&').replace(/\*/g, '.*');

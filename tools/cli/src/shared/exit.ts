@@ -2,38 +2,38 @@ import { visibleText } from '@lockstep/test-harness/text';
 
 /** The exit statuses of every command. */
 export const EXIT = {
-  /** Passed, or the class was graded. */
+  /** The tests passed, or the class was graded. */
   ok: 0,
-  /** A test failed, or `--expect` differs. */
+  /** A test failed, or a score differs from `--expect`. */
   failed: 1,
-  /** Bad usage, or a bad submission. */
+  /** The command line or the submission is invalid. */
   usage: 2,
-  /** Our own fault, or some submission could not be graded. */
+  /** An internal error, or a submission that couldn't be graded. */
   fault: 3,
   /** The outcome is unknown. */
   unknown: 4,
-  /** Interrupted; what was there has been written. */
+  /** The user interrupted the command. Results up to that point were saved. */
   interrupted: 130,
 } as const;
 
 const MEANINGS: readonly (readonly [status: number, meaning: string])[] = [
-  [EXIT.ok, 'passed, or the class was graded'],
-  [EXIT.failed, 'a test failed, or --expect differs'],
-  [EXIT.usage, 'bad usage, or a bad submission'],
-  [EXIT.fault, 'our own fault, or some submission could not be graded'],
+  [EXIT.ok, 'the tests passed, or the class was graded'],
+  [EXIT.failed, 'a test failed, or a score differs from --expect'],
+  [EXIT.usage, 'the command line or the submission is invalid'],
+  [EXIT.fault, "internal error, or a submission couldn't be graded"],
   [EXIT.unknown, 'the outcome is unknown'],
   [EXIT.interrupted, 'interrupted'],
 ];
 
-/** How every `--help` explains the statuses. */
+/** Returns the list of exit statuses that ends every `--help`. */
 export function exitHelp(say: (text: string) => string): string {
   const lines = MEANINGS.map(([status, meaning]) => `  ${String(status).padEnd(3)}  ${say(meaning)}`);
   return ['', say('Exit status:'), ...lines].join('\n');
 }
 
 /**
- * An error that the person at the keyboard can put right: its message is one sentence, safe to show, though it may
- * quote other people's code or files. Ends with status 2.
+ * An error that the user can fix; the command exits with 2. Control characters in the message are made visible,
+ * because it may quote other people's code or files.
  */
 export class UsageError extends Error {
   override readonly name = 'UsageError';
@@ -43,5 +43,5 @@ export class UsageError extends Error {
   }
 }
 
-/** Code that cannot be built, while the command itself is right. */
+/** The command line is valid, but the code doesn't build. */
 export class BrokenWork extends UsageError {}

@@ -6,24 +6,24 @@ import type { Context } from '../replay/run-again.ts';
 import { UsageError } from './exit.ts';
 import type { ImplementationOptions } from './load.ts';
 
-/** Reads a failure file. Throws a {@link UsageError} when it is none. */
+/** Reads a failure file. Throws a {@link UsageError} if the file is missing or isn't a failure file. */
 export function readFailure(file: string): Failure {
   let text: string;
   try {
     text = readFileSync(resolve(file), 'utf8');
   } catch {
-    // A list of failures gives their names alone.
+    // `lockstep test` lists failures by file name, without the folder.
     const listed = join('.lockstep', 'failures', file);
     throw existsSync(listed)
-      ? new UsageError(`There is no file ${file} that could be read. Did you mean ${listed}?`)
-      : new UsageError(`There is no file ${file} that could be read.`);
+      ? new UsageError(`Can't read ${file}. Did you mean ${listed}?`)
+      : new UsageError(`Can't read ${file}. Check that the file exists.`);
   }
   try {
     return parseFailure(text);
   } catch (error) {
     const besidePage = file.replace(/\.html$/, '.json');
     if (besidePage !== file && existsSync(besidePage))
-      throw new UsageError(`${file} is the page of a failure; its file is ${besidePage}.`);
+      throw new UsageError(`${file} is the page for a failure. Use the failure file instead: ${besidePage}.`);
     const why: string = `${file} ${error instanceof Error ? error.message : ''}.`;
     if (error instanceof NotAFailureFile) throw new UsageError(why);
     throw error;
@@ -31,9 +31,9 @@ export function readFailure(file: string): Failure {
 }
 
 /**
- * The implementation that failed, unless another one is named.
+ * Returns the options that load the code that failed, or the code in `impl` if that is given.
  *
- * @param tests ids of the lab's own tests.
+ * @param tests the ids of the lab's own tests.
  */
 export function whatToLoad(
   failure: Failure,
@@ -57,30 +57,32 @@ export function whatToLoad(
 }
 
 /**
- * The suite files of a failure. A test that the lab itself has needs none of them, though older files name them.
+ * Finds the suite files that a failure needs. A built-in test needs none, although older failure files list them.
  *
- * @param tests ids of the lab's own tests.
+ * @param tests the ids of the lab's own tests.
  */
 export function findSuites({ suites, test }: Failure, file: string, tests: readonly string[]): string[] {
   if (tests.includes(test.id)) return [];
   return suites.map((path) => {
     const found = lookFor(path, file);
     if (found !== undefined) return found;
-    throw new UsageError(`The test ${test.id} is in the suite ${path}, which is not here.`);
+    throw new UsageError(`The test ${test.id} belongs to the suite ${path}, which wasn't found.`);
   });
 }
 
-/** The folder of failure files, below the one in which `lockstep test` was called. */
+/** Captures the folder in which `lockstep test` ran, from the path of a failure file. */
 const OWN_FOLDER = /^(.*?)[\\/]\.lockstep[\\/]/;
 
-/** The code at a path from a failure file. */
+/** Finds the code that a failure file refers to. */
 function findPath(path: string, file: string): string {
   const found = lookFor(path, file);
   if (found !== undefined) return found;
-  throw new UsageError(`The failure came from ${path}, which is not here; name the code with --impl FOLDER.`);
+  throw new UsageError(
+    `The failure came from ${path}, which wasn't found. Use --impl FOLDER to say where the code is.`,
+  );
 }
 
-/** A path from a failure file: from where that was written, from the current folder, or from any above the file. */
+/** Resolves a path against the folder where the test ran, then the current folder, then the file's ancestors. */
 function lookFor(path: string, file: string): string | undefined {
   const home = OWN_FOLDER.exec(resolve(file))?.[1];
   const written = home === undefined ? undefined : resolve(home, path);
@@ -92,27 +94,32 @@ function lookFor(path: string, file: string): string | undefined {
   }
 }
 
-/** Differences from the time when the failure was recorded, a sentence each; without any, a run must be the same. */
+/** Lists what has changed since the failure was recorded. If nothing has, the replay must be identical. */
 export function whatChanged(failure: Failure, now: Context): string[] {
   const changed: string[] = [];
   if (now.implementation.hash !== failure.implementation.hash) {
     changed.push(
-      'The code has changed since the failure was recorded; this is another run with the same seed.',
+      'The code has changed since the failure was recorded, so this is a new run with the same seed.',
     );
   }
   for (const [id, layer] of Object.entries(failure.layers)) {
-    if (now.layers[id]?.hash !== layer.hash) changed.push(`The ${id} below has changed since then.`);
+    if (now.layers[id]?.hash !== layer.hash)
+      changed.push(`The ${id} layer has changed since the failure was recorded.`);
   }
   const uncompared = [failure.nodeMajor, now.nodeMajor].filter((major) => !COMPARED_MAJORS.includes(major));
   if (failure.nodeMajor !== now.nodeMajor && uncompared.length > 0) {
     changed.push(
-      `It was recorded on Node ${failure.nodeMajor}, and this is Node ${now.nodeMajor}: runs may differ.`,
+      `The failure was recorded on Node ${failure.nodeMajor} and this is Node ${now.nodeMajor}, so runs ` +
+        'may differ.',
     );
   } else if (failure.runIdentity !== now.runIdentity) {
-    changed.push('The harness or the suite is not the one that recorded the failure: runs may differ.');
+    changed.push('The harness or the suite has changed since the failure was recorded, so runs may differ.');
   }
   if (failure.contract !== now.contract) {
-    changed.push(`It was recorded against ${failure.contract}, and the lab now has ${now.contract}.`);
+    changed.push(
+      `The failure was recorded with the contract ${failure.contract}, but the lab now uses ` +
+        `${now.contract}.`,
+    );
   }
   return changed;
 }

@@ -12,7 +12,7 @@ import {
 import { isAbsolute, join, relative, resolve } from 'node:path';
 import type { Io } from './io.ts';
 
-/** The harness of this repository. */
+/** The engine that builds and runs code on this machine. */
 export const engine: Engine = {
   discoverLabs,
   readSubmission,
@@ -22,23 +22,23 @@ export const engine: Engine = {
   runJob,
 };
 
-/** Root of the repository that this program belongs to. */
+/** The root of the repository or of the installed package. */
 export { REPO_ROOT };
 
-/** How this program is called from the current folder. */
+/** Returns the command that starts Lockstep from the current folder. */
 export function ownCommand(): string {
-  // An installed package lies in the `node_modules` of the project whose `npx` finds it.
+  // `npx` finds an installed package only from inside the project that has it in `node_modules`.
   const project = IS_CHECKOUT ? REPO_ROOT : resolve(REPO_ROOT, '../..');
   if (isInside(project, process.cwd())) return 'npx lockstep';
   return `node ${shellWord(join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs'))}`;
 }
 
-/** The command to go on with, which speaks the language of this one. */
+/** Formats a command to suggest to the user, with the current `--lang` option. */
 export function nextCommand({ languageOption = '' }: Pick<Io, 'languageOption'>, command: string): string {
   return `${ownCommand()} ${command}${languageOption}`;
 }
 
-/** A path or a name as it has to be typed in a shell: on Windows in cmd.exe, PowerShell and Git Bash alike. */
+/** Quotes a path or name for the shell. On Windows, the result works in cmd.exe, PowerShell and Git Bash. */
 export function shellWord(text: string, platform: NodeJS.Platform = process.platform): string {
   if (platform === 'win32') {
     const path = text.replaceAll('\\', '/');
@@ -47,13 +47,13 @@ export function shellWord(text: string, platform: NodeJS.Platform = process.plat
   return /^[\w./@:%+=~-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 }
 
-/** True if a path is the folder itself or lies in it. */
+/** Reports whether `path` is `folder` or lies inside it. */
 export function isInside(folder: string, path: string): boolean {
   const way = relative(folder, path);
   return way === '' || (!way.startsWith('..') && !isAbsolute(way));
 }
 
-/** A path relative to the current folder, as one would type it. */
+/** Makes a path relative if it's inside the current folder. */
 export function shortPath(path: string): string {
   const way = relative(process.cwd(), path);
   return way === '' ? '.' : isInside(process.cwd(), path) ? way : path;

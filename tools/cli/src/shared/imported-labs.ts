@@ -2,7 +2,7 @@ import type { LabInfo } from '@lockstep/test-harness/runner';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The folders in `labs` from which these labs import, directly or through others. */
+/** Lists these labs and all folders in `labs` that they import, directly or indirectly. */
 export function importedLabs(root: string, labs: readonly Pick<LabInfo, 'id'>[]): string[] {
   const found = new Set(labs.map(({ id }) => id));
   for (const id of found) {

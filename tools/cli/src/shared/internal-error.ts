@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { UsageError } from './exit.ts';
 
-/** Our own fault: a sentence for the screen, safe to show, and details for a file. Ends with status 3. */
+/** A bug in Lockstep; the command exits with 3. The message is printed, and the details go to a file. */
 export class InternalError extends Error {
   override readonly name = 'InternalError';
   readonly details: string;
@@ -16,21 +16,23 @@ export class InternalError extends Error {
   }
 }
 
-/** Splits off the first line; the rest (a stack of ours) is for the file of details. */
+/** Uses the first line of `text` as the message, and keeps the stack trace for the details. */
 export function asInternalError(text: string): InternalError {
   const [first = ''] = text.split('\n');
-  return new InternalError(`Our own fault, not the code's: ${first}`, text);
+  return new InternalError(`Internal error in Lockstep, not in the code under test: ${first}`, text);
 }
 
-/** Whose fault it is that runs have no row: that of a suite of the person's own, where it has thrown. */
+/**
+ * Returns the error for runs that gave no result: a usage error if the user's own suite threw, else an internal one.
+ */
 export function faultOf(text: string, defects: readonly RunDefect[]): Error {
   const own = defects.find(({ place }) => place !== undefined);
   if (own === undefined) return asInternalError(text);
   const { test, message, place = '' } = own;
-  return new UsageError(`The test ${test} threw an error, at ${place}: ${message.replace(/\.$/, '')}.`);
+  return new UsageError(`The test ${test} threw an error at ${place}: ${message.replace(/\.$/, '')}.`);
 }
 
-/** Writes the details of a fault of ours where the reader can find them; returns the file. */
+/** Writes the details of an internal error to a file, and returns its path. */
 export function writeErrorDetails(details: string): string | undefined {
   for (const folder of [resolve('.lockstep'), join(tmpdir(), 'lockstep')]) {
     try {
@@ -40,7 +42,7 @@ export function writeErrorDetails(details: string): string | undefined {
       writeFileSync(file, visibleLines(text));
       return file;
     } catch {
-      // The current folder may be read-only; the next one is tried.
+      // The current folder may be read-only, so try the next one.
     }
   }
   return undefined;

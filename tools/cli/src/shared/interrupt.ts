@@ -1,16 +1,16 @@
 import { EXIT } from './exit.ts';
 
-/** npm passes a Ctrl-C on to what it runs, which has had it from the terminal already: within so many ms it is one. */
+/** One Ctrl-C can arrive twice, from the terminal and from npm. Signals this close together count as one. */
 const SAME_MS = 150;
 
-/** Why a run ends early whose code has changed meanwhile: its results are out of date. */
+/** The reason for aborting a run when the code changes, which makes its results stale. */
 export const CODE_CHANGED = new DOMException('The code has changed.', 'AbortError');
 
 /**
- * Does work that can be interrupted: the first Ctrl-C ends it early, so that what is there can be
- * written; the second one ends the process.
+ * Runs work that can be interrupted. The first Ctrl-C aborts the signal, so the work can save its results. The second
+ * one exits the process.
  *
- * @param clock in ms; tells a second key press from the first one passed on.
+ * @param clock returns the time in ms.
  */
 export async function interruptible<T>(
   work: (signal: AbortSignal) => Promise<T>,
@@ -21,7 +21,7 @@ export async function interruptible<T>(
   const interrupt = (): void => {
     const now = clock();
     if (controller.signal.aborted) {
-      // Children are in process groups of their own; they are killed when this process exits.
+      // Child processes don't get the Ctrl-C. An exit handler kills them.
       if (now - firstAt > SAME_MS) process.exit(EXIT.interrupted);
       return;
     }

@@ -7,15 +7,15 @@ import { BrokenWork, UsageError } from './exit.ts';
 import { engine, shortPath } from './harness.ts';
 import { ownWork } from './own-work.ts';
 
-/** The layers below, as they were typed. */
+/** The command-line options that choose a lab's lower layers. */
 export interface LayerOptions {
-  /** `LAYER=FOLDER`, `LAYER=reference`, or `LAYER=LAB` for the reference of another lab with the same contract. */
+  /** `LAYER=FOLDER`, `LAYER=reference`, or `LAYER=LAB` to use the reference of another lab with the same contract. */
   readonly with?: readonly string[];
-  /** Absolute sources in source maps, for a debugger. */
+  /** Puts absolute paths in source maps, for a debugger. */
   readonly debug?: boolean;
 }
 
-/** Bundles what lies below a lab: each layer's reference, unless something else was chosen. */
+/** Bundles a lab's lower layers. Each layer uses its reference unless `--with` chooses something else. */
 export async function loadLayers(
   labs: readonly LabInfo[],
   lab: LabInfo,
@@ -32,7 +32,7 @@ export async function loadLayers(
   return layers;
 }
 
-/** The folders that {@link loadLayers} reads, for `--watch`; references are not among them. */
+/** Lists the user's folders that {@link loadLayers} reads, for `--watch`. */
 export function layerFolders(labs: readonly LabInfo[], lab: LabInfo, options: LayerOptions): string[] {
   const chosen = new Map((options.with ?? []).map((choice) => readChoice(lab, choice)));
   return lab.layers.flatMap((id) => {
@@ -43,20 +43,20 @@ export function layerFolders(labs: readonly LabInfo[], lab: LabInfo, options: La
   });
 }
 
-/** The layer and the choice of `--with LAYER=CHOICE`. */
+/** Parses `--with LAYER=CHOICE`. */
 function readChoice(lab: LabInfo, choice: string): [id: string, path: string] {
   const [id = '', path = ''] = choice.split(/=(.*)/s, 2);
   if (!lab.layers.includes(id)) {
     const [all, { title }] = [lab.layers.join(', '), lab];
     throw all === ''
-      ? new UsageError(`--with ${choice} names no layer of ${title}: nothing lies below it.`)
-      : new UsageError(`--with ${choice} names no layer of ${title}: below it lies ${all}.`);
+      ? new UsageError(`--with ${choice} doesn't apply: ${title} has no lower layer.`)
+      : new UsageError(`--with ${choice} doesn't name a layer of ${title}, which runs on ${all}.`);
   }
   if (path === '') throw new UsageError(`--with ${choice} must be ${id}=FOLDER or ${id}=reference.`);
   return [id, path];
 }
 
-/** Other labs whose implementations can take the place of this one's: they keep the same contract. */
+/** Lists the other labs with the same contract, whose implementations can replace this one's. */
 function standInsFor(labs: readonly LabInfo[], below: LabInfo): LabInfo[] {
   return labs.filter(({ id, contract }) => id !== below.id && contract === below.contract);
 }
@@ -68,7 +68,7 @@ async function loadLayer(
   standIns: readonly LabInfo[],
   options: LayerOptions,
 ): Promise<LoadedLayer> {
-  // A folder takes precedence over a lab of the same name, as it did before `--with` could name labs.
+  // A folder takes precedence over a lab with the same name.
   const named = existsSync(resolve(choice)) ? undefined : standIns.find(({ id }) => id === choice);
   const lab = named ?? below;
   if (named === undefined && choice !== 'reference') {
@@ -76,7 +76,7 @@ async function loadLayer(
     const hasOwn = existsSync(join(resolve(choice), below.entry));
     return loadFolder(shelf, below, hasOwn ? below : (written ?? below), choice, options);
   }
-  // In an edition for students, their own work takes the place of references that are not there.
+  // The students' edition has no references, so use the student's own work.
   if (!hasReference(lab)) return loadFolder(shelf, below, lab, ownWork(lab), options);
   const bundle = await shelf.bundle(lab.id);
   if (named === undefined) return { bundle };
@@ -96,7 +96,7 @@ async function loadFolder(
   return { bundle: built.bundle, path: shortPath(resolve(path)), ...(await referenceOf(shelf, below)) };
 }
 
-/** The layer's reference, for tests that need an optional part of the contract, which other code may lack. */
+/** Loads the layer's reference, for tests that need an optional part of the contract that other code may lack. */
 async function referenceOf(shelf: ReferenceShelf, below: LabInfo): Promise<Pick<LoadedLayer, 'reference'>> {
   const reference = await shelf.bundleIfThere(below.id);
   return reference === undefined ? {} : { reference };

@@ -14,30 +14,30 @@ import {
 import { rowColumns, said, type Io } from './io.ts';
 import { WINDOW_ROWS } from './options.ts';
 
-/** A stretch of virtual time, in ms; both ends belong to it. */
+/** An interval of virtual time in ms, including both ends. */
 export interface Window {
   readonly fromMs: number;
-  /** May be infinite: up to the end. */
+  /** `Infinity` means the end of the run. */
   readonly toMs: number;
 }
 
-/** The settings of a listing. */
+/** Options for printing a timeline. */
 export interface ListingOptions {
-  /** The columns: all nodes of the run. */
+  /** All nodes of the run; each gets a column. */
   readonly nodes: readonly string[];
   readonly rows: number;
-  /** The texts of events and steps, as data. */
+  /** The ids and values behind the texts of events and steps. */
   readonly phrases: Phrases;
-  /** Lists the end itself, also where the violation speaks of what happened long before. */
+  /** Shows the last events even if the violation refers to much earlier ones. */
   readonly toEnd?: boolean;
 }
 
-/** Lists the end of a run, and says what the marks mean. */
+/** Prints the end of a run, with a legend. */
 export function showListing(io: Io, events: readonly TraceEvent[], options: ListingOptions): void {
   showLines(io, linesOf(io, events, options));
 }
 
-/** Lists the way from the cause to the failure. */
+/** Prints the steps from the cause to the failure. */
 export function showWhy(
   io: Io,
   steps: readonly WhyStep[],
@@ -50,7 +50,7 @@ function linesOf(io: Io, events: readonly TraceEvent[], options: ListingOptions)
   return renderTimeline(events, { ...options, ...styleFor(io) });
 }
 
-/** How rows look and speak on this screen. */
+/** Returns the width, colours and language for this terminal. */
 function styleFor(io: Io): Pick<TimelineOptions, 'width' | 'ascii' | 'paint' | 'say'> {
   return {
     width: rowColumns(io),
@@ -69,7 +69,7 @@ function showLines(io: Io, lines: readonly string[]): void {
     io.out(io.colors.dim(`${LEGEND_INDENT}${line}`));
 }
 
-/** Breaks a legend between two of its marks. */
+/** Wraps a legend without splitting an entry. */
 function legendLines(legend: string, columns: number): string[] {
   const lines: string[] = [];
   for (const mark of legend.split(LEGEND_GAP)) {
@@ -80,7 +80,7 @@ function legendLines(legend: string, columns: number): string[] {
   return lines;
 }
 
-/** Lists what was recorded in a window. */
+/** Prints the events in a window of time. */
 export function showWindow(
   io: Io,
   trace: readonly TraceEvent[],
@@ -95,7 +95,7 @@ export function showWindow(
       : (`From ${milliseconds(window.fromMs)} to the end` as const),
   );
   const lines = linesOf(io, events, { ...options, rows: WINDOW_ROWS, toEnd: true });
-  // The first line is the head.
+  // The first line is the header.
   if (lines.length < 2) {
     const last = formatMs((trace.at(-1)?.atUs ?? 0) / 1000);
     const end = said(io, `; the last event of the run is at ${last}.`);
@@ -109,14 +109,14 @@ export function showWindow(
   showLines(io, lines);
 }
 
-/** As it was typed, but in the unit of a listing's first column. */
+/** Formats a time in ms, the unit of the timeline's first column. */
 function milliseconds(ms: number): string {
   return `${Number(ms.toFixed(3))} ms`;
 }
 
 /**
- * The events of a window, and the sending of what arrives in it, which takes no row but says how late that is. Times
- * are compared as a listing shows them, so that those of its rows can be typed.
+ * Returns the events in a window, plus the send event of each message that arrives in it. Those sends get no row, but
+ * they give the message's delay. Times are rounded as in the timeline, so users can copy them from its rows.
  */
 function eventsIn(trace: readonly TraceEvent[], { fromMs, toMs }: Window): TraceEvent[] {
   const [from, to] = [hundredths(fromMs), hundredths(toMs)];
@@ -131,12 +131,12 @@ function eventsIn(trace: readonly TraceEvent[], { fromMs, toMs }: Window): Trace
   return trace.filter((event) => isWithin(event) || hasArrived(event));
 }
 
-/** As the first column of a listing rounds it. */
+/** Rounds like the timeline's first column. */
 function hundredths(ms: number): number {
   return Math.round(Number(ms.toFixed(2)) * 100);
 }
 
-/** Nodes that have crashed before a window and not come back: what is in the window need not tell. */
+/** Lists the nodes that are down when the window starts, since its events may not show that. */
 function downAt(trace: readonly TraceEvent[], { fromMs }: Window, nodes: readonly string[]): string[] {
   const before = trace.filter(
     ({ atUs, kind }) => hundredths(atUs / 1000) < hundredths(fromMs) && (kind === 'boot' || kind === 'crash'),
@@ -144,7 +144,6 @@ function downAt(trace: readonly TraceEvent[], { fromMs }: Window, nodes: readonl
   return nodes.filter((node) => before.findLast((event) => event.node === node)?.kind === 'crash');
 }
 
-/** The colours of a timeline. */
 function painter({ colors }: Io): (style: TimelineStyle, text: string) => string {
   return (style, text) => {
     switch (style) {

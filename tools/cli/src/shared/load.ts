@@ -18,29 +18,29 @@ import { shortPath } from './harness.ts';
 import { loadLayers } from './layers.ts';
 import { findOwnWork, ownWork } from './own-work.ts';
 
-/** The implementation to run, as it was typed. */
+/** The command-line options that choose the code to run. */
 export interface ImplementationOptions {
-  /** A folder; the reference when absent. */
+  /** A folder. Default: the reference. */
   readonly impl?: string;
-  /** A bug file for the reference. */
+  /** A bug file to apply to the reference. */
   readonly patch?: string;
-  /** Layers below: `raft=DIR`, `raft=reference`, or `raft=paxos` for the reference of another lab. */
+  /** Lower layers: `raft=DIR`, `raft=reference`, or `raft=paxos` to use another lab's reference. */
   readonly with?: readonly string[];
   readonly suite?: readonly string[];
-  /** Absolute sources in source maps, for a debugger. */
+  /** Puts absolute paths in source maps, for a debugger. */
   readonly debug?: boolean;
-  /** The implementation is to say which of its lines were executed, so all of them have to be there. */
+  /** Keeps unused code in the bundle, so that `--reached` can report it. */
   readonly reached?: true;
 }
 
-/** Bundles an implementation with what lies below it. Throws a {@link UsageError} when it cannot be. */
+/** Bundles an implementation and its lower layers. Throws a {@link UsageError} if that fails. */
 export async function loadImplementation(
   labs: readonly LabInfo[],
   lab: LabInfo,
   options: ImplementationOptions,
 ): Promise<Loaded> {
   if (options.impl !== undefined && options.patch !== undefined) {
-    throw new UsageError('--patch changes the reference, so it cannot be used with --impl.');
+    throw new UsageError("--patch changes the reference, so you can't combine it with --impl.");
   }
   if (options.impl?.endsWith('.ts') === true && existsSync(join(dirname(options.impl), lab.entry))) {
     throw new UsageError(`--impl takes a folder: ${shortPath(resolve(dirname(options.impl)))}`);
@@ -60,8 +60,8 @@ export async function loadImplementation(
 }
 
 /**
- * A course's package has no reference in source, and some compiled, for the labs above them: there it is the student's
- * own work that is meant.
+ * In the students' edition, makes the student's own work the default. That edition has no reference sources, only
+ * compiled references for lower layers.
  */
 export function ownInCourse(lab: LabInfo): Pick<ImplementationOptions, 'impl'> {
   if (existsSync(lab.reference)) return {};
@@ -69,7 +69,7 @@ export function ownInCourse(lab: LabInfo): Pick<ImplementationOptions, 'impl'> {
   return impl === undefined ? {} : { impl };
 }
 
-/** The lab's reference on these layers, with a bug in it, or in the reference of a layer below. */
+/** Builds the lab's reference with a bug applied, either to itself or to the reference of a lower layer. */
 export async function buildWithBug(
   labs: readonly LabInfo[],
   lab: LabInfo,
@@ -80,7 +80,7 @@ export async function buildWithBug(
   const layer = layerOf(file) ?? catalogueOf(file, lab);
   if (layer === undefined) return { bundle: readyOf(await buildReference(lab, file, { debug })), layers };
   if (!lab.layers.includes(layer))
-    throw new UsageError(`The bug ${shortPath(file)} is in no layer of ${lab.title}.`);
+    throw new UsageError(`The bug ${shortPath(file)} belongs to a layer that ${lab.title} doesn't use.`);
   const below = readyOf(await buildReference(findLab(labs, layer), file, { debug }));
   const own = readyOf(await buildReference(lab, undefined, { debug }));
   return { bundle: { ...own, name: below.name }, layers: { ...layers, [layer]: { bundle: below } } };
@@ -91,7 +91,7 @@ function readyOf(outcome: BuildOutcome): Loaded['bundle'] {
   return outcome.bundle;
 }
 
-/** The layer that a bug is in; a file that is none is the builder's to refuse. */
+/** Reads the layer that a bug file names. Invalid files are reported later, by the build. */
 function layerOf(file: string): string | undefined {
   try {
     return parseBug(readFileSync(file, 'utf8'), file).layer;
@@ -100,13 +100,13 @@ function layerOf(file: string): string | undefined {
   }
 }
 
-/** The layer below in whose catalogue a bug is, as in `labs/raft/bugs/x.json`. */
+/** Derives the layer from a path such as `labs/raft/bugs/x.json`. */
 function catalogueOf(file: string, { layers }: LabInfo): string | undefined {
   const lab = basename(dirname(dirname(file)));
   return layers.find((layer) => layer === lab);
 }
 
-/** The suite files that are meant: a folder stands for those in it. */
+/** Expands folders to the suite files in them. */
 function filesOf(suites: readonly string[]): string[] {
   try {
     return suiteFiles(suites, process.cwd());
@@ -116,7 +116,7 @@ function filesOf(suites: readonly string[]): string[] {
   }
 }
 
-/** The lab with these suite files beside its own. */
+/** Adds the tests in these suite files to the lab. */
 export async function loadSuites(lab: LabInfo, suites: readonly string[]): Promise<LabInfo> {
   const missing = suites.find((path) => !existsSync(path));
   if (missing !== undefined) throw new UsageError(`There is no suite file ${shortPath(missing)}.`);
@@ -124,10 +124,10 @@ export async function loadSuites(lab: LabInfo, suites: readonly string[]): Promi
   try {
     return await withSuites(lab, suites);
   } catch (error) {
-    // Of several, the one at fault is found by itself; or all of them together are, by two tests of one name.
+    // Load each file alone to find the broken one. If they all load, two of them define the same test.
     if (suites.length > 1) for (const suite of suites) await loadSuites(lab, [suite]);
     const why = error instanceof Error ? (error.message.split('\n')[0] ?? '') : '';
-    throw new UsageError(`${suites.map(shortPath).join(', ')} cannot be used as a suite: ${why}`);
+    throw new UsageError(`Can't use ${suites.map(shortPath).join(', ')} as a suite: ${why}`);
   }
 }
 

@@ -1,6 +1,6 @@
-/** The names most like what was typed, best first; empty when nothing is near. */
+/** Returns the names that are closest to `typed`, best first. May be empty. */
 export function nearest(typed: string, names: readonly string[], count = 3): string[] {
-  // In a name of two letters everything is near.
+  // With only two letters, every short name would be close.
   const limit = typed.length < 3 ? 0 : Math.max(2, Math.floor(typed.length / 3));
   return names
     .map((name) => ({ name, distance: distanceTo(typed.toLowerCase(), name.toLowerCase()) }))
@@ -10,15 +10,15 @@ export function nearest(typed: string, names: readonly string[], count = 3): str
     .map(({ name }) => name);
 }
 
-/** The end of a sentence about an unknown name: what was perhaps meant, or what there is. */
+/** Suggests similar names, or lists the available ones. Follows a message about an unknown name. */
 export function suggest(typed: string, names: readonly string[]): string {
   const near = nearest(typed, names);
   if (near.length > 0) return `Did you mean ${near.join(' or ')}?`;
   const shown = names.slice(0, 6).join(', ');
-  return names.length === 0 ? 'There are none.' : `There is ${shown}${names.length > 6 ? ', …' : ''}.`;
+  return names.length === 0 ? 'There are none.' : `Available: ${shown}${names.length > 6 ? ', …' : ''}.`;
 }
 
-/** A name typed in part is near the whole of it; otherwise the edit distance counts. */
+/** The edit distance, except that a substring of the name counts as a perfect match. */
 function distanceTo(typed: string, name: string): number {
   if (typed.length >= 3 && name.includes(typed)) return 0;
   const last = name.split('/').at(-1) ?? name;

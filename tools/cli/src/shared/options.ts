@@ -1,15 +1,15 @@
 import { InvalidArgumentError } from 'commander';
 import { availableParallelism } from 'node:os';
 
-/** The seeds that a grading runs each test with, unless told otherwise. */
+/** The default number of seeds per test when grading. */
 export const GRADER_SEEDS = 10;
 
-/** Rows at the most of a part of a run that `replay` lists. */
+/** The most rows that `replay --from` prints. */
 export const WINDOW_ROWS = 500;
 
 /** Parses a count: an integer of at least 1. */
 export function parseCount(text: string): number {
-  if (!/^[1-9]\d{0,6}$/.test(text)) throw new InvalidArgumentError('It must be a whole number from 1 up.');
+  if (!/^[1-9]\d{0,6}$/.test(text)) throw new InvalidArgumentError('It must be a whole number, 1 or more.');
   return Number(text);
 }
 
@@ -23,26 +23,26 @@ export function parseMinutes(text: string): number {
 /** Parses a TCP port. */
 export function parsePort(text: string): number {
   const port = /^\d{1,5}$/.test(text) ? Number(text) : 0;
-  if (port < 1 || port > 65_535) throw new InvalidArgumentError('It must be a port, from 1 to 65535.');
+  if (port < 1 || port > 65_535) throw new InvalidArgumentError('It must be a port number from 1 to 65535.');
   return port;
 }
 
-/** The words of a list. Some versions of PowerShell turn the commas of `raft,kv` into spaces. */
+/** Splits a list at commas or spaces. Some versions of PowerShell turn `raft,kv` into `raft kv`. */
 export function wordsOf(list: string): string[] {
   return list.split(/[,\s]+/).filter((word) => word !== '');
 }
 
-/** Parses `n1=10.0.0.1:7000,n2=[::1]:7000`: names, and where each of them listens. */
+/** Parses node names and their addresses, such as `n1=10.0.0.1:7000,n2=[::1]:7000`. */
 export function parsePeers(text: string): Record<string, { readonly host: string; readonly port: number }> {
   const peers = wordsOf(text).map((entry) => {
     const [, name = '', bracketed, plain, port = ''] =
       /^([^=]+)=(?:\[([^\]]+)\]|([^:[\]]+)):(\d+)$/.exec(entry) ?? [];
     const host = bracketed ?? plain;
-    if (host === undefined) throw new InvalidArgumentError(`"${entry}" is not like n1=10.0.0.1:7000.`);
+    if (host === undefined) throw new InvalidArgumentError(`"${entry}" must have the form n1=10.0.0.1:7000.`);
     return [name, { host, port: parsePort(port) }] as const;
   });
   const names = new Set(peers.map(([name]) => name));
-  if (names.size < peers.length) throw new InvalidArgumentError('Each node can be there only once.');
+  if (names.size < peers.length) throw new InvalidArgumentError('Each node may be listed only once.');
   return Object.fromEntries(peers);
 }
 
@@ -56,7 +56,7 @@ const UNITS: Readonly<Record<string, number>> = {
   gi: 1_073_741_824,
 };
 
-/** Parses a size, `30MB`, `16MiB` or a number of bytes; `200KB` and `200kb` are `200kB`. */
+/** Parses a size such as `30MB`, `16MiB` or `4096`. Case doesn't matter. */
 export function parseBytes(text: string): number {
   const match = /^(\d+(?:\.\d+)?) ?([kmg]i?)?b?$/.exec(text.toLowerCase());
   const bytes = Math.round(Number(match?.[1]) * (UNITS[match?.[2] ?? ''] ?? 1));
@@ -65,12 +65,12 @@ export function parseBytes(text: string): number {
   return bytes;
 }
 
-/** Collects an option that may be given several times. */
+/** Collects the values of an option that may be repeated. */
 export function collect(text: string, before: readonly string[] = []): string[] {
   return [...before, text];
 }
 
-/** Joins what an option is given several times: `--part A --part B` is `--part A,B`. */
+/** Joins the values of a repeated option, so `--part A --part B` means `--part A,B`. */
 export function join(text: string, before?: string): string {
   return before === undefined ? text : `${before},${text}`;
 }
@@ -82,12 +82,12 @@ export function parseTime(text: string): number {
   return Number(match[1]) * (match[2] === 's' ? 1000 : 1);
 }
 
-/** Children at the same time unless told otherwise: one a core. */
+/** The default number of child processes: one per core. */
 export function defaultJobs(): number {
   return availableParallelism();
 }
 
-/** Parses the name of an encoding, as web pages have it: `latin1` is `windows-1252`. */
+/** Parses an encoding name the way browsers do, so `latin1` means `windows-1252`. */
 export function parseEncoding(text: string): string {
   try {
     return new TextDecoder(text).encoding;

@@ -5,21 +5,21 @@ import { join } from 'node:path';
 import { UsageError } from './exit.ts';
 import { ownCommand } from './harness.ts';
 
-/** The folder with a student's own work on a lab, seen from the current one: where the grader looks for it, too. */
+/** Looks for the student's work in the same folders as the grader, starting from the current one. */
 export function findOwnWork(lab: LabInfo): string | undefined {
   return ['.', workFolder(lab), 'src'].find((folder) => existsSync(join(folder, lab.entry)));
 }
 
 /**
- * The folder with a student's own work on a lab.
+ * Finds the folder with the student's work.
  *
- * @throws {@link UsageError} when there is none, with what to do.
+ * @throws {@link UsageError} if there is none.
  */
 export function ownWork(lab: LabInfo): string {
   const found = findOwnWork(lab);
   if (found !== undefined) return found;
   throw new UsageError(
-    `There is no ${lab.entry} here, in ${workFolder(lab)} or in src. ` +
-      `"${ownCommand()} new ${lab.id}" makes one to begin with; --impl names another folder.`,
+    `There is no ${lab.entry} here, in ${workFolder(lab)} or in src. Run "${ownCommand()} new ${lab.id}" ` +
+      'to create one, or use --impl to name another folder.',
   );
 }

@@ -3,12 +3,12 @@ import { Presets, SingleBar } from 'cli-progress';
 import { said, type Io } from './io.ts';
 import { outOf } from './table.ts';
 
-/** Time between two lines of progress where no bar can be drawn. */
+/** The interval between progress lines when there is no terminal for a bar. */
 const LINE_EVERY_MS = 10_000;
 
 /**
- * Shows how far a command has come: a bar on a terminal, now and then a line elsewhere. Names and reasons in it may
- * come from submissions.
+ * Shows a command's progress: a bar on a terminal, and an occasional line otherwise. Control characters are made
+ * visible, because names and notes may come from submissions.
  */
 export class Progress {
   readonly #io: Io;
@@ -20,8 +20,8 @@ export class Progress {
   #saidAt = Date.now();
 
   /**
-   * @param what names the runs, e.g. `raft`.
-   * @param unit what is counted.
+   * @param what a label, such as `raft`.
+   * @param unit the things being counted.
    */
   constructor(io: Io, what: string, unit = 'runs') {
     this.#io = io;
@@ -42,7 +42,7 @@ export class Progress {
     );
   }
 
-  /** So many more runs are to come. */
+  /** Adds runs to the total. */
   planned(runs: number): void {
     this.#planned += runs;
     if (this.#bar === undefined) return;
@@ -50,7 +50,7 @@ export class Progress {
     else this.#bar.start(this.#planned, 0, { note: '' });
   }
 
-  /** One more run is done. */
+  /** Counts one finished run. */
   tick(note = ''): void {
     this.#done++;
     this.#bar?.update(this.#done, { note: visibleText(note) });
@@ -61,7 +61,7 @@ export class Progress {
     this.#io.err(`${said(this.#io, `${this.#what}: `)}${done}${unit}`);
   }
 
-  /** A line that stays. On a terminal the bar says enough. */
+  /** Prints a line, unless a progress bar is showing. */
   line(text: string): void {
     if (this.#bar === undefined) this.#io.err(visibleText(text));
   }

@@ -1,12 +1,12 @@
 import { UsageError } from './exit.ts';
 
 /**
- * Real servers and workers listen at sockets of Unix, and wait until folders are on the disk: Windows has neither.
+ * Real servers and workers need Unix sockets and `fsync` on directories. Windows has neither.
  *
- * @throws {@link UsageError} there.
+ * @throws {@link UsageError} on Windows.
  */
 export function demandUnix(platform: NodeJS.Platform = process.platform): void {
   if (platform === 'win32') {
-    throw new UsageError('Servers and workers as real processes need Linux or macOS. On Windows, use WSL.');
+    throw new UsageError('Running real servers and workers requires Linux or macOS. On Windows, use WSL.');
   }
 }

@@ -11,10 +11,10 @@ import { testIds } from './choose.ts';
 import { engine } from './harness.ts';
 import { loadSuites } from './load.ts';
 
-/** Beside the failure files; each code once, named by its hash. */
+/** The folder for saved bundles, next to the failure files. Each file is named after the bundle's hash. */
 const FOLDER = 'code';
 
-/** Codes that are kept: those that failed last. */
+/** How many bundles to keep. The ones that failed most recently stay. */
 const MOST = 40;
 
 const bundleSchema = z.strictObject({ name: z.string(), hash: z.string(), js: z.string(), map: z.string() });
@@ -37,7 +37,7 @@ export function keepCode(failures: string, { bundle, layers }: Pick<Loaded, 'bun
   for (const { path } of others.slice(MOST - written.length)) rmSync(path, { force: true });
 }
 
-/** The code that a failure was recorded with, whatever has become of its folder. */
+/** Loads the code as it was when the failure was recorded. */
 export async function loadRecorded(
   labs: readonly LabInfo[],
   lab: LabInfo,
@@ -63,8 +63,8 @@ function readCode(file: string, hash: string): Bundle {
     return bundleSchema.parse(JSON.parse(readFileSync(path, 'utf8')));
   } catch {
     throw new UsageError(
-      `The code that failed is not beside ${file}: "lockstep test" keeps it there, on the machine where it ran. ` +
-        'Without --recorded, the code runs as it is now.',
+      `The code that failed isn't saved next to ${file}. "lockstep test" saves it only on the machine ` +
+        'where the test ran. Leave out --recorded to run the current code.',
     );
   }
 }

@@ -1,7 +1,7 @@
 /**
- * The compiler's options for a submission: what an editor shows, and what `test` warns of.
+ * Returns the compiler options for a submission. Both editors and the type check in `lockstep test` use them.
  *
- * @param api the folder with the sources of `@lockstep/api`, as the settings file names it.
+ * @param api the folder with the sources of `@lockstep/api`, relative to the tsconfig.json.
  */
 export function submissionCompilerOptions(api: string): object {
   return {

@@ -1,13 +1,13 @@
 import Table from 'cli-table3';
 import { said, type Io } from './io.ts';
 
-/** How a column of a table looks. */
+/** A column of a table. */
 export interface Column {
   readonly title: string;
   readonly align?: 'left' | 'right';
 }
 
-/** A plain table: columns apart by space, a line below the heads. */
+/** Formats a table without borders. */
 export function renderTable(
   io: Io,
   columns: readonly Column[],
@@ -43,18 +43,18 @@ export function renderTable(
     .join('\n');
 }
 
-/** Points without needless decimals. */
+/** Formats points with up to two decimals. */
 export function formatPoints(points: number): string {
   return String(Number(points.toFixed(2)));
 }
 
-/** `3 of 5`, and what it is of; in other languages figures alone, which need no grammar. */
+/** Formats `3 of 5 tests`. Other languages get `3/5`, which needs no grammar. */
 export function outOf(io: Pick<Io, 'say'>, n: string | number, all: string | number, what = ''): string {
   if (io.say === undefined) return `${n} of ${all}${what === '' ? '' : ` ${what}`}`;
   return `${what === '' ? '' : said(io, `${what}: `)}${n}/${all}`;
 }
 
-/** `1 test`, `2 tests`. */
+/** Formats a count with its noun: `1 test`, `2 tests`. */
 export function count(n: number, what: string): string {
   return `${n} ${what}${n === 1 ? '' : 's'}`;
 }

@@ -6,10 +6,13 @@ import type { SubmitOptions } from './submit.ts';
 export function addSubmit(program: Command, io: Io, settle: (status: number) => void): void {
   program
     .command('submit')
-    .description('Look at your work as the grader will, and write the archive to hand in.')
+    .description('Check that the grader will accept your work, and create the archive to hand in.')
     .argument('<lab>', 'the lab, e.g. raft')
-    .argument('[folder]', 'your work (default: the first of here, work/<lab> and src that has it)')
-    .option('--out <file>', 'the archive (default: <lab>-submission.zip)')
+    .argument(
+      '[folder]',
+      'your work (default: the current folder, work/<lab> or src, whichever has the entry file)',
+    )
+    .option('--out <file>', 'the archive to write (default: <lab>-submission.zip)')
     .action(async (lab: string, folder: string | undefined, options: SubmitOptions) => {
       const { submit } = await import('./submit.ts');
       settle(await submit(io, lab, folder, options));

@@ -11,13 +11,13 @@ timer fire now) and shows where the runs part. It is served on this machine alon
 export function addView(program: Command, io: Io, settle: (status: number) => void): void {
   program
     .command('view')
-    .description('Run a recorded failure again, and show it as a page: what happened when, and why.')
-    .argument('<failure.json>', 'a failure file, as test and grade write them; or a test')
-    .option('--impl <folder>', 'the implementation (default: where the failure came from)')
-    .option('--seed <seed>', 'with a test: the seed of its run (default: 1)')
-    .option('--out <page.html>', 'write the page there, and do not open it')
-    .option('--serve', 'ask "what if" in the page')
-    .option('--recorded', 'run the code as it was when it failed, not as it is now')
+    .description('Replay a failure and show it as a web page that explains what happened and why.')
+    .argument('<failure.json>', 'a failure file written by test or grade, or a test id')
+    .option('--impl <folder>', 'the code to run (default: the folder that the failure came from)')
+    .option('--seed <seed>', 'the seed to use with a test id (default: 1)')
+    .option('--out <page.html>', 'write the page to this file instead of opening it')
+    .option('--serve', 'serve the page, so that you can try "what if" changes in it')
+    .option('--recorded', 'run the code as it was when it failed, instead of the current code')
     .addHelpText('after', VIEW_HELP)
     .action(async (file: string, options: ViewOptions) => {
       const { view } = await import('./view.ts');

@@ -1,6 +1,6 @@
 import open from 'open';
 
-/** Opens a page in the browser of whoever sits at this machine; false when there is none to be seen. */
+/** Opens a page in the user's browser. Returns false if there is no display or no browser. */
 export async function openInBrowser(path: string): Promise<boolean> {
   const { platform, env } = process;
   const screen = env['DISPLAY'] ?? env['WAYLAND_DISPLAY'] ?? env['WSL_DISTRO_NAME'];

@@ -5,10 +5,10 @@ import { viewCommands } from '../shared/failure-view.ts';
 import type { Io } from '../shared/io.ts';
 
 /**
- * The page of a run, as data.
+ * Returns the data for the page of a run.
  *
- * @param failure absent when the run passes.
- * @param file the failure file, as it would be typed.
+ * @param failure absent if the run passes.
+ * @param file the path of the failure file, as the user would type it.
  */
 export function viewFor(
   io: Io,

@@ -23,29 +23,29 @@ import { viewFor } from './view-for.ts';
 export interface ViewOptions {
   readonly impl?: string;
   readonly seed?: string;
-  /** The path of the page; it is not opened then. */
+  /** Writes the page to this path instead of opening it. */
   readonly out?: string;
   readonly serve?: true;
-  /** Run the code that failed, not what has become of it. */
+  /** Runs the code as it was when it failed. */
   readonly recorded?: true;
 }
 
-/** A run that is to be shown. */
+/** A run to show. */
 interface Wanted {
   readonly loaded: Loaded;
   readonly asked: AskedRun;
   readonly context: FailureContext;
-  /** The failure file that the run is from, or would have. */
+  /** The failure file that the run came from, or the name it would get. */
   readonly file: string;
 }
 
 /** Writes the page of a run, and opens it. */
 export async function view(io: Io, what: string, options: ViewOptions): Promise<number> {
   if (options.serve === true && options.out !== undefined)
-    throw new UsageError('--out writes a page, and --serve serves one: take one of them.');
+    throw new UsageError('--out writes the page to a file and --serve serves it. Use only one of them.');
   const isTest = !existsSync(resolve(what)) && /^[\w-]+\/[\w-]+\/[\w-]+$/.test(what);
   if (!isTest && options.seed !== undefined)
-    throw new UsageError('--seed is for a test; a failure file has its own seed.');
+    throw new UsageError('--seed works only with a test id. A failure file already has a seed.');
   const wanted = isTest ? await fromTest(what, options) : await fromFile(io, what, options);
   return interruptible(async (signal) => {
     const row = await runRecorded(wanted.loaded, wanted.asked, signal);
@@ -88,26 +88,24 @@ function viewOfRow(io: Io, { context, file }: Wanted, row: Row, { impl }: ViewOp
 }
 
 async function write(io: Io, { file }: Wanted, shown: RunView, { out }: ViewOptions): Promise<number> {
-  // The page of the failure stays as it is when the failure is mended.
+  // Once the bug is fixed, don't overwrite the page that shows the failure.
   const beside = shown.failure === undefined ? file.replace(/(\.json)?$/, '.passes') : file;
   const path = writePage(out, beside, await renderRunPage(shown));
   if (shown.failure === undefined) io.out(said(io, 'The run passes.'));
-  io.out(said(io, `The page is ${shortPath(path)}`));
+  io.out(said(io, `Wrote the page to ${shortPath(path)}`));
   if (out === undefined && !(await openInBrowser(path)))
-    io.out(said(io, 'No browser could be started here: open the page in one.'));
+    io.out(said(io, "Couldn't start a browser. Open the page yourself."));
   return EXIT.ok;
 }
 
-/**
- * The place of the page; without a wish, beside the failure file, or among temporary files when nothing can be there.
- */
+/** Writes the page and returns its path. The default is next to the failure file, or else a temporary folder. */
 function writePage(out: string | undefined, file: string, page: string): string {
   const path = resolve(out ?? file.replace(/(\.json)?$/, '.html'));
   try {
     writeWhole(path, page);
     return path;
   } catch (error) {
-    if (out !== undefined) throw new UsageError(`${out} cannot be written: ${(error as Error).message}`);
+    if (out !== undefined) throw new UsageError(`Can't write ${out}: ${(error as Error).message}`);
     const elsewhere = join(mkdtempSync(join(tmpdir(), 'lockstep-view-')), basename(path));
     writeWhole(elsewhere, page);
     return elsewhere;
@@ -143,7 +141,7 @@ async function serve(
       return { file: target, command: replayCommand(io, target, options.impl) };
     },
   });
-  io.out(said(io, `The page is served on this machine until Ctrl-C: ${url}`));
+  io.out(said(io, `Serving the page on this machine until Ctrl-C: ${url}`));
   await openInBrowser(url);
   await new Promise<void>((end) => signal.addEventListener('abort', () => end(), { once: true }));
   server.closeAllConnections();

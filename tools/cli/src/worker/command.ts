@@ -7,9 +7,14 @@ import type { WorkerOptions } from './worker.ts';
 export function addWorker(program: Command, io: Io, settle: (status: number) => void): void {
   program
     .command('worker')
-    .description('Make runs for "lockstep grade --queue", until Ctrl-C; on as many machines as you like.')
-    .requiredOption('--queue <redis://…>', 'the Redis that the grading names, too (see docs/grading.md)')
-    .option('--jobs <n>', 'submissions at the same time (default: one a core)', parseCount)
+    .description(
+      'Run tests for "lockstep grade --queue" until Ctrl-C. Start workers on as many machines as you like.',
+    )
+    .requiredOption(
+      '--queue <redis://…>',
+      'the same Redis address as in "lockstep grade --queue" (see docs/grading.md)',
+    )
+    .option('--jobs <n>', 'number of submissions to run in parallel (default: one per core)', parseCount)
     .action(async (options: WorkerOptions) => {
       const { worker } = await import('./worker.ts');
       settle(await worker(io, options));

@@ -13,7 +13,7 @@ export interface WorkerOptions {
   readonly jobs?: number;
 }
 
-/** Makes runs for the gradings at a queue. */
+/** Runs grading jobs from a queue. */
 export async function worker(io: Io, { queue, jobs = defaultJobs() }: WorkerOptions): Promise<number> {
   const { work } = await import('@lockstep/queue');
   const labs = await engine.discoverLabs();
@@ -27,7 +27,10 @@ export async function worker(io: Io, { queue, jobs = defaultJobs() }: WorkerOpti
         jobs,
         signal,
         onNote: say,
-        onReady: () => say(`waiting for ${count(jobs, 'job')} at a time; Ctrl-C gives back what is not done`),
+        onReady: () =>
+          say(
+            `waiting for work, up to ${count(jobs, 'job')} at a time; Ctrl-C returns unfinished jobs to the queue`,
+          ),
         onDone: (runs, wallMs) =>
           io.err(said(io, `${count(runs, 'run')} in ${(wallMs / 1000).toFixed(1)} s`)),
       }),

@@ -87,7 +87,7 @@ export const CHINESE: Translations = {
     ...notes,
     'Part 0': '第 0 部分',
     'Part {1}': '{1} 部分',
-    'There is {1}.': '现有：{=1}。',
+    'Available: {1}.': '现有：{=1}。',
   }),
   page,
   site,
