@@ -1,17 +1,17 @@
 const DIGITS = '0123456789abcdef'.split('');
-/** Digits of a leaf's path. */
+/** The number of digits in a leaf's path. */
 export const DEPTH = 3;
 
 /**
- * A Merkle tree over keys: two servers compare digests from the root down, and see only what differs (Dynamo §4.7). A
- * key's digest tells what lies below its name; a node's is the exclusive or of all keys under it, so that one change
- * costs one way to the root.
+ * A Merkle tree over keys (Dynamo §4.7). Two servers compare digests from the root down, and descend only where they
+ * differ. A key's digest covers its state. A node's digest is the XOR of all key digests below it, so a change
+ * updates only one path to the root.
  */
 export class MerkleTree {
   readonly #nodes = new Map<string, number>();
   readonly #leaves = new Map<string, Map<string, number>>();
 
-  /** Puts a key in, in the place of what was there; without a digest, takes it out. */
+  /** Sets a key's digest, or removes the key if `digest` is undefined. */
   set(key: string, digest: number | undefined): void {
     const path = pathOf(key);
     const leaf = this.#leaves.get(path) ?? new Map<string, number>();
@@ -30,18 +30,18 @@ export class MerkleTree {
     return this.#nodes.get('') ?? 0;
   }
 
-  /** The digests of the nodes below one. */
+  /** Returns the digests of a node's children. */
   children(path: string): number[] {
     return DIGITS.map((digit) => this.#nodes.get(path + digit) ?? 0);
   }
 
-  /** The nodes below one whose digests are others than `theirs`. */
+  /** Returns the paths of the children whose digests differ from `theirs`. */
   differing(path: string, theirs: readonly number[]): string[] {
     const ours = this.children(path);
     return DIGITS.filter((_, i) => ours[i] !== theirs[i]).map((digit) => path + digit);
   }
 
-  /** The keys of a leaf with their digests. */
+  /** Returns a leaf's keys and their digests. */
   leaf(path: string): [key: string, digest: number][] {
     return [...(this.#leaves.get(path) ?? [])];
   }
@@ -51,7 +51,7 @@ function pathOf(key: string): string {
   return digestOf(new TextEncoder().encode(key)).toString(16).padStart(8, '0').slice(0, DEPTH);
 }
 
-/** 32 bits that any change of the bytes changes: FNV-1a, with the last step of MurmurHash3 to spread them. */
+/** Returns a 32-bit hash: FNV-1a, followed by MurmurHash3's finalizer to spread the bits. */
 export function digestOf(bytes: Uint8Array): number {
   let hash = 0x811c9dc5;
   for (const byte of bytes) hash = Math.imul(hash ^ byte, 0x01000193);

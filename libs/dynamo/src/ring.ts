@@ -1,23 +1,23 @@
 import type { DynamoOptions, NodeId } from '@lockstep/api';
 import { digestOf } from './merkle.ts';
 
-/** Places of each server on the ring: many, so that each gets about as many keys (Dynamo §4.2). */
+/** How many positions each server has on the ring. Using many spreads the keys evenly (Dynamo §4.2). */
 const PLACES = 64;
 
-/** The members after so many changes. */
+/** The members as of a numbered change. */
 export interface Membership {
   readonly change: number;
   readonly members: readonly NodeId[];
 }
 
 /**
- * Consistent hashing: keys and servers have places on a ring, and a key belongs to the next servers after it. A
- * server that joins or leaves concerns its neighbours alone.
+ * Consistent hashing. Keys and servers have positions on a ring, and a key belongs to the next servers after it. When
+ * a server joins or leaves, only its neighbors are affected.
  */
 export class Ring {
   readonly membership: Membership;
   readonly #copies: number;
-  /** The places on the ring, each with all members in the order in which they come from there on. */
+  /** Each position on the ring, with all members in the order they appear from there on. */
   readonly #places: readonly { readonly place: number; readonly order: readonly NodeId[] }[];
 
   constructor(membership: Membership, copies: DynamoOptions['copies']) {
@@ -39,12 +39,12 @@ export class Ring {
     return this.membership.members;
   }
 
-  /** The servers that a key belongs to. */
+  /** Returns the servers that a key belongs to. */
   homes(key: string): readonly NodeId[] {
     return this.order(key).slice(0, this.#copies);
   }
 
-  /** All members in the order in which they are asked for a key: its own first, then those that stand in for them. */
+  /** Returns a key's preference list: its home servers first, followed by the possible stand-ins. */
   order(key: string): readonly NodeId[] {
     const place = placeOf(key);
     return (this.#places.find((next) => next.place >= place) ?? this.#places[0])?.order ?? [];

@@ -18,34 +18,34 @@ import { dataOf, replacedBy, update } from './types.ts';
 import { eventsOf, merge, put, removal } from './versions.ts';
 import type { Clock, Versions } from './versions.ts';
 
-/** The calls between servers. */
+/** The RPCs between servers. */
 export interface DynamoRpc {
-  /** The knowledge of a key. */
+  /** Returns this server's state for a key. */
   read(key: string): Promise<Copy>;
-  /** Takes in what the caller knows of some keys, and gives what is known here where that is something else. */
+  /** Merges in the caller's copies, and returns this server's copies where they differ. */
   exchange(copies: readonly KeyCopy[]): Promise<readonly KeyCopy[]>;
-  /** Those of these keys of which something else is known here. */
+  /** Returns the keys whose digests differ on this server. */
   differing(keys: readonly KeyDigest[]): Promise<readonly string[]>;
-  /** The members, and the digest of all keys that are to be the same on the caller. */
+  /** Returns the membership, and the root digest of the keys shared with the caller. */
   root(args: undefined, context: CallContext): { readonly membership: Membership; readonly digest: number };
-  /** The digests below some nodes of that tree. */
+  /** Returns the digests of these nodes' children. */
   digests(paths: readonly string[], context: CallContext): readonly (readonly number[])[];
-  /** The keys of some leaves, with their digests. */
+  /** Returns the keys and digests in these leaves. */
   leaves(paths: readonly string[], context: CallContext): readonly KeyDigest[];
 }
 
 type KeyDigest = readonly [key: string, digest: number];
 
-/** A server compares itself with another one so often, in ms. */
+/** The interval between comparisons with another server, in ms. */
 const COMPARE_MS = 100;
-/** Time before another server is asked in the place of one that has failed, in ms. */
+/** The delay before trying another server after a failed call, in ms. */
 const AGAIN_MS = 5;
-/** Keys in a message. */
+/** The maximum number of keys in one message. */
 const KEYS = 50;
-/** A server that has not answered by then is taken for unreachable. */
+/** A server that doesn't reply in this time counts as unreachable. */
 const CALL = { timeoutMs: 150 };
 
-/** One server: answers clients from as few servers as it may, and makes the copies equal later. */
+/** One server. It replies to clients as soon as it has a quorum, and synchronizes the replicas in the background. */
 export class Server implements Dynamo {
   readonly #host: Host;
   readonly #store: Store;
@@ -88,7 +88,7 @@ export class Server implements Dynamo {
     return this.#store.setMembers({ members, change });
   }
 
-  /** The service of this server for others. */
+  /** The handlers for other servers' RPCs. */
   readonly service: DynamoRpc = {
     read: (key) => this.#store.read(key),
     exchange: async (copies) => {
@@ -105,7 +105,10 @@ export class Server implements Dynamo {
     leaves: (paths, { from }) => paths.flatMap((path) => this.#store.tree(from).leaf(path)),
   };
 
-  /** Compares this server with the others in turn, for ever: what one has missed comes to it in the end. */
+  /**
+   * Runs anti-entropy forever. It compares this server with each peer in turn, so every missed write arrives
+   * eventually.
+   */
   async compare(peers: readonly NodeId[]): Promise<void> {
     for (let turn = this.#host.random.integer(0, peers.length); ; turn++) {
       await this.#host.clock.sleep(COMPARE_MS);
@@ -115,7 +118,7 @@ export class Server implements Dynamo {
     }
   }
 
-  /** Goes down the tree where the digests differ, and exchanges the keys that it finds there. */
+  /** Descends the Merkle tree where the digests differ, and exchanges the keys that it finds. */
   async #compareWith(id: NodeId): Promise<void> {
     const peer = this.#peer(id);
     const { membership, digest } = await peer.root(undefined, CALL);
@@ -138,7 +141,7 @@ export class Server implements Dynamo {
     );
   }
 
-  /** Gives a server the keys that are here in its place. It may have them already, from another one. */
+  /** Sends a peer the keys that we hold for it, unless it already got them from another server. */
   async #handOff(id: NodeId): Promise<void> {
     const strays = await this.#copies(this.#store.straysOf(id));
     if (strays.length === 0) return;
@@ -148,7 +151,7 @@ export class Server implements Dynamo {
     await this.#exchangeWith(id, missing);
   }
 
-  /** The knowledge of enough servers together of a key. */
+  /** Reads a key from a quorum and merges the results. */
   async #known(key: string): Promise<Versions> {
     const isLocal = this.#quorum === 1 && this.#holds(key);
     const copies = await this.#ask(key, isLocal ? 1 : undefined, (server) =>
@@ -161,7 +164,7 @@ export class Server implements Dynamo {
     return this.#store.learn([[key, { clock, versions, knownBy: [] }]]);
   }
 
-  /** Waits until enough servers have what is known here of a key. */
+  /** Waits until a quorum has this server's state for a key. */
   async #tell(key: string): Promise<void> {
     await this.#ask(key, undefined, async (server) => {
       if (server !== this.#host.id) await this.#exchangeWith(server, [key]);
@@ -169,8 +172,8 @@ export class Server implements Dynamo {
   }
 
   /**
-   * Has `width` servers do something for a key, by default as many as hold it, and gives the answers once they are
-   * enough. Another server stands in for one that does not answer, whichever it is (Dynamo §4.6: sloppy quorum).
+   * Calls `width` servers for a key (by default, as many as hold it), and returns the replies once there is a quorum.
+   * If a server doesn't reply, the next one stands in for it (Dynamo §4.6, sloppy quorum).
    */
   #ask<T>(key: string, width: number | undefined, call: (server: NodeId) => Promise<T>): Promise<T[]> {
     const { id } = this.#host;
@@ -186,7 +189,7 @@ export class Server implements Dynamo {
         } catch (error) {
           if (!(error instanceof RpcError)) throw error;
           waiting.push(server);
-          // Calls may fail at once where no server can be reached.
+          // Calls can fail immediately, so wait before retrying.
           await this.#host.clock.sleep(AGAIN_MS);
           return next();
         }
@@ -217,7 +220,7 @@ export class Server implements Dynamo {
   }
 }
 
-/** Waits for what needs another server. One that cannot be reached will hear of it when servers are compared. */
+/** Awaits `work` and ignores RPC errors. An unreachable server will catch up in a later comparison. */
 async function unlessCutOff(work: Promise<void>): Promise<void> {
   try {
     await work;

@@ -6,42 +6,42 @@ import type { Membership } from './ring.ts';
 import { isSame, merge, NOTHING } from './versions.ts';
 import type { Dot, Versions } from './versions.ts';
 
-/** The knowledge of one server of a key, as it is told to others. */
+/** One server's state for a key, in the form that it sends to other servers. */
 export interface Copy extends Versions {
-  /** Of a key that was removed: the servers that are known to know it. */
+  /** For a removed key, the servers that are known to have the tombstone. */
   readonly knownBy: readonly NodeId[];
 }
 
-/** A key with what is known of it. */
+/** A key and its state. */
 export type KeyCopy = readonly [key: string, copy: Copy];
 
-/** The knowledge of a key that a server holds nothing of. */
+/** The state of a key that this server doesn't hold. */
 export const UNKNOWN: Copy = { ...NOTHING, knownBy: [] };
 
-/** A copy on the disk, with the latest write of the key on this server: the next one has the number after it. */
+/** A copy as stored on disk, with this server's latest dot for the key. The next write uses the following number. */
 interface Stored {
   readonly copy: Copy;
   readonly latest: Dot | undefined;
 }
 
-/** So long a removal is remembered after all servers know of it: messages from before are over by then. */
+/** How long a tombstone is kept after all servers have it. By then, all older messages have expired. */
 const REMEMBER_MS = 2 * MESSAGE_LIFETIME_MS;
 const KEY = 'key/';
 
-/** The keys of one server, in memory and on its disk. */
+/** One server's keys, in memory and on disk. */
 export class Store {
   readonly #trees: ReadonlyMap<NodeId, MerkleTree>;
-  /** Keys that belong elsewhere, and which of their servers have them. */
+  /** The keys that belong on other servers, each with the home servers that already have it. */
   readonly #strays = new Map<string, Set<NodeId>>();
   readonly #host: Host;
   readonly #copies: DynamoOptions['copies'];
   #ring: Ring;
   readonly #stored = new Map<string, Stored>();
-  /** Removed keys that all members know to be removed, and for how long this one has known that. */
+  /** The tombstones that all members have, and how long this server has known that. */
   readonly #settledMs = new Map<string, number>();
   #written: Promise<unknown> = Promise.resolve();
 
-  /** Reads what the disk has. */
+  /** Loads the store from disk. */
   static async open(host: Host, peers: readonly NodeId[], options: DynamoOptions): Promise<Store> {
     const { members = [host.id, ...peers].toSorted(), copies } = options;
     const membership = (await host.disk.read<Membership>('members')) ?? { change: 0, members };
@@ -63,19 +63,19 @@ export class Store {
     return this.#ring;
   }
 
-  /** The keys that are to be the same here and on another server. */
+  /** Returns the tree of keys that this server and `peer` must keep in sync. */
   tree(peer: NodeId): MerkleTree {
     return this.#trees.get(peer) ?? new MerkleTree();
   }
 
-  /** Keys that are here in the place of another server, which does not have them yet (Dynamo §4.6: hinted handoff). */
+  /** Returns the keys that we hold for `peer` and that it doesn't have yet (Dynamo §4.6, hinted handoff). */
   straysOf(peer: NodeId): string[] {
     const isMissing = ([key, having]: readonly [string, Set<NodeId>]): boolean =>
       !having.has(peer) && this.#ring.homes(key).includes(peer);
     return [...this.#strays].filter(isMissing).map(([key]) => key);
   }
 
-  /** Takes in who the members are, if that is news: many keys may belong elsewhere then. */
+  /** Adopts a membership if it's newer than ours. Many keys may then belong on other servers. */
   async setMembers(membership: Membership): Promise<void> {
     if (membership.change <= this.#ring.membership.change) return;
     this.#ring = new Ring(membership, this.#copies);
@@ -83,7 +83,7 @@ export class Store {
     await this.#write({ members: membership });
   }
 
-  /** The knowledge of a key, once it is on the disk: nothing leaves a server that a crash could take back. */
+  /** Returns a key's state once it's on disk, so that nobody sees state that a crash could undo. */
   async read(key: string): Promise<Copy> {
     const copy = this.#copy(key);
     await this.#written;
@@ -91,8 +91,8 @@ export class Store {
   }
 
   /**
-   * Changes what is known of a key by a new event of an actor that is this server's. The actor is a new one when the
-   * server knows nothing of the key: it may have forgotten what it did under the old name, or lost its disk.
+   * Updates a key with a new dot from this server. If the server has no state for the key, it uses a new actor name.
+   * It may have forgotten its writes under the old name, or lost its disk.
    */
   async write(key: string, change: (known: Versions, event: Dot) => Versions): Promise<void> {
     const { actor, count } = this.#stored.get(key)?.latest ?? {
@@ -104,7 +104,7 @@ export class Store {
     await this.#written;
   }
 
-  /** Takes in what another server knows. */
+  /** Merges in another server's state. */
   async learn(news: readonly KeyCopy[]): Promise<void> {
     this.#keep(
       news.map(([key, theirs]) => {
@@ -117,7 +117,7 @@ export class Store {
     await this.#written;
   }
 
-  /** A server that a stray key belongs to has this copy of it. Once all of them do, it need not be here. */
+  /** Records that a home server has this copy of a stray key. Once all of them do, we drop our copy. */
   given([key, copy]: KeyCopy, to: NodeId): void {
     const having = this.#strays.get(key);
     if (having === undefined || !isEqual(copy, this.#copy(key))) return;
@@ -130,7 +130,7 @@ export class Store {
     void this.#write({ [KEY + key]: stored });
   }
 
-  /** Forgets removals that all have known for long enough. To be called again and again, `ms` after the last time. */
+  /** Deletes tombstones that all servers have had for long enough. `ms` is the time since the previous call. */
   forget(ms: number): void {
     for (const [key, settledMs] of this.#settledMs) {
       this.#settledMs.set(key, settledMs + ms);
@@ -142,7 +142,7 @@ export class Store {
     return this.#stored.get(key)?.copy ?? UNKNOWN;
   }
 
-  /** Of a removed key a server says that it knows. */
+  /** Adds this server to a tombstone's `knownBy` list. */
   #signed({ clock, versions }: Versions, knownBy: readonly NodeId[] = []): Copy {
     const signers = versions.length > 0 ? [] : [...new Set([...knownBy, this.#host.id])].toSorted();
     return { clock, versions, knownBy: signers };
@@ -172,12 +172,12 @@ export class Store {
     const { copy } = stored;
     const homes = this.#ring.homes(key);
     const isRemoved = copy.versions.length === 0;
-    // What is settled is not compared: one server forgets it sooner than another.
+    // Leave settled tombstones out of the trees, because servers delete them at different times.
     const isSettled = isRemoved && members.every((server) => copy.knownBy.includes(server));
     const digest = isSettled || isUnknown(copy) ? undefined : digestOfCopy([key, copy]);
     this.#stored.set(key, stored);
     for (const [peer, tree] of this.#trees) {
-      // All members have to know of a removal, for any of them may have been given an old version to keep.
+      // All members must learn of a removal, because any of them may hold an old version as a stand-in.
       const isShared = isRemoved
         ? members.includes(id) && members.includes(peer) && (homes.includes(id) || homes.includes(peer))
         : homes.includes(id) && homes.includes(peer);
@@ -191,12 +191,12 @@ export class Store {
   }
 }
 
-/** The difference between two servers that do not know the same of a key. */
+/** Returns a digest of a key's state, for detecting differences between servers. */
 export function digestOfCopy([key, copy]: KeyCopy): number {
   return digestOf(encode([key, copy]));
 }
 
-/** True if two copies say the same. */
+/** Returns true if two copies have the same state. */
 export function isEqual(a: Copy, b: Copy): boolean {
   return isSame(a, b) && a.knownBy.length === b.knownBy.length;
 }

@@ -3,21 +3,21 @@ import { eventsOf, put } from './versions.ts';
 import type { Dot, Version, Versions } from './versions.ts';
 
 /*
- * Data types that merge by themselves (Shapiro et al., 2011). All of them are versions side by side, like those that
- * clients merge; they differ in what a change replaces, and in how versions are read together.
+ * Conflict-free data types (Shapiro et al., 2011). Each one is stored as concurrent versions, just like an ordinary
+ * key. The types differ only in which versions an update replaces, and in how a read combines them.
  */
 
-/** Makes a change as a new event; an `erase` needs none, see {@link replacedBy}. */
+/** Applies an update with a new dot. An `erase` doesn't need one; see {@link replacedBy}. */
 export function update(known: Versions, event: Dot, change: DynamoUpdate): Versions {
   const replaced = replacedBy(known, event.actor, change);
   return put(known, eventsOf(replaced), event, contentOf(change, replaced));
 }
 
-/** The versions that a change takes the place of, of those that its server knows. */
+/** Returns the known versions that an update replaces. */
 export function replacedBy({ versions }: Versions, actor: string, change: DynamoUpdate): readonly Version[] {
   switch (change.kind) {
     case 'add':
-      // Each actor has a part of the sum, which it alone changes.
+      // Each actor has its own subtotal, which no other actor changes.
       return versions.filter((version) => version.actor === actor);
     case 'assign':
       return versions;
@@ -32,7 +32,7 @@ function contentOf(change: DynamoUpdate, replaced: readonly Version[]): Version[
   return [Math.max(0, ...replaced.map(ageOf)) + 1, change.value];
 }
 
-/** Reads versions together. Of a register's values the one after the most others counts; of several, the first. */
+/** Combines the versions. A register returns the value with the longest history, and the first one wins a tie. */
 export function dataOf({ versions }: Versions): DynamoData {
   const members = versions.flatMap(({ value }) => (typeof value === 'string' ? [value] : []));
   const [latest] = versions.toSorted((a, b) => ageOf(b) - ageOf(a));

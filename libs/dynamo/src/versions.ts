@@ -1,43 +1,43 @@
 /**
- * Which events of each actor are known: all up to the first number, and the others one by one. Where nothing is missing
- * in between, it is a version vector.
+ * The known events of each actor. The first number covers all events up to it, and the others are individual events.
+ * If there are no gaps, this is an ordinary version vector.
  */
 export type Clock = Readonly<Record<string, readonly number[]>>;
 
-/** An event: the write of an actor that has this number. */
+/** Identifies an event: one actor's write with this number. */
 export interface Dot {
   readonly actor: string;
   readonly count: number;
 }
 
-/** A value, and the event that wrote it. */
+/** A value and the dot of the write that created it. */
 export interface Version extends Dot {
   readonly value: Content;
 }
 
-/** A version that clients have written; or a part of a counter; or a register's value, after so many others. */
+/** A string from a client, a counter's subtotal, or a register's value with the length of its history. */
 export type Content = string | number | readonly [after: number, value: string];
 
 /**
- * All that is known of a key: the versions that nothing has replaced, each with its dot, under one clock that tells
- * which events are known (Preguiça et al., 2010). An event that the clock counts, and that is no version, is past.
+ * A key's state: its current versions with their dots, and one clock for all known events (Preguiça et al., 2010). If
+ * the clock covers an event that isn't among the versions, that event has been replaced or removed.
  */
 export interface Versions {
   readonly clock: Clock;
-  /** In the order of their dots, so that equal states look the same. */
+  /** Sorted by dot, so that equal states have equal encodings. */
   readonly versions: readonly Version[];
 }
 
-/** The knowledge of a key that was never written. */
+/** The state of a key that has never been written. */
 export const NOTHING: Versions = { clock: {}, versions: [] };
 
-/** True if `clock` counts an event. */
+/** Returns true if `clock` covers an event. */
 function counts(clock: Clock, { actor, count }: Dot): boolean {
   const [all = 0, ...others] = clock[actor] ?? [];
   return count <= all || others.includes(count);
 }
 
-/** The least clock that counts what either does. */
+/** Returns the smallest clock that covers both clocks' events. */
 function join(a: Clock, b: Clock): Clock {
   const actors = Object.keys({ ...a, ...b }).toSorted();
   return Object.fromEntries(actors.map((actor) => [actor, together(a[actor] ?? [], b[actor] ?? [])]));
@@ -54,8 +54,8 @@ function together(
 }
 
 /**
- * Two servers' joint knowledge. A version that only one of them holds was replaced if the other knows of its event,
- * and is news if it does not.
+ * Merges two servers' states. If only one has a version, the other's clock decides. The version has been replaced if
+ * that clock covers it, and is new otherwise.
  */
 export function merge(a: Versions, b: Versions): Versions {
   const versions = [
@@ -65,7 +65,7 @@ export function merge(a: Versions, b: Versions): Versions {
   return { clock: join(a.clock, b.clock), versions: versions.toSorted(byDot) };
 }
 
-/** True if the same events are known, and the same of them are versions. */
+/** Returns true if two states have the same clock and the same versions. */
 export function isSame(a: Versions, b: Versions): boolean {
   const show = ({ clock, versions }: Versions): string =>
     JSON.stringify([Object.entries(clock), versions.map(({ actor, count }) => [actor, count])]);
@@ -81,17 +81,17 @@ function byDot(a: Version, b: Version): number {
   return a.count - b.count;
 }
 
-/** A clock that counts the events of these versions, and no others. */
+/** Returns a clock that covers exactly these versions. */
 export function eventsOf(versions: readonly Version[]): Clock {
   return versions.reduce<Clock>((clock, { actor, count }) => join(clock, { [actor]: [0, count] }), {});
 }
 
-/** A removal of all versions that a client has seen, and of no others, once it is merged: that they are past. */
+/** Returns a state that, when merged, removes exactly the versions that a client has seen. */
 export function removal(seen: Clock): Versions {
   return { clock: seen, versions: [] };
 }
 
-/** Writes a value in the place of the versions that its client has seen, as a new event. */
+/** Adds a version with a new dot, replacing the versions that its client has seen. */
 export function put(known: Versions, seen: Clock, { actor, count }: Dot, value: Content): Versions {
   const { clock, versions } = merge(known, removal(seen));
   return {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { DEPTH, MerkleTree } from '../src/merkle.ts';
 
-/** The keys that two trees tell apart, from the root down, and how many nodes were compared on the way. */
+/** Returns the keys that differ between two trees, and how many nodes were compared to find them. */
 function compare(a: MerkleTree, b: MerkleTree): { keys: string[]; nodes: number } {
   let paths = [''];
   let nodes = 0;
@@ -12,7 +12,7 @@ function compare(a: MerkleTree, b: MerkleTree): { keys: string[]; nodes: number 
   return { keys: paths.flatMap((path) => a.leaf(path).map(([key]) => key)), nodes };
 }
 
-test('two trees find the key that differs among thousands, and are equal once it does not', () => {
+test('two trees find the one differing key among thousands, and are equal once it matches', () => {
   const [a, b] = [new MerkleTree(), new MerkleTree()];
   for (let i = 0; i < 5000; i++) for (const tree of [a, b]) tree.set(`k${i}`, i + 1);
   expect(a.root).toBe(b.root);

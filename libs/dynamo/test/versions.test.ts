@@ -5,7 +5,7 @@ import type { Dot, Versions } from '../src/versions.ts';
 
 const valuesOf = ({ versions }: Versions): string[] => versions.map(({ value }) => String(value));
 
-/** Three servers that write, remove and tell each other, in any order. */
+/** Three servers that write, remove and exchange state in any order. */
 const histories = fc
   .array(fc.record({ kind: fc.constantFrom('put', 'remove', 'tell'), at: fc.nat(2), seenAt: fc.nat(2) }), {
     maxLength: 20,
@@ -22,7 +22,7 @@ const histories = fc
   });
 
 describe('versions', () => {
-  test('merge to the same in any order, and however often', () => {
+  test('merge to the same state in any order and any number of times', () => {
     fc.assert(
       fc.property(histories, ([a, b, c]) => {
         const merged = merge(merge(a, b), c);
@@ -33,7 +33,7 @@ describe('versions', () => {
     );
   });
 
-  test('stand side by side when their clients had seen the same, and are replaced by one that saw both', () => {
+  test('coexist if they are concurrent, and are replaced by a write that saw both', () => {
     const event = (actor: string, count: number): Dot => ({ actor, count });
     const first = put(NOTHING, {}, event('n1', 1), 'first');
     const second = put(first, first.clock, event('n1', 2), 'second');
@@ -43,7 +43,7 @@ describe('versions', () => {
     expect(valuesOf(put(both, both.clock, event('n2', 1), 'merged'))).toEqual(['merged']);
   });
 
-  test('know single events, until nothing is missing in between', () => {
+  test('list individual events until the gaps are filled', () => {
     const write = (count: number): Versions => put(NOTHING, {}, { actor: 'n1', count }, `v${count}`);
     const some = merge(write(3), write(1));
     expect(some.clock).toEqual({ n1: [1, 3] });

@@ -31,7 +31,7 @@ const SECTION_SYMBOLS = 2;
  */
 export function readElf(image: Uint8Array): Executable {
   const view = new DataView(image.buffer, image.byteOffset, image.length);
-  if (image.length < 52 || view.getUint32(0, true) !== MAGIC) throw refuse('it is no ELF file');
+  if (image.length < 52 || view.getUint32(0, true) !== MAGIC) throw refuse('it is not an ELF file');
   if (view.getUint8(4) !== CLASS_32 || view.getUint8(5) !== LITTLE_ENDIAN)
     throw refuse('it is not 32-bit little-endian');
   if (view.getUint16(18, true) !== MACHINE_RISCV) throw refuse('it is for another processor');

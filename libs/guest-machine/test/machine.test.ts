@@ -147,7 +147,7 @@ describe('a machine rejects', () => {
     const image = guestImage('echo');
     const changed = (at: number, byte: number): Uint8Array => image.map((old, i) => (i === at ? byte : old));
     const tries: [Uint8Array, string][] = [
-      [new Uint8Array(10), 'no ELF file'],
+      [new Uint8Array(10), 'not an ELF file'],
       [changed(4, 2), 'not 32-bit'],
       [changed(18, 3), 'another processor'],
       [changed(16, 3), 'fixed address'],

@@ -46,7 +46,7 @@ describe('lockstep guest run', () => {
     writeFileSync(file, 'no');
     expect(await guestRun(file)).toMatchObject({
       status: 2,
-      err: expect.stringContaining("can't be loaded: it is no ELF file."),
+      err: expect.stringContaining("can't be loaded: it is not an ELF file."),
     });
     expect((await guestRun(built('nothing.elf'))).err).toContain('(ENOENT)');
   });
