@@ -70,7 +70,7 @@ export function printedIn(path: string): Printed[] {
 
 /** Of what a command prints, the part that documents show: all before the files and further commands. */
 export function shownPart(output: string): string {
-  return `${output.split(/\n {2}(?:Seed|All of it|种子|完整)/)[0]?.trimEnd() ?? ''}\n`;
+  return `${output.split(/\n {2}(?:Seed|The whole run|种子|完整)/)[0]?.trimEnd() ?? ''}\n`;
 }
 
 /** The points of each part, from the table at the beginning of a handout. */

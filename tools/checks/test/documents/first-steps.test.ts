@@ -49,12 +49,12 @@ function vote(code: string): string {
     .replace(/const votes = 1;.*\n.*/, () =>
       [
         'this.votedFor = this.host.id;',
-        'const term = this.term;',
+        'const term = this.currentTerm;',
         'let votes = 1;',
         'for (const peer of this.peers.values()) {',
         '  const asked = peer.requestVote({ term, candidateId: this.host.id });',
         '  asked.then(({ voteGranted }) => {',
-        '    if (voteGranted && term === this.term && ++votes === 2) this.lead();',
+        '    if (voteGranted && term === this.currentTerm && ++votes === 2) this.lead();',
         '  }, () => undefined);',
         '}',
         'if (this.peers.size === 0) this.lead();',
@@ -62,15 +62,15 @@ function vote(code: string): string {
     )
     .replace(/void args;\n.*RequestVote'\);/, () =>
       [
-        'if (args.term > this.term) {',
-        '  [this.term, this.isLeader, this.votedFor] = [args.term, false, undefined];',
+        'if (args.term > this.currentTerm) {',
+        "  [this.currentTerm, this.role, this.votedFor] = [args.term, 'follower', undefined];",
         '}',
-        'const voteGranted = args.term === this.term && (this.votedFor ?? args.candidateId) === args.candidateId;',
+        'const isCurrent = args.term === this.currentTerm;',
+        'const voteGranted = isCurrent && (this.votedFor ?? args.candidateId) === args.candidateId;',
         'if (voteGranted) this.votedFor = args.candidateId;',
-        'return { term: this.term, voteGranted };',
+        'return { term: this.currentTerm, voteGranted };',
       ].join('\n'),
-    )
-    .replace(/^ {2}term = 0;/m, '  votedFor: NodeId | undefined;\n  term = 0;');
+    );
 }
 
 test('the first steps of the Raft handout lead to the first green test, and on to the second', async () => {

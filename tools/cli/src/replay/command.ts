@@ -5,8 +5,8 @@ import type { ReplayOptions } from './replay.ts';
 
 /** The closing paragraph of `replay --help`. */
 const REPLAY_HELP = `
-Rows are cut to the width of the terminal, up to 160 columns; COLUMNS=200 before the command makes them
-wider, up to 240. Ctrl-C ends --shrink, and keeps the smallest run found so far.`;
+Rows are cut to the terminal's width, up to 160 columns. For wider rows, up to 240, put COLUMNS=200
+before the command. Ctrl-C stops --shrink and keeps the smallest run so far.`;
 
 /** Adds `lockstep replay`. */
 export function addReplay(program: Command, io: Io, settle: (status: number) => void): void {
