@@ -7,22 +7,22 @@ import { pack } from './columns.ts';
 import type { RunView } from './run-view.ts';
 import { STYLE } from './style.ts';
 
-/** The program of the page. */
+/** The script that runs in the page. */
 export const PAGE_PROGRAM: Program = {
   name: 'viewer-page',
   source: `import './tools/viewer/src/page/main.tsx';`,
   isForBrowsers: true,
 };
 
-/** The token with which a served page can have the run changed. */
+/** The token that lets a served page request reruns. */
 export interface ServedPage {
-  /** Goes with each request, so that no other page can make one. */
+  /** The page sends it with each request, so other pages can't forge one. */
   readonly token: string;
 }
 
 let script: Promise<string> | undefined;
 
-/** The page's program is looked up once: a grading writes hundreds of pages. */
+/** The script is loaded only once, because grading a class writes hundreds of pages. */
 function pageScript(): Promise<string> {
   return (script ??= bundleOf(PAGE_PROGRAM).then((path) =>
     readFileSync(path, 'utf8')
@@ -31,12 +31,12 @@ function pageScript(): Promise<string> {
   ));
 }
 
-/** The page of one run: one file, which needs and loads nothing else. */
+/** Renders a run as a single, self-contained HTML file. */
 export async function renderRunPage(view: RunView, served?: ServedPage): Promise<string> {
   const program = await pageScript();
   const data = deflateRawSync(JSON.stringify({ run: pack(view), served })).toString('base64');
   const hash = createHash('sha256').update(program).digest('base64');
-  // Whatever texts a run has, nothing but our own script can run, and nothing is loaded from elsewhere.
+  // The policy allows only our own script and no external resources, whatever text the run contains.
   const connect = served === undefined ? '' : `; connect-src 'self'`;
   const policy = `default-src 'none'; script-src 'sha256-${hash}'; style-src 'unsafe-inline'${connect}`;
   return `<!doctype html>

@@ -6,25 +6,25 @@ import { renderRunPage } from './render.ts';
 import type { RunView } from './run-view.ts';
 import type { Overrides, SavedAnswer } from './what-if.ts';
 
-/** The services of a served page's run. */
+/** The operations that a served page can request. */
 export interface RunServer {
-  /** Makes the run with these choices. */
+  /** Repeats the run with these overrides. */
   run(overrides: Overrides): Promise<RunView>;
-  /** Writes a failure file of it. Rejects when it passes. */
+  /** Writes a failure file for that run. Rejects if the run passes. */
   save(overrides: Overrides): Promise<SavedAnswer>;
 }
 
 /** A page that is being served. */
 export interface Serving {
-  /** With the token: who does not know it gets nothing. */
+  /** The URL includes the token, which every request needs. */
   readonly url: string;
   readonly server: Server;
 }
 
-/** A request is a few choices. */
+/** A request holds only a few overrides. */
 const MAX_BODY = 65_536;
 
-/** Serves the page of a run on this machine alone. */
+/** Serves a run's page on the loopback interface. */
 export async function serveRun(view: RunView, runs: RunServer): Promise<Serving> {
   const token = randomBytes(24).toString('hex');
   const page = await renderRunPage(view, { token });
@@ -58,15 +58,16 @@ async function answer(
 ): Promise<void> {
   const { pathname, searchParams } = new URL(request.url ?? '/', `http://${host}`);
   const given = request.headers['x-token'] ?? searchParams.get('token');
-  // Another name for this address is how a page from elsewhere would come here.
+  // Checking the Host header prevents DNS rebinding.
   if (request.headers.host !== host || !isSame(String(given), token))
-    return send(response, 403, 'text/plain', 'Open the address that "lockstep view --serve" has printed.');
+    return send(response, 403, 'text/plain', 'Open the address that "lockstep view --serve" printed.');
   if (request.method === 'GET' && pathname === '/')
     return send(response, 200, 'text/html; charset=utf-8', page);
   if (request.method !== 'POST' || !['/run', '/save'].includes(pathname))
     return send(response, 404, 'text/plain', 'There is nothing here.');
   const overrides = readOverrides(await readBody(request));
-  if (overrides === undefined) return send(response, 400, 'text/plain', 'These are no choices of a run.');
+  if (overrides === undefined)
+    return send(response, 400, 'text/plain', 'The request has no valid overrides.');
   const result = pathname === '/run' ? { run: pack(await runs.run(overrides)) } : await runs.save(overrides);
   return send(response, 200, 'application/json', JSON.stringify(result));
 }

@@ -1,4 +1,4 @@
-/** The page's look: no fonts or pictures from elsewhere, light and dark. */
+/** The page's style sheet, with light and dark themes. It loads no fonts or images. */
 export const STYLE = `
 :root {
   color-scheme: light dark;

@@ -1,19 +1,19 @@
 import type { PackedRun } from './columns.ts';
 
-/** Choices that a person makes otherwise, by the names that a failure file has for them. */
+/** The choices that the user has changed, keyed by the same names as in a failure file. */
 export type Overrides = Readonly<Record<string, number>>;
 
-/** The request of a served page: the run with these choices, or a failure file of it. */
+/** A served page's request to repeat the run, or to save it as a failure file. */
 export interface WhatIfRequest {
   readonly overrides: Overrides;
 }
 
-/** The run with other choices. */
+/** The run that the overrides produce. */
 export interface WhatIfAnswer {
   readonly run: PackedRun;
 }
 
-/** The place of a written failure file, and how it is run again. */
+/** The path of a saved failure file, and the command that replays it. */
 export interface SavedAnswer {
   readonly file: string;
   readonly command: string;

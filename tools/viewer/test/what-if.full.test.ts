@@ -56,7 +56,7 @@ describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
     await page.type('[type=search]', 'applies "first"');
     await page.keyboard.press('Enter');
     await click(page, 'Crash n1 here, for 200 ms');
-    await textOf(page, '.what-if [role=status]', 'The runs part at');
+    await textOf(page, '.what-if [role=status]', 'The runs diverge at');
     expect(await textOf(page, 'header')).toContain('state machine safety');
     await click(page, 'Save as a failure file');
     const saved = await textOf(page, '.what-if [role=status]', 'Saved as');

@@ -1,16 +1,16 @@
 import { writeSync } from 'node:fs';
 
 /*
- * Memory for a buffer that cannot be had is an error of the language, which code may catch. It then knows what the
- * whole process holds, all other nodes included, and when the engine has last collected its garbage: an input that no
- * seed repeats, and a way around the network. A heap that is full ends the process; here, so do buffers.
+ * When a buffer can't be allocated, JavaScript throws an error that code can catch. The code could then learn how
+ * much memory the other nodes use and when garbage was last collected. That isn't deterministic, and it lets nodes
+ * communicate outside the network. So a failed buffer allocation ends the process, just as a full heap does.
  *
- * A module with an effect, to be evaluated before SES is: that makes some of these methods its own.
+ * Import this module before SES, which replaces some of these methods.
  */
 
 const ALLOCATION_FAILED = 'Array buffer allocation failed';
 
-/** Node's own name for the same. */
+/** Node's own code for the same error. */
 const NODE_ALLOCATION_FAILED = 'ERR_MEMORY_ALLOCATION_FAILED';
 
 const CONSTRUCTORS = [
@@ -28,7 +28,7 @@ const CONSTRUCTORS = [
   'BigUint64Array',
 ] as const;
 
-/** Methods of typed arrays whose result the engine makes itself, without asking for a constructor. */
+/** These typed array methods allocate their result directly, without calling a constructor. */
 const METHODS = ['toReversed', 'toSorted', 'with'] as const;
 
 interface Constructor {
@@ -46,15 +46,15 @@ function guardConstructor(name: (typeof CONSTRUCTORS)[number]): void {
   const native = Reflect.get(globalThis, name) as Constructor;
   const holder: object = {
     [name]: function (first: unknown, second: unknown, third: unknown): object {
-      // The bundle is a script; and functions of sloppy code have properties that SES wants gone, and cannot take.
+      // The bundle is a script, and sloppy-mode functions have properties that SES needs to remove but can't.
       'use strict';
       const made: unknown = new.target;
       if (made === undefined) throw new TypeError(`Constructor ${name} requires 'new'`);
-      // Memory that such a one reserves and cannot have is told by an error that means other things, too.
+      // If a resizable buffer can't reserve its memory, it throws an error that also has other causes.
       if (name === 'ArrayBuffer' && second !== undefined) {
         throw new RangeError('buffers that change their size are not available here');
       }
-      // Hashes and snapshots make thousands: nothing stands between them and the engine.
+      // Hashes and snapshots create thousands of these, so they get no wrapper.
       try {
         if (made === guarded) return new native(first, second, third);
         return Reflect.construct(native, [first, second, third], made as Constructor) as object;
@@ -84,9 +84,7 @@ function define(holder: object, name: string, value: unknown): void {
   Object.defineProperty(holder, name, { value, writable: true, enumerable: false, configurable: true });
 }
 
-/**
- * Gives what `act` gives, and throws what it throws, unless that says that there is no memory: then the process ends.
- */
+/** Calls `act` and passes on its result or its error. An out-of-memory error ends the process instead. */
 export function orDie<T>(act: () => T): T {
   try {
     return act();

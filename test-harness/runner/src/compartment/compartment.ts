@@ -10,42 +10,41 @@ import { StackReader } from './stack.ts';
 
 /** The options of the loader. */
 export interface LoadOptions {
-  /** The exports of `@lockstep/api`, the harness's own. Hardened here. */
+  /** The harness's own exports of `@lockstep/api`. The loader hardens them. */
   readonly api: object;
-  /** Tells the implementations of one run apart in stacks; a name without special characters. */
+  /** Identifies this implementation in stack traces. It must not contain special characters. */
   readonly label: string;
-  /** Puts the source map into the code, for a debugger. */
+  /** Embeds the source map in the code, for a debugger. */
   readonly debug?: boolean;
-  /** Makes the functions of the calls that were inserted into the code, given what maps a stack to the sources. */
+  /** Creates the functions that instrumented code calls. It receives a function that maps a stack to the sources. */
   readonly inserted?: (
     describeStack: (error: unknown) => string,
   ) => Readonly<Record<string, (place: number) => unknown>>;
-  /** Called each time that the code has been evaluated. */
+  /** Called after each evaluation of the code. */
   readonly onLoaded?: () => void;
-  /** One evaluation may serve all boots: the code is our own, and keeps no state in its modules. */
+  /** Evaluate the code once for all boots. This is only safe for our own code, which has no module-level state. */
   readonly isOneForAll?: boolean;
 }
 
-/** The bundle as a function of a node's own globals, whose value is what the entry file exports. */
+/** The bundle as a function that takes a node's globals and returns the entry file's exports. */
 type Evaluate = (globalObject: object | undefined, ...own: readonly unknown[]) => unknown;
 
 const GLOBAL_THIS = 'globalThis';
 
 /**
- * Between the code and its global object is a scope that is an ordinary object, unless a module's names are given. It
- * inherits `toString` and its like, so code could assign to these as to variables, and all nodes would find what one
- * has put there. With names, even if there are none, that object inherits nothing.
+ * SES puts a scope object between the code and its global object. By default that object inherits `toString` and
+ * similar methods, so code could assign to them like variables, and all nodes would see the values. If we pass module
+ * lexicals, even none, the scope object inherits nothing.
  */
 const EVALUATION = { __rejectSomeDirectEvalExpressions__: false, __moduleShimLexicals__: {} };
 
 /**
- * Makes bundled code ready to be instantiated, for each boot of each node anew unless it is our own: hardened
- * intrinsics, frozen global objects, and nothing in reach but the node's own globals and `@lockstep/api`.
+ * Prepares bundled code to be instantiated for each boot of each node. The code sees hardened built-ins, a frozen
+ * global object, the node's own globals and `@lockstep/api`, and nothing else.
  *
- * The text is compiled once, as a function; each instance is a call of it. Nothing that an instance makes can be
- * reached by another: all that calls of a function share is its code, and template objects, which are frozen. But what
- * the engine has learned about the code, and what it compiled, serves all instances: a cluster's first seconds after
- * each boot would else be interpreted, and half of a run's time go into compiling the same code again.
+ * The text is compiled once as a function, and each instance is one call. Instances share only that function's code
+ * and its template objects, which are frozen. They also share the engine's optimized code. Without that, each boot
+ * would start in the interpreter, and recompiling would take half of a run's time.
  */
 export function makeImplementation(bundle: Bundle, options: LoadOptions): Implementation {
   const url = `lockstep:${options.label}.js`;
@@ -58,11 +57,11 @@ export function makeImplementation(bundle: Bundle, options: LoadOptions): Implem
     __options__: true,
     globals: { ...hardenGlobals(globals.shared), [API_GLOBAL]: api },
   });
-  // Frozen globals are bound once as constants; look-ups of others go through a proxy, at many times the cost.
+  // Frozen globals are bound once as constants. Other globals are looked up through a proxy, which is much slower.
   Object.freeze(compartment.globalThis);
   const makeGlobalThis = globalThisMaker(compartment.globalThis);
   const mentioned = mentionedOf(globals.ownNames, bundle.js);
-  // Code that all nodes share has the `Math` of all, whose `random` refuses.
+  // Code that all nodes share gets the shared `Math`, whose `random` throws.
   const isOneForAll = options.isOneForAll === true && mentioned.every((name) => name === 'Math');
   const ownNames = isOneForAll ? [] : mentioned;
   const names = ['globalThis', ...ownNames, ...Object.keys(inserted)];
@@ -72,7 +71,7 @@ export function makeImplementation(bundle: Bundle, options: LoadOptions): Implem
     name: bundle.name,
     instantiate: (host) => {
       if (forAll !== undefined) return forAll;
-      // Not before the first boot: text that the language refuses is the implementation's failure.
+      // Compile at the first boot, so that a syntax error counts as the implementation's failure.
       evaluate ??= compartment.evaluate(
         sourceText(bundle, names, url, options.debug === true),
         EVALUATION,
@@ -94,15 +93,17 @@ export function makeImplementation(bundle: Bundle, options: LoadOptions): Implem
 }
 
 /**
- * Those of a node's own globals that the text can reach: others need not be made for each boot. An object that has them
- * all reaches all.
+ * Returns the per-node globals that the code mentions, since each boot needs only those. Code that mentions
+ * `globalThis` can reach all of them.
  */
 function mentionedOf(names: readonly OwnGlobal[], text: string): readonly OwnGlobal[] {
   if (text.includes(GLOBAL_THIS)) return names;
   return names.filter((name) => new RegExp(`\\b${name}\\b`).test(text));
 }
 
-/** Makes the global objects of single boots: what is common to all, and the boot's own, frozen. */
+/**
+ * Returns a function that creates a frozen global object for one boot, from the shared globals and the boot's own.
+ */
 function globalThisMaker(common: object): (names: readonly string[], own: readonly unknown[]) => object {
   const { globalThis: _, ...properties } = Object.getOwnPropertyDescriptors(common) as PropertyDescriptorMap;
   return (names, own) => {
@@ -114,8 +115,8 @@ function globalThisMaker(common: object): (names: readonly string[], own: readon
 }
 
 /**
- * The bundle's text as that of an {@link Evaluate}. The function's head stands on the first line, of which nothing
- * comes from a source: lines and columns are those of the map.
+ * Wraps the bundle's text as an {@link Evaluate}. The function header goes on the first line, which maps to no
+ * source, so the source map stays valid.
  */
 function sourceText(bundle: Bundle, names: readonly string[], url: string, debug: boolean): string {
   const map = debug
@@ -124,7 +125,7 @@ function sourceText(bundle: Bundle, names: readonly string[], url: string, debug
   return `(function (${names.join(', ')}) { ${bundle.js}\n;return ${EXPORTS_NAME}; })${map}\n//# sourceURL=${url}`;
 }
 
-/** A plain copy: the bundler's object has getters, and reading the exports must run no code. */
+/** Copies the exports, because the bundler's object has getters and reading an export must not run code. */
 function readExports(exports: unknown): Readonly<Record<string, unknown>> {
   const copy = Object.create(null) as Record<string, unknown>;
   const source = exports as Record<string, unknown>;
@@ -135,11 +136,11 @@ function readExports(exports: unknown): Readonly<Record<string, unknown>> {
 }
 
 /**
- * The exports of `@lockstep/api`, fit to be handed out. Our own `Error` governs all stack traces; a class that extends
- * it would give it away as its prototype, so such classes get the powerless one instead.
+ * Hardens the exports of `@lockstep/api`. Our own `Error` controls all stack traces, and a subclass would expose it
+ * as its prototype. So subclasses inherit from the compartment's `Error` instead.
  */
 function hardenApi(namespace: object, sharedError: object): object {
-  // A copy: a module's namespace has getters, which hardening does not look behind.
+  // Copy the namespace, because it has getters and hardening doesn't call them.
   const api: Record<string, unknown> = { ...namespace };
   for (const value of Object.values(api)) {
     if (typeof value !== 'function') continue;

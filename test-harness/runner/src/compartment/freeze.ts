@@ -1,10 +1,10 @@
 /*
- * Once `Object.freeze` was called on a prototype, the engine of Node 20 stores into whatever inherits from it the slow
- * way, for it takes elements of the prototype to be read-only: 35 ns for each number in a typed array, in place of 2.
- * An object is as frozen whose properties were made so one by one, and has no such price. Arrays have to pay it, still:
- * code that touches their prototype's `constructor` makes `map` and `filter` slower than that.
+ * After `Object.freeze` on a prototype, Node 20 uses a slow path for stores into all objects that inherit from it. A
+ * store into a typed array then takes 35 ns instead of 2. Freezing the properties one by one has the same effect
+ * without that cost. Arrays are the exception, because touching their prototype's `constructor` slows `map` and
+ * `filter` down even more.
  *
- * A module with an effect, to be evaluated before SES is, which takes its `freeze` from here when it is loaded.
+ * Import this module before SES, which captures `Object.freeze` when it loads.
  */
 
 const native = Object.freeze;
@@ -31,7 +31,7 @@ Object.freeze = <T>(value: T): T => {
   return value;
 };
 
-/** Gives `Object` its own method back. */
+/** Restores the native `Object.freeze`. */
 export function restoreFreeze(): void {
   Object.freeze = native;
 }

@@ -1,31 +1,28 @@
 /*
- * The calls that the bundler inserts into code, and the way in which the run child finds places without them. Apart
- * from the parser that does the inserting, which the child has no need of.
+ * The calls that the bundler inserts into code, and how to map positions back to the original. This is separate from
+ * the parser that inserts them, because the run child doesn't need the parser.
  */
 
-/** A place in a text; both count from 1. */
+/** A position in a text. Line and column start at 1. */
 export interface TextPosition {
   readonly line: number;
   readonly column: number;
 }
 
-/** The function that code calls at the beginning of each pass of each loop, when its loops are told. */
+/** Code with instrumented loops calls this function at the start of every iteration. */
 export const LOOP_NAME = '__lockstepLoop';
-/** The function that code asks at the beginning of each function, when a debugger is to stop there. */
+/** Code instrumented for debugging calls this at the start of every function, to find out whether to stop. */
 export const STOP_NAME = '__lockstepStop';
 
-/**
- * The function that code calls with the number of a place in it, each time that it comes there, when executed places
- * are told.
- */
+/** Code instrumented for coverage calls this function with the number of each place that it reaches. */
 export const PLACE_NAME = '__lockstepPlace';
 
-/** Places that are told of, at the most; others are as if they were not there. */
+/** Coverage tracks at most this many places and ignores the rest. */
 export const MAX_PLACES = 1 << 18;
 
-/** The call of {@link LOOP_NAME}, as it stands in the code. */
+/** The inserted call of {@link LOOP_NAME}. */
 export const LOOP = `${LOOP_NAME}();`;
-/** The question to {@link STOP_NAME}, as it stands in the code. */
+/** The inserted call of {@link STOP_NAME}. */
 export const STOP = `if(${STOP_NAME}())debugger;`;
 
 /** The call of {@link PLACE_NAME} for a place. */
@@ -34,10 +31,10 @@ export function placeCall(place: number): string {
 }
 
 const INSERTED = [LOOP, STOP].map((text) => text.replace(/[()]/g, String.raw`\$&`));
-/** All that may be inserted, but for brackets that close: none moves more than the rest of its line. */
+/** Matches all inserted text except closing brackets. An insertion only shifts the rest of its own line. */
 const ANY_INSERTED = new RegExp(String.raw`${INSERTED.join('|')}|\(?${PLACE_NAME}\(\d+\)[,;]`, 'g');
 
-/** The place in code without inserted calls of one in the code with them. */
+/** Maps a position in instrumented code to the same position without the inserted calls. */
 export function positionWithout({ line, column }: TextPosition, js: string): TextPosition {
   const before = (js.split('\n', line)[line - 1] ?? '').slice(0, column - 1);
   return { line, column: column - (before.length - before.replaceAll(ANY_INSERTED, '').length) };

@@ -1,14 +1,14 @@
 import { power } from './power.ts';
 
 /*
- * The same language on every version of Node: that of ES2023, which is also what an editor shows in a work folder. A
- * run would else depend on the machine. What newer versions add is taken away; what they compute in another way is
- * ours.
+ * Provides the same language on every Node version and browser, so that runs don't depend on the machine. The
+ * language is ES2023, which is also what the editor assumes in a work folder. Newer features are removed, and
+ * functions whose results vary are replaced.
  *
- * A module with an effect, to be evaluated before SES is: that hardens what it finds.
+ * Import this module before SES, which hardens the built-ins that it finds.
  */
 
-/** The names that Node 22, 24 and 26 have beyond Node 20, by the object that holds them. */
+/** The names that Node 22, 24 and 26 add to Node 20, grouped by the object that has them. */
 const LATER: Readonly<Record<string, readonly string[]>> = {
   '': ['AsyncDisposableStack', 'DisposableStack', 'Float16Array', 'Iterator', 'SuppressedError', 'Temporal'],
   Array: ['fromAsync'],
@@ -38,7 +38,7 @@ const LATER: Readonly<Record<string, readonly string[]>> = {
   'WeakMap.prototype': ['getOrInsert', 'getOrInsertComputed'],
 };
 
-/** The members of the prototype of all iterators in Node 20. */
+/** The members of the iterator prototype in Node 20. */
 const ITERATOR_MEMBERS: ReadonlySet<PropertyKey> = new Set([Symbol.iterator]);
 
 for (const [path, names] of Object.entries(LATER)) {

@@ -1,7 +1,6 @@
 /**
- * `localeCompare` as it is here: by code units, for what a machine knows of languages differs from the next one's.
- * Numbers count as such where that is asked for: `n2` before `n10`. A method, for like the language's own it must have
- * no prototype that code could reach.
+ * A `localeCompare` that compares code units, because locale data differs between machines. With `numeric`, `n2`
+ * sorts before `n10`. It's written as a method so that, like the built-in, it has no prototype that code could reach.
  */
 export const { localeCompare } = {
   localeCompare(
@@ -17,7 +16,7 @@ export const { localeCompare } = {
   },
 };
 
-/** Splits a text into what is no number and what is, in turns. */
+/** Splits a text into alternating non-numeric and numeric parts. */
 const NUMBER = /(\d+)/;
 
 function compareParts(own: readonly string[], others: readonly string[]): number {

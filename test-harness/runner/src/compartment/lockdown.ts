@@ -1,6 +1,6 @@
 /*
- * Hardens this process's intrinsics. A module with an effect: a program that evaluates foreign code imports it before
- * anything else, so that all later modules see the hardened world.
+ * Hardens the built-in objects of this process. A program that evaluates untrusted code must import this module
+ * first, so that all later modules see the hardened objects.
  */
 import './allocation.ts';
 import './language.ts';
@@ -8,7 +8,7 @@ import { restoreFreeze } from './freeze.ts';
 import { localeCompare } from './locale-compare.ts';
 import 'ses';
 
-/** If these change, the engine may leave its fast ways: `map` and `filter` take twenty times as long. */
+/** Changing these properties disables V8's fast paths, and `map` and `filter` become twenty times slower. */
 const WATCHED = new Set(['constructor', 'exec']);
 
 restoreFreeze();
@@ -24,15 +24,15 @@ repairIntrinsics({
 Object.defineProperty(String.prototype, 'localeCompare', { value: localeCompare });
 enableOverrides();
 hardenIntrinsics();
-// Enough to find a frame of foreign code below those of the language and of the harness.
+// This is deep enough to find a frame of the submission below those of built-ins and the harness.
 Error.stackTraceLimit = 30;
 
 /**
- * A frozen prototype makes assignment to a property of the same name fail on everything that inherits it:
- * `error.message = …`, `list.toString = …`, `counts['constructor'] = 1`. Accessors in place of these properties make
- * the assignment define an own one, as people expect.
+ * If a prototype is frozen, assigning to an inherited property fails: `error.message = …`, `list.toString = …`,
+ * `counts['constructor'] = 1`. We replace these properties with accessors that define an own property, so the
+ * assignment works as expected.
  *
- * Compiled code reads them at no cost.
+ * Optimized code reads the accessors at no extra cost.
  */
 function enableOverrides(): void {
   const natives = [TypeError, RangeError, SyntaxError, ReferenceError, EvalError, URIError, AggregateError];
@@ -64,7 +64,7 @@ function enableOverrides(): void {
     enableMethods(prototype as object);
 }
 
-/** Lets things that inherit from `prototype` have a property of their own by the name of any of its methods. */
+/** Lets objects that inherit from `prototype` override any of its methods by assignment. */
 export function enableMethods(prototype: object): void {
   enable(
     prototype,
@@ -83,7 +83,7 @@ function enable(prototype: object, names: readonly string[]): void {
       },
       set(this: object, own: unknown): void {
         if (this === prototype) throw new TypeError(`Cannot assign to read only property '${name}'`);
-        // A property that is there already keeps its attributes; a frozen one refuses, as it must.
+        // An existing property keeps its attributes, so assigning to a frozen one still fails.
         if (Object.hasOwn(this, name)) Object.defineProperty(this, name, { value: own });
         else
           Object.defineProperty(this, name, {
@@ -95,8 +95,8 @@ function enable(prototype: object, names: readonly string[]): void {
       },
     };
     const get = Object.getOwnPropertyDescriptor(accessors, 'get')?.value as () => unknown;
-    // Hardening searches for objects, and no search finds what a getter gives: a function that is not frozen would be a
-    // place where all nodes can write.
+    // Hardening doesn't call getters, so it would miss this function. An unfrozen function would be memory that all
+    // nodes share.
     Object.defineProperty(get, 'originalValue', { value });
     Object.defineProperty(prototype, name, {
       get,

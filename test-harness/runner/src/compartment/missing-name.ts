@@ -2,21 +2,21 @@ import { types } from 'node:util';
 import type { TextPosition } from './inserted-text.ts';
 
 /*
- * In a compartment a name that nothing declares is `undefined`, and the error of `process.env` speaks of what could not
- * be read. What people need to hear is that there is no `process`.
+ * In a compartment, an undeclared name evaluates to `undefined`. So `process.env` fails with "Cannot read properties
+ * of undefined", when the student needs to know that `process` doesn't exist.
  */
 
 const NAME = '[\\w$]+';
 const NO_FUNCTION = new RegExp(`^(${NAME}) is not a (?:function|constructor)$`);
 const OF_UNDEFINED = /^Cannot (?:read|set) properties of undefined/;
-/** The engine points at the property that was read, or behind the one that was to be set. */
+/** The engine points at the property being read, or just after the property being set. */
 const BEFORE = new RegExp(`(?<![\\w$.])(${NAME})\\s*(?:\\.\\s*(?:${NAME}\\s*)?|\\[)$`);
 
 /**
- * The name that nothing declares, if that is why the error was thrown.
+ * Returns the undeclared name that caused the error, if any.
  *
- * @param js the code that threw, bundled.
- * @param at where in it.
+ * @param js the bundled code that threw.
+ * @param at the position of the error in that code.
  */
 export function missingName(error: unknown, js: string, at: TextPosition | undefined): string | undefined {
   if (at === undefined || !types.isNativeError(error)) return undefined;
@@ -28,7 +28,7 @@ export function missingName(error: unknown, js: string, at: TextPosition | undef
   return name === undefined || name === 'this' || mayBeDeclared(name, js) ? undefined : name;
 }
 
-/** True if the name stands anywhere as it does in a declaration, a pattern or a parameter list. */
+/** Reports whether the name appears in anything that looks like a declaration, a pattern or a parameter list. */
 function mayBeDeclared(name: string, js: string): boolean {
   const quoted = name.replaceAll('$', '\\$');
   const declared = `\\b(?:let|const|var|class|function|async)\\b[\\s*]*${quoted}(?![\\w$])`;

@@ -1,7 +1,7 @@
 /*
- * `x ** y` with the same last bit everywhere. The language leaves it open, and V8 has changed it between the versions
- * that Node 22 and 24 carry. Computed with pairs of doubles (some 106 bits) and rounded once, so that all but one
- * result in many millions are the nearest double there is.
+ * Computes `x ** y` with the same last bit on every engine. The language doesn't specify that bit, and V8 changed it
+ * between Node 22 and 24. We compute with pairs of doubles (about 106 bits) and round once, so the result is the
+ * nearest double in all but one of many millions of cases.
  */
 
 /** An unevaluated sum whose second part is less than half a unit in the last place of the first. */
@@ -9,9 +9,9 @@ type Pair = readonly [high: number, low: number];
 
 const SPLITTER = 2 ** 27 + 1;
 const LN2: Pair = [0.6931471805599453, 2.3190468138462996e-17];
-/** An exact result that lies between two doubles needs no larger exponent than this: 3 ** 34 has 54 bits. */
+/** An exact result that lies halfway between two doubles has at most this exponent, because 3 ** 34 has 54 bits. */
 const MAX_MULTIPLIED = 64;
-/** The terms that are left out are below 2 ** -80 where the series are used. */
+/** In the range where we use these series, the omitted terms are below 2 ** -80. */
 const LOG_COEFFICIENTS: readonly Pair[] = Array.from({ length: 18 }, (_, n) =>
   quotient([1, 0], [2 * (17 - n) + 1, 0]),
 );
@@ -19,13 +19,13 @@ const EXP_COEFFICIENTS: readonly Pair[] = inverseFactorials(20);
 
 const word = new DataView(new ArrayBuffer(8));
 
-/** The power, as `**` and `Math.pow` give it, big integers included. */
+/** A replacement for `**` and `Math.pow`. It also accepts bigints. */
 export function power<T extends number | bigint>(base: T, exponent: T): T;
 export function power(base: unknown, exponent: unknown): unknown {
   if (typeof base === 'bigint' || typeof exponent === 'bigint')
     return (base as bigint) ** (exponent as bigint);
   const [x, y] = [Number(base), Number(exponent)];
-  // Everything that has one right answer, the engine knows.
+  // The language specifies these cases exactly, so the engine can compute them.
   if (x === 0 || y === 0 || !Number.isFinite(x) || !Number.isFinite(y)) return x ** y;
   if (x < 0) {
     if (!Number.isInteger(y)) return NaN;
@@ -39,14 +39,14 @@ function positivePower(x: number, y: number): number {
   if (fraction === 1) return Number.isInteger(y) ? scaled([1, 0], scale * y) : exponential([scale * y, 0]);
   if (Number.isInteger(y) && y > 0 && y <= MAX_MULTIPLIED)
     return scaled(multipliedPower(fraction, y), scale * y);
-  // Far outside of what a double can hold; the product below could overflow.
+  // The result is far outside the range of a double, and the product below could overflow.
   const rough = (Math.log(fraction) / LN2[0] + scale) * y;
   if (rough > 1100) return Infinity;
   if (rough < -1200) return 0;
   return exponential(times(sum([scale, 0], quotient(logarithm(fraction), LN2)), [y, 0]));
 }
 
-/** x = fraction * 2 ** scale, with a fraction between the roots of 1/2 and 2. */
+/** Splits x into fraction * 2 ** scale, with the fraction between √½ and √2. */
 function decompose(x: number): [fraction: number, scale: number] {
   const isSmall = x < 2 ** -1022;
   word.setFloat64(0, isSmall ? x * 2 ** 60 : x);
@@ -81,7 +81,7 @@ function exponential(x: Pair): number {
   return scaled(horner(EXP_COEFFICIENTS, rest), whole);
 }
 
-/** The polynomial with these coefficients, the highest power's first. */
+/** Evaluates a polynomial. The coefficient of the highest power comes first. */
 function horner(coefficients: readonly Pair[], x: Pair): Pair {
   let value: Pair = [0, 0];
   for (const coefficient of coefficients) value = sum(times(value, x), coefficient);
@@ -94,7 +94,7 @@ function inverseFactorials(highest: number): Pair[] {
   return found;
 }
 
-/** In two steps: a power of two that brings a result into range may itself be out of it. */
+/** Scales in two steps, because the power of two may be out of range even when the result isn't. */
 function scaled([high, low]: Pair, scale: number): number {
   const value = high + low;
   if (scale > 2200) return Infinity;
@@ -124,7 +124,7 @@ function twoProduct(a: number, b: number): Pair {
   return [high, a2 * b2 - (high - a1 * b1 - a2 * b1 - a1 * b2)];
 }
 
-/** The first 26 bits: products of halves are exact. */
+/** Returns the first 26 bits, so that products of halves are exact. */
 function upperHalf(a: number): number {
   const part = SPLITTER * a;
   return part - (part - a);

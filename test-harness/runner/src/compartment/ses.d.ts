@@ -1,2 +1,5 @@
-/** In the start compartment alone, beside what the package declares: the stack that foreign code can't see. */
+/**
+ * Returns the stack that untrusted code can't see. SES provides it only in the start compartment and doesn't declare
+ * it.
+ */
 declare function getStackString(error: object): string;

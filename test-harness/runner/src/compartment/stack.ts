@@ -6,14 +6,14 @@ import { cutFront } from '@lockstep/simulator/trace';
 import { positionWithout } from './inserted-text.ts';
 import type { TextPosition } from './inserted-text.ts';
 
-/** Frames shown of one stack. */
+/** The maximum number of frames to show. */
 const MAX_FRAMES = 12;
-/** A stack begins with the error's message. With a longer one it is not worth the time that its text takes. */
+/** A stack starts with the error's message. If the message is longer than this, building the stack takes too long. */
 const MAX_MESSAGE = 100_000;
-/** Characters shown of a path: the end, which has the file's name. */
+/** A longer path is cut at the front, which keeps the file name. */
 const MAX_PATH = 200;
 
-/** Reads stacks of one bundle's code, in terms of the files that it was made of. */
+/** Maps stack traces of one bundle back to its source files. */
 export class StackReader {
   readonly #frame: RegExp;
   readonly #mapText: string;
@@ -21,9 +21,9 @@ export class StackReader {
   #map: SourceMap | undefined;
 
   /**
-   * @param url the `sourceURL` that the code was evaluated under.
-   * @param map its source map, JSON.
-   * @param js the code itself, if calls were inserted into it.
+   * @param url the `sourceURL` that the code was evaluated with.
+   * @param map its source map, as JSON.
+   * @param js the code itself, if it's instrumented.
    */
   constructor(url: string, map: string, js = '') {
     this.#mapText = map;
@@ -32,19 +32,19 @@ export class StackReader {
     this.#frame = new RegExp(`^\\s+at (?:(.*) \\()?${quoted}:(\\d+):(\\d+)\\)?$`);
   }
 
-  /** The frames of an error's stack that belong to this bundle, a line each; empty when there are none. */
+  /** Returns the frames that belong to this bundle, one per line. The result is empty if there are none. */
   describe(error: unknown): string {
     return this.#places(error, MAX_FRAMES)
       .map(({ name, place }) => (name === '' ? `at ${place}` : `at ${name} (${place})`))
       .join('\n');
   }
 
-  /** The place where the error was made, e.g. `raft.ts:12:5`; empty when that was elsewhere. */
+  /** Returns where in this bundle the error was created, such as `raft.ts:12:5`, or an empty string. */
   place(error: unknown): string {
     return this.#places(error, 1)[0]?.place ?? '';
   }
 
-  /** The place in the bundle's own text where the error was made, if the topmost frame of its stack is there. */
+  /** Returns the position of the bundle's topmost frame in the bundled text, if the stack has one. */
   position(error: unknown): TextPosition | undefined {
     const [match] = this.#frames(error);
     return match === undefined ? undefined : { line: Number(match[2]), column: Number(match[3]) };
@@ -71,7 +71,7 @@ export class StackReader {
     return found;
   }
 
-  /** Positions in a stack count from 1, those in a map from 0. */
+  /** Stack positions start at 1, and source map positions start at 0. */
   #lookUp(position: TextPosition): string | undefined {
     const { line, column } = this.#js === '' ? position : positionWithout(position, this.#js);
     this.#map ??= new SourceMap(JSON.parse(this.#mapText) as SourceMapPayload);
@@ -83,7 +83,7 @@ export class StackReader {
   }
 }
 
-/** A function's name, without what the bundler and the evaluator wrap around the code. */
+/** Returns a function's name without the wrappers that the bundler and the evaluator add. */
 function shortName(name: string): string {
   const isWrapper =
     name === 'eval' ||

@@ -11,13 +11,13 @@ import { WhatIf } from './what-if.tsx';
 import { Why } from './why.tsx';
 
 interface Props {
-  /** The run that the page was made for. */
+  /** The run without any "what if" changes. */
   readonly original: Run;
   /** Without it, the page has no "what if". */
   readonly rerunner?: Rerunner | undefined;
 }
 
-/** The whole page. All parts show one run at one cursor. */
+/** The whole page. All its parts show the same run at the same cursor position. */
 export function App({ original, rerunner }: Props): VNode {
   const [{ run, partsAtUs }, setShown] = useState<{ run: Run; partsAtUs?: number | undefined }>({
     run: original,
@@ -49,13 +49,18 @@ export function App({ original, rerunner }: Props): VNode {
   );
 }
 
-/** The step at which the page begins: the violation, or, when that was only found at the end, what came to it. */
+/**
+ * Returns the step to show first: the violation, or the step before it if the violation was only detected at the end.
+ */
 function beginning({ view: { failure }, steps }: Run, path: readonly number[]): number {
   const isFoundLater = failure !== undefined && failure.node === undefined;
   return path.at(isFoundLater ? -2 : -1) ?? path.at(-1) ?? steps.length - 1;
 }
 
-/** Keys that work wherever nothing is typed. Each goes on from where the one before has led, however fast they come. */
+/**
+ * Handles the keyboard shortcuts. Each key moves from the latest cursor position, even if keys arrive between
+ * renders.
+ */
 function useKeys(run: Run, path: readonly number[], move: (change: (now: Cursor) => Cursor) => void): void {
   useEffect(() => {
     const heed = (event: KeyboardEvent): void => {
@@ -74,7 +79,7 @@ function useKeys(run: Run, path: readonly number[], move: (change: (now: Cursor)
 
 const KEYS: ReadonlySet<string> = new Set(['ArrowRight', 'ArrowLeft', 'Home', 'End', 'n', 'p', 'c']);
 
-/** The step that a key leads to; `undefined` when it has no meaning here. */
+/** Returns the step that a key moves to, or `undefined` if there is none. */
 function stepFor(
   { key, shiftKey }: KeyboardEvent,
   run: Run,

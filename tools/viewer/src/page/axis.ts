@@ -1,21 +1,21 @@
 import type { Work } from '@lockstep/simulator/trace';
 
-/** The places of moments on the time line, in units of its own; both ways. */
+/** Converts between virtual time and positions on the timeline. */
 export interface Axis {
   readonly length: number;
   positionOf(atUs: number): number;
   timeAt(position: number): number;
 }
 
-/** True to scale: a message takes as much room as its time does, so mostly none. */
+/** A linear axis. Most messages are too fast to take up any visible space on it. */
 export function trueAxis(endUs: number): Axis {
   return { length: endUs, positionOf: (atUs) => atUs, timeAt: (position) => position };
 }
 
-/** Quiet time so long takes one unit more for each doubling. */
+/** An idle gap longer than this grows by one unit each time its length doubles. */
 const UNIT_US = 25;
 
-/** Quiet time is shortened, the longer the more: what happens within µs and what takes seconds can be seen together. */
+/** A compressed axis. It shortens idle gaps logarithmically, so microseconds and seconds are visible together. */
 export function compressedAxis(steps: readonly Work[], endUs: number): Axis {
   const times = [0];
   const positions = [0];
@@ -32,7 +32,7 @@ export function compressedAxis(steps: readonly Work[], endUs: number): Axis {
   };
 }
 
-/** The value that belongs to `x`, on the line through the points around it; both lists grow. */
+/** Interpolates linearly at `x`. Both lists must be in ascending order. */
 function interpolate(xs: readonly number[], ys: readonly number[], x: number): number {
   let [low, high] = [0, xs.length - 1];
   if (x <= 0 || high < 1) return 0;

@@ -2,10 +2,10 @@ import type { Axis } from './axis.ts';
 import type { Message, Run, Span } from './run.ts';
 import { say } from './words.ts';
 
-/** The part of the time line that is seen, and how large its picture is. */
+/** The visible range of the timeline and the size of its canvas. */
 export interface Viewport {
   readonly axis: Axis;
-  /** Position on the axis of the left edge. */
+  /** The axis position of the left edge. */
   readonly left: number;
   /** Pixels for each unit of the axis. */
   readonly scale: number;
@@ -13,7 +13,7 @@ export interface Viewport {
   readonly height: number;
 }
 
-/** Colours, as the page's style has them. */
+/** The colours from the page's style sheet. */
 export interface Palette {
   readonly ink: string;
   readonly soft: string;
@@ -26,13 +26,13 @@ export interface Palette {
   readonly isDark: boolean;
 }
 
-/** Room above the lanes, for the times. */
+/** The space above the lanes, for time labels. */
 export const TOP = 20;
-/** Room left of the lanes, for the names of the nodes. */
+/** The space left of the lanes, for node names. */
 export const GUTTER = 52;
 const LANE = { least: 24, most: 46 };
 
-/** How high each lane is. */
+/** Returns the height of each lane. */
 export function laneHeight({ view: { nodes } }: Run): number {
   return Math.max(LANE.least, Math.min(LANE.most, Math.floor(380 / Math.max(1, nodes.length))));
 }
@@ -47,7 +47,7 @@ export function xOf(atUs: number, { axis, left, scale }: Viewport): number {
   return GUTTER + (axis.positionOf(atUs) - left) * scale;
 }
 
-/** Draws a run: everything but the cursor. */
+/** Draws a run, except for the cursor. */
 export class Drawing {
   readonly #context: CanvasRenderingContext2D;
   readonly #run: Run;
@@ -67,7 +67,7 @@ export class Drawing {
     this.#toUs = view.axis.timeAt(view.left + (view.width - GUTTER) / view.scale);
   }
 
-  /** @param steps the way to the failure, as places in the run. */
+  /** @param steps the indexes of the steps on the path to the failure. */
   draw(steps: readonly number[]): void {
     const { width, height } = this.#view;
     const context = this.#context;
@@ -145,7 +145,7 @@ export class Drawing {
     return [x, this.#y(span.lane) + top, Math.max(1, end - x), height];
   }
 
-  /** Writes a text into a rectangle, if a good part of it has room. */
+  /** Draws a label in a rectangle if enough of it fits. */
   #label(text: string, x: number, y: number, width: number): void {
     const room = Math.floor((width - 6) / 6);
     if (room < 4) return;
@@ -196,7 +196,7 @@ export class Drawing {
     }
   }
 
-  /** Of messages that fall on the same pixels one is drawn: however many there are, the picture has only so many. */
+  /** Messages that fall on the same pixels are drawn once, which bounds the work for long runs. */
   #drawMessages(path: ReadonlySet<number>): void {
     const context = this.#context;
     const drawn = new Set<number>();
@@ -233,7 +233,7 @@ export class Drawing {
   #arrow(stroke: Path2D, message: Message, start: number, end: number, hasHead: boolean): void {
     const [from, to] = [this.#y(message.from), this.#y(message.to)];
     const isLost = message.fate === 'lost';
-    // A lost message does not come all the way.
+    // The arrow of a lost message stops halfway.
     const y = isLost ? from + (to - from) * 0.6 : to;
     const x = isLost ? Math.max(end, start) : end;
     stroke.moveTo(start, from);
@@ -252,7 +252,7 @@ export class Drawing {
     }
   }
 
-  /** The words and deeds of nodes; one mark for each pixel of a lane. */
+  /** Marks the nodes' events, with at most one mark per pixel of a lane. */
   #drawMarks(): void {
     const context = this.#context;
     const last = new Map<number, number>();
@@ -274,7 +274,7 @@ export class Drawing {
     }
   }
 
-  /** The way to the failure is joined where one step has led to another. */
+  /** Connects the steps on the path to the failure where one caused the next. */
   #drawPathMessages(path: ReadonlySet<number>): void {
     const context = this.#context;
     context.strokeStyle = this.#palette.accent;
@@ -287,7 +287,7 @@ export class Drawing {
     }
   }
 
-  /** The numbers that the steps of the way have in its list. */
+  /** Labels the steps on the path with their numbers in the list. */
   #drawNumbers(steps: readonly number[]): void {
     const context = this.#context;
     const { accent, bad, page } = this.#palette;
@@ -296,7 +296,7 @@ export class Drawing {
     const taken: [x: number, y: number][] = [];
     for (const [i, index] of steps.entries()) {
       const step = this.#run.steps[index];
-      // Of what is one step in the run, the last number says it.
+      // If several list items belong to one step, show the last number.
       if (step === undefined || steps[i + 1] === index) continue;
       const x = this.#x(step.opener.atUs);
       const lane = this.#run.lane(step.node ?? this.#run.view.why[i]?.node);
@@ -313,13 +313,13 @@ export class Drawing {
   }
 }
 
-/** A time in ms, with as many decimals as tell apart what lies `stepUs` from it. */
+/** Formats a time in ms, with enough decimals to distinguish times `stepUs` apart. */
 export function formatTime(atUs: number, stepUs: number): string {
   const decimals = stepUs >= 10_000 ? 0 : stepUs >= 1_000 ? 1 : stepUs >= 100 ? 2 : 3;
   return `${(atUs / 1000).toFixed(decimals)} ms`;
 }
 
-/** Each term, or epoch, has a colour of its own; those who lead in it show it fully. */
+/** Each term or epoch has its own colour, which is strongest for the leader. */
 export function roleColour(role: string, isDark: boolean): string {
   const number = Number(/\d+/.exec(role)?.[0] ?? 0);
   const hue = (number * 137.5 + 200) % 360;

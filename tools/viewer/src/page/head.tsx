@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import type { Run } from './run.ts';
 import { say } from './words.ts';
 
-/** The code that ran, the property that broke, and the next steps. */
+/** Shows the test, the code that ran and the property that was violated. */
 export function Head({ run: { view } }: { readonly run: Run }): VNode {
   const { test, seed, implementation, failure, commands, notes, links = [] } = view;
   return (
@@ -43,7 +43,7 @@ export function Head({ run: { view } }: { readonly run: Run }): VNode {
         <p class="soft">{note}</p>
       ))}
       <details>
-        <summary>{say('About the test, commands, keys')}</summary>
+        <summary>{say('Test description, commands and keys')}</summary>
         <p>{test.about}</p>
         {commands.map(({ name, command }) => (
           <Command name={name} command={command} />
@@ -68,11 +68,11 @@ function Command({ name, command }: { readonly name: string; readonly command: s
 }
 
 const KEYS: readonly (readonly [key: string, what: string])[] = [
-  ['← →', 'one step back or on; with Shift, on the same node'],
-  ['p n', 'the step before or after on the way to the failure'],
-  ['c', 'to the cause of this step'],
-  ['+ − 0', 'zoom in, out, and to the whole run'],
-  ['Home End', 'to the beginning, to the end'],
+  ['← →', 'previous or next step; with Shift, on the same node'],
+  ['p n', 'previous or next step on the path to the failure'],
+  ['c', 'go to the cause of this step'],
+  ['+ − 0', 'zoom in, zoom out, show the whole run'],
+  ['Home End', 'go to the start or the end'],
 ];
 
 function Keys(): VNode {

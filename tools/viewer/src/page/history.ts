@@ -3,15 +3,15 @@ import type { StateChange } from '@lockstep/simulator/trace';
 /** The values that one node holds, by name. */
 export type Held = ReadonlyMap<string, string>;
 
-/** Changes between two states that are kept whole, at the least, and how many of these there are at the most. */
+/** The minimum number of changes between two checkpoints, and the maximum number of checkpoints. */
 const LEAST_STRIDE = 500;
 const MOST_KEPT = 150;
 
-/** The values that every node held, at any moment of the run. */
+/** Looks up the state of every node at any moment of the run. */
 export class History {
   readonly #changes: readonly StateChange[];
   readonly #stride: number;
-  /** The state before each change that is a multiple of the stride. */
+  /** One checkpoint for every `stride` changes. */
   readonly #kept: ReadonlyMap<string, Held>[] = [];
 
   constructor(changes: readonly StateChange[]) {
@@ -24,14 +24,14 @@ export class History {
     }
   }
 
-  /** The values that each node held after the event of this sequence number, at this time. */
+  /** Returns each node's state after the event with this sequence number, at this time. */
   at(sequence: number, atUs: number): ReadonlyMap<string, Held> {
     const end = this.#countUntil(sequence, atUs);
     const start = Math.max(0, Math.min(Math.floor(end / this.#stride), this.#kept.length - 1));
     return after(this.#kept[start] ?? new Map(), this.#changes.slice(start * this.#stride, end));
   }
 
-  /** Both the sequence numbers and the times of changes only grow. */
+  /** The changes are sorted by both sequence number and time. */
   #countUntil(sequence: number, atUs: number): number {
     let [low, high] = [0, this.#changes.length];
     while (low < high) {
@@ -44,7 +44,7 @@ export class History {
   }
 }
 
-/** The state after these changes; of nodes that none is about, what they hold is shared. */
+/** Applies changes to a state. Unchanged nodes share their values with the old state. */
 function after(state: ReadonlyMap<string, Held>, changes: readonly StateChange[]): ReadonlyMap<string, Held> {
   const result = new Map(state);
   const own = new Map<string, Map<string, string>>();

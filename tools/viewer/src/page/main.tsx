@@ -2,7 +2,7 @@ import type { PackedRun } from '../columns.ts';
 import type { Overrides, Rerunner } from '../what-if.ts';
 import { mount } from './mount.tsx';
 
-/** The data that the page carries. */
+/** The data embedded in the page. */
 interface PageData {
   readonly run: PackedRun;
   readonly served?: { readonly token: string };
@@ -15,7 +15,7 @@ async function readData(): Promise<PageData> {
   return (await new Response(stream).json()) as PageData;
 }
 
-/** The server of this page. */
+/** Sends reruns to the server that served this page. */
 function serverOf(token: string): Rerunner {
   const ask = async <T,>(path: string, overrides: Overrides): Promise<T> => {
     const response = await fetch(path, {

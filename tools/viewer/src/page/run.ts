@@ -12,7 +12,7 @@ import type { RunView } from '../run-view.ts';
 import { History } from './history.ts';
 import { say, sayMessage, setWords } from './words.ts';
 
-/** A message on its way: from where it was sent to where it arrived, or was lost. */
+/** A message, from its sending to its delivery or loss. */
 export interface Message {
   readonly from: number;
   readonly to: number;
@@ -21,12 +21,12 @@ export interface Message {
   readonly fate: 'delivered' | 'late' | 'lost' | 'refused';
   readonly isReply: boolean;
   readonly isCopy: boolean;
-  /** Step that sent it, and the one that it set off; -1 for none. */
+  /** The step that sent it and the step that it triggered, or -1. */
   readonly sentBy: number;
   readonly setOff: number;
 }
 
-/** A stretch of time on a lane. */
+/** A time interval on a lane. */
 export interface Span {
   readonly lane: number;
   readonly fromUs: number;
@@ -34,13 +34,13 @@ export interface Span {
   readonly text: string;
 }
 
-/** A delivery counts as late from this many µs on. */
+/** A delivery that takes at least this many µs counts as late. */
 const LATE_US = 20_000;
 
-/** A run, with all that is looked up in it while a cursor moves. */
+/** A run, with the indexes that the page needs as the cursor moves. */
 export class Run {
   readonly view: RunView;
-  /** The steps of each node, and of the test: one event of the simulation each, in order. */
+  /** The steps of all nodes and of the test, in order. Each step is one simulator event. */
   readonly steps: readonly Work[];
   readonly history: History;
   readonly messages: readonly Message[];
@@ -94,12 +94,12 @@ export class Run {
     return this.#causes[step] ?? -1;
   }
 
-  /** Steps that this one has directly led to. */
+  /** Returns the steps that this step caused directly. */
   effectsOf(step: number): readonly number[] {
     return this.#effects.get(step) ?? [];
   }
 
-  /** True if a node is down at this time, after what happened then. */
+  /** Reports whether a node is down after the events at this time. */
   isDown(node: string, atUs: number): boolean {
     const lane = this.lane(node);
     return this.bands.some(
@@ -148,7 +148,7 @@ export class Run {
     return messages;
   }
 
-  /** How long each value of such a name was held. */
+  /** Returns the interval during which each matching state had each value. */
   #spansOf(isWanted: (name: string) => boolean): (Span & { readonly name: string })[] {
     const spans: (Span & { readonly name: string })[] = [];
     const open = new Map<string, { atUs: number; value: string }>();
@@ -171,7 +171,7 @@ export class Run {
   }
 
   #findBands(): Run['bands'] {
-    // A node that can still reach most of the others is not the one that is cut off.
+    // If a node can still reach most other nodes, don't show it as cut off.
     const isCut = ({ text }: Span): boolean =>
       text === 'all others' || text.split(', ').length * 2 >= this.view.nodes.length - 1;
     const cut = this.#spansOf((name) => name.startsWith('network/'))
@@ -185,13 +185,13 @@ export class Run {
       ...span,
       kind: 'down' as const,
       text: say('down'),
-      // A node that does not come back is down in the last moment, too.
+      // A node that never restarts is still down at the end of the run.
       toUs: span.toUs === this.endUs ? this.endUs + 1 : span.toUs,
     }));
     return [...(known.length > 0 ? known : this.#crashes()), ...paused, ...cut];
   }
 
-  /** When nodes were down, for recordings that do not say it. */
+  /** Derives the downtimes from the events, for older recordings that don't store them. */
   #crashes(): Run['bands'] {
     const down: Run['bands'][number][] = [];
     const since = new Map<string, number>();
@@ -208,7 +208,7 @@ export class Run {
     return down;
   }
 
-  /** Operations of one node that overlap are drawn below each other. */
+  /** Overlapping operations of a node are drawn in separate rows. */
   #findOperations(): Run['operations'] {
     const busyUntil = new Map<number, number[]>();
     return this.#spansOf((name) => name.startsWith('operations/')).map((span) => {
@@ -222,14 +222,14 @@ export class Run {
   }
 }
 
-/** A run that the page has been given; from now on, the page speaks its language. */
+/** Unpacks a run and switches the page to the run's language. */
 export function openRun(packed: PackedRun): Run {
   const view = unpack(packed);
   setWords(view.language?.words ?? {});
   return new Run(view);
 }
 
-/** A step in one line without its node: the message that set it off, or what happened. */
+/** Describes a step in one line, by the message that triggered it or else by its first event. */
 export function titleOf(step: Work): string {
   const message = messageOf(step);
   if (message !== undefined) return say('{1} from {2}', sayMessage(message), message.from);

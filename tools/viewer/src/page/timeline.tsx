@@ -21,23 +21,23 @@ interface Props {
   readonly path: readonly number[];
   readonly cursor: Cursor;
   readonly onMove: (cursor: Cursor) => void;
-  /** The time at which this run parts from the one that it was made from. */
+  /** The time at which this run diverges from the original. */
   readonly partsAtUs?: number | undefined;
 }
 
-/** The part of the axis that is seen: from 0 to 1. */
+/** The visible range of the axis, from 0 to 1. */
 interface Stretch {
   readonly from: number;
   readonly to: number;
 }
 
 const WHOLE: Stretch = { from: 0, to: 1 };
-/** One press of a zoom button. */
+/** The zoom factor of one button press. */
 const ZOOM = 1.6;
-/** A click so near to a step, in pixels, means the step. */
+/** A click within this many pixels of a step selects that step. */
 const NEAR = 9;
 
-/** All lanes on one time line, with the cursor. */
+/** Shows all lanes on one timeline, with the cursor. */
 export function Timeline(props: Props): VNode {
   const { run, path, cursor } = props;
   const [isTrue, setTrue] = useState(false);
@@ -47,12 +47,12 @@ export function Timeline(props: Props): VNode {
     [run, isTrue],
   );
   const here = axis.positionOf(cursor.atUs) / axis.length;
-  // The cursor is never out of sight.
+  // Keep the cursor in view.
   useEffect(() => setStretch((now) => including(now, here)), [here]);
   const zoom = (factor: number, around = here): void => setStretch((now) => zoomed(now, factor, around));
   useZoomKeys(zoom, () => setStretch(WHOLE));
   return (
-    <section class="timeline" aria-label={say('Time line')}>
+    <section class="timeline" aria-label={say('Timeline')}>
       <div class="tools">
         <button type="button" onClick={() => zoom(ZOOM)} aria-label={say('Zoom in')}>
           +
@@ -65,7 +65,7 @@ export function Timeline(props: Props): VNode {
         </button>
         {path.length > 0 && (
           <button type="button" onClick={() => setStretch(around(run, axis, path))}>
-            {say('The way to the failure')}
+            {say('Path to the failure')}
           </button>
         )}
         <label>
@@ -74,7 +74,7 @@ export function Timeline(props: Props): VNode {
             checked={isTrue}
             onChange={({ currentTarget }) => setTrue(currentTarget.checked)}
           />{' '}
-          {say('true to scale')}
+          {say('draw to scale')}
         </label>
         <Find {...props} />
       </div>
@@ -90,7 +90,7 @@ interface PictureProps extends Props {
   readonly onStretch: (change: (now: Stretch) => Stretch) => void;
 }
 
-/** The lanes. The cursor lies above their picture, so that moving it draws nothing anew. */
+/** The lanes. The cursor is a separate element on top of the canvas, so moving it doesn't redraw anything. */
 function Picture({ run, path, cursor, onMove, partsAtUs, axis, stretch, onStretch }: PictureProps): VNode {
   const canvas = useRef<HTMLCanvasElement>(null);
   const width = useWidth(canvas);
@@ -142,7 +142,7 @@ function Picture({ run, path, cursor, onMove, partsAtUs, axis, stretch, onStretc
   );
 }
 
-/** The width that the page gives to an element's parent. */
+/** Tracks the width of an element's parent. */
 function useWidth(element: RefObject<HTMLElement | null>): number {
   const [width, setWidth] = useState(0);
   useLayoutEffect(() => {
@@ -159,16 +159,16 @@ function useWidth(element: RefObject<HTMLElement | null>): number {
 function Legend(): VNode {
   return (
     <p class="legend soft">
-      <span class="mark accent">①</span> {say('on the way to the failure')} · <span class="mark">╱</span>{' '}
-      {say('message')} · <span class="mark some">╱</span> {say('late, copied, or lost (✕)')} ·{' '}
+      <span class="mark accent">①</span> {say('on the path to the failure')} · <span class="mark">╱</span>{' '}
+      {say('message')} · <span class="mark some">╱</span> {say('late, duplicated or lost (✕)')} ·{' '}
       <span class="mark bad">╱</span> {say('refused')} · <span class="mark some">▂</span> {say('cut off')} ·{' '}
       <span class="mark down">█</span> {say('down or paused')} ·{' '}
-      {say('colours: terms or epochs, strong for who leads')}
+      {say('colours: terms or epochs, darker for the leader')}
     </p>
   );
 }
 
-/** Goes from one event that contains a text to the next. */
+/** A search field that jumps to the next event containing the text. */
 function Find({ run, cursor, onMove }: Pick<Props, 'run' | 'cursor' | 'onMove'>): VNode {
   const [text, setText] = useState('');
   const [isGone, setGone] = useState(false);
@@ -192,8 +192,8 @@ function Find({ run, cursor, onMove }: Pick<Props, 'run' | 'cursor' | 'onMove'>)
     <form role="search" onSubmit={find}>
       <input
         type="search"
-        aria-label={say('Find in the events')}
-        placeholder={say('Find in the events')}
+        aria-label={say('Search events')}
+        placeholder={say('Search events')}
         value={text}
         onInput={({ currentTarget }) => setText(currentTarget.value)}
       />
@@ -221,7 +221,7 @@ function contextOf(
   return context;
 }
 
-/** The step that was meant by a click, or else just the time. */
+/** Returns the cursor for a click: the nearest step if there is one, or else the time. */
 function cursorNear(run: Run, view: Viewport, x: number, y: number): Cursor {
   const timeAt = (pixels: number): number => view.axis.timeAt(view.left + (pixels - GUTTER) / view.scale);
   const lane = Math.floor((y - TOP) / laneHeight(run));
@@ -251,7 +251,7 @@ function within(from: number, size: number): Stretch {
   return { from: start, to: start + size };
 }
 
-/** The stretch, moved when a position would be out of it. */
+/** Scrolls the visible range so that it includes a position. */
 function including(stretch: Stretch, position: number): Stretch {
   const size = stretch.to - stretch.from;
   const isSeen = position >= stretch.from - 1e-9 && position <= stretch.to + 1e-9;
@@ -265,7 +265,7 @@ function around(run: Run, axis: Axis, path: readonly number[]): Stretch {
   return within((first + last - size) / 2, size);
 }
 
-/** Pressed and moved, a pointer takes the cursor along; with Shift, or two fingers, the picture. */
+/** Dragging moves the cursor. With Shift or two fingers, it scrolls the timeline. */
 function dragger(
   pick: (at: { clientX: number; clientY: number }) => void,
   pan: (pixels: number) => void,
@@ -303,7 +303,7 @@ function useZoomKeys(zoom: (factor: number) => void, reset: () => void): void {
   });
 }
 
-/** The colours of the style sheet, which follows the system. */
+/** Reads the colours from the style sheet, which follows the system's theme. */
 function usePalette(): Palette {
   const [isDark, setDark] = useState(() => matchMedia('(prefers-color-scheme: dark)').matches);
   useEffect(() => {

@@ -7,27 +7,27 @@ import { formatTime } from './drawing.ts';
 import { openRun, type Run } from './run.ts';
 import { say } from './words.ts';
 
-/** One thing that can be otherwise. */
+/** One change to the run. */
 interface Change {
   readonly text: string;
   readonly name: string;
   readonly value: number;
 }
 
-/** How long a node stays down, and how late a message comes, in ms, unless told otherwise. */
+/** The default duration of a crash or a message delay, in ms. */
 const DEFAULT_MS = 200;
 
 interface Props {
   readonly rerunner: Rerunner;
-  /** The run as it was. */
+  /** The run without any changes. */
   readonly original: Run;
   readonly run: Run;
   readonly cursor: Cursor;
-  /** Shows another run, from where it parts from the original. */
+  /** Shows another run, starting where it diverges from the original. */
   readonly onRun: (run: Run, partsAtUs: number | undefined) => void;
 }
 
-/** Makes single things of the run otherwise, and has it run again with the same code. */
+/** Lets the user change single events and repeat the run with the same code. */
 export function WhatIf({ rerunner, original, run, cursor, onRun }: Props): VNode {
   const [changes, setChanges] = useState<readonly Change[]>([]);
   const [ms, setMs] = useState(DEFAULT_MS);
@@ -36,12 +36,12 @@ export function WhatIf({ rerunner, original, run, cursor, onRun }: Props): VNode
   const overrides = (of: readonly Change[]): Overrides =>
     Object.fromEntries(of.map(({ name, value }) => [name, value]));
   const apply = async (wanted: readonly Change[]): Promise<void> => {
-    setSaid(say('Running …'));
+    setSaid(say('Running…'));
     try {
       const answer = await rerunner.run(overrides(wanted));
       const next = openRun(answer.run);
       const { failure } = next.view;
-      // A run that took its process down left nothing to show; the run before it stays.
+      // If the rerun killed its process, there is no recording, so keep showing the previous run.
       if (next.steps.length === 0) return setSaid(`${failure?.headline ?? ''}: ${failure?.message ?? ''}`);
       const partsAt = partingOf(original, next);
       setChanges(wanted);
@@ -51,7 +51,7 @@ export function WhatIf({ rerunner, original, run, cursor, onRun }: Props): VNode
           : partsAt === undefined
             ? say('This makes no difference.')
             : say(
-                'The runs part at {1}: {2}',
+                'The runs diverge at {1}: {2}',
                 formatTime(partsAt.atUs, 10),
                 `${partsAt.node ?? say('the test')} ${say(partsAt.text)}`,
               ),
@@ -102,7 +102,7 @@ export function WhatIf({ rerunner, original, run, cursor, onRun }: Props): VNode
 function Duration({ ms, onChange }: { readonly ms: number; readonly onChange: (ms: number) => void }): VNode {
   return (
     <label>
-      {say('Late or down for')}{' '}
+      {say('Length of a delay or crash:')}{' '}
       <input
         type="number"
         min={1}
@@ -115,9 +115,7 @@ function Duration({ ms, onChange }: { readonly ms: number; readonly onChange: (m
   );
 }
 
-/**
- * The changes that can be made at the cursor: to messages of its step, a crash right after it, timers that are running.
- */
+/** Lists the changes available at the cursor: lose or delay a message, crash the node, or fire a pending timer. */
 function changesAt(run: Run, cursor: Cursor, ms: number): Change[] {
   const step = run.steps[cursor.step];
   if (step === undefined) return [];
@@ -140,7 +138,7 @@ function changesAt(run: Run, cursor: Cursor, ms: number): Change[] {
         ? [
             {
               text: say(
-                'Let the timer of {1} fire now, not in {2}',
+                "Fire {1}'s timer now instead of in {2}",
                 node,
                 formatTime(Number(due) - cursor.atUs, 1_000),
               ),
@@ -165,7 +163,7 @@ function messageChanges(event: TraceEvent, ms: number): Change[] {
   ];
 }
 
-/** The first event that is not the same; `undefined` when all are. */
+/** Returns the first event that differs, or `undefined` if the runs are identical. */
 function partingOf({ view: { trace } }: Run, other: Run): TraceEvent | undefined {
   const { trace: others } = other.view;
   for (let i = 0; i < Math.max(trace.length, others.length); i++) {

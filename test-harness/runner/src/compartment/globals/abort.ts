@@ -2,13 +2,13 @@ type Listener = () => void;
 
 const SECRET = Symbol('made by AbortController');
 
-/** Signals that something is no longer wanted; the part of the platform's that the course needs, and deterministic. */
+/** A deterministic subset of the platform's `AbortSignal`. */
 export class AbortSignal {
   readonly #listeners = new Set<Listener>();
   #aborted = false;
   #reason: unknown = undefined;
 
-  /** Made by {@link AbortController} alone. */
+  /** Only {@link AbortController} can create one. */
   constructor(secret: symbol, expose: (abort: (reason: unknown) => void) => void) {
     if (secret !== SECRET) throw new TypeError('an AbortSignal is made by an AbortController');
     expose((reason) => this.#abort(reason));
@@ -46,14 +46,14 @@ export class AbortSignal {
       try {
         listener();
       } catch (error) {
-        // One listener's failure keeps nothing from the others; unhandled, it is the node's crash.
+        // If a listener throws, the others still run. The unhandled rejection then crashes the node.
         void Promise.reject(error as Error);
       }
     }
   }
 }
 
-/** Makes one {@link AbortSignal} and gives it. */
+/** Creates an {@link AbortSignal} and aborts it. */
 export class AbortController {
   readonly #signal: AbortSignal;
   #abort: (reason: unknown) => void = () => undefined;

@@ -1,6 +1,6 @@
 import { types } from 'node:util';
 
-/** The part of all typed arrays that an instance cannot hide: its kind, and where in which buffer it lies. */
+/** The built-in getters for a typed array's kind, buffer and offset, which an instance can't override. */
 const typedArray = Object.getPrototypeOf(Uint8Array.prototype) as object;
 const kindOf = getterOf(typedArray, Symbol.toStringTag);
 const placeOf = [typedArray, DataView.prototype].map((prototype) => ({
@@ -13,7 +13,7 @@ const ERRORS = [EvalError, RangeError, ReferenceError, SyntaxError, TypeError, U
 
 type ViewConstructor = new (buffer: unknown, offset: unknown, length: unknown) => object;
 
-/** The platform's `structuredClone`: collections, dates, errors and circles included. */
+/** A `structuredClone` that supports collections, dates, errors and cycles. */
 export function structuredClone(value: unknown): unknown {
   return new Cloner().clone(value);
 }
@@ -36,7 +36,7 @@ class Cloner {
     return copy;
   }
 
-  /** A copy of what holds no other values; `undefined` for anything else. */
+  /** Copies an object that contains no other values. Returns `undefined` for any other object. */
   #atom(value: object): object | undefined {
     if (types.isDate(value)) return this.#keep(value, new Date(Date.prototype.getTime.call(value)));
     if (types.isRegExp(value)) return this.#keep(value, new RegExp(value.source, value.flags));

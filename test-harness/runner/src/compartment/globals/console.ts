@@ -5,10 +5,10 @@ import type { Locate } from './format.ts';
 type Functions = Record<string, (...args: never[]) => unknown>;
 
 /**
- * All methods of the platform's `console`. They write into the run's timeline, one line for each call, and measure the
- * node's own time.
+ * Creates all the methods of `console`. Each call writes one line to the run's timeline, and timers use the node's
+ * clock.
  *
- * @param locate says where an error was made.
+ * @param locate finds where an error was created.
  */
 export function makeConsole({ log, clock }: Pick<Host, 'log' | 'clock'>, locate: Locate): Functions {
   const counts = new Map<string, number>();
@@ -20,7 +20,7 @@ export function makeConsole({ log, clock }: Pick<Host, 'log' | 'clock'>, locate:
   const debug = (...values: unknown[]): void => log.debug(line(values));
   const group = (...label: unknown[]): void => {
     if (label.length > 0) info(...label);
-    // Deeper than this, there is no room left for what is said.
+    // Deeper indentation would leave no room for the message.
     if (indent.length < 40) indent += '  ';
   };
   const tellTime = (label: string, values: readonly unknown[]): void => {
@@ -64,7 +64,7 @@ export function makeConsole({ log, clock }: Pick<Host, 'log' | 'clock'>, locate:
       tellTime(String(label), []);
       starts.delete(String(label));
     },
-    // They clear a terminal, or speak to an inspector: here is neither.
+    // These need a terminal or an inspector, and a node has neither.
     clear: nothing,
     timeStamp: nothing,
     profile: nothing,
@@ -74,7 +74,7 @@ export function makeConsole({ log, clock }: Pick<Host, 'log' | 'clock'>, locate:
 
 function nothing(): void {}
 
-/** The title before the first value, which may be a format for the others. */
+/** Prepends a title to the first value, which may be a format string. */
 function titled(title: string, [first, ...rest]: readonly unknown[]): unknown[] {
   if (first === undefined && rest.length === 0) return [title];
   return typeof first === 'string' ? [`${title}: ${first}`, ...rest] : [`${title}:`, first, ...rest];

@@ -1,18 +1,21 @@
 /**
- * The instant at which every node's `Date` begins: 2026-01-01T00:00:00Z. Virtual time is added to it, so
- * that dates in a timeline look like dates, and are the same in every run.
+ * Every node's `Date` starts at 2026-01-01T00:00:00Z and advances with virtual time. So dates look realistic and are
+ * the same in every run.
  */
 export const EPOCH_MS = 1_767_225_600_000;
 
-/** Wall clocks of two machines differ by less than this, in ms. A prime, so that as many servers all differ. */
+/**
+ * The wall clocks of two machines differ by less than this many ms. It's prime, so up to this many servers all get
+ * different offsets.
+ */
 const SPREAD_MS = 101;
 
 /**
- * By how many whole ms a machine's wall clock is ahead of the first server's. No two servers have the same time, not
- * even when they boot in the same instant: code that seeds a generator of its own by the time of day draws different
- * numbers on each of them. The same in every run, and in every boot.
+ * Returns how many whole ms a machine's wall clock is ahead of the first server's. The offset is the same in every
+ * run and boot. No two servers have the same time, so code that seeds its own generator from the clock gets different
+ * numbers on each.
  *
- * @param id of the node: `n1`, `n2`, …
+ * @param id the node's id: `n1`, `n2`, …
  */
 export function wallClockOffsetMs(id: string): number {
   const number = Number(/\d{1,9}$/.exec(id)?.[0] ?? 1);
@@ -26,10 +29,10 @@ interface DateLike {
 }
 
 /**
- * A `Date` constructor that follows a node's clock.
+ * Creates a `Date` constructor that follows a node's clock.
  *
- * @param shared the constructor that all compartments share, which knows no time of its own.
- * @param nowMs the node's own clock.
+ * @param shared the constructor that all compartments share, which has no clock.
+ * @param nowMs the node's clock.
  */
 export function makeDate(shared: DateLike, nowMs: () => number): unknown {
   const now = ((): number => Math.floor(EPOCH_MS + nowMs())).bind(undefined);
@@ -42,7 +45,7 @@ export function makeDate(shared: DateLike, nowMs: () => number): unknown {
   }
   Object.defineProperty(VirtualDate, 'prototype', { value: shared.prototype, writable: false });
   Object.freeze(VirtualDate);
-  // Bound, so that its source text stays hidden; `instanceof` and subclasses see through the binding.
+  // Binding hides the source text. `instanceof` and subclasses still work.
   const bound: object = VirtualDate.bind(undefined);
   Object.defineProperties(bound, {
     name: { value: 'Date' },

@@ -1,17 +1,17 @@
 import { types } from 'node:util';
 
-/** Bounds on what one line of `console.log` shows. */
+/** Limits on one line of `console.log`. */
 const MAX_CHARS = 2000;
 const MAX_DEPTH = 4;
 const MAX_ITEMS = 40;
 const MAX_STRING = 400;
 
-/** Says where an error was thrown, e.g. `raft.ts:12:5`; empty when unknown. */
+/** Returns where an error was thrown, such as `raft.ts:12:5`, or an empty string if that's unknown. */
 export type Locate = (error: object) => string;
 
 /**
- * One line of text for what code under test hands to its console. Looks at own data properties alone: no
- * getter, `toString`, `toJSON` or proxy trap of the values ever runs.
+ * Formats the arguments of a console call as one line. It reads only own data properties, so it never runs a getter,
+ * `toString`, `toJSON` or proxy trap.
  */
 export function formatLine(values: readonly unknown[], locate: Locate): string {
   const printer = new Printer(locate);
@@ -25,7 +25,7 @@ export function formatLine(values: readonly unknown[], locate: Locate): string {
   return line.length > MAX_CHARS ? `${line.slice(0, MAX_CHARS - 1)}…` : line;
 }
 
-/** `%s`, `%d` and their like, as consoles have them. */
+/** Substitutes `%s`, `%d` and the other console format specifiers. */
 function substitute(
   format: string,
   values: readonly unknown[],
@@ -60,7 +60,7 @@ class Printer {
     this.#locate = locate;
   }
 
-  /** As an argument of its own: strings without quotes. */
+  /** Formats a top-level argument. Strings get no quotes there. */
   top(value: unknown): string {
     return typeof value === 'string' ? this.#spend(value.slice(0, MAX_CHARS)) : this.print(value, 0);
   }
@@ -157,14 +157,14 @@ function indexed(value: object): (index: number) => unknown {
   };
 }
 
-/** Items of an iterator of the language's own, one more than are shown. */
+/** Takes items from a built-in iterator, up to one more than we show. */
 function someOf<T>(iterator: Iterable<T>): T[] {
   const items: T[] = [];
   for (const item of iterator) if (items.push(item) > MAX_ITEMS) break;
   return items;
 }
 
-/** Built-in objects that are shown like a value. */
+/** Formats the built-in objects that print as a single value. */
 function atom(value: object): string | undefined {
   if (types.isDate(value)) {
     const time = Date.prototype.getTime.call(value);
@@ -182,7 +182,7 @@ function describeFunction(value: object): string {
   return name === '' ? '[Function]' : `[Function ${name}]`;
 }
 
-/** The name of the class that an object is an instance of; empty for plain objects. */
+/** Returns the name of an object's class, or an empty string for a plain object. */
 function className(value: object): string {
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype === null) return '[no prototype]';

@@ -8,7 +8,7 @@ import { makeUuid, mathMaker } from './random.ts';
 import { TextDecoder, TextEncoder } from './text.ts';
 import { makeTimers } from './timers.ts';
 
-/** The intrinsics of the language that all compartments share and that give away neither time nor chance. */
+/** The built-ins that all compartments share. They expose neither the time nor randomness. */
 export interface SharedIntrinsics {
   readonly Date: { readonly prototype: object; readonly parse: unknown; readonly UTC: unknown };
   readonly Math: object;
@@ -16,7 +16,7 @@ export interface SharedIntrinsics {
 
 type Functions = Record<string, (...args: never[]) => unknown>;
 
-/** Globals of which each node has its own: they give time and chance, or have a place for output. */
+/** The globals that each node gets its own copy of, because they provide time, randomness or output. */
 const OWN_GLOBALS = [
   'setTimeout',
   'setInterval',
@@ -29,23 +29,23 @@ const OWN_GLOBALS = [
   'crypto',
 ] as const;
 
-/** The name of one of them. */
+/** The name of a per-node global. */
 export type OwnGlobal = (typeof OWN_GLOBALS)[number];
 
-/** The names that code under test sees beside the language's own: those that `@lockstep/api/globals` declares. */
+/** The globals that code under test sees in addition to the language's. `@lockstep/api/globals` declares them. */
 export interface Globals {
-  /** Those that give away neither time nor chance: one set for all nodes. The caller hardens them. */
+  /** The globals that all nodes share. The caller hardens them. */
   readonly shared: Readonly<Record<string, unknown>>;
-  /** Names of those that are each node's own: time, chance and output. */
+  /** The names of the per-node globals. */
   readonly ownNames: readonly OwnGlobal[];
   /**
-   * Makes those of `names` for one boot of one node, in this order. Frozen on the spot, which costs a tenth of having
-   * all that is made searched and hardened.
+   * Creates the named globals for one boot of one node, in order. They are frozen directly, which is ten times
+   * cheaper than hardening them.
    */
   own(host: Host, names: readonly OwnGlobal[]): unknown[];
 }
 
-/** @param locate says where an error was made, for `console`. */
+/** Creates the globals. `locate` finds where an error was created, for `console`. */
 export function makeGlobals(intrinsics: SharedIntrinsics, locate: Locate): Globals {
   const makeMath = mathMaker(intrinsics.Math);
   const shared = {
@@ -77,17 +77,17 @@ export function makeGlobals(intrinsics: SharedIntrinsics, locate: Locate): Globa
   return { shared, ownNames: OWN_GLOBALS, own };
 }
 
-/** Names that the compartment would have by itself, and code under test has no use for. */
+/** Names that a compartment has by default, but that code under test must not use. */
 const REPLACED = {
   Compartment: undefined,
   harden: undefined,
   lockdown: undefined,
   assert: undefined,
-  // Code made of text would be evaluated outside of every node, with no clock, no chance and no console.
+  // Code evaluated from a string would run outside any node, without its clock, randomness or console.
   eval: refuseText('eval'),
   Function: Object.defineProperty(refuseText('Function'), 'prototype', { value: Function.prototype }),
-  // NaN is one value with many bit patterns, and which one an operation gives changes once it has been compiled. SES
-  // sees to what a DataView stores, and leaves these out, because what they do cannot be controlled.
+  // NaN has many bit patterns, and an operation can return a different one after it's optimized. SES normalizes what
+  // a DataView stores, but it can't do that for float arrays.
   Float32Array: refuseFloats('Float32Array'),
   Float64Array: refuseFloats('Float64Array'),
 };
@@ -111,7 +111,7 @@ function refuse(name: string, makeError: () => Error): object {
   return Object.defineProperty(refused, 'name', { value: name });
 }
 
-/** Functions that look like the platform's own: with their names, and without a text that could be read. */
+/** Makes functions look native: they have the right names and no readable source. */
 function asNative(functions: Functions): Readonly<Functions> {
   const native: Functions = {};
   for (const name of Object.keys(functions)) {
@@ -121,7 +121,7 @@ function asNative(functions: Functions): Readonly<Functions> {
   return Object.freeze(native);
 }
 
-/** A rejected promise rather than an exception outside of everything: the world knows whose it is. */
+/** If the callback throws, the result is a rejected promise, which the simulator can attribute to the node. */
 function queueMicrotask(callback: unknown): void {
   if (typeof callback !== 'function') throw new TypeError('queueMicrotask() wants a function to call');
   const call = callback as () => void;

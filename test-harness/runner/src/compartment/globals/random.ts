@@ -19,9 +19,9 @@ export function makeUuid(random: Random): () => string {
 }
 
 /**
- * Makes `Math` objects, each with a node's own `random`.
+ * Returns a function that creates a `Math` object with a node's own `random`.
  *
- * @param shared the object that all compartments share, whose `random` refuses.
+ * @param shared the object that all compartments share, whose `random` throws.
  */
 export function mathMaker(shared: object): (random: Random) => object {
   const members = Object.getOwnPropertyDescriptors(shared);

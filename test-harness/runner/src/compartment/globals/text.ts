@@ -2,14 +2,14 @@ import { Buffer, isUtf8 } from 'node:buffer';
 import { TextEncoder as NativeEncoder, types } from 'node:util';
 import { orDie } from '../allocation.ts';
 
-/** Strings to UTF-8. */
+/** Encodes strings as UTF-8. */
 export class TextEncoder {
   get encoding(): string {
     return 'utf-8';
   }
 
   encode(text: unknown = ''): Uint8Array {
-    // Through an array of its own: a Buffer shares its memory with others.
+    // Copy into a new array, because Buffers share a memory pool.
     const given = String(text);
     return new Uint8Array(orDie(() => Buffer.from(given, 'utf8')));
   }
@@ -21,7 +21,7 @@ export class TextEncoder {
   }
 }
 
-/** UTF-8 to strings; what is not UTF-8 becomes U+FFFD, or an error where `fatal` asks for it. */
+/** Decodes UTF-8. Invalid bytes become U+FFFD, or cause an error if `fatal` is set. */
 export class TextDecoder {
   readonly fatal: boolean;
   readonly ignoreBOM: boolean;
@@ -42,8 +42,7 @@ export class TextDecoder {
   decode(given?: unknown, options?: { readonly stream?: unknown }): string {
     if (options?.stream === true) throw new TypeError('decode() takes whole texts here, and no stream');
     if (given === undefined) return '';
-    // A copy of what it holds, whatever it says of its length; and not of a Buffer, which shares its memory with
-    // others.
+    // Copy the bytes, because the argument may lie about its length, and Buffers share a memory pool.
     const bytes = copyOf(given);
     if (this.fatal && !isUtf8(bytes)) throw new TypeError('the bytes are not valid UTF-8');
     const text = orDie(() => Buffer.from(bytes.buffer).toString('utf8'));

@@ -1,11 +1,11 @@
 import type { Clock, Timer } from '@lockstep/api';
 
-/** Longer delays are cut to this: 24 days, as platforms have it, and beyond any run. */
+/** Longer delays are capped at about 24 days, as on other platforms. No run lasts that long. */
 const MAX_DELAY_MS = 0x7fff_ffff;
 
 type Handler = (...args: unknown[]) => void;
 
-/** `setTimeout` and its like on a node's own clock. */
+/** Creates `setTimeout` and the related functions on a node's clock. */
 export function makeTimers(clock: Clock): Record<string, (...args: never[]) => unknown> {
   const pending = new Map<number, Timer>();
   let last = 0;
@@ -33,7 +33,7 @@ export function makeTimers(clock: Clock): Record<string, (...args: never[]) => u
       const id = ++last;
       const period = milliseconds(delay);
       const tick = (): void => {
-        // Set again first: a handler that throws, or clears the interval, finds it running.
+        // Reschedule first, so the interval survives a handler that throws, and a handler can clear it.
         start(id, period, tick);
         call(...args);
       };
@@ -50,7 +50,7 @@ function callable(handler: unknown, name: string): Handler {
   return handler as Handler;
 }
 
-/** At least 1, as platforms have it: a loop of timers must not stop time. */
+/** The delay is at least 1 ms, as in Node, so a loop of timers can't stop time. */
 function milliseconds(delay: unknown): number {
   const number = typeof delay === 'number' ? delay : Number(delay);
   return number >= 1 ? Math.min(number, MAX_DELAY_MS) : 1;
