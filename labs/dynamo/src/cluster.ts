@@ -87,16 +87,18 @@ export class Cluster {
   }
 
   /** Ends all faults, and waits until all servers are up. */
-  async repair(): Promise<void> {
-    this.network.heal();
-    this.network.use(labrpc());
-    for (const server of this.servers) {
-      this.world.useDisk(server, promptDisk());
-      this.world.crashAfterEffects(server, Infinity);
-      this.restart(server);
-    }
-    await this.ready();
-    this.#inReach = undefined;
+  repair(): Promise<void> {
+    return this.world.uncut(async () => {
+      this.network.heal();
+      this.network.use(labrpc());
+      for (const server of this.servers) {
+        this.world.useDisk(server, promptDisk());
+        this.world.crashAfterEffects(server, Infinity);
+        this.restart(server);
+      }
+      await this.ready();
+      this.#inReach = undefined;
+    });
   }
 
   /** Waits until all servers are up. */
@@ -133,7 +135,7 @@ export class Cluster {
   /** Ends all faults, waits until the replicas must have converged, and calls {@link look}. */
   async settle(keys: readonly string[]): Promise<void> {
     await this.repair();
-    await this.world.sleep(SETTLE_MS);
+    await this.world.uncut(() => this.world.sleep(SETTLE_MS));
     await this.look(keys);
   }
 

@@ -80,7 +80,7 @@ async function change(
 ): Promise<void> {
   const before = cluster.servers;
   const first = cluster.at(1);
-  await cluster.setMembers(first, members, number);
+  await cluster.world.uncut(() => cluster.setMembers(first, members, number));
   if (isOvertaken) await cluster.setMembers(cluster.at(2), before, number - 1);
   if (crashes !== 'none') cluster.crash(...(crashes === 'all' ? before : [first]));
   await cluster.settle([]);

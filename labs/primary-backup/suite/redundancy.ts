@@ -29,7 +29,7 @@ export async function goOnAlone(cluster: Cluster): Promise<void> {
 /** Gives the live server time to make a new backup. A backup is a server whose machine has caught up. */
 export async function recover(cluster: Cluster): Promise<void> {
   const { world, storage } = cluster;
-  await world.sleep(REPAIR_MS);
+  await world.uncut(() => world.sleep(REPAIR_MS));
   const { live } = cluster;
   const count = cluster.countOf(live);
   const backups = world.servers.filter((server) => server !== live && cluster.countOf(server) === count);

@@ -362,6 +362,11 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
     condition: () => T | undefined | false,
     options: { readonly withinMs: number; readonly everyMs?: number; readonly violation: () => Violation },
   ): Promise<T>;
+  /**
+   * Runs a part of the script that a judge relies on, such as a repair and the time to converge after it. Shrinking
+   * never shortens its pauses or leaves out its faults and calls.
+   */
+  uncut(part: () => Promise<void>): Promise<void>;
   /** Starts another thread of the script. The run waits for it, and a violation in it ends the run. */
   spawn(body: () => Promise<void>): Promise<void>;
 

@@ -162,6 +162,7 @@ export function makeScriptWorld(world: SimWorld, party: ScriptParty, options: Sc
         await sleep(Math.min(everyMs, Math.max(0.001, (deadline - world.nowUs) / 1000)));
       }
     },
+    uncut: (part) => options.cuts.protect(part),
     spawn: (body) => party.run(body),
     ...makeNodeControl(world, party, options),
     reached: (situation) => reach(world, options.situations, situation),

@@ -134,3 +134,51 @@ describe('a run with cuts', () => {
     expect(verdict).toMatchObject({ status: 'fail', kind: 'budget', property: 'bounded work' });
   });
 });
+
+describe('shrinking keeps a run fair', () => {
+  const start = { seed: '1', plan: null, overrides: {} };
+  const violation = { kind: 'safety', property: 'monotony' } as const;
+
+  it('by never shortening the time that a judge relies on', async () => {
+    const body: typeof script = async (world) => {
+      await world.uncut(() => world.sleep(10_000));
+      await script(world);
+    };
+    const all = (candidates: readonly Candidate[]): Promise<RunResult[]> =>
+      Promise.all(candidates.map((candidate) => run(candidate, { body })));
+    const result = await shrink({ start, violation, run: all, maxRuns: 1500 });
+    expect(result?.after.simulatedMs).toBeGreaterThan(10_000);
+    expect(result?.after).toMatchObject({ faults: 1 });
+  });
+
+  it('by cutting nothing out of a liveness failure', async () => {
+    const late = async (candidate: Candidate): Promise<RunResult> => {
+      const result = await run(candidate);
+      const { verdict } = result;
+      return verdict.status === 'pass' ? result : { ...result, verdict: { ...verdict, kind: 'liveness' } };
+    };
+    const result = await shrink({
+      start,
+      violation: { ...violation, kind: 'liveness' },
+      run: (candidates) => Promise.all(candidates.map(late)),
+      maxRuns: 300,
+    });
+    expect(result?.after).toMatchObject({ faults: 4 });
+    expect(result?.after.simulatedMs).toBeGreaterThan(3500);
+  });
+
+  it('by dropping candidates that a correct implementation fails too', async () => {
+    const result = await shrink({
+      start,
+      violation,
+      run: (candidates) => Promise.all(candidates.map((candidate) => run(candidate))),
+      control: async (candidate) => {
+        const own = await run(candidate);
+        return own.simulatedMs < 1000 ? own : { ...own, verdict: { status: 'pass' } };
+      },
+      maxRuns: 1500,
+    });
+    expect(result?.after.simulatedMs).toBeGreaterThanOrEqual(1000);
+    expect(result?.after).toMatchObject({ faults: 1 });
+  });
+});
