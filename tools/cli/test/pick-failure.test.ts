@@ -3,6 +3,7 @@ import type { Failure } from '@lockstep/test-harness/trace';
 import { describe, expect, test } from 'vitest';
 import type { WrittenFailure } from '../src/test/failures.ts';
 import { pickFailure, shortestFailures } from '../src/test/pick-failure.ts';
+import { inHandoutOrder } from '../src/test/handout-order.ts';
 import { firstUnwritten } from '../src/test/unwritten.ts';
 import { showFurther } from '../src/test/further-failures.ts';
 import { quietIo } from './run-cli.ts';
@@ -117,11 +118,29 @@ describe('the failure that is shown in full', () => {
       rows.map((row) => written(row)),
     );
     expect(picked?.shown.failure.test.id).toBe('raft/A/one');
-    expect(picked?.which).toBe('Showing the first of 3 failed tests.');
+    expect(picked?.which).toBe("Showing the first of 3 failed tests, in the handout's order.");
   });
 
   test('needs no introduction if it is the only one', () => {
     expect(pickFailure(tests, [written(failing('raft/B/four', '1', 7))])?.which).toBeUndefined();
+  });
+});
+
+describe('the order of a handout', () => {
+  const order = (handout: string): string[] =>
+    inHandoutOrder(Object.values(PARTS).flat(), handout).map(({ id }) => id.slice('raft/A/'.length));
+
+  test('follows the steps, and not a hint that mentions a later test', () => {
+    const handout = 'Hint: see `raft/A/one`.\n\n1. Tests:\n`raft/A/two`.\n\n2. Tests: `raft/A/one`.';
+    expect(order(handout)).toEqual(['two', 'one', 'three', 'four']);
+  });
+
+  test('keeps parts together, and puts a test that it never names last in its part', () => {
+    expect(order('`raft/B/four` `raft/A/two`')).toEqual(['two', 'one', 'four', 'three']);
+  });
+
+  test('is that of the suite if there is no handout', () => {
+    expect(order('')).toEqual(['one', 'two', 'three', 'four']);
   });
 });
 
@@ -182,6 +201,17 @@ describe('the list of further failures', () => {
       '    two leaders',
       '      raft/A/two, seed 1  raft-A-two-1.json',
     ]);
+  });
+
+  test('names an earlier uncaught exception instead of the violation', () => {
+    const explanation = {
+      kind: 'crash',
+      property: 'uncaught exception',
+      message: 'n1 threw at a.ts:3',
+      atMs: 0,
+    };
+    const lines = listed(100, written(failing('raft/A/one', '1', 5, { explanation })));
+    expect(lines.slice(2, 4)).toEqual(['  uncaught exception (1 test)', '    n1 threw at a.ts:3']);
   });
 
   test('puts a file below its test where both are too wide for one line', () => {

@@ -12,6 +12,7 @@ import { replayCommand } from '../shared/failure-view.ts';
 import { said, saidVerdict, type Io } from '../shared/io.ts';
 import { count } from '../shared/table.ts';
 import type { WrittenFailure } from './failures.ts';
+import { earlierException } from './pick-failure.ts';
 
 const HEAD = '  ';
 const MESSAGE = '    ';
@@ -32,7 +33,7 @@ export function showFurther(io: Io, failures: readonly WrittenFailure[]): void {
   }
   const groups = new Map<string, WrittenFailure[]>();
   for (const one of failures) {
-    const head = headline(one.failure.verdict);
+    const head = earlierException(one.failure)?.property ?? headline(one.failure.verdict);
     groups.set(head, [...(groups.get(head) ?? []), one]);
   }
   for (const [head, group] of groups) showGroup(io, head, group);
@@ -44,7 +45,9 @@ function showGroup(io: Io, head: string, group: readonly WrittenFailure[]): void
   const tests = said(io, ` (${count(group.length, 'test')})`);
   io.out(`${HEAD}${colors.red(fit(said(io, head), columns - HEAD.length - tests.length))}${tests}`);
   const shown = new Set<string>();
-  const [first, ...others] = group.map(({ failure }) => visibleText(saidVerdict(io, failure.verdict)));
+  const [first, ...others] = group.map(({ failure }) =>
+    visibleText(saidVerdict(io, earlierException(failure) ?? failure.verdict)),
+  );
   if (first !== undefined) {
     shown.add(textShape(first));
     for (const line of twoLines(first, columns - MESSAGE.length)) io.out(`${MESSAGE}${line}`);

@@ -35,7 +35,12 @@ export function pickFailure<T extends { readonly failure: Failure }>(
   const [shown] = tests.flatMap(({ id }) => failures.filter(({ failure }) => failure.test.id === id));
   if (shown === undefined) return undefined;
   if (failures.length === 1) return { shown };
-  return { shown, which: `Showing the first of ${failures.length} failed tests.` };
+  return { shown, which: `Showing the first of ${failures.length} failed tests, in the handout's order.` };
+}
+
+/** Returns the uncaught exception that came before a run's violation, if there was one. */
+export function earlierException({ verdict: { explanation } }: Failure): Failure['verdict']['explanation'] {
+  return explanation?.property === 'uncaught exception' ? explanation : undefined;
 }
 
 /** True if the run failed because the code threw `NotImplemented`. */

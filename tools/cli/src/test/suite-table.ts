@@ -18,8 +18,12 @@ const VOID =
   'void: no property was violated, but the run never reached the situation that the test is about, so ' +
   "it doesn't count as a pass. Find out what prevents that situation.";
 
-/** Prints a suite's results, one line per test, grouped by part. */
-export function showSuite(io: Io, lab: LabInfo, report: SuiteReport): void {
+/**
+ * Prints a suite's results, one line per test, grouped by part.
+ *
+ * @param threw the tests in which an uncaught exception came before the violation.
+ */
+export function showSuite(io: Io, lab: LabInfo, report: SuiteReport, threw: ReadonlySet<string>): void {
   const heads = ['test', 'seeds', 'points'].map((title) => said(io, title));
   const parts = lab.parts.flatMap((part) => {
     const tests = report.tests.filter(({ part: id }) => id === part.id);
@@ -37,7 +41,7 @@ export function showSuite(io: Io, lab: LabInfo, report: SuiteReport): void {
   const hasRoom = unwritten.every((text) => displayWidth(text) <= room);
   const rows = parts.flatMap(({ head, tests }) => [
     [head, '', '', ''],
-    ...tests.map((one) => testRow(io, one, room, hasRoom)),
+    ...tests.map((one) => testRow(io, one, room, hasRoom, threw.has(one.id))),
   ]);
   const [test = '', seeds = '', points = ''] = heads;
   const columns = [
@@ -60,9 +64,10 @@ function widthOf(cell: string): number {
   return displayWidth(stripVTControlCharacters(cell));
 }
 
-function testRow(io: Io, test: TestReport, room: number, hasRoom: boolean): string[] {
+function testRow(io: Io, test: TestReport, room: number, hasRoom: boolean, hasThrown: boolean): string[] {
   const isUnwritten = unwrittenIn(io, test) !== undefined;
-  const result = isUnwritten && !hasRoom ? said(io, 'not implemented') : resultOf(io, test, room);
+  const outcome = isUnwritten && !hasRoom ? said(io, 'not implemented') : resultOf(io, test, room);
+  const result = hasThrown ? said(io, `uncaught exception, then ${outcome}`) : outcome;
   return [...cellsOf(io, test), wrap(result, room).join('\n')].map((cell, i) =>
     i > 0 && test.status === 'pass' ? io.colors.dim(cell) : cell,
   );

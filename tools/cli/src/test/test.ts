@@ -37,8 +37,9 @@ import { blameLayer, showBlamedLayer } from './blame-layer.ts';
 import { keepCosts, readCosts } from './costs.ts';
 import { writeFailures, type WrittenFailure } from './failures.ts';
 import { showFurther } from './further-failures.ts';
+import { inHandoutOrder, readHandout } from './handout-order.ts';
 import { toJUnit } from './junit.ts';
-import { pickFailure, shortestFailures, type Shown } from './pick-failure.ts';
+import { earlierException, pickFailure, shortestFailures, type Shown } from './pick-failure.ts';
 import { makeReport, type SuiteReport } from './suite-report.ts';
 import { chooseSeeds, sameSeedsAgain, seedsOf, type SeedOptions, type SeedRange } from './seeds.ts';
 import { seedsText, showSuite, summaryLine } from './suite-table.ts';
@@ -152,8 +153,13 @@ export async function testOnce(
   const below = await blameLayer(loaded, failing, options.jobs ?? defaultJobs(), signal);
   const report = withFailures(makeReport(loaded, tests, seeds, outcome.rows), failures);
   writeReports(report, options);
-  showSuite(io, loaded.lab, { ...report, tests: report.tests.filter(isShown) });
-  showFailures(io, failures, pickFailure(tests, failures));
+  showSuite(
+    io,
+    loaded.lab,
+    { ...report, tests: report.tests.filter(isShown) },
+    testsWithExceptions(failures),
+  );
+  showFailures(io, failures, pickFailure(inHandoutOrder(tests, readHandout(lab)), failures));
   if (unwritten !== undefined) showUnwritten(io, unwritten);
   if (options.reached === true) showUnexecuted(io, loaded.bundle, outcome.rows);
   showEnd(io, lab, report, options);
@@ -240,6 +246,12 @@ function withFailures(report: SuiteReport, failures: readonly WrittenFailure[]):
     return file === undefined ? one : { ...one, failure: file };
   });
   return { ...report, tests };
+}
+
+function testsWithExceptions(failures: readonly WrittenFailure[]): Set<string> {
+  return new Set(
+    failures.flatMap(({ failure }) => (earlierException(failure) === undefined ? [] : failure.test.id)),
+  );
 }
 
 function writeReports(report: SuiteReport, { json, junit }: TestOptions): void {

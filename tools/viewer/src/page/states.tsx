@@ -263,7 +263,7 @@ function Value({ name, now, before, atUs, held }: ValueProps): VNode {
       <dt>
         {group === 'timers' || group === 'writing' || group === 'operations'
           ? ''
-          : visibleText(say(rest.join('/')))}
+          : visibleText(say(rest.length === 1 && rest[0] === '' ? '""' : rest.join('/')))}
       </dt>
       <dd>
         {isCommitted && <span class="good">{say('committed ')}</span>}
