@@ -12,7 +12,7 @@ describe('lockstep explore', () => {
       cwd: makeFolder(),
     });
     expect(out).toMatch(/raft\/scenario\/election: 12 schedules, \d+ different orders of events/);
-    expect(out).toContain('no violation (the budget is spent)');
+    expect(out).toContain('no violation (stopped at the limit)');
     expect(status).toBe(0);
   });
 
@@ -51,7 +51,7 @@ describe('lockstep explore', () => {
     expect([ofErrors, await violations('again()')]).toEqual([expect.stringContaining('violation'), ofErrors]);
     const file = '.lockstep/failures/raft-scenario-election-1.json';
     expect((await lockstep(['replay', file, '--recorded'], { cwd })).status).toBe(1);
-    expect((await lockstep(['replay', file, '--shrink'], { cwd })).err).toContain('cannot be shrunk');
+    expect((await lockstep(['replay', file, '--shrink'], { cwd })).err).toContain("Can't shrink");
   });
 
   test('searches drawn worlds for what no test describes, shows it, and keeps what it knows', async () => {
@@ -70,7 +70,7 @@ describe('lockstep explore', () => {
   test.each([
     [['--minutes', 'ten'], 'It must be a number of minutes'],
     [['--bug', 'two-applier'], 'Did you mean two-appliers?'],
-    [['--bug', 'two-appliers', '--impl', '.'], '--bug takes the reference'],
+    [['--bug', 'two-appliers', '--impl', '.'], '--bug tests the reference'],
     [['--scenario', 'elections'], 'Did you mean election?'],
   ])('refuses %j with one sentence', async (args, sentence) => {
     const { status, err } = await lockstep(['explore', 'raft', ...args], { cwd: makeFolder() });

@@ -116,7 +116,7 @@ describe('code that fails', () => {
     expectSafe(fault.err);
     const verdict = { ...(recorded['verdict'] as object), property: HOSTILE };
     const shrunk = await replay({ verdict }, '--shrink');
-    expect(shrunk.out).toContain('does not break');
+    expect(shrunk.out).toContain('no longer violates');
     expectSafe(shrunk.out);
   });
 });

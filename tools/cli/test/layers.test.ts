@@ -28,7 +28,7 @@ describe('lockstep test --with', () => {
     const { status, out } = await lockstep([...on(TEST), '--seed', '1'], { cwd });
     expect(out).toContain(`✗ ${TEST}`);
     expect(out).toContain(
-      `Probably below: on the reference of raft, with the same seeds, these pass: ${TEST}.`,
+      `With the reference raft and the same seeds, these tests pass: ${TEST}.`,
     );
     expect(out).toContain('test raft --impl mine');
     expect(status).toBe(1);

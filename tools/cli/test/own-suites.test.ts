@@ -37,8 +37,8 @@ describe('a suite of one’s own', () => {
     const cwd = makeFolder({ 'a.ts': suite });
     const run = ['test', 'raft', '--suite', 'a.ts', '--part', 'H', '--seed', '1'];
     const { out } = await lockstep(run, { cwd });
-    expect(out).toContain('void: never came to "a crash"');
-    expect(out).toContain('void: nothing broke, but the run never came to what the test is about');
+    expect(out).toContain('void: never reached "a crash"');
+    expect(out).toContain('void: no property was violated, but the run never reached the situation');
   });
 
   test('is named with the line in which its test throws', async () => {

@@ -77,11 +77,11 @@ describe('a window of a replay', () => {
   });
 
   test.each([
-    [['--from', '1s', '--last', '5'], '--last lists the end of the run, and --from and --to a part of it'],
+    [['--from', '1s', '--last', '5'], "--last can't be combined with --from or --to"],
     [['--from', '2s', '--to', '1s'], '--from must not be later than --to.'],
-    [['--to', '1s', '--shrink'], '--shrink looks for another one: take one of them.'],
-    [['--to', '1s', '--inspect-brk'], 'With --inspect-brk, --from says where the debugger stops'],
-    [['--from', '1s', '--node', 'n1'], '--node says where a debugger stops, so it needs --inspect-brk.'],
+    [['--to', '1s', '--shrink'], '--shrink, which looks for a different run.'],
+    [['--to', '1s', '--inspect-brk'], 'Use --from to choose where the debugger stops'],
+    [['--from', '1s', '--node', 'n1'], '--node chooses where the debugger stops, so it needs --inspect-brk.'],
   ])('is refused in one sentence with %j', async (args, sentence) => {
     const { status, out, err } = await replayFile(args);
     expect(err.trimEnd().split('\n')).toHaveLength(1);
@@ -133,11 +133,11 @@ describe('shrinking that is interrupted', () => {
     const cwd = folder();
     const isSmaller = /shrinking: \d+ runs, (.*) → (?!\1;).*\(Ctrl-C keeps the smallest so far\)/;
     const { status, out, err } = await interrupted(cwd, (text) => isSmaller.test(text));
-    expect(err).toContain('Ctrl-C ends it, and keeps the smallest run so far.');
+    expect(err).toContain('Ctrl-C stops early and keeps the smallest run so far.');
     expect(out).toContain(`✗ ${PERSIST}, seed `);
     expect(out).toMatch(/Shrunk: .* before; .* now \(\d+ runs\)\./);
     expect(out).toMatch(/Smaller: .* replay failure\.shrunk\.json --shrink/);
-    expect(err).toContain('lockstep: interrupted; failure.shrunk.json has the smallest run so far');
+    expect(err).toContain('lockstep: interrupted; the smallest run so far is in failure.shrunk.json');
     expect(status).toBe(130);
     const { seed } = JSON.parse(readFileSync(join(cwd, 'failure.shrunk.json'), 'utf8')) as { seed: string };
     writeFiles(cwd, { [FILE]: readFileSync(join(cwd, 'failure.shrunk.json'), 'utf8') });
@@ -157,7 +157,7 @@ describe('shrinking that is interrupted', () => {
     };
     expect(await replay({ ...io, err }, join(cwd, FILE), { shrink: true })).toBe(130);
     expect(errors).toEqual([
-      'shrinking, for a minute at the most; Ctrl-C ends it, and keeps the smallest run so far.',
+      'shrinking for up to a minute; Ctrl-C stops early and keeps the smallest run so far.',
       'lockstep: interrupted; nothing smaller has been found yet, so nothing was written.',
     ]);
     expect(said).toEqual([]);

@@ -56,7 +56,7 @@ describe('lockstep test', () => {
     const { status, out } = await lockstep(['test', 'raft', '--test', ELECTION, '--seeds', '2'], { cwd });
     expect(out).toContain('1 of 1 test passed');
     expect(out).toContain('2 seeds (1 to 2)');
-    expect(out).toContain('The grader uses other seeds');
+    expect(out).toContain('The grader uses more seeds');
     expect(status).toBe(0);
   });
 
@@ -67,7 +67,7 @@ describe('lockstep test', () => {
       return out;
     };
     const first = await run('drawn.json', '--seeds', '2', '--first-seed', 'random');
-    const again = /The same seeds again: (.*)/.exec(first)?.[1] ?? '';
+    const again = /To repeat these seeds: (.*)/.exec(first)?.[1] ?? '';
     await run('again.json', ...again.split(' '));
     const [drawn, repeated] = [readReport(join(cwd, 'drawn.json')), readReport(join(cwd, 'again.json'))];
     expect(repeated.seeds).toEqual(drawn.seeds);
@@ -141,7 +141,7 @@ describe('lockstep test', () => {
         if (text.includes('Watching')) interrupt();
       },
     });
-    expect(err).toContain('The code has changed: once more.');
+    expect(err).toContain('The code changed; running again.');
     expect(out.match(/^test +seeds/gm)).toHaveLength(1);
     expect(out).not.toContain('not run');
   });
@@ -154,7 +154,7 @@ describe('lockstep test --reached', () => {
     const args = ['test', 'raft', '--impl', '.', '--test', ELECTION, '--seed', '1', '--reached'];
     const { out } = await lockstep(args, { cwd });
     const line = idleRaft().split('\n').length + 1;
-    expect(out).toContain(`Lines that no run has executed:\n  raft.ts: ${line}\n`);
+    expect(out).toContain(`Lines that no run executed:\n  raft.ts: ${line}\n`);
   });
 
   test('breaks its list where the terminal ends', () => {
@@ -216,7 +216,7 @@ describe('a test that fails', () => {
     expect(out).toContain('n1: is it on?');
     expect(out).toContain(`replay ${FILE}`);
     expect(out).toMatch(/Smaller: .*replay \.lockstep\/failures\/raft-A-initial-election-1\.json --shrink/);
-    expect(out).not.toContain('Shown:');
+    expect(out).not.toContain('Showing the first');
     expect(out).toContain('About the test:');
     expect(out + err).not.toContain(ESCAPE);
     expect(junit).toContain('<failure type="liveness');
@@ -232,7 +232,7 @@ describe('a test that fails', () => {
   });
 
   test('warns of type errors, and runs the tests all the same', () => {
-    expect(outcome.err).toContain('1 type error in .; the tests run all the same:');
+    expect(outcome.err).toContain('1 type error in . (the tests run anyway):');
     expect(outcome.err).toMatch(/raft\.ts:8:7: Type 'string' is not assignable to type 'number'/);
   });
 
