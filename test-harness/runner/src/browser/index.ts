@@ -5,7 +5,7 @@
  * @packageDocumentation
  */
 export { resolveImport } from '../bundle/resolve-import.ts';
-export { layersFor } from '../child/layer-choice.ts';
+export { chooseLayers, type Layers } from '../child/layer-choice.ts';
 export { makeGlobals } from '../compartment/globals/index.ts';
 export { localeCompare } from '../compartment/locale-compare.ts';
 export { failedRow } from '../run/failed-row.ts';

@@ -20,7 +20,7 @@ import { describeLab } from '../protocol/lab-description.ts';
 import { dropPrivileges } from './drop-privileges.ts';
 import { inputLines } from '../process/input-lines.ts';
 import { lastEvents } from './last-events.ts';
-import { layersFor, type Layers } from './layer-choice.ts';
+import { chooseLayers, type Layers } from './layer-choice.ts';
 import { ResultChannel } from './result-channel.ts';
 import { Watchdog } from './watchdog.ts';
 import type { CodeRequest, DescribeRequest, RunRequest } from '../protocol/wire.ts';
@@ -30,9 +30,6 @@ declare const module: { readonly compiled?: () => Buffer };
 
 /** The exit status after an internal error. */
 const FAILED = 70;
-
-/** Enough events for a server to boot and start the layer below it. */
-const PROBE_EVENTS = 500;
 
 /** This runs before the lab's modules are evaluated, so errors in them are reported too. */
 const privileged = dropPrivileges();
@@ -165,14 +162,13 @@ async function runAll(lab: Lab, request: RunRequest, channel: ResultChannel): Pr
     try {
       const guard: RunOptions['guard'] = (slice, position) => watchdog.run(slice, position);
       const run = { ...asked, lab, implementation, guard };
-      const layers = await layersFor(lab, asked.test, below, (probed) =>
-        runSimulation({ ...run, layers: probed, maxEvents: PROBE_EVENTS }),
-      );
+      const { probe, chosen } = chooseLayers(lab, asked.test, below);
+      if (probe !== undefined) await runSimulation({ ...run, ...probe });
       // Discard the coverage of the probe, and of an earlier run that didn't finish.
       places.take();
       const result = await runSimulation({
         ...run,
-        layers,
+        layers: chosen(),
         record: request.record,
         recordChoices: request.recordChoices,
         explore: request.explore,

@@ -3,31 +3,39 @@ import type { Implementation, Lab } from '@lockstep/simulator/suite';
 /** The implementations of the layers below, by lab id. */
 export type Layers = Readonly<Record<string, Implementation>>;
 
+/** Enough events for a server to boot and start the layer below it. */
+const PROBE_EVENTS = 500;
+
+/** The choice of layers for one run. It has two steps because runs are asynchronous in Node but not in a browser. */
+export interface LayerChoice {
+  /** If present, first run the test with these options and ignore the result. That shows what the layers offer. */
+  readonly probe: { readonly layers: Layers; readonly maxEvents: number } | undefined;
+  /** The layers for the real run. */
+  readonly chosen: () => Layers;
+}
+
 /**
  * Chooses the layers for one run. If the test needs optional methods that a student's own layer lacks, the layer's
  * reference takes its place, so the student loses no points for something that the other lab didn't require.
- *
- * @param probe runs the beginning of the test on the given layers, long enough for the servers to start them.
  */
-export async function layersFor(
+export function chooseLayers(
   lab: Pick<Lab, 'parts' | 'searched'>,
   testId: string,
   { layers, references }: { readonly layers: Layers; readonly references: Layers },
-  probe: (layers: Layers) => Promise<unknown>,
-): Promise<Layers> {
+): LayerChoice {
   const tests = [...lab.parts.flatMap((part) => part.tests), ...(lab.searched ?? [])];
   const chosen = { ...layers };
+  let probed: Layers | undefined;
   for (const [id, methods] of Object.entries(tests.find((test) => test.id === testId)?.asksOfLayers ?? {})) {
     const [own, reference] = [layers[id], references[id]];
     if (own === undefined || reference === undefined) continue;
-    let hasAll = false;
+    chosen[id] = reference;
     const inspect = (made: object): void => {
-      hasAll = methods.every((name) => typeof Reflect.get(made, name) === 'function');
+      chosen[id] = methods.every((name) => typeof Reflect.get(made, name) === 'function') ? own : reference;
     };
-    await probe({ ...layers, [id]: watched(own, inspect) });
-    if (!hasAll) chosen[id] = reference;
+    probed = { ...(probed ?? layers), [id]: watched(own, inspect) };
   }
-  return chosen;
+  return { probe: probed && { layers: probed, maxEvents: PROBE_EVENTS }, chosen: () => ({ ...chosen }) };
 }
 
 /** Wraps an implementation so that `inspect` sees each object that its default export creates. */

@@ -1,7 +1,7 @@
 import { runSimulation } from '@lockstep/simulator/node';
 import { defineLab, type Implementation, type ScriptWorld, type Test } from '@lockstep/simulator/suite';
 import { describe, expect, it } from 'vitest';
-import { layersFor, type Layers } from '../../src/child/layer-choice.ts';
+import { chooseLayers, type Layers } from '../../src/child/layer-choice.ts';
 
 const layer = (name: string, factory: () => unknown): Implementation => ({
   name,
@@ -42,10 +42,10 @@ async function below(
   references: Layers = { below: reference },
 ): Promise<string | undefined> {
   const given = { layers: { below: layer('own', factory) }, references };
-  const chosen = await layersFor(lab, id, given, (layers) =>
-    runSimulation({ lab, test: id, seed: '1', implementation: reference, layers }),
-  );
-  return chosen['below']?.name;
+  const { probe, chosen } = chooseLayers(lab, id, given);
+  if (probe !== undefined)
+    await runSimulation({ lab, test: id, seed: '1', implementation: reference, ...probe });
+  return chosen()['below']?.name;
 }
 
 class Reader {

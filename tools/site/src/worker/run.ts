@@ -1,4 +1,4 @@
-import { layersFor } from '@lockstep/runner/browser';
+import { chooseLayers, type Layers } from '@lockstep/runner/browser';
 import { runSimulation } from '@lockstep/simulator/browser';
 import { headline, makeFailure } from '@lockstep/simulator/failure';
 import { defineLab, type Lab, type Part, type RunResult } from '@lockstep/simulator/suite';
@@ -33,44 +33,30 @@ export function serveLab(own: Lab, ...further: readonly Part<unknown>[]): void {
       run: (asked, record) => {
         if (loaded === undefined) throw new Error('no code is loaded');
         const { test, seed, overrides, plan } = asked;
-        const { implementation, layers, references } = loaded;
-        return outcomeOf(
-          runSimulation({
-            lab,
-            test,
-            seed,
-            plan,
-            ...(overrides === undefined ? {} : { overrides }),
-            implementation,
-            layers: layersFor(lab, test, layers, references),
-            record,
-            inspect: record,
-            guard: watchdog.guard(asked),
-          }),
-        );
+        const { implementation } = loaded;
+        const run = {
+          lab,
+          test,
+          seed,
+          plan,
+          ...(overrides === undefined ? {} : { overrides }),
+          implementation,
+          guard: watchdog.guard(asked),
+        };
+        const { probe, chosen } = chooseLayers(lab, test, loaded);
+        if (probe !== undefined) runSimulation({ ...run, ...probe });
+        return outcomeOf(runSimulation({ ...run, layers: chosen(), record, inspect: record }));
       },
     });
   });
 }
-
-type Layers = Parameters<typeof layersFor>[2];
 
 function loadStack(
   stack: Stack,
   watchdog: Watchdog,
 ): { implementation: ReturnType<typeof implementationOf>; layers: Layers; references: Layers } {
   const all = (codes: Readonly<Record<string, Code>>): Layers =>
-    Object.fromEntries(
-      Object.entries(codes).map(([id, code]) => [
-        id,
-        {
-          js: Object.values(code.modules)
-            .map(({ js }) => js)
-            .join('\n'),
-          implementation: implementationOf(code, id, watchdog),
-        },
-      ]),
-    );
+    Object.fromEntries(Object.entries(codes).map(([id, code]) => [id, implementationOf(code, id, watchdog)]));
   const implementation = implementationOf(stack.implementation, 'submission', watchdog);
   return { implementation, layers: all(stack.layers), references: all(stack.references) };
 }
