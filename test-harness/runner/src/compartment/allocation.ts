@@ -54,7 +54,7 @@ function guardConstructor(name: (typeof CONSTRUCTORS)[number]): void {
       if (name === 'ArrayBuffer' && second !== undefined) {
         throw new RangeError('buffers that change their size are not available here');
       }
-      // Hashes and snapshots create thousands of these, so they get no wrapper.
+      // Hashes and snapshots create thousands of buffers, so call the native constructor directly.
       try {
         if (made === guarded) return new native(first, second, third);
         return Reflect.construct(native, [first, second, third], made as Constructor) as object;
