@@ -26,7 +26,7 @@ import { addTest } from './test/command.ts';
 import { addView } from './view/command.ts';
 import { addWorker } from './worker/command.ts';
 
-/** Tells the status that a command ends with. */
+/** Sets the command's exit status. */
 type Settle = (status: number) => void;
 
 /** The commands, in the order of `--help`. */
@@ -52,7 +52,7 @@ const GROUPS = [
 ] as const;
 
 /**
- * The commands and their options. What a command does is loaded when it is called: the help is there at once.
+ * Defines the commands and their options. Each command loads its code only when it runs, which keeps `--help` fast.
  */
 export function makeProgram(io: Io, settle: Settle): Command {
   const say = (text: string): string => said(io, text);
@@ -68,7 +68,7 @@ export function makeProgram(io: Io, settle: Settle): Command {
     .version(
       `lockstep ${manifest.version}, Node ${process.versions.node}`,
       '-V, --version',
-      'which version this is',
+      'print the version',
     )
     .addOption(languageOption())
     .configureHelp(helpIn(say))
@@ -83,7 +83,7 @@ export function makeProgram(io: Io, settle: Settle): Command {
   return program;
 }
 
-/** Commander's complaint about a command line, which may have a second line with a suggestion. */
+/** Translates Commander's error message, which may have a suggestion on a second line. */
 function complaint(text: string, say: (text: string) => string): string {
   const lines = text
     .replace(/^error: /, '')
@@ -92,9 +92,9 @@ function complaint(text: string, say: (text: string) => string): string {
   return `lockstep: ${lines.map(say).join('\n')}\n`;
 }
 
-/** The help names our own tags; others that mean the same are understood. */
+/** The help lists our own language tags, but equivalent ones are accepted too. */
 function languageOption(): Option {
-  const title = 'the language of titles and explanations (default: that of LANG)';
+  const title = 'the language of the output (default: from LANG or the system)';
   return new Option('--lang <tag>', title).choices(LANGUAGES).argParser((tag): Language => {
     const language = languageNamed(tag);
     if (language === undefined)
@@ -103,7 +103,7 @@ function languageOption(): Option {
   });
 }
 
-/** Titles and descriptions in the language of the people who read them; what is to be typed stays. */
+/** Translates the titles and descriptions in the help, but not the names of commands and options. */
 function helpIn(say: (text: string) => string): Partial<Help> {
   const help = new Help();
   const translated = (text: string, description: string): string =>

@@ -7,7 +7,7 @@ import { InternalError, writeErrorDetails } from './shared/internal-error.ts';
 import { said, type Io } from './shared/io.ts';
 import { listHint } from './shared/list-hint.ts';
 
-/** Runs one command. Resolves with the exit status; never rejects, and never shows a stack of ours. */
+/** Runs one command and returns its exit status. Never rejects, and never prints a stack trace of Lockstep. */
 export async function run(args: readonly string[], given: Io): Promise<number> {
   const ofTerminal = languageOf(process.env);
   const language = languageIn(args) ?? ofTerminal;
@@ -28,7 +28,7 @@ export async function run(args: readonly string[], given: Io): Promise<number> {
   }
 }
 
-/** The help and the complaints are in the language, too, so it is known before the arguments are understood. */
+/** Sets the language before the arguments are parsed, so that help and usage errors are translated too. */
 async function speaking(io: Io, language: Language): Promise<Io> {
   if (language === 'en') return io;
   const { speech } = await import('./language/translate.ts');
@@ -36,7 +36,7 @@ async function speaking(io: Io, language: Language): Promise<Io> {
 }
 
 function statusFor(error: unknown, io: Io): number {
-  // Commander has written its help, or its complaint, already.
+  // Commander has already printed its help or its error.
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage;
   if (error instanceof UsageError) {
     io.err(`lockstep: ${said(io, error.message)}`);

@@ -7,8 +7,8 @@ import type { RunResult } from '@lockstep/simulator/suite';
 import type { ChildMessage } from './wire.ts';
 
 /*
- * A child is not trusted: what it says is checked for shape and size before it is used. What code under test may make
- * long is cut where it comes from; see `bounded.ts`.
+ * A child isn't trusted, so the shape and size of its messages are checked. Text that the code under test controls is
+ * truncated at its source; see `bounded.ts`.
  */
 
 const count = z.number().min(0).max(Number.MAX_SAFE_INTEGER);
@@ -105,7 +105,7 @@ const resultSchema: z.ZodType<RunResult> = z.strictObject({
 
 const run = z.int().min(0);
 
-/** A line of a run child's, without its token. */
+/** A message from a run child, without its token. */
 const childMessageSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('lab'), lab: z.unknown() }),
   z.strictObject({ kind: z.literal('compiled'), data: z.string() }),
@@ -154,7 +154,7 @@ const partInfoSchema = z.strictObject({
   tests: z.array(testInfoSchema),
 });
 
-/** A lab's description of itself; see `LabDescription`. */
+/** The schema of a `LabDescription`. */
 export const labDescriptionSchema = z.strictObject({
   id: name,
   title: text,
@@ -175,9 +175,9 @@ export const labDescriptionSchema = z.strictObject({
 const lineSchema = z.looseObject({ token: z.string() });
 
 /**
- * Reads a line of a run child's.
+ * Parses a line from a run child.
  *
- * @returns the message; what is wrong with it, when it is the child's own; nothing, when another program wrote it.
+ * @returns the message, an error if the message is malformed, or `undefined` if the line lacks the token.
  */
 export function parseChildLine(line: string, token: string): ChildMessage | z.ZodError | undefined {
   let json: unknown;
@@ -193,7 +193,7 @@ export function parseChildLine(line: string, token: string): ChildMessage | z.Zo
   return parsed.success ? parsed.data : parsed.error;
 }
 
-/** The place at which a value has another form than it should have, and the reason. */
+/** Describes the first schema violation, with its path. */
 export function firstIssue({ issues: [issue] }: z.ZodError): string {
   return `${issue?.path.join('.') ?? ''}: ${issue?.message ?? ''}`;
 }

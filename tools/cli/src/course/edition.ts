@@ -7,18 +7,21 @@ import { create } from 'tar';
 import { importedLabs } from '../shared/imported-labs.ts';
 import { tarballManifest, type Manifest } from '../shared/manifest.ts';
 
-/** The subject of a course, in terms of the package that its students get. */
+/** The labs in the students' package. */
 export interface Edition {
-  /** The labs that students write: nothing of their references is in the package. */
+  /** The labs that students write. The package contains no part of their references. */
   readonly own: readonly LabInfo[];
-  /** Labs below these that students do not write: the package has their references, compiled. */
+  /** Lower layers that students don't write. The package contains their compiled references. */
   readonly below: readonly LabInfo[];
 }
 
-/** The files that one lab's suite can have of another lab: not its handout, which makes it a lab of the course. */
+/**
+ * The files that a suite may import from another lab. The handout is left out, since it would add the lab to the
+ * course.
+ */
 const FOR_OTHER_SUITES = /^labs\/[^/]+\/(lab\.ts|package\.json|(judges|src|suite)\/)/;
 
-/** Folders of the whole package that no student needs, or that say how a lab is solved. */
+/** Paths that students don't need, or that give away a solution. */
 const NOT_FOR_STUDENTS = [
   /^docs\//,
   /^libs\/(?!(api|linearizability|guest-machine)\/)/,
@@ -27,10 +30,10 @@ const NOT_FOR_STUDENTS = [
 ];
 
 /**
- * True if a file of the whole package belongs into the edition of a course.
+ * Reports whether a file of the full package belongs in the students' edition.
  *
- * @param path from the package's root, with `/`.
- * @param shared folders in `labs` from which the suites of the course's labs import.
+ * @param path relative to the package's root, with `/`.
+ * @param shared the folders in `labs` that the course's suites import.
  */
 export function isInEdition(path: string, { own, below }: Edition, shared: readonly string[] = []): boolean {
   const labs = [...own, ...below].map(({ id }) => id);
@@ -40,12 +43,12 @@ export function isInEdition(path: string, { own, below }: Edition, shared: reado
   const [, lab] =
     /^labs\/([^/]+)\//.exec(path) ?? /^dist\/programs\/(?:run|site-lab)-(.*?)-[0-9a-f]{16}/.exec(path) ?? [];
   if (lab !== undefined) return labs.includes(lab) || (shared.includes(lab) && FOR_OTHER_SUITES.test(path));
-  // The command for jobs of one's own is the reference of this lab.
+  // `lockstep mr` contains the MapReduce reference.
   const isMapReduce = /^(tools\/mr\/|dist\/programs\/mr-)/.test(path);
   return !isMapReduce || below.some(({ id }) => id === 'mapreduce');
 }
 
-/** Writes the package for students as a tarball into a folder. @returns its name, which changes with its content. */
+/** Writes the students' package as a tarball into a folder. Returns the file name, which includes a content hash. */
 export async function packEdition(root: string, edition: Edition, target: string): Promise<string> {
   const stage = mkdtempSync(join(tmpdir(), 'lockstep-course-'));
   try {
@@ -79,7 +82,7 @@ function manifestOf(root: string): RootManifest {
   return JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as RootManifest;
 }
 
-/** The files that the package consists of, by the list in its package.json; so a checkout gives the same. */
+/** Expands the `files` list of package.json, so that a checkout and an installed package give the same result. */
 function packageFiles(root: string, patterns: readonly string[]): string[] {
   const wanted = patterns.map((pattern) => {
     const text = pattern
@@ -102,13 +105,13 @@ function filesBelow(root: string, folder: string): string[] {
   });
 }
 
-/** Writes a file and the folders above it. */
+/** Writes a file, creating its folders if needed. */
 export function place(path: string, content: string | Uint8Array): void {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, content);
 }
 
-/** True if a file is a package that {@link packEdition} has made. */
+/** Reports whether a file is a tarball from {@link packEdition}. */
 export function isEditionFile(path: string): boolean {
   return /^lockstep-students-.*\.tgz$/.test(basename(path));
 }

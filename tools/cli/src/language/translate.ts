@@ -4,10 +4,10 @@ import type { Language } from './language.ts';
 import type { Pattern, Translations } from './translations.ts';
 import { CHINESE } from './zh-cn/index.ts';
 
-/** All languages but English, which texts are in already. */
+/** The translations of every language except English. */
 const TRANSLATIONS: Readonly<Record<Exclude<Language, 'en'>, Translations>> = { 'zh-CN': CHINESE };
 
-/** The own texts of the pages of runs, by the English ones. */
+/** Returns the labels of the page that shows a run, keyed by the English text. */
 export function pageWords(language: Exclude<Language, 'en'>): Readonly<Record<string, string>> {
   return TRANSLATIONS[language].page;
 }
@@ -24,8 +24,8 @@ export function speech(language: Language): Speech {
 }
 
 /**
- * A text in another language: what is said of a run by its phrase; else a title, a property, or a sentence with names
- * and numbers in it. What there is no translation of stays as it is.
+ * Translates a text. A sentence about a run is looked up by its id, and any other text by its English wording. A text
+ * without a translation is returned unchanged.
  */
 export function translate(given: string | Sentence, language: Language): string {
   const text = String(given);
@@ -39,14 +39,16 @@ export function translate(given: string | Sentence, language: Language): string 
   return inSentences(text, sentences, (part) => translate(part, language));
 }
 
-/** Marks where a part of a sentence begins and ends, until the sentence is whole. */
+/** Marks the edges of an inserted value until the sentence is complete. */
 const SEAM = '\0';
-/** These marks, with the space that parts in Latin letters have beside Chinese, where both sides are Chinese. */
+/** Matches those marks. Between two Chinese characters, it also matches the space that a Latin value would need. */
 const SEAMS = /(?<=\p{Script=Han}) \0+(?=\p{Script=Han})|(?<=\p{Script=Han})\0+ (?=\p{Script=Han})|\0/gu;
 
-/** A phrase by its table; `undefined` where a part of it has no words there, as of another version or another's lab. */
+/**
+ * Translates a phrase. Returns `undefined` if any part has no translation, as with another version or a custom lab.
+ */
 function tell({ id, values }: Phrase, language: Exclude<Language, 'en'>): string | undefined {
-  // A text of a suite's, or a name of ours.
+  // This phrase wraps plain text, such as a suite's message.
   if (id === 'world/text' && typeof values['text'] === 'string') return translate(values['text'], language);
   const words = wordsOf(id, TRANSLATIONS[language]);
   // An outdated translation may have a placeholder that the English sentence has dropped.
@@ -71,7 +73,7 @@ export function placeholdersIn(words: Words): string[] {
   ].map(([, name = '']) => name);
 }
 
-/** Files may name any id: only what a table has itself counts. */
+/** Ids come from files, so inherited properties such as `constructor` must not match. */
 function wordsOf(id: string, { tables }: Translations): Words | undefined {
   const [table = ''] = id.split('/');
   const name = id.slice(table.length + 1);
@@ -79,7 +81,9 @@ function wordsOf(id: string, { tables }: Translations): Words | undefined {
   return words !== undefined && Object.hasOwn(words, name) ? words[name] : undefined;
 }
 
-/** The text by the first sentence that fits, with what stands in its places said by `say`; else the text itself. */
+/**
+ * Translates a text with the first matching pattern, using `say` for its values. Without a match, returns the text.
+ */
 function inSentences(text: string, sentences: readonly Pattern[], say: (part: string) => string): string {
   for (const [english, translated] of sentences) {
     const parts = partsOf(text, english);
@@ -93,8 +97,8 @@ function inSentences(text: string, sentences: readonly Pattern[], say: (part: st
 }
 
 /**
- * The texts in the places of a sentence; nothing when the text is another one. Each word of the sentence is looked
- * for once, and from left to right: the text may be a submission's, and made to cost time.
+ * Extracts the values of a pattern's placeholders, or returns `undefined` if the text doesn't match. It scans once
+ * from left to right, because a submission could craft a text that makes a regular expression backtrack.
  */
 function partsOf(text: string, sentence: string): string[] | undefined {
   const [first = '', ...words] = sentence.split(/\{\d\}/);

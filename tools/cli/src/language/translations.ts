@@ -1,22 +1,22 @@
 import type { Words } from '@lockstep/linearizability';
 
 /**
- * A sentence with places, `{1}` and so on, for parts that are translated by themselves; `{=1}` is a path or a name of
- * the user's, which stays as it is.
+ * A sentence with placeholders such as `{1}`, whose values are translated separately. `{=1}` marks a value that must
+ * stay unchanged, such as a path or a name.
  */
 export type Pattern = readonly [english: string, translated: string];
 
-/** All that a language has to have. */
+/** Everything that a language provides. */
 export interface Translations {
-  /** The sentences about runs: by the name of each table of sentences, and their ids. */
+  /** The sentences about runs, keyed by table and then by id. */
   readonly tables: Readonly<Record<string, Readonly<Record<string, Words>>>>;
-  /** Titles, properties, helps and other texts without values, by the English ones. */
+  /** Titles, properties, help and other texts without values, keyed by the English text. */
   readonly texts: ReadonlyMap<string, string>;
-  /** The words behind a number, by the English noun: `submission`. */
+  /** The words that follow a number, keyed by the English noun, such as `submission`. */
   readonly counted: ReadonlyMap<string, string>;
-  /** The sentences of commands and reports. The first one that fits is taken. */
+  /** The sentences of commands and reports. The first match wins. */
   readonly sentences: readonly Pattern[];
-  /** The own texts of the pages of runs, by the English ones. */
+  /** The labels of the page that shows a run, keyed by the English text. */
   readonly page: Readonly<Record<string, string>>;
   /** The texts of the site's page, by their English wording. */
   readonly site: Readonly<Record<string, string>>;

@@ -12,19 +12,19 @@ import { submissionCompilerOptions } from '../shared/submission-types.ts';
 import { hasSameCode, withComments } from './comments.ts';
 import { sampleSuite, suiteSettings } from './suite-sample.ts';
 
-/** Makes a folder to work on a lab in. */
+/** Creates a work folder for a lab. */
 export async function makeWork(io: Io, labId: string, folder: string | undefined): Promise<number> {
   const lab = findLab(await engine.discoverLabs(), labId);
   const target = resolve(folder ?? join(workRoot(), workFolder(lab)));
   if (existsSync(target) && !statSync(target).isDirectory()) {
-    throw new UsageError(`${shortPath(target)} is a file, so it cannot be the folder to work in.`);
+    throw new UsageError(`${shortPath(target)} is a file. Choose a folder for your work.`);
   }
   showWritten(io, target, writeWork(io, target, lab));
   showNext(io, lab, target);
   return EXIT.ok;
 }
 
-/** Makes a folder with a test of one's own for a lab. */
+/** Creates a folder with a sample test for a lab. */
 export async function makeSuite(io: Io, labId: string, folder = `suites/${labId}`): Promise<number> {
   const lab = findLab(await engine.discoverLabs(), labId);
   const target = resolve(folder);
@@ -39,18 +39,18 @@ export async function makeSuite(io: Io, labId: string, folder = `suites/${labId}
   return EXIT.ok;
 }
 
-/** Work goes into the current folder; anywhere in a checkout, to the one place of the checkout. */
+/** Inside a checkout, work goes below its root. Elsewhere it goes below the current folder. */
 function workRoot(): string {
   return IS_CHECKOUT && isInside(REPO_ROOT, process.cwd()) ? REPO_ROOT : '.';
 }
 
-/** Which files are new in a folder, and which were there. */
+/** The files that were added to a folder, and those that already existed. */
 export interface Written {
   readonly added: readonly string[];
   readonly kept: readonly string[];
 }
 
-/** Adds the lab's starter, settings and types to a folder. Only the types are written again. */
+/** Adds the lab's starter, editor settings and types to a folder. Only the types are overwritten. */
 export function writeWork(io: Io, target: string, lab: LabInfo): Written {
   const copies = Object.entries(starterFiles(io, lab)).map(([path, text]) => [
     path,
@@ -81,10 +81,10 @@ export function contractFiles(io: Speech): Files {
   return Object.fromEntries(paths.map((path) => [path, readFileSync(spoken(io, source, path), 'utf8')]));
 }
 
-/** How each file is made, by its path in the folder. */
+/** Functions that write files, keyed by path. */
 type Makers = Readonly<Record<string, (file: string) => void>>;
 
-/** Makes the files that are not there. */
+/** Writes the files that don't exist yet. */
 function addFiles(target: string, makers: Makers): Written {
   const added: string[] = [];
   const kept: string[] = [];
@@ -98,7 +98,7 @@ function addFiles(target: string, makers: Makers): Written {
       make(file);
     }
   } catch (error) {
-    throw new UsageError(`${shortPath(target)} cannot be written: ${(error as Error).message}`);
+    throw new UsageError(`Can't write to ${shortPath(target)}: ${(error as Error).message}`);
   }
   return { added, kept };
 }
@@ -119,7 +119,7 @@ function spoken({ page }: Speech, folder: string, path: string): string {
     : original;
 }
 
-/** Copies the sources of `@lockstep/api` into a work folder: an editor then finds them wherever it lies. */
+/** Copies the sources of `@lockstep/api` into a work folder, so that an editor finds them wherever the folder is. */
 export function refreshTypes(io: Io, work: string): void {
   const folder = join(work, API_FOLDER);
   rmSync(folder, { recursive: true, force: true });
@@ -129,13 +129,13 @@ export function refreshTypes(io: Io, work: string): void {
   }
 }
 
-/** The settings for editors. They have no say in how the code is run. */
+/** The tsconfig.json for editors. It doesn't affect how the code runs. */
 const SETTINGS = {
   compilerOptions: submissionCompilerOptions(`./${API_FOLDER}`),
   include: ['**/*.ts', `${API_FOLDER}/globals.d.ts`],
 };
 
-/** Attaches to a replay that waits for a debugger. */
+/** A VS Code configuration that attaches to `lockstep replay --inspect-brk`. */
 function launchSettings(): object {
   return {
     version: '0.2.0',
@@ -156,7 +156,7 @@ function launchSettings(): object {
 
 function showWritten(io: Io, target: string, { added, kept }: Written): void {
   if (added.length > 0) io.out(said(io, `Added to ${shortPath(target)}: ${added.join(', ')}`));
-  if (kept.length > 0) io.out(said(io, `Left as they were: ${kept.join(', ')}`));
+  if (kept.length > 0) io.out(said(io, `Kept existing files: ${kept.join(', ')}`));
   io.out('');
 }
 
@@ -165,7 +165,7 @@ function showNext(io: Io, lab: LabInfo, target: string): void {
   const part = lab.firstSteps?.id ?? lab.parts[0]?.id ?? 'A';
   const what = lab.firstSteps === undefined ? `write ${join(path, lab.entry)}` : 'take its first steps';
   const handout = join('labs', lab.id, 'README.md');
-  // A course's package has the handouts outside of what is installed.
+  // A course keeps its handouts outside the installed package.
   const shown = existsSync(handout) ? handout : shortPath(join(lab.folder, 'README.md'));
   io.out(said(io, `Next: open ${shown}, ${what}, and see what passes:`));
   io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shellWord(path)} --part ${part} --watch`)}`);

@@ -5,28 +5,28 @@ import { createColors } from 'picocolors';
 
 type Colors = ReturnType<typeof createColors>;
 
-/** The surroundings of a command, and the place of its results. */
+/** A command's output streams, and how to format text for them. */
 export interface Io {
-  /** Results. */
+  /** Prints a result. */
   out(text: string): void;
-  /** Progress, warnings and errors. */
+  /** Prints progress, a warning or an error. */
   err(text: string): void;
-  /** Colours for results; those that change nothing when there are to be none. */
+  /** Colours for results. They do nothing when colour is off. */
   readonly colors: Colors;
   readonly errColors: Colors;
-  /** Columns of the screen, or of a page when there is no screen. */
+  /** The width of the terminal, or a default if there is no terminal. */
   readonly columns: number;
-  /** The user has set the width with COLUMNS. */
+  /** The user set the width with COLUMNS. */
   readonly hasAskedForColumns?: boolean;
-  /** The terminal knows no line-drawing characters. */
+  /** The terminal can't show line-drawing characters. */
   readonly ascii: boolean;
-  /** Puts what people read into their language; absent where that is English. */
+  /** Translates a text. Absent for English. */
   readonly say?: (text: string | Sentence) => string;
-  /** The language of the pages of runs; absent where that is English. */
+  /** The language of HTML pages. Absent for English. */
   readonly page?: PageLanguage;
-  /** The end of a command that is to speak this language, too; empty where the terminal is set to it. */
+  /** The `--lang` option to append to suggested commands. Empty if the terminal already uses that language. */
   readonly languageOption?: string;
-  /** The standard error is a terminal, so a bar can be drawn over itself. */
+  /** Standard error is a terminal, so a progress bar can be redrawn. */
   readonly isLive: boolean;
 }
 
@@ -38,34 +38,34 @@ export function said({ say }: Pick<Io, 'say'>, text: string | Sentence): string 
   return say === undefined ? String(text) : say(text);
 }
 
-/** The sentence about a run that failed. */
+/** Translates the message of a failed run. */
 export function saidVerdict(io: Pick<Io, 'say'>, { message, phrase }: Told): string {
   return said(io, worded(message, phrase));
 }
 
 const PAGE_COLUMNS = 110;
 const LEAST_COLUMNS = 40;
-/** Rows of a timeline are no wider, however wide the screen is: the eye loses its line … */
+/** Longer timeline rows are hard to follow, even on a wide screen. */
 const WIDEST_ROW = 160;
-/** … unless the user asks for it. */
+/** The limit when the user sets COLUMNS. */
 const WIDEST_ROW_ASKED_FOR = 240;
 
-/** A stream of text for people, which may be a terminal. */
+/** An output stream, which may be a terminal. */
 export interface Screen {
   write(text: string): unknown;
-  /** Against Node's own types, `undefined` where it is none. */
+  /** Node's types say `boolean`, but it's `undefined` for a pipe or a file. */
   readonly isTTY?: boolean | undefined;
   readonly columns?: number | undefined;
 }
 
-/** The surroundings of a process, as far as texts depend on them. */
+/** The parts of `process` that affect output. */
 export interface Surroundings {
   readonly env: NodeJS.ProcessEnv;
   readonly stdout: Screen;
   readonly stderr: Screen;
 }
 
-/** The process's own streams, or others in their place. */
+/** Creates an {@link Io} for the process's streams, or for substitutes. */
 export function processIo({ env, stdout, stderr }: Surroundings = process): Io {
   const asked = askedColumns(env);
   return {
@@ -86,7 +86,7 @@ function wantsColor(env: NodeJS.ProcessEnv, isTerminal: boolean | undefined): bo
   return isTerminal === true && env['TERM'] !== 'dumb';
 }
 
-/** Columns that a row of a timeline may take. */
+/** Returns the maximum width of a timeline row. */
 export function rowColumns({
   columns,
   hasAskedForColumns,
@@ -94,7 +94,7 @@ export function rowColumns({
   return Math.min(columns, hasAskedForColumns === true ? WIDEST_ROW_ASKED_FOR : WIDEST_ROW);
 }
 
-/** The width that COLUMNS asks for, as a shell does not by itself: it keeps the variable from what it runs. */
+/** Reads COLUMNS. Shells don't export it by default, so if it's set, the user asked for that width. */
 function askedColumns({ COLUMNS }: NodeJS.ProcessEnv): number | undefined {
   const columns = Number(COLUMNS);
   return Number.isInteger(columns) && columns >= LEAST_COLUMNS ? columns : undefined;

@@ -3,14 +3,14 @@ import { Phrases, shownTexts, worded } from '@lockstep/test-harness/trace';
 import type { RunView } from '@lockstep/viewer';
 import { said, saidVerdict, type Io, type Speech } from './io.ts';
 
-/** The language of the pages of a class; absent where that is English. */
+/** Returns the language options for the grader's pages. Empty for English. */
 export function speechOf(io: Io): { readonly speech?: PageSpeech } {
   const { page, say } = io;
   if (page === undefined || say === undefined) return {};
   return { speech: { tag: page.tag, say, sayRun: (view) => inLanguage(io, view) } };
 }
 
-/** The page of a run in the language of the people who read it. What nodes and submissions say stays. */
+/** Translates the page of a run. Text that comes from the code under test isn't translated. */
 export function inLanguage(io: Speech, view: RunView): RunView {
   const { page } = io;
   if (page === undefined) return view;

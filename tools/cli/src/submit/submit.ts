@@ -15,7 +15,7 @@ export interface SubmitOptions {
   readonly out?: string;
 }
 
-/** Reads and bundles a folder as the grader does, and writes what it would read into an archive. */
+/** Reads and bundles a folder the way the grader does, and writes those files to an archive. */
 export async function submit(
   io: Io,
   labId: string,
@@ -34,11 +34,16 @@ export async function submit(
   const files = submittedFiles(sources.files);
   writeArchive(target, archiveOf(sources.files));
   for (const [name, reason] of sources.unread) io.out(said(io, `Left out: ${visibleText(name)} ${reason}.`));
-  io.out(`${io.colors.green('✓')} ${said(io, `The grader will take ${lab.entry} and what it imports.`)}`);
+  io.out(`The grader will accept ${lab.entry} and the files it imports.`);
   io.out(said(io, `Hand in ${shortPath(target)}: ${files.map(([path]) => visibleText(path)).join(', ')}`));
   const place = join(path, within);
   const own = shellWord(shortPath(existsSync(join(place, lab.entry)) ? place : target));
-  io.out(said(io, `It says nothing about points: "${ownCommand()} test ${lab.id} --impl ${own}" does.`));
+  io.out(
+    said(
+      io,
+      `This didn't run any tests. To see your points, run "${ownCommand()} test ${lab.id} --impl ${own}".`,
+    ),
+  );
   return EXIT.ok;
 }
 

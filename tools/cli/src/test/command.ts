@@ -8,7 +8,7 @@ import type { TestOptions } from './test.ts';
 export function addTest(program: Command, io: Io, settle: (status: number) => void): void {
   program
     .command('test')
-    .description("Run a lab's tests on an implementation, and show what fails.")
+    .description("Run a lab's tests on an implementation, and explain any failures.")
     .argument('<labs...>', 'the lab, e.g. raft; several labs run one after another')
     .option(
       '--impl <folder>',
@@ -51,7 +51,7 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
     .option('--junit <file>', 'write the results as JUnit XML')
     .option('--reached', 'also list the lines of the implementation that no run executed')
     .option('--bail', 'stop at the first failure')
-    .option('--watch', 'run again whenever a file of the implementation changes')
+    .option('--watch', 'run again whenever your code changes')
     .action(async (given: readonly string[], options: TestOptions) => {
       const { startEarly } = await import('@lockstep/test-harness/early');
       // A single test may be a single run, which needs only one child process.
