@@ -6,18 +6,17 @@ import { configDefaults, defineConfig, type TestProjectInlineConfiguration } fro
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /**
- * One project per package, under the name that Nx knows the package by: `vitest run --project raft` and
- * `nx test raft` run the same files. A package takes part as soon as it has a test folder. Files called
- * `*.full.test.ts` belong to the full run alone, for which LOCKSTEP_FULL is 1.
+ * Each package with a test folder is one project, under its Nx name. So `vitest run --project raft` and `nx test
+ * raft` run the same files. Files named `*.full.test.ts` run only when LOCKSTEP_FULL is 1.
  *
- * With `--mode together` all packages are one project, as in `npm test`: projects share neither processes nor modules,
- * and loading those again for each takes a quarter of the time.
+ * With `--mode together`, as in `npm test`, all packages form one project. Projects share neither processes nor
+ * modules, and reloading them for each package would take a quarter of the time.
  */
 const root = dirname(fileURLToPath(import.meta.url));
 const full = process.env['LOCKSTEP_FULL'] === '1';
 const excluded = [...configDefaults.exclude, ...(full ? [] : ['**/*.full.test.ts'])];
 
-/** The longest files first: begun last, one would keep a core busy and leave the other idle. */
+/** The slowest files start first. If one started last, it would leave the other core idle. */
 const LONGEST = [
   'tools/chaos/test/chaos.full',
   'labs/shardkv/test/suite',
@@ -29,10 +28,10 @@ const LONGEST = [
   'tools/grader/test/attacks',
 ];
 
-/** Real processes whose timing matters: in a full run they come last, when nothing else keeps the machine busy. */
+/** These tests use real processes and depend on timing, so a full run does them last, on an idle machine. */
 const ALONE = '**/losses.full.test.ts';
 
-/** The other files of a project stand together, so that they can share a process; large projects come first. */
+/** Keeps the other files of a project together so that they can share a process. Large projects go first. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const counts = new Map<string, number>();
@@ -57,7 +56,7 @@ function packageFolders(): string[] {
   );
 }
 
-/** All packages as one project, and after it what has to run alone. */
+/** One project for all packages, followed by the tests that must run alone. */
 function together(): TestProjectInlineConfiguration[] {
   const include = packageFolders().map((folder) => `${folder}/test/**/*.test.ts`);
   return [
@@ -82,12 +81,12 @@ function nxName(folder: string): string {
 }
 
 /**
- * The place of all temporary folders: it goes with them, so no test has to. This file is read for each project anew,
- * and all share the folder.
+ * Creates the parent of all temporary folders. It's deleted on exit, so tests needn't clean up. This file is loaded
+ * once per project, and all projects share the folder.
  */
 function makeTemporary(): string {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-tests-'));
-  // Children that have given their rights away have programs below it.
+  // Sandboxed children run as another user, and load programs from this folder.
   chmodSync(folder, 0o711);
   process.on('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 10 }));
   return folder;
@@ -101,12 +100,12 @@ export default defineConfig(({ mode }) => ({
     watch: false,
     env: { TMPDIR: temporary },
     pool: 'forks',
-    // A process for each file costs more than many files take. A test that replaces a module imports it anew.
+    // A process per file would cost more than many files take. A test that mocks a module imports it again.
     isolate: false,
-    // Tests leave much behind them: with more room for it, the collector takes a twentieth of the time less.
+    // Tests create a lot of garbage. A larger young generation saves a twentieth of the time.
     execArgv: ['--max-semi-space-size=64'],
-    // Run children and checks fill the cores while a test waits. One more worker would load all modules once more.
-    // In a full run, one waits for an hour while stores are disturbed.
+    // Run children and checks keep the cores busy while a test waits, and each extra worker loads all modules again.
+    // A full run gets one more worker, because the chaos tests occupy one for an hour.
     maxWorkers: availableParallelism() + (full ? 1 : 0),
     sequence: { sequencer: LongestFirst },
     testTimeout: full ? 1_800_000 : 60_000,

@@ -1,7 +1,7 @@
 /**
- * `nx run bench:all`: the headline figures, each as a ratio of two commands that took turns, so that what else the
- * machine does hits both. `--beside FOLDER` compares with another version of Lockstep, installed there; without it only
- * what needs no other version is measured. `--rounds N` (default 3), `--only WORD` for the lines that contain it.
+ * `nx run bench:all` measures the headline figures. Each is the ratio of two commands that run alternately, so other
+ * load on the machine affects both. `--beside FOLDER` adds comparisons with the version of Lockstep installed there.
+ * `--rounds N` sets the number of rounds (default 3), and `--only WORD` selects the lines that contain WORD.
  */
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -39,7 +39,7 @@ function lockstep(root: string, ...args: readonly string[]): string {
   return [process.execPath, join(root, COMMAND), ...args].map((part) => `'${part}'`).join(' ');
 }
 
-/** Commands that another version has, too. */
+/** Returns the commands to compare with another version. */
 function besideOther(other: string): Pair[] {
   const history = join(folder, 'history.jsonl');
   writeFileSync(history, historyOf({ operations: 100_000, clients: 50, keys: 10, values: Infinity }));
@@ -83,7 +83,7 @@ async function wordCount(): Promise<Pair> {
   };
 }
 
-/** The first round of each pair warms the caches of files and bundles, and does not count. */
+/** The first round warms the file and bundle caches, and isn't counted. */
 async function compare({ title, ours, theirs }: Pair): Promise<void> {
   const costs: [Cost, Cost][] = [];
   for (let round = 0; round <= rounds; round++) costs.push([await timed(ours()), await timed(theirs())]);

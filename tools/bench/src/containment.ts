@@ -1,6 +1,6 @@
 /**
- * `nx run bench:containment`: the processor time of one seed of the Raft suite, made in this process as if the code
- * were trusted, and as it is graded: in a child that is hardened and watched.
+ * `nx run bench:containment` measures the cost of the sandbox. It compares the CPU time of one seed of the Raft suite
+ * in this process with the same runs in a sandboxed child.
  */
 import { join } from 'node:path';
 import type { Lab } from '@lockstep/test-harness/suite';

@@ -1,4 +1,4 @@
-/** `nx run bench:guest`: how fast the guest machine executes a guest that only computes, and hashes its state. */
+/** `nx run bench:guest` measures how fast the guest machine runs a compute-only program, and hashes its state. */
 import { createMachine, guestImage } from '@lockstep/guest-machine';
 import { median, print } from './measure.ts';
 

@@ -1,6 +1,6 @@
 /**
- * `nx run bench:linearizability`: what it takes to check a thousand operations on one key, by the number of clients.
- * Where each value is written once, no search is needed; where they repeat, there is nothing else.
+ * `nx run bench:linearizability` measures the time to check a thousand operations on one key, by number of clients.
+ * Unique values need no search, while repeated values need a full one.
  */
 import { check, formatNamed, HistoryReader } from '@lockstep/linearizability';
 import { historyOf } from './history.ts';

@@ -1,13 +1,13 @@
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
-/** One run of a command: seconds by the wall, and seconds of the processor, children included. */
+/** The wall time and CPU time of a command in seconds, including its children. */
 export interface Cost {
   readonly wall: number;
   readonly cpu: number;
 }
 
-/** A shell command, and what it cost: bash writes that, for all processes of it. */
+/** Runs a shell command, and measures it with bash's `time`. */
 export function timed(command: string): Promise<Cost> {
   return new Promise((resolve, reject) => {
     const child = spawn('bash', ['-c', `TIMEFORMAT='cost %R %U %S'; time { ${command}; }`], {
@@ -24,7 +24,7 @@ export function timed(command: string): Promise<Cost> {
   });
 }
 
-/** The value in the middle. */
+/** Returns the median. */
 export function median(values: readonly number[]): number {
   return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? NaN;
 }
@@ -34,16 +34,16 @@ export function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }
 
-/** Linux counts processor time in hundredths of a second, on all common machines. */
+/** Linux counts CPU time in hundredths of a second on all common machines. */
 const TICK_MS = 10;
 
-/** A process as Linux counts it, in ms of processor time; `undefined` when it has ended, or there is no `/proc`. */
+/** Reads a process's CPU time in ms. Returns `undefined` if it has exited or there is no `/proc`. */
 export function countsOf(
   pid: number | string = 'self',
 ): { readonly parent: number; readonly ownMs: number; readonly childrenMs: number } | undefined {
   try {
     const text = readFileSync(`/proc/${pid}/stat`, 'latin1');
-    // The name comes before, in brackets, and may have spaces.
+    // Skip the process name, which is in parentheses and may contain spaces.
     const fields = text
       .slice(text.lastIndexOf(')') + 2)
       .split(' ')

@@ -1,7 +1,7 @@
 /**
- * `nx run bench:night`: how many cores it takes to grade a large course in a night, from what a seed of each lab's
- * suite costs on this machine, with its reference. `--students N` (10000), `--seeds N` (20), `--hours N` (10),
- * `--lab LAB` for one alone.
+ * `nx run bench:night` estimates how many cores it takes to grade a large course overnight. It extrapolates from one
+ * seed of each lab's suite on the reference. Options: `--students N` (10000), `--seeds N` (20), `--hours N` (10) and
+ * `--lab LAB`.
  */
 import { parseArgs } from 'node:util';
 import { discoverLabs } from '@lockstep/test-harness/runner';

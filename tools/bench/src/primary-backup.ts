@@ -1,6 +1,6 @@
 /**
- * `nx run bench:primary-backup`: what fault tolerance costs the key/value guest, in virtual time, at three distances
- * between the two servers.
+ * `nx run bench:primary-backup` measures what fault tolerance costs the key/value guest, in virtual time, for three
+ * round-trip times between the servers.
  */
 import { measureReference } from './reference.ts';
 import { print } from './measure.ts';

@@ -4,23 +4,23 @@ import type { LabInfo, Row } from '@lockstep/test-harness/runner';
 import { builtOrThrow, layerBundles } from '../../../test-harness/runner/src/bundle/reference-bundles.ts';
 import { countsOf } from './measure.ts';
 
-/** On a busy machine a run would be taken to hang, and be made again. */
+/** A generous limit, so that a busy machine doesn't cause retries. */
 const PATIENT_SLICE_MS = 60_000;
 
-/** Passed runs of a lab's reference, and what they cost together. */
+/** The passing runs of a lab's reference, and their total cost. */
 export interface ReferenceRuns {
   readonly rows: readonly Row[];
   readonly wallMs: number;
-  /** NaN where there is no `/proc`. */
+  /** NaN if there is no `/proc`. */
   readonly processorMs: number;
 }
 
 /**
- * Runs the lab's tests on its reference, on those of the layers below it.
+ * Runs a lab's tests on its reference, with the references as lower layers.
  *
- * @param labs those among which the layers are.
- * @param suites files with more tests.
- * @throws when a run fails: it ends early, and its time says nothing.
+ * @param labs the labs in which to find the layers.
+ * @param suites extra suite files.
+ * @throws if a run fails, since a run that ends early has a meaningless time.
  */
 export async function runReference(
   labs: readonly LabInfo[],
@@ -43,10 +43,10 @@ export async function runReference(
   const failed = rows.find(({ verdict }) => verdict.status !== 'pass');
   if (failed === undefined && rows.length === job.runs.length) return { rows, wallMs, processorMs };
   const why = failed === undefined ? internalError : `${failed.test} fails with seed ${failed.seed}`;
-  throw new Error(`${lab.title}: no figures, for ${why ?? 'some runs are missing'}`);
+  throw new Error(`${lab.title}: no figures, because ${why ?? 'some runs are missing'}`);
 }
 
-/** Has a lab's reference go through the measurements in `workload/<lab>.ts`: what each has told, by its title. */
+/** Runs the measurements in `workload/<lab>.ts` on the lab's reference. Returns their results by title. */
 export async function measureReference(id: string): Promise<Map<string, Record<string, number>>> {
   const labs = await discoverLabs();
   const lab = labs.find((one) => one.id === id);

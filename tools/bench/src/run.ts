@@ -1,4 +1,4 @@
-/** `nx run bench:suite`: what a seed of each lab, or of those that are named, costs on its reference. */
+/** `nx run bench:suite` measures one seed of each lab, or of the named labs, on the reference. */
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { benchSuite } from './suite.ts';
 

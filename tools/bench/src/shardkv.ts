@@ -1,6 +1,6 @@
 /**
- * `nx run bench:shardkv`: how many writes a second 1 to 16 groups take, in virtual time, and what becomes of those
- * under way when a third group joins two, so that four of twelve shards move.
+ * `nx run bench:shardkv` measures writes per virtual second with 1 to 16 groups. It also measures how writes suffer
+ * when a third group joins two and four of twelve shards move.
  */
 import { measureReference } from './reference.ts';
 import { print } from './measure.ts';

@@ -5,9 +5,9 @@ import { readingSizeOf, type ReadingSize } from '@lockstep/test-harness/shrink';
 import { join } from 'node:path';
 import { print } from './measure.ts';
 
-/** Seeds in which a bug's first failing run is looked for. */
+/** The number of seeds in which to look for a failing run. */
 const SEEDS = 5;
-/** A reader's screen. */
+/** The number of rows that fit on a screen. */
 const SCREEN = 60;
 
 interface Bug {
@@ -15,7 +15,7 @@ interface Bug {
   readonly id: string;
 }
 
-/** Shrinks the first failure of each bug, and prints the sizes before and after. Status 1: too large to be read. */
+/** Shrinks the first failure of each bug, and prints the sizes before and after. Returns 1 if they stay too large. */
 async function main(bugs: readonly Bug[]): Promise<number> {
   const after: number[] = [];
   print(

@@ -4,13 +4,13 @@ import { REPO_ROOT, type LabInfo, type Row } from '@lockstep/test-harness/runner
 import { median, print } from './measure.ts';
 import { runReference } from './reference.ts';
 
-/** Seeds of the suite that are timed; the first also pays for warming up. */
+/** The number of seeds to time. The first includes the warm-up. */
 const SEEDS = 5;
 
 /**
- * Prints what one seed of each lab costs on the reference, and how long the command line takes to answer.
+ * Prints the cost of one seed of each lab on the reference, and the command line's start-up time.
  *
- * @param all the labs among which each finds the layers below it; default: those that are timed.
+ * @param all the labs in which to find lower layers. Default: `labs`.
  */
 export async function benchSuite(labs: readonly LabInfo[], all: readonly LabInfo[] = labs): Promise<void> {
   const seeds = Array.from({ length: SEEDS }, (_, index) => String(index + 1));
@@ -31,8 +31,8 @@ export async function benchSuite(labs: readonly LabInfo[], all: readonly LabInfo
 }
 
 /**
- * Seconds that the course's own tests of the same parts take, of mostly waiting: measured on two public solutions in Go
- * (editions 2021 and 2023) on a machine with two cores.
+ * The seconds that the original course's tests take for the same parts, mostly waiting. Measured on two public Go
+ * solutions (2021 and 2023 editions) on a two-core machine.
  */
 const COURSE_SECONDS: Readonly<Record<string, readonly [low: number, high: number]>> = {
   'raft/A': [12.8, 13.1],
@@ -41,7 +41,7 @@ const COURSE_SECONDS: Readonly<Record<string, readonly [low: number, high: numbe
   'raft/D': [119.5, 123.1],
 };
 
-/** For each part: simulated seconds beside the course's, and the faults that happened in them. */
+/** Prints each part's simulated seconds next to the course's, and the faults that occurred. */
 function printParts(lab: LabInfo, rows: readonly Row[]): void {
   for (const { id, title } of lab.parts) {
     const own = rows.filter(({ test }) => test.startsWith(`${lab.id}/${id}/`));
@@ -60,12 +60,12 @@ function printParts(lab: LabInfo, rows: readonly Row[]): void {
   }
 }
 
-/** The median of several starts of the command line. */
+/** Returns the median start-up time of the command line. */
 function helpMs(): number {
-  const bin = join(REPO_ROOT, 'node_modules/.bin/lockstep');
+  const bin = join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs');
   const times = Array.from({ length: 5 }, () => {
     const start = performance.now();
-    spawnSync(bin, ['--help']);
+    spawnSync(process.execPath, [bin, '--help']);
     return performance.now() - start;
   });
   return median(times);

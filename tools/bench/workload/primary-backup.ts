@@ -1,6 +1,6 @@
 /**
- * Tests that measure instead of judging: the key/value guest on one server, and on two whose logging channel takes a
- * given time for a round trip. Results are recorded as bounds that nothing exceeds.
+ * Benchmarks written as tests. They run the key/value guest on one server, and on two with a given round-trip time on
+ * the logging channel. Results are recorded as bounds without a limit.
  */
 import { encodeKvRequest } from '@lockstep/guest-machine';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
@@ -11,7 +11,7 @@ import { devices } from '../../../labs/primary-backup/suite/devices.ts';
 /** Round trips on the channel, in ms. */
 const ROUND_TRIPS_MS = [0.1, 1, 10] as const;
 
-/** Clients that the guest knows: with so many at work, it is never idle for long. */
+/** The number of clients that the guest supports. This many keep it busy. */
 const CLIENTS = 16;
 
 const REQUESTS = 1_600;
@@ -23,7 +23,7 @@ function fixedDelay(roundTripMs: number): NetworkModel {
   return { name: `round trips of ${roundTripMs} ms`, request: set, reply: set, unreachable: () => undefined };
 }
 
-/** Has clients ask without a pause until there were `count` answers: how long each waited, and all took, in ms. */
+/** Sends requests back to back until `count` are answered. Returns the mean latency and the total time in ms. */
 async function load(
   { world, network }: Cluster,
   clients: number,

@@ -1,26 +1,26 @@
-/** Tests that measure instead of judging: writes to groups of slow servers, more of them under way than they can do. */
+/** Benchmarks written as tests. They saturate groups of slow servers with writes. */
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../../labs/shardkv/src/cluster.ts';
 import { reliable } from '../../../labs/shardkv/suite/networks.ts';
 
-/** A server takes 250 µs for each message that it gets and each timer, and 0.4 µs for each byte. */
+/** A server takes 250 µs for each message and timer, and 0.4 µs for each byte. */
 const SLOWNESS = 50;
 const LANES_PER_GROUP = 32;
-/** Machines of clients, of which a world has room for few beside 16 groups. They are not slowed. */
+/** A world with 16 groups has room for only a few client machines. Clients aren't slowed down. */
 const MOST_CLIENTS = 12;
 const KEYS = 600;
 const VALUE_LENGTH = 100;
 const WARM_UP_MS = 500;
 const MEASURED_MS = 1_000;
-/** A span of the graph of a move. */
+/** The width of one bin when measuring a shard move. */
 const BIN_MS = 20;
-/** A write that took so much longer than the median was blocked. */
+/** A write counts as blocked if it took this many times the median. */
 const BLOCKED_FACTOR = 5;
 
-/** The writes that have ended: when each began and ended, in ms. */
+/** The start and end times of finished writes, in ms. */
 type Ended = { readonly from: number; readonly to: number }[];
 
-/** These groups join, and clients write to keys of all shards until they are stopped. */
+/** Joins these groups, and starts clients that write to all shards until they're stopped. */
 async function begin(cluster: Cluster, groups: readonly number[]): Promise<Ended> {
   const { world, clients } = cluster;
   for (const { servers } of cluster.groups) for (const id of servers) world.slow(id, SLOWNESS);
@@ -44,7 +44,7 @@ async function begin(cluster: Cluster, groups: readonly number[]): Promise<Ended
   return ended;
 }
 
-/** Writes a second that ended in a span of time. */
+/** Returns the writes per second that finished in an interval. */
 function speed(ended: Ended, from: number, ms: number): number {
   return (ended.filter(({ to }) => to >= from && to < from + ms).length / ms) * 1000;
 }

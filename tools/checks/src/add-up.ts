@@ -1,20 +1,21 @@
 import { countsFile, type Counts } from '../../nx-plugin/src/executors/test/counts.ts';
 
-/** The report of Nx on its last run. */
+/** Nx's report on its last run. */
 interface Run {
   readonly tasks: readonly {
     readonly projectName: string;
     readonly target: string;
-    /** 0 when the task passed, in this run or in the one whose result is replayed. */
+    /** 0 if the task passed, in this run or in a cached one. */
     readonly status: number;
   }[];
 }
 
 /**
- * The tests of a run of Nx, and each other task that failed as one. A run that failed has a failure in any case.
+ * Adds up the tests of an Nx run. A failed task without tests counts as one failure, and a failed run always has at
+ * least one.
  *
- * @param run the text that Nx wrote of it; `undefined` when it ended too early.
- * @param read the text of a file of the workspace; `undefined` when there is none.
+ * @param run Nx's report, or `undefined` if Nx stopped before writing it.
+ * @param read reads a file of the workspace, or returns `undefined` if it doesn't exist.
  */
 export function addUp(
   run: string | undefined,

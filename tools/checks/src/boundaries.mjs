@@ -1,26 +1,26 @@
 // @ts-check
 /**
- * Which package may import which, as dependency-cruiser's configuration. Arrows go down: tools, labs, test-harness,
- * runner, simulator, libs. A lab's suite never sees an implementation: the runner hands it one.
+ * The dependency-cruiser rules for which package may import which. Imports point down: tools, labs, test-harness,
+ * runner, simulator, libs. A lab's suite never imports an implementation; the runner passes one in.
  */
 
 const TEST = '/test/';
 const STARTER = '^labs/[^/]+/starter/';
-/** The package of a file; rules refer to it as $1. */
+/** Captures a file's package, which rules refer to as $1. */
 const PACKAGE =
   '^((?:libs|labs|tools)/[^/]+|test-harness/(?:simulator|runner)|test-harness(?=/(?:src|test)/))/';
 
-/** The public face of the harness, without the two packages that lie in the same folder. */
+/** The test-harness package itself, without the simulator and the runner in its subfolders. */
 const HARNESS = 'test-harness(?=/(?:src|test)/)';
 
-/** Files that take part in simulated runs. What else they may import, the layers say. */
+/** The files that run inside the simulation. */
 const SIMULATED = [
   '^test-harness/simulator/src/(?!node/)',
   '^test-harness/src/(?:explore|faults|judges|services|suite)\\.ts$',
   '^labs/[^/]+/(?!test/|starter/)',
 ];
 
-/** Packages by their folders, the packages that they may import, and those that their tests may import as well. */
+/** For each package folder: the packages it may import, and the extra ones its tests may import. */
 const LAYERS = [
   { from: 'libs/(?:api|linearizability)', to: ['libs/api'], inTests: [] },
   { from: 'libs/host', to: ['libs/api'], inTests: [HARNESS] },
@@ -50,7 +50,9 @@ const LAYERS = [
 const layers = LAYERS.flatMap(({ from, to, inTests }) => {
   const rule = (/** @type {object} */ files, /** @type {string[]} */ allowed) => ({
     name: 'layers',
-    comment: `It may import ${allowed.join(', ') || 'no other package'}: have anything else handed in.`,
+    comment:
+      `This package may import ${allowed.join(', ') || 'no other package'}. Pass anything else in as an ` +
+      'argument.',
     severity: 'error',
     from: { path: `^(${from})/`, ...files },
     to: { path: PACKAGE, pathNot: ['^$1/', ...allowed.map((name) => `^${name}/`)] },
@@ -63,7 +65,7 @@ export default {
     ...layers,
     {
       name: 'starter',
-      comment: 'A starter is a submission: it imports @lockstep/api and its own files.',
+      comment: 'A starter is a submission, so it may import only @lockstep/api and its own files.',
       severity: 'error',
       from: { path: STARTER },
       to: { path: PACKAGE, pathNot: ['^libs/api/', STARTER] },
@@ -77,14 +79,14 @@ export default {
     },
     {
       name: 'circle',
-      comment: 'Files that import each other cannot be read one by one: move what they share into a third.',
+      comment: 'These files import each other. Move what they share into a third file.',
       severity: 'error',
       from: {},
       to: { circular: true },
     },
     {
       name: 'simulated',
-      comment: 'A simulated run must not reach the real machine: import what is simulated, too.',
+      comment: 'Simulated code must not reach the real machine, so it may import only other simulated code.',
       severity: 'error',
       from: { path: SIMULATED },
       to: { path: '^(?:test-harness|labs)/', pathNot: SIMULATED },

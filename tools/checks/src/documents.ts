@@ -3,7 +3,7 @@ import { dirname, join, relative } from 'node:path';
 import { filesIn } from './files.ts';
 import { languageOf } from './translations/pages.ts';
 
-/** Spelt in halves, so that this file passes its own rule. */
+/** The words are split so that this file passes its own check. */
 const UNFINISHED = new RegExp(`\\b(${['TO' + 'DO', 'FIX' + 'ME', 'X' + 'XX', 'HA' + 'CK'].join('|')})\\b`);
 
 /**
@@ -30,9 +30,9 @@ export function checkText(root: string, path: string): string[] {
       const fence = /^\s*(?:```|~~~)(\w*)/.exec(line);
       if (fence !== null) isFenced = !isFenced;
       if (fence !== null) isShell = isFenced && fence[1] === 'sh';
-      // zsh, which macOS has, gives the words of a comment to the command that is typed with it.
+      // Interactive zsh, the default on macOS, passes a pasted comment to the command as arguments.
       if (isShell && /(^|\s)#\s/.test(line))
-        found.push(`${place}A comment in a sample for a shell: say it outside.`);
+        found.push(`${place}This shell sample has a comment. Move it into the text.`);
       const broken = isFenced ? [] : linkTargets(line).filter((target) => !leadsInside(root, path, target));
       return [
         ...found,
@@ -41,7 +41,7 @@ export function checkText(root: string, path: string): string[] {
     });
 }
 
-/** All documents below a folder. */
+/** Lists the Markdown files below a folder. */
 export function documentsIn(folder: string): string[] {
   return filesIn(folder).filter((path) => path.endsWith('.md'));
 }
@@ -53,7 +53,7 @@ function leadsInside(root: string, document: string, target: string): boolean {
   return fragment === undefined || !path.endsWith('.md') || anchorsOf(path).has(fragment);
 }
 
-/** The anchors that GitHub gives the headings of a document. */
+/** Returns the anchors that GitHub generates for a document's headings. */
 function anchorsOf(path: string): ReadonlySet<string> {
   const headings = readFileSync(path, 'utf8').matchAll(/^#{1,6} +(.*)$/gm);
   return new Set(
@@ -67,7 +67,7 @@ function anchorsOf(path: string): ReadonlySet<string> {
   );
 }
 
-/** Relative targets of `[text](target)`, `![alt](target)` and `[label]: target`. */
+/** Returns the relative targets of `[text](target)`, `![alt](target)` and `[label]: target`. */
 function linkTargets(line: string): string[] {
   const prose = line.replace(/`[^`]*`/g, '');
   const found = [

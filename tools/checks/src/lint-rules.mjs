@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Rules for oxlint that its own ones do not cover. oxlint loads plugins without a compiler, hence JavaScript.
+ * Our own oxlint rules. They're in JavaScript because oxlint loads plugins without compiling them.
  *
  * @typedef {{ type: string, range: [number, number], loc: { start: { line: number }, end: { line: number } } }} Place
  * @typedef {Place & Record<string, any>} Node
@@ -15,7 +15,7 @@ import { dirname, join } from 'node:path';
 const MAX_COLUMNS = 120;
 const MAX_FUNCTION_LINES = 70;
 
-/** No line is wider than half a screen, comments included, which the formatter leaves alone. */
+/** Limits the length of lines, including comments, which the formatter doesn't wrap. */
 const lineLength = (/** @type {Context} */ { sourceCode, report }) => ({
   Program() {
     for (const [index, line] of sourceCode.lines.entries()) {
@@ -30,14 +30,14 @@ const lineLength = (/** @type {Context} */ { sourceCode, report }) => ({
   },
 });
 
-/** A function fits on a screen. The callback of a `describe` holds tests, not steps. */
+/** Limits a function to about one screen. `describe` callbacks are exempt. */
 const functionLength = (/** @type {Context} */ { report }) => {
   const check = (/** @type {Node} */ node) => {
     const count = node.loc.end.line - node.loc.start.line + 1;
     if (count <= MAX_FUNCTION_LINES || groupsTests(node)) return;
     report({
       node,
-      message: `${count} lines in one function: divide it, ${MAX_FUNCTION_LINES} is the limit.`,
+      message: `${count} lines in one function: split it, the limit is ${MAX_FUNCTION_LINES}.`,
     });
   };
   return { FunctionDeclaration: check, FunctionExpression: check, ArrowFunctionExpression: check };
@@ -49,7 +49,7 @@ function groupsTests(/** @type {Node} */ { parent }) {
   return callee?.name === 'describe';
 }
 
-/** File and folder names sort and type the same on every system. */
+/** Requires kebab-case file and folder names, which work the same on every system. */
 const fileName = (/** @type {Context} */ { filename, cwd, report }) => ({
   Program(/** @type {Node} */ node) {
     const parts = filename.slice(cwd.length + 1).split(/[\\/]/);
@@ -58,7 +58,7 @@ const fileName = (/** @type {Context} */ { filename, cwd, report }) => ({
   },
 });
 
-/** Readers begin at a declaration's comment. Exports on lines without a gap share the first one's. */
+/** Requires a doc comment on each export. Exports on consecutive lines share the first one's comment. */
 const exportDocs = (/** @type {Context} */ { sourceCode, report }) => ({
   Program(/** @type {Node} */ { body }) {
     const documented = new Set();
@@ -76,7 +76,10 @@ const exportDocs = (/** @type {Context} */ { sourceCode, report }) => ({
       const declared = new Set(body.flatMap((/** @type {Node} */ one) => namesOf(one.declaration ?? one)));
       const names = [...(node.declaration ? namesOf(node.declaration) : []), ...locals];
       for (const name of names.filter((one) => declared.has(one) && !documented.has(one)))
-        report({ node, message: `The export ${name} has no doc comment: say in a sentence what it is for.` });
+        report({
+          node,
+          message: `The export ${name} has no doc comment: describe its purpose in a sentence.`,
+        });
     }
   },
 });
@@ -87,16 +90,19 @@ function namesOf(/** @type {Node} */ { declarations, id }) {
   return ids.flatMap((/** @type {Node | undefined} */ one) => one?.name ?? []);
 }
 
-/** The last digits of a power differ between majors of Node. */
+/** Forbids `**`, whose last digits differ between major versions of Node. */
 const power = (/** @type {Context} */ { report }) => {
   const check = (/** @type {Node} */ node) => {
     if (node.operator.startsWith('**'))
-      report({ node, message: '`**` differs between majors of Node: multiply.' });
+      report({
+        node,
+        message: '`**` gives different results on different versions of Node: multiply instead.',
+      });
   };
   return { BinaryExpression: check, AssignmentExpression: check };
 };
 
-/** All imports must be known before a run. */
+/** Forbids computed imports, which can't be checked. */
 const computedImport = (/** @type {Context} */ { report }) => {
   const check = (/** @type {Node} */ node, /** @type {Node | undefined} */ source) => {
     const isText =
@@ -110,7 +116,7 @@ const computedImport = (/** @type {Context} */ { report }) => {
   };
 };
 
-/** A package declares what it imports; tests and configuration may use what the root declares for all. */
+/** Requires a package to declare its imports. Tests and config files may also use the root's devDependencies. */
 const declaredImport = (/** @type {Context} */ { filename, cwd, report }) => {
   const { own, shared } = manifests(dirname(filename), cwd);
   const isCode = !/[\\/]test[\\/]|\.config\.ts$/.test(filename);
@@ -132,7 +138,7 @@ const declaredImport = (/** @type {Context} */ { filename, cwd, report }) => {
   };
 };
 
-/** The package.json of a folder's package, and that of the root. */
+/** Reads the package.json of the folder's package, and the root's. */
 function manifests(/** @type {string} */ folder, /** @type {string} */ root) {
   const read = (/** @type {string} */ path) => JSON.parse(readFileSync(join(path, 'package.json'), 'utf8'));
   let own = folder;
@@ -140,7 +146,7 @@ function manifests(/** @type {string} */ folder, /** @type {string} */ root) {
   return { own: read(own), shared: read(root) };
 }
 
-/** `test('…', { skip: true }, …)`: oxlint's own rules know the other ways to hide a test. */
+/** Forbids `test('…', { skip: true }, …)`. oxlint's own rules cover the other ways to skip a test. */
 const hidingOption = (/** @type {Context} */ { report }) => ({
   'CallExpression > ObjectExpression > Property[key.name=/^(only|skip|todo|fails)$/]'(
     /** @type {Node} */ node,
@@ -152,7 +158,7 @@ const hidingOption = (/** @type {Context} */ { report }) => ({
   },
 });
 
-/** An exception needs its reason, behind two dashes. */
+/** Requires a reason after every disabled rule. */
 const exceptionReason = (/** @type {Context} */ { sourceCode, report }) => ({
   Program() {
     for (const comment of sourceCode.getAllComments()) {

@@ -1,11 +1,11 @@
 /**
- * `npm test`: Nx runs every check and every package's tests, or replays what it knows. The last line counts the tests,
- * replayed ones too, and each failed check as one: `N passed, N failed`.
+ * `npm test` has Nx run every check and every package's tests, or reuse cached results. The last line, `N passed, N
+ * failed`, counts all tests including cached ones. A failed check counts as one failure.
  *
  *   npm test                      everything
- *   npm test -- boundaries types  these steps alone
+ *   npm test -- boundaries types  only these steps
  *   npm run check                 everything but the tests
- *   npm run test:full             with the many seeds, and every package's own `test:full`; shows what it does
+ *   npm run test:full             many seeds, the translations and each package's `test:full`, with verbose output
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
@@ -16,7 +16,7 @@ import { COUNTS_FOLDER } from '../../nx-plugin/src/executors/test/counts.ts';
 import { addUp } from './add-up.ts';
 import { ROOT } from './files.ts';
 
-/** The targets that Nx runs for a step. */
+/** The Nx targets for each step. */
 const STEPS: Readonly<Record<string, readonly string[]>> = {
   boundaries: ['boundaries'],
   documents: ['documents'],
@@ -48,9 +48,9 @@ function main(): number {
   return failed > 0 || (passed === 0 && targets.has('test')) ? 1 : 0;
 }
 
-/** Runs targets of all packages. Nx shows a line for each, and more of those that fail. */
+/** Runs the targets in all packages. Nx prints one line for each, and the full output of those that fail. */
 function runNx(targets: readonly string[], isFull: boolean): number {
-  // What an earlier run wrote says nothing about one that ends too early.
+  // Delete old results, in case this run stops before it writes new ones.
   for (const path of ['.nx/cache/run.json', COUNTS_FOLDER])
     rmSync(join(ROOT, path), { recursive: true, force: true });
   const env = {

@@ -1,6 +1,5 @@
 /**
- * Makes the packages that people install: `lockstep`, with all programs built beforehand, and
- * `@lockstep/linearizability`.
+ * Builds the installable packages: `lockstep`, with all programs prebuilt, and `@lockstep/linearizability`.
  *
  * @packageDocumentation
  */

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { tarballManifest } from '../../cli/src/shared/manifest.ts';
 
-/** Writes the tarball of the package `lockstep` into a folder. @returns its path. */
+/** Writes the `lockstep` tarball into a folder, and returns its path. */
 export async function packLockstep(root: string, target: string): Promise<string> {
-  // In a process that has bundled something already, the cache has its place, and the programs would go there.
+  // Build in a new process, because this one may already have chosen its cache folder.
   const script = join(root, 'tools/editions/src/prepare.ts');
   await promisify(execFile)(process.execPath, ['--import', 'tsx', script], { cwd: root });
   const stage = mkdtempSync(join(tmpdir(), 'lockstep-pack-'));
@@ -23,7 +23,7 @@ export async function packLockstep(root: string, target: string): Promise<string
   }
 }
 
-/** Writes the tarball of `@lockstep/linearizability`, as JavaScript with types, into a folder. @returns its path. */
+/** Writes the `@lockstep/linearizability` tarball, with JavaScript and types, into a folder. Returns its path. */
 export function packLinearizability(root: string, target: string): string {
   const source = join(root, 'libs/linearizability');
   const stage = mkdtempSync(join(tmpdir(), 'lockstep-pack-'));

@@ -1,4 +1,4 @@
-// What npm calls when somebody installs the repository by its git URL: the package is made from a clone.
+// npm runs this in a temporary clone when someone installs Lockstep from a git URL.
 import { fileURLToPath } from 'node:url';
 import { makePrograms } from './programs.ts';
 

@@ -4,15 +4,15 @@ import { dirname, join, relative } from 'node:path';
 import { replaceFile } from '@lockstep/test-harness/runner';
 import { bundleCommandLine } from '../../cli/bin/checkout.mjs';
 
-/** The folder of the programs in a package, below its root. */
+/** The folder of the prebuilt programs, relative to the package's root. */
 export const PROGRAMS = 'dist/programs';
 
 /**
- * Makes all programs that a package has ready: the command line, the child of each lab, the bundler's, that of
- * MapReduce jobs, that of clusters, that of the pages of runs, that of type checks, those of the site, and the references.
+ * Builds every program that the package ships: the command line, each lab's run child, the bundler, MapReduce jobs,
+ * clusters, the viewer, the type checker, the site and the references.
  *
  * @param root the package's folder.
- * @param ids the labs; default: all.
+ * @param ids the labs to build. Default: all.
  */
 export async function makePrograms(root: string, ids?: readonly string[]): Promise<void> {
   const made = mkdtempSync(join(tmpdir(), 'lockstep-programs-'));
@@ -28,7 +28,7 @@ export async function makePrograms(root: string, ids?: readonly string[]): Promi
   }
 }
 
-/** File by file, for another process may be packing what is there: what has not changed is there all the time. */
+/** Replaces the files one by one, because another process may be packing the folder. */
 function putInPlace(made: string, folder: string): void {
   const names = new Set(filesBelow(made));
   for (const name of names) {
@@ -45,7 +45,7 @@ function filesBelow(folder: string): string[] {
     .map((item) => relative(folder, join(item.parentPath, item.name)));
 }
 
-/** Has the runner make what it would make when it is first needed, in this folder in place of its cache. */
+/** Makes the runner build all its programs now, with `folder` as its cache. */
 async function fillCache(folder: string, ids: readonly string[] | undefined): Promise<void> {
   process.env['LOCKSTEP_CACHE'] = folder;
   const { buildReference, bundleOf, discoverLabs, prebuiltReference } =
@@ -64,12 +64,12 @@ async function fillCache(folder: string, ids: readonly string[] | undefined): Pr
   await Promise.all(Object.values(sitePrograms(labs)).map(bundleOf));
   for (const lab of labs) {
     const built = await buildReference(lab);
-    if (!built.ok) throw new Error(`the reference of ${lab.id} cannot be built: ${built.message}`);
+    if (!built.ok) throw new Error(`can't build the reference of ${lab.id}: ${built.message}`);
     writeFileSync(prebuiltReference(lab, folder), JSON.stringify(built.bundle));
   }
 }
 
-/** The index of a program loses its list of sources: in a package they can't change. */
+/** Removes the list of sources from a program's index, since a package's sources can't change. */
 function settle(folder: string, name: string): void {
   const path = join(folder, name);
   if (/^reference-[0-9a-f]{16}\.json$/.test(name)) return rmSync(path);

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import type { Outcome } from './hunt.ts';
 import { keyOf, type Mutant } from './mutant.ts';
 
-/** The version of a list of explained mutants. */
+/** The format version of a lab's mutants.json. */
 export const EXPLAINED_VERSION = 'lockstep-explained-mutants/1';
 
 const explainedMutant = z.strictObject({
@@ -10,47 +10,43 @@ const explainedMutant = z.strictObject({
     .string()
     .min(1)
     .describe(
-      "A file of the reference, relative to its library's `src` folder, or of a library that it is built from.",
+      'A file of the reference, relative to its `src` folder, or a file of a library that it imports.',
     ),
-  before: z.string().min(1).describe('The lines that the change touches, spaces collapsed.'),
-  after: z.string().describe('The same lines, changed.'),
-  occurrence: z
-    .int()
-    .min(1)
-    .exactOptional()
-    .describe('Which of several equal lines of the file; the first unless told.'),
+  before: z.string().min(1).describe('The changed lines before the change, with white space collapsed.'),
+  after: z.string().describe('The same lines after the change.'),
+  occurrence: z.int().min(1).exactOptional().describe('Tells identical lines in the file apart. Default: 1.'),
 });
 
 const group = z.strictObject({
   kind: z
     .enum(['equivalent', 'allowed', 'elsewhere'])
     .describe(
-      '`equivalent`: no run can tell. `allowed`: it behaves otherwise, and as well, by the contract. ' +
-        "`elsewhere`: wrong, and the business of other tests than the suite's.",
+      '`equivalent`: no run can detect the change. `allowed`: it behaves differently, but the contract ' +
+        "permits that. `elsewhere`: it's wrong, and tests outside the suite catch it.",
     ),
-  reason: z.string().min(20).describe('Why, so that a reader can check it.'),
+  reason: z.string().min(20).describe('The reason, in enough detail for a reader to check it.'),
   mutants: z.array(explainedMutant).min(1),
 });
 
-/** The mutants that a lab's suite need not notice, each with the reason. */
+/** The mutants that a lab's suite needn't catch, each with the reason. */
 export const explainedSchema = z.strictObject({
   version: z.literal(EXPLAINED_VERSION),
   groups: z.array(group),
 });
 
-/** Explains some mutants. */
+/** A group of mutants with a shared explanation. */
 export type ExplainedGroup = z.infer<typeof group>;
 
-/** The list is malformed. */
+/** A mutants.json file is malformed. */
 export class NotAList extends Error {
   override readonly name = 'NotAList';
 }
 
 /**
- * Reads a list of explained mutants.
+ * Parses a lab's mutants.json.
  *
- * @param text its contents, JSON.
- * @param name names the file in errors.
+ * @param text the file's JSON.
+ * @param name the file's name, for error messages.
  * @throws {@link NotAList}
  */
 export function parseExplained(text: string, name: string): readonly ExplainedGroup[] {
@@ -68,17 +64,17 @@ export function parseExplained(text: string, name: string): readonly ExplainedGr
   );
 }
 
-/** A hunt's outcomes beside the list. */
+/** The outcomes of a mutation run, compared with mutants.json. */
 export interface Account {
   readonly unexplained: readonly Outcome[];
   readonly explained: readonly { readonly outcome: Outcome; readonly group: ExplainedGroup }[];
-  /** Called equivalent, and killed. */
+  /** Mutants that are listed as equivalent but were killed. */
   readonly refuted: readonly Outcome[];
-  /** In the list, and not among the mutants of the sources. */
+  /** Listed mutants that no longer exist in the sources. */
   readonly stale: readonly z.infer<typeof explainedMutant>[];
 }
 
-/** Tells whether a mutant is in the list. */
+/** Returns a function that reports whether a mutant is listed. */
 export function explains(groups: readonly ExplainedGroup[]): (mutant: Mutant) => boolean {
   const keys = new Set(
     groups.flatMap(({ mutants }) => mutants.map((one) => keyOf({ occurrence: 1, ...one }))),
@@ -87,9 +83,9 @@ export function explains(groups: readonly ExplainedGroup[]): (mutant: Mutant) =>
 }
 
 /**
- * Compares a hunt with the list.
+ * Compares the outcomes of a mutation run with mutants.json.
  *
- * @param all the mutants of the sources, whether they were tried or not.
+ * @param all every mutant of the sources, including those that weren't tested.
  */
 export function account(
   outcomes: readonly Outcome[],

@@ -3,14 +3,14 @@ import { keyOf, applyEdit, isLogged, type Edit, type Mutant, type Tools } from '
 import { OPERATORS } from './operators.ts';
 import { loadTypeScript, type TypeScript } from './typescript.ts';
 
-/** Sources to change: an implementation's folder and the libraries that go with it, as the harness reads them. */
+/** The sources to mutate: an implementation and its libraries, as the harness reads them. */
 export interface MutableSources {
   readonly files: ReadonlyMap<string, string>;
-  /** Absolute path of one of the files; what it imports is looked up from there. */
+  /** Returns a file's absolute path, from which its imports are resolved. */
   pathOf(file: string): string;
 }
 
-/** All mutants of these sources, file by file and line by line: the same each time. */
+/** Lists all mutants of these sources, ordered by file and position. */
 export async function findMutants(sources: MutableSources): Promise<Mutant[]> {
   const ts = await loadTypeScript();
   const paths = [...sources.files.keys()].filter((path) => path.endsWith('.ts')).sort();
@@ -67,7 +67,7 @@ function mutantsOf(file: string, tools: Tools): Mutant[] {
   return [...found.values()].sort((a, b) => a.edit.start - b.edit.start);
 }
 
-/** True for code that no run can depend on: types, what is logged, and `inspect()`, which a suite may do without. */
+/** Reports whether no test can depend on this code: types, log calls and the optional `inspect()`. */
 function isBeyondTests(node: ts.Node, tools: Tools): boolean {
   const { ts, source } = tools;
   if (ts.isTypeNode(node) || ts.isInterfaceDeclaration(node) || ts.isTypeAliasDeclaration(node)) return true;
@@ -82,7 +82,7 @@ function bodyOf(node: ts.Node, { ts, source }: Tools): number | undefined {
   return ts.isBlock(node.body) ? node.body.getStart(source) + 1 : undefined;
 }
 
-/** The lines around an edit, before and after it. */
+/** Returns the lines that an edit touches, before and after the edit. */
 function linesOf(source: ts.SourceFile, edit: Edit): { readonly before: string; readonly after: string } {
   const { text } = source;
   const start = text.lastIndexOf('\n', edit.start - 1) + 1;

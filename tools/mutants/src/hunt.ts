@@ -11,62 +11,62 @@ import {
 } from '@lockstep/test-harness/runner';
 import { applyEdit, Order, type Mutant } from './mutant.ts';
 
-/** The options of a hunt. */
+/** The options of a mutation run. */
 export interface HuntOptions {
   readonly sources: ReferenceSources;
-  /** The lab, and what lies below it. */
+  /** The lab and its lower layers. */
   readonly base: Omit<Job, 'runs' | 'implementation'>;
   readonly tests: readonly TestInfo[];
   readonly seeds: readonly string[];
-  /** Children at the same time. */
+  /** The number of parallel children. */
   readonly jobs: number;
-  /** Mutants that are expected to live: the first seed is enough for them. */
+  /** Selects the mutants that are expected to survive. They run with the first seed only. */
   readonly isExpected?: (mutant: Mutant) => boolean;
   readonly signal?: AbortSignal;
-  /** Called with each mutant whose fate is known, or has survived another seed. */
+  /** Called when a mutant is killed, or survives a round of seeds. */
   readonly onOutcome?: (outcome: Outcome) => void;
 }
 
-/** The fate of one mutant. */
+/** The result for one mutant. */
 export interface Outcome {
   readonly mutant: Mutant;
   /**
-   * `unbuilt`: the bundler refuses it, or makes of it what it makes of the reference; such a mutant does not count.
-   * `unreached`: it survived, and no run ever calls the function that it is in.
+   * `unbuilt`: the mutant doesn't build, or its bundle equals the reference's. It isn't counted.
+   * `unreached`: the mutant survived, and no run calls the function that contains it.
    */
   readonly fate: 'killed' | 'survived' | 'unreached' | 'unbuilt';
-  /** Runs that were made. */
+  /** The number of runs made. */
   readonly runs: number;
-  /** Of them, those whose trace is not the reference's. */
+  /** The number of runs whose trace differs from the reference's. */
   readonly changed: number;
-  /** Of each test: runs that passed, but without a situation that each run must have. */
+  /** For each test, the number of runs that passed without reaching a required situation. */
   readonly voids: Readonly<Record<string, number>>;
-  /** All seeds have been tried, or need not be. */
+  /** No more seeds will be tried. */
   readonly isFinal: boolean;
   readonly killer?: Killer;
 }
 
-/** A test's objection to a mutant. */
+/** The test failure that killed a mutant. */
 export interface Killer {
   readonly test: string;
-  /** Of the failing run; absent when it takes all runs together to see that the test's situation never comes about. */
+  /** The seed of the failing run. Absent if the mutant was killed because no run reached the test's situation. */
   readonly seed?: string;
   readonly kind: string;
   readonly property: string;
   readonly message: string;
 }
 
-/** The suite itself cannot be used to judge mutants. */
+/** The suite can't judge mutants, for example because the reference fails it. */
 export class UnfitSuite extends Error {
   override readonly name = 'UnfitSuite';
 }
 
-/** So many mutants are run in the same order of tests, so that the outcome does not depend on who is faster. */
+/** The order of tests changes only between batches of this size, so timing can't affect the outcome. */
 const BATCH = 16;
 
 /**
- * Runs the suite on each mutant until the first failure. First all of them with the first seed; the others are for
- * those that live. Deterministic: the same mutants, tests and seeds have the same outcomes, with the same killers.
+ * Runs the suite on each mutant until a test fails. All mutants run with the first seed, and the survivors with the
+ * other seeds. The same mutants, tests and seeds always give the same outcomes and the same killers.
  */
 export async function hunt(mutants: readonly Mutant[], options: HuntOptions): Promise<Outcome[]> {
   const hunting = new Hunt(options);
@@ -113,12 +113,12 @@ class Hunt {
     return early.map((outcome) => final.get(outcome.mutant) ?? outcome);
   }
 
-  /** A test that none of a mutant's runs gets to count for anything is one that it fails. */
+  /** A mutant also fails a test if none of its runs reached the test's situation. */
   #finish(outcome: Outcome): Outcome {
     const { seeds } = this.#options;
     const [test] = Object.entries(outcome.voids).find(([, runs]) => runs === seeds.length) ?? [];
     if (outcome.fate !== 'survived' || test === undefined) return outcome;
-    const message = `no run came to what the test is about, with ${seeds.length} seeds`;
+    const message = `none of ${seeds.length} seeds reached the situation that the test is about`;
     return {
       ...outcome,
       fate: 'killed',
@@ -126,7 +126,7 @@ class Hunt {
     };
   }
 
-  /** Makes the traces to compare with; and no mutant can be judged by a test that the reference fails. */
+  /** Records the reference's traces for comparison, and checks that the reference passes every test. */
   async #runReference(): Promise<void> {
     const { sources, tests, seeds } = this.#options;
     const built = await sources.bundleWith('reference', new Map());
@@ -146,7 +146,7 @@ class Hunt {
     });
   }
 
-  /** All mutants with these seeds, after what is known of them. */
+  /** Tests the mutants with these seeds, adding to their `known` outcomes. */
   async #stage(
     mutants: readonly Mutant[],
     seeds: readonly string[],
@@ -177,7 +177,7 @@ class Hunt {
     return outcomes;
   }
 
-  /** `undefined` when it was interrupted. */
+  /** Tests one mutant. Returns `undefined` if interrupted. */
   async #try(
     mutant: Mutant,
     runs: readonly AskedRun[],
@@ -214,7 +214,7 @@ class Hunt {
     return voids;
   }
 
-  /** True if any run calls the function around the mutant: then one notices when the function throws. */
+  /** Reports whether any run calls the mutant's function, by making that function throw. */
   async #isReached(mutant: Mutant, keeper: ChildKeeper): Promise<boolean> {
     const { file, functionBody } = mutant;
     if (functionBody === undefined) return true;
@@ -264,7 +264,7 @@ class Hunt {
     return rows;
   }
 
-  /** Each keeper takes the next few items whenever it has nothing to do. */
+  /** Distributes the items: each idle keeper takes the next few. */
   async #share<T>(
     items: readonly T[],
     atOnce: number,

@@ -2,22 +2,24 @@ import type ts from 'typescript';
 import type { TypeScript } from './typescript.ts';
 import { createHash } from 'node:crypto';
 
-/** One small change of one file of a reference. */
+/** One small change to one file of a reference. */
 export interface Mutant {
-  /** Path in the library's `src` folder, or in that of a library that it is built from: `@lockstep/rsm/waiters.ts`. */
+  /**
+   * The path in the `src` folder. A library's file has the library's name as a prefix: `@lockstep/rsm/waiters.ts`.
+   */
   readonly file: string;
-  /** Of the change's beginning, from 1. */
+  /** The line where the change starts, 1-based. */
   readonly line: number;
   /** The kind of change: `relation`, `await`, … */
   readonly operator: string;
-  /** The lines that the change touches, as they are and as they become; spaces are of no account. */
+  /** The changed lines before and after the change, with white space collapsed. */
   readonly before: string;
   readonly after: string;
-  /** Which of the equal lines of the file it is, from 1. */
+  /** Tells identical lines in the file apart, 1-based. */
   readonly occurrence: number;
-  /** The text that replaces what lies between two offsets of the file. */
+  /** The replacement text and the offsets that it replaces. */
   readonly edit: Edit;
-  /** Offset of the body of the innermost function around it, just behind its brace; absent outside of functions. */
+  /** The offset just after the opening brace of the enclosing function. Absent outside of functions. */
   readonly functionBody?: number;
 }
 
@@ -28,35 +30,35 @@ export interface Edit {
   readonly text: string;
 }
 
-/** The name of a mutant in the list of explained ones: its place in the text, not its line number. */
+/** Identifies a mutant in mutants.json by its text, so that line numbers may change. */
 export type MutantKey = Pick<Mutant, 'file' | 'before' | 'after' | 'occurrence'>;
 
-/** The key as one text. */
+/** Serializes a mutant's key. */
 export function keyOf({ file, before, after, occurrence }: MutantKey): string {
   return JSON.stringify([file, before, after, occurrence]);
 }
 
-/** The file's text with the change made. */
+/** Applies an edit to a file's text. */
 export function applyEdit(text: string, { start, end, text: replacement }: Edit): string {
   return text.slice(0, start) + replacement + text.slice(end);
 }
 
-/** The tools that operators look with. */
+/** The compiler objects that operators use. */
 export interface Tools {
   readonly ts: TypeScript;
   readonly checker: ts.TypeChecker;
   readonly source: ts.SourceFile;
 }
 
-/** Makes the changes of one kind that are possible at a node. */
+/** Returns all changes of one kind that apply to a node. */
 export type Operator = (node: ts.Node, tools: Tools) => Edit[];
 
-/** Edits that put each of these texts in the place of a node. */
+/** Returns one edit for each text, which replaces the node with that text. */
 export function replace(node: ts.Node, { source }: Tools, ...texts: readonly string[]): Edit[] {
   return texts.map((text) => ({ start: node.getStart(source), end: node.getEnd(), text }));
 }
 
-/** True if a value becomes an argument, or a property of a literal. */
+/** Reports whether a value is an argument, or a property value in an object literal. */
 export function isPassedOn(node: ts.Expression, { ts }: Tools): boolean {
   const { parent } = node;
   if (ts.isCallExpression(parent) || ts.isNewExpression(parent))
@@ -64,7 +66,7 @@ export function isPassedOn(node: ts.Expression, { ts }: Tools): boolean {
   return ts.isPropertyAssignment(parent) && parent.initializer === node;
 }
 
-/** True if this is a statement that only writes to the log, which no test reads. */
+/** Reports whether a statement only writes to the log, which no test reads. */
 export function isLogged(node: ts.Node, { ts, source }: Tools): boolean {
   return (
     ts.isExpressionStatement(node) &&
@@ -73,10 +75,10 @@ export function isLogged(node: ts.Node, { ts, source }: Tools): boolean {
   );
 }
 
-/** Events that count as the start of a run. */
+/** The cost of starting a run, expressed in events. */
 const START_EVENTS = 2_000;
 
-/** Puts tests first that have killed often, for what they cost. */
+/** Orders tests by kills per cost. */
 export class Order {
   readonly #tests: readonly string[];
   readonly #kills = new Map<string, number>();
@@ -86,18 +88,18 @@ export class Order {
     this.#tests = tests;
   }
 
-  /** A run of the test took so many events. Counts, not times: they are the same on every machine. */
+  /** Records the cost of a run. Event counts are the same on every machine, unlike times. */
   costs(test: string, events: number): void {
     const sum = this.#costs.get(test) ?? { events: 0, runs: 0 };
     this.#costs.set(test, { events: sum.events + events, runs: sum.runs + 1 });
   }
 
-  /** The test was the first to notice a mutant. */
+  /** Records that the test was the first to catch a mutant. */
   killed(test: string): void {
     this.#kills.set(test, (this.#kills.get(test) ?? 0) + 1);
   }
 
-  /** All tests, the most promising first. */
+  /** Returns all tests, most promising first. */
   tests(): string[] {
     return [...this.#tests].sort((a, b) => this.#promise(b) - this.#promise(a));
   }
@@ -108,7 +110,7 @@ export class Order {
   }
 }
 
-/** Some of the mutants, in their order: drawn by hash, so that a change elsewhere draws no other ones. */
+/** Picks a sample and keeps its order. It picks by hash, so unrelated edits don't change the sample. */
 export function sample(mutants: readonly Mutant[], size: number): Mutant[] {
   const rank = new Map(mutants.map((mutant) => [mutant, hashOf(mutant)]));
   const byRank = (a: Mutant, b: Mutant): number => ((rank.get(a) ?? '') < (rank.get(b) ?? '') ? -1 : 1);

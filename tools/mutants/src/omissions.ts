@@ -1,10 +1,7 @@
 import type ts from 'typescript';
 import { isPassedOn, replace, type Edit, type Operator, type Tools } from './mutant.ts';
 
-/**
- * A collection that is handed on without its contents: what a snapshot, an answer or a hand-over looks like when the
- * code that fills it was forgotten.
- */
+/** Replaces a collection with an empty one, as if the code that fills a snapshot, reply or handover were missing. */
 function emptied(node: ts.Node, tools: Tools): Edit[] {
   const { ts, source, checker } = tools;
   if (ts.isShorthandPropertyAssignment(node)) {
@@ -18,9 +15,7 @@ function emptied(node: ts.Node, tools: Tools): Edit[] {
   return nothing === undefined || nothing === node.getText(source) ? [] : replace(node, tools, nothing);
 }
 
-/**
- * One part less: a property of a copy keeps its old value, an optional one is absent, a list does not take another in.
- */
+/** Drops one part of a literal: an overridden or optional property, or a spread element of an array. */
 function leftOut(node: ts.Node, tools: Tools): Edit[] {
   const { ts } = tools;
   if (ts.isArrayLiteralExpression(node) && node.elements.length > 1) {
@@ -39,7 +34,7 @@ function leftOut(node: ts.Node, tools: Tools): Edit[] {
   );
 }
 
-/** Only from the parts, for a comma that is left over makes a hole in a list. */
+/** Rebuilds the text from the other parts, since a leftover comma would make a hole in an array. */
 function textWithout(parts: readonly ts.Node[], part: ts.Node, { source }: Tools): string {
   return parts
     .filter((other) => other !== part)
@@ -73,7 +68,7 @@ function isGiven(node: ts.Expression, tools: Tools): boolean {
   return tools.ts.isArrowFunction(parent) && parent.body === node;
 }
 
-/** The empty value of a type that has one, as text. */
+/** Returns the source of an empty array, map or set of this type. */
 function emptyOf(type: ts.Type, { ts, checker }: Tools): string | undefined {
   if (checker.isArrayType(type)) return '[]';
   if (type.isUnion() || (type.flags & ts.TypeFlags.Object) === 0) return undefined;
@@ -89,5 +84,5 @@ function emptyOf(type: ts.Type, { ts, checker }: Tools): string | undefined {
   }
 }
 
-/** The operators that take something away from data, by name. */
+/** The operators that remove data, by name. */
 export const OMISSIONS: Readonly<Record<string, Operator>> = { emptied, 'left out': leftOut };

@@ -37,7 +37,7 @@ function arithmetic(node: ts.Node, tools: Tools): Edit[] {
   return isSum ? [...others, ...replace(node, tools, node.left.getText(source))] : others;
 }
 
-/** One side alone. */
+/** Keeps only one operand of `&&`, `||` or `??`. */
 function oneSide(node: ts.Node, tools: Tools): Edit[] {
   const { ts, source } = tools;
   if (!ts.isBinaryExpression(node)) return [];
@@ -51,7 +51,10 @@ function oneSide(node: ts.Node, tools: Tools): Edit[] {
   return replace(node, tools, ...[node.left, node.right].map((side) => `(${side.getText(source)})`));
 }
 
-/** Always, never, and the other way round. A loop that never ends is found, but takes its time. */
+/**
+ * Makes a condition true, false or negated. Loop conditions only become false, since endless loops are slow to
+ * detect.
+ */
 function condition(node: ts.Node, tools: Tools): Edit[] {
   const { ts, source } = tools;
   if (ts.isForStatement(node) && node.condition) return replace(node.condition, tools, 'false');
@@ -78,7 +81,7 @@ function awaiting(node: ts.Node, tools: Tools): Edit[] {
   return tools.ts.isAwaitExpression(node) ? replace(node, tools, node.expression.getText(tools.source)) : [];
 }
 
-/** The result of a function: the opposite, one more, one less, nothing. */
+/** Changes a function's result: negated, plus or minus one, or `undefined`. */
 function result(node: ts.Node, tools: Tools): Edit[] {
   const { ts, source } = tools;
   const value = ts.isReturnStatement(node)
@@ -95,10 +98,10 @@ function result(node: ts.Node, tools: Tools): Edit[] {
   return isPlain ? [] : replace(value, tools, 'undefined');
 }
 
-/** Constants change where they are defined, and a moment is no count of anything. */
+/** Skips constants, which are mutated where they're defined, and times, which aren't counts. */
 const NO_COUNT = /^([A-Z][A-Z0-9_]*|Infinity)$|\bnow\(\)$/;
 
-/** Off by one: a number that is handed on. */
+/** Adds or subtracts one where a number is passed or assigned. */
 function offByOne(node: ts.Node, tools: Tools): Edit[] {
   const { ts, source } = tools;
   if (ts.isShorthandPropertyAssignment(node)) {
@@ -147,7 +150,7 @@ const FUNCTION_SWAPS: Readonly<Record<string, string>> = {
   'Math.trunc': 'Math.ceil',
 };
 const METHOD_SWAPS: Readonly<Record<string, string>> = { some: 'every', every: 'some' };
-/** Methods without which the receiver would do as well. */
+/** Methods that return the same type as their receiver, so the call can be dropped. */
 const TRANSPARENT = ['slice', 'filter', 'toSorted', 'toReversed', 'trim'];
 
 function call(node: ts.Node, tools: Tools): Edit[] {
@@ -181,7 +184,7 @@ function optionalChain(node: ts.Node, tools: Tools): Edit[] {
   return replace(node.questionDotToken, tools, ts.isPropertyAccessExpression(node) ? '.' : '');
 }
 
-/** A function that does nothing. */
+/** Makes a function return immediately. */
 function earlyReturn(node: ts.Node, tools: Tools): Edit[] {
   const { ts, checker } = tools;
   if (!ts.isFunctionLike(node) || ts.isConstructorDeclaration(node)) return [];
@@ -211,7 +214,7 @@ function isNothing(node: ts.Expression, { ts, checker }: Tools): boolean {
   return hasFlag(checker.getTypeAtLocation(node), ts.TypeFlags.VoidLike);
 }
 
-/** `x + 1`: other operators change it already. */
+/** Matches `1` and `x + 1`, which other operators already mutate. */
 function isLiteralSum(node: ts.Node, { ts }: Tools): boolean {
   return ts.isNumericLiteral(node) || (ts.isBinaryExpression(node) && ts.isNumericLiteral(node.right));
 }
@@ -236,5 +239,5 @@ export const OPERATORS: Readonly<Record<string, Operator>> = {
   ...SWAPS,
 };
 
-/** The kinds of change. */
+/** The names of all operators. */
 export const OPERATOR_NAMES: readonly string[] = Object.keys(OPERATORS);

@@ -2,8 +2,8 @@ import type ts from 'typescript';
 import { isLogged, type Edit, type Operator, type Tools } from './mutant.ts';
 
 /**
- * Two neighbours in the other order: acknowledged before it is written, done before it is checked. The second one has
- * an effect; the first one has one, too, or decides whether to go on.
+ * Swaps two adjacent statements, such as a write and its acknowledgement. The second must have a side effect. The
+ * first must have one too, or be a guard.
  */
 function swapped(node: ts.Node, tools: Tools): Edit[] {
   const { ts, source } = tools;
@@ -19,7 +19,7 @@ function swapped(node: ts.Node, tools: Tools): Edit[] {
   });
 }
 
-/** `if (…) return …;`, without an alternative. */
+/** Matches `if (…) return …;` without an `else`. */
 function isGuard(node: ts.Statement, { ts }: Tools): boolean {
   if (!ts.isIfStatement(node) || node.elseStatement !== undefined) return false;
   const { thenStatement } = node;
@@ -30,7 +30,7 @@ function isGuard(node: ts.Statement, { ts }: Tools): boolean {
   );
 }
 
-/** Plain assignments of which none knows what the other one sets: no run can tell their order. */
+/** Matches two plain assignments that don't refer to each other's targets, so their order can't matter. */
 function areIndependent(first: ts.Expression, second: ts.Expression, tools: Tools): boolean {
   const { ts, source } = tools;
   const isPlain = (node: ts.Expression): node is ts.BinaryExpression =>
@@ -43,5 +43,5 @@ function areIndependent(first: ts.Expression, second: ts.Expression, tools: Tool
   return !mentions(first, second) && !mentions(second, first);
 }
 
-/** The operators that change the order of things, by name. */
+/** The operators that reorder statements, by name. */
 export const SWAPS: Readonly<Record<string, Operator>> = { swapped };

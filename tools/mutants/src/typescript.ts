@@ -1,4 +1,4 @@
-/** The compiler, as a module; loaded only by those who need it, for it is large. */
+/** The TypeScript compiler. It's large, so it's loaded only when needed. */
 export type TypeScript = typeof import('typescript');
 
 /** Loads the compiler. */

@@ -13,7 +13,7 @@ describe('the forms of a lab’s name', () => {
   });
 
   test.each(['Raft', 'raft_kv', '../raft', 'raft-', '2pc', ''])('%j is none', (name) => {
-    expect(() => namesOf(name)).toThrow('is no name for a lab');
+    expect(() => namesOf(name)).toThrow('valid lab name');
   });
 });
 

@@ -11,10 +11,10 @@ test.for([
   ['queue', 'tools/queue exists already'],
   ['raft', 'labs/raft exists already'],
   ['runner', 'runner exists already'],
-  ['counter', 'Counter has a meaning already'],
+  ['counter', 'Counter is already used'],
   ['host', 'libs/host exists already'],
-  ['client', 'Client has a meaning already'],
-  ['promise', 'Promise has a meaning already'],
+  ['client', 'Client is already used'],
+  ['promise', 'Promise is already used'],
 ])('a lab cannot be called %s', async ([name, reason]) => {
   const tree = {
     root: ROOT,

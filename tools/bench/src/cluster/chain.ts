@@ -1,6 +1,6 @@
 /**
- * `nx run bench:chain`: what performance, sharding, failures, replication and consistency cost one another, measured on
- * clusters of our own on this machine. With the name of a figure, that one alone. docs/cluster.md explains them.
+ * `nx run bench:chain` measures the trade-offs between performance, sharding, failures, replication and consistency,
+ * on real clusters on this machine. Name a figure to measure only that one. docs/cluster.md explains them.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,7 +15,7 @@ import { syncMs } from './sync-time.ts';
 const IN_FLIGHT = 64;
 const SPAN_MS = 2_500;
 
-/** Long enough for a killed server to be back. */
+/** Long enough for a killed server to restart. */
 const OUTAGE_MS = 6_000;
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-chain-'));

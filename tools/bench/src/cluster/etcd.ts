@@ -5,7 +5,7 @@ import type { RunningStore } from './store.ts';
 
 const MEMBERS = 3;
 
-/** Three members of etcd with their disks synced, as they are unless told otherwise. */
+/** Starts a three-member etcd cluster, which syncs its disks by default. */
 export async function startEtcd(folder: string): Promise<RunningStore> {
   const ports = await findFreePorts(2 * MEMBERS);
   const url = (port: number | undefined): string => `http://127.0.0.1:${port}`;
@@ -29,7 +29,7 @@ export async function startEtcd(folder: string): Promise<RunningStore> {
   const etcd = new Etcd3({ hosts: all.map(({ client }) => client) });
   await untilItAnswers(() => etcd.get('key').string());
   return {
-    // Its requests share the connections, as HTTP/2 has it.
+    // The clients share HTTP/2 connections.
     connect: (count) =>
       Promise.resolve(
         Array.from({ length: count }, () => ({

@@ -2,24 +2,24 @@ import type { RunningStore, StoreClient } from './store.ts';
 import { readdirSync } from 'node:fs';
 import { countsOf } from '../measure.ts';
 
-/** As etcd's own benchmark has them by default for values; keys are long enough to look like real ones. */
+/** The default value size of etcd's own benchmark. */
 const VALUE = 'v'.repeat(256);
 const KEYS = 10_000;
 
-/** The figures of a load. */
+/** The results of a load test. */
 export interface Figure {
   readonly perSecond: number;
-  /** Of one operation, in milliseconds. */
+  /** The median latency in ms. */
   readonly median: number;
   readonly longest: number;
-  /** Processor time of one operation in microseconds, of the client and all servers together. */
+  /** The CPU time per operation in µs, for the client and all servers together. */
   readonly processorUs: number | undefined;
 }
 
 /** The operations that are measured. */
 export type Op = 'put' | 'get';
 
-/** Has so many requests under way all the time, and counts those that end after the first quarter. */
+/** Keeps `inFlight` requests in flight, and measures them after a warm-up of a quarter of the time. */
 export async function measure(store: RunningStore, op: Op, inFlight: number, ms: number): Promise<Figure> {
   const clients = await store.connect(inFlight);
   const began = performance.now();
@@ -50,7 +50,7 @@ export async function measure(store: RunningStore, op: Op, inFlight: number, ms:
   };
 }
 
-/** Processor time of this process and all below it so far, in ms; `undefined` where there is no `/proc`. */
+/** Returns the CPU time of this process and its descendants in ms, or `undefined` without `/proc`. */
 export function processorMs(): number | undefined {
   if (countsOf() === undefined) return undefined;
   const all = readdirSync('/proc')

@@ -3,9 +3,9 @@ import type { Reads, Size } from '@lockstep/cluster';
 import { RedisClients } from './redis.ts';
 import type { RunningStore } from './store.ts';
 
-/** A cluster of our own that runs. */
+/** A running Lockstep cluster. */
 export interface RunningLockstep extends RunningStore {
-  /** Kills a server that leads, as `kill -9` does. It is started again a second later. */
+  /** Kills a leader, like `kill -9`. It restarts a second later. */
   killLeader(): void;
 }
 
@@ -50,7 +50,7 @@ export async function startLockstep(
   return {
     connect: (count) => clients.connect(count),
     killLeader: () => {
-      // The last one: before the store's own servers come those of the controller.
+      // Take the last group, because the controller's servers come first.
       const pid = pids.get([...leaders.values()].at(-1) ?? '');
       if (pid !== undefined) process.kill(pid, 'SIGKILL');
     },

@@ -2,17 +2,17 @@ import { spawn, spawnSync } from 'node:child_process';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 
-/** A program that was started for a benchmark, and ends with it. */
+/** A program that runs for the length of a benchmark. */
 export interface RunningProgram {
   stop(): Promise<void>;
 }
 
-/** True if a program can be run by its name. */
+/** Reports whether a program is on the PATH. */
 export function isInstalled(command: string): boolean {
   return spawnSync(command, ['--version'], { stdio: 'ignore' }).error === undefined;
 }
 
-/** Starts a server with these settings; what it says is shown when it ends by itself. */
+/** Starts a server with these options. Prints its output if it exits unexpectedly. */
 export function startProgram(command: string, settings: Readonly<Record<string, string>>): RunningProgram {
   const args = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value]);
   const child = spawn(command, args, { stdio: ['ignore', 'ignore', 'pipe'] });
@@ -35,10 +35,10 @@ export function startProgram(command: string, settings: Readonly<Record<string, 
   };
 }
 
-/** Ports of the loopback address that the system has just found free. */
+/** Finds free ports on the loopback address. */
 export async function findFreePorts(count: number): Promise<number[]> {
   const servers = Array.from({ length: count }, () => createServer());
-  // All are held until the last one is found, so that they differ.
+  // Hold all ports until the last is found, so that they differ.
   const ports = await Promise.all(
     servers.map(
       (server) =>
@@ -55,7 +55,7 @@ export async function findFreePorts(count: number): Promise<number[]> {
 const RETRY_MS = 50;
 const PATIENCE_MS = 30_000;
 
-/** Tries until a server that was just started answers. */
+/** Retries until a newly started server answers. */
 export async function untilItAnswers(ask: () => Promise<unknown>): Promise<void> {
   const giveUpAt = performance.now() + PATIENCE_MS;
   for (;;) {

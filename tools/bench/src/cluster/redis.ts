@@ -5,7 +5,7 @@ import type { RunningStore, StoreClient } from './store.ts';
 
 const HOST = '127.0.0.1';
 
-/** Redis's client for Node, with a connection for each client, as for any server that speaks its protocol. */
+/** Clients for any server that speaks the Redis protocol, each with its own connection. */
 export class RedisClients {
   readonly #port: number;
   readonly #open: Redis[] = [];
@@ -14,7 +14,7 @@ export class RedisClients {
     this.#port = port;
   }
 
-  /** Connects as many clients as there are not yet. */
+  /** Opens connections until there are enough. */
   async connect(count: number): Promise<readonly StoreClient[]> {
     while (this.#open.length < count) {
       const redis = new Redis({
@@ -24,7 +24,7 @@ export class RedisClients {
         lazyConnect: true,
         disableClientInfo: true,
       });
-      // The error that a command ends with says the same.
+      // The failed command reports the same error.
       redis.on('error', () => undefined);
       this.#open.push(redis);
       await redis.connect();
@@ -39,7 +39,7 @@ export class RedisClients {
   }
 }
 
-/** One Redis server alone, which confirms no write before it is on the disk. */
+/** Starts a single Redis server that syncs every write before it replies. */
 export async function startRedis(folder: string): Promise<RunningStore> {
   mkdirSync(folder, { recursive: true });
   const [port = 0] = await findFreePorts(1);

@@ -1,7 +1,7 @@
 /**
- * `nx run bench:cluster`: puts and gets a second with 1 to 256 requests under way, for three of our own servers, three
- * of etcd, and Redis alone, each with its disk synced. `--seconds N` for each figure (default 2), `--only WORD` for the
- * stores whose names contain it.
+ * `nx run bench:cluster` measures puts and gets per second with 1 to 256 requests in flight. It compares three
+ * Lockstep servers, three etcd members and a single Redis, all with synced disks. `--seconds N` sets the time per
+ * figure (default 2), and `--only WORD` selects the stores whose names contain WORD.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,13 +19,13 @@ import type { RunningStore } from './store.ts';
 const IN_FLIGHT = [1, 16, 64, 256];
 const OPS: readonly Op[] = ['put', 'get'];
 
-/** The number of requests under way at which we compare ourselves with etcd. */
+/** The number of requests in flight for the comparison with etcd. */
 const COMPARED = 64;
 
 const STORES: readonly {
   readonly name: string;
   readonly start: (folder: string) => Promise<RunningStore>;
-  /** The program that has to be installed, and Debian's package with it. */
+  /** The required program and its Debian package. */
   readonly needs?: readonly [program: string, debianPackage: string];
 }[] = [
   { name: 'lockstep, 3 servers', start: (folder) => startLockstep(folder, { system: 'kv', servers: 3 }) },
@@ -55,7 +55,8 @@ function cellOf({ perSecond, median, processorUs }: Figure): string {
 try {
   process.stdout.write(`This disk takes ${syncMs(folder).toFixed(2)} ms to sync 4 KiB.\n`);
   process.stdout.write(
-    'Operations a second (median time of one, and the processor time that it takes), with so many under way:\n',
+    'Operations per second (median latency and CPU time per operation), by number of requests in ' +
+      'flight:\n',
   );
   show('', '', IN_FLIGHT.map(String));
   for (const { name, start, needs } of STORES.filter((store) => store.name.includes(options.only))) {

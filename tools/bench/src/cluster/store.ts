@@ -1,4 +1,4 @@
-/** A client that has one request under way at a time. */
+/** A client with one request in flight at a time. */
 export interface StoreClient {
   put(key: string, value: string): Promise<unknown>;
   get(key: string): Promise<unknown>;
@@ -6,7 +6,7 @@ export interface StoreClient {
 
 /** A key/value store that was started for a benchmark. */
 export interface RunningStore {
-  /** So many clients; how they share connections is up to the store's usual client for Node. */
+  /** Creates clients. The store's usual Node library decides whether they share connections. */
   connect(count: number): Promise<readonly StoreClient[]>;
   stop(): Promise<void>;
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 const TIMES = 50;
 
-/** How long the disk below this folder takes to make 4 KiB durable, in milliseconds. */
+/** Measures how long this folder's disk takes to sync 4 KiB, in ms. */
 export function syncMs(folder: string): number {
   const file = openSync(join(folder, 'sync'), 'w');
   const page = new Uint8Array(4_096);

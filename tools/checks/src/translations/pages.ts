@@ -2,23 +2,23 @@ import { lexer, walkTokens, type Token, type Tokens } from 'marked';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 
-/** The languages of translated documents, as their files are named. */
+/** The language tags in the paths of translated documents. */
 const LANGUAGES = ['zh-CN'];
 
-/** The parts of one section that a translation must have in common with its original. */
+/** The parts of a section that must be the same in a translation. */
 interface Section {
   readonly line: number;
   readonly title: string;
   readonly depth: number;
-  /** The items of each kind, in no order: another language has another order of words. */
+  /** The items of each kind. Their order is ignored, since word order differs between languages. */
   readonly features: ReadonlyMap<string, string[]>;
 }
 
 /**
- * The differences between translations and their originals, as far as a program can tell: headings, tables, commands,
- * names, numbers and links, section by section.
+ * Compares each translation with its original, section by section: headings, tables, commands, names, numbers and
+ * links.
  *
- * @param documents absolute paths of all documents below `root`.
+ * @param documents the absolute paths of the documents to check.
  */
 export function checkTranslations(root: string, documents: readonly string[]): string[] {
   return documents.flatMap((path) => {
@@ -26,10 +26,10 @@ export function checkTranslations(root: string, documents: readonly string[]): s
     if (original === undefined) return [];
     const name = relative(root, path);
     if (!existsSync(original)) {
-      // What exists in the other language alone, such as a list of its terms, is no translation.
+      // A page such as a glossary may exist only in the other language.
       return basename(dirname(path)) === languageOf(path)
         ? []
-        : [`${name}:1  It translates nothing that is there.`];
+        : [`${name}:1  The English original doesn't exist.`];
     }
     const pair = [original, path];
     return differences(name, sectionsOf(original, pair, languageOf(path)), sectionsOf(path, pair));
@@ -49,7 +49,7 @@ export function languageOf(path: string): string | undefined {
   return LANGUAGES.find((tag) => path.includes(`.${tag}.`) || basename(dirname(path)) === tag);
 }
 
-/** The file that a reader of the translation is sent to. */
+/** Returns the path of a file's translation, or the file itself if it has none. */
 function translationOf(path: string, language: string): string {
   const beside = path.replace(/(\.\w+)$/, `.${language}$1`);
   const below = join(dirname(path), language, basename(path));
@@ -81,7 +81,7 @@ function differences(name: string, wanted: readonly Section[], found: readonly S
   });
 }
 
-/** The items that only one of two lists has, counting repetitions. */
+/** Returns the items that only one of the lists has, counting duplicates. */
 function surplus(first: readonly string[], second: readonly string[]): [first: string[], second: string[]] {
   const left = [...second];
   const lacking = first.filter((item) => {
@@ -93,8 +93,10 @@ function surplus(first: readonly string[], second: readonly string[]): [first: s
 }
 
 /**
+ * Splits a document into sections.
+ *
  * @param pair the original and its translation, which may link to each other.
- * @param language whose translations links are to lead to, where there are such.
+ * @param language maps links to their translations in this language, where those exist.
  */
 function sectionsOf(path: string, pair: readonly string[], language?: string): Section[] {
   const sections: (Section & { readonly features: Map<string, string[]> })[] = [
@@ -117,7 +119,7 @@ function sectionsOf(path: string, pair: readonly string[], language?: string): S
   return sections;
 }
 
-/** The part of a token that does not depend on the language. */
+/** Returns the parts of a token that don't depend on the language. */
 function featuresOf(token: Token, targetOfLink: (href: string) => string): [kind: string, item: string][] {
   switch (token.type) {
     case 'table': {
@@ -137,7 +139,7 @@ function featuresOf(token: Token, targetOfLink: (href: string) => string): [kind
       return (token.raw.match(/<(?:details|summary)>/g) ?? []).map((tag) => ['hints', tag]);
     case 'text':
     case 'heading':
-      // Texts with parts of their own are looked at part by part.
+      // Nested tokens are visited separately.
       if ('tokens' in token && token.tokens !== undefined) return [];
       return (token.raw.match(/\d+(?:[.,]\d+)*/g) ?? []).map((number) => ['numbers', number]);
     default:
@@ -145,10 +147,10 @@ function featuresOf(token: Token, targetOfLink: (href: string) => string): [kind
   }
 }
 
-/** A command without the language that its translation asks for. */
+/** Strips the `--lang` option that a translation adds to a command. */
 const inAnyLanguage = (command: string): string => command.replace(/ --lang [\w-]+$/, '');
 
-/** The lines of a sample, without what is said to people. What a program prints depends on the language. */
+/** Returns a sample's lines without comments. Program output isn't compared, since it's translated. */
 function withoutComments(text: string, language: string): string[] {
   const lines = text.split('\n');
   if (language === 'text') return ['output'];

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { ExecutorContext } from 'nx/src/devkit-exports';
 import { runLockstep } from '../lockstep.ts';
 
-/** The options of `nx run <lab>:grade`; each one is the flag of `lockstep grade` that has its name. */
+/** The options of `nx run <lab>:grade`. Each is passed to `lockstep grade` under the same name. */
 export interface GradeOptions {
   readonly submissions?: readonly string[];
   readonly expect?: string;
@@ -12,7 +12,7 @@ export interface GradeOptions {
   readonly out?: string;
 }
 
-/** The command line of the grader for one lab. */
+/** Builds the arguments of `lockstep grade` for one lab. */
 export function gradeArguments(
   lab: string,
   options: GradeOptions,
@@ -31,7 +31,7 @@ export function gradeArguments(
   return args;
 }
 
-/** Grades with the `lockstep` of this workspace; succeeds when it exits with 0. */
+/** Grades submissions with the workspace's `lockstep`. */
 export async function grade(options: GradeOptions, context: ExecutorContext): Promise<{ success: boolean }> {
   const lab = context.projectName;
   if (lab === undefined) throw new Error('Grade a lab: nx run <lab>:grade');

@@ -2,13 +2,13 @@ import { exec } from 'node:child_process';
 import { constants, setPriority } from 'node:os';
 import { delimiter, join } from 'node:path';
 
-/** The outcome of a task, as Nx takes it. */
+/** A task's result, in the form that Nx expects. */
 export interface CommandsResult {
   readonly success: boolean;
   readonly terminalOutput: string;
 }
 
-/** Runs commands of the workspace until one fails. Nx shows the output of a task that does. */
+/** Runs commands in order until one fails. Nx prints the output only on failure. */
 export async function runCommands(commands: readonly string[], root: string): Promise<CommandsResult> {
   const PATH = [join(root, 'node_modules/.bin'), process.env['PATH']].join(delimiter);
   const options = { cwd: root, env: { ...process.env, PATH }, maxBuffer: Infinity };
@@ -19,7 +19,7 @@ export async function runCommands(commands: readonly string[], root: string): Pr
         terminalOutput += `${out}${err}`;
         resolve(error === null);
       });
-      // Tests often wait, and leave time enough: they should not have to wait for this as well.
+      // Low priority lets the checks use the time that tests spend waiting, without slowing the tests.
       if (pid !== undefined) setPriority(pid, constants.priority.PRIORITY_LOW);
     });
     if (!success) return { success, terminalOutput };

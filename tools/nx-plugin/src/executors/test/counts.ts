@@ -1,14 +1,14 @@
-/** The tests of a package, counted. */
+/** The test counts of one package. */
 export interface Counts {
   readonly passed: number;
-  /** Tests, and files that could not be loaded. */
+  /** Failed tests, plus files that failed to load. */
   readonly failed: number;
 }
 
-/** Files with the counts of packages, from the root of the workspace. */
+/** The folder with the packages' counts, relative to the workspace root. */
 export const COUNTS_FOLDER = 'dist/tests';
 
-/** The file of a package's counts: an output of its target `test`, which Nx keeps beside the result. */
+/** Returns the path of a package's counts. The file is an output of the `test` target, so Nx caches it. */
 export function countsFile(name: string): string {
   return `${COUNTS_FOLDER}/${name}.json`;
 }

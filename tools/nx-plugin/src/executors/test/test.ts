@@ -1,5 +1,5 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import type { ExecutorContext, Task, TaskGraph } from 'nx/src/devkit-exports';
 import { parseCLI, startVitest, type TestModule } from 'vitest/node';
 import { runCommands, type CommandsResult } from './commands.ts';
@@ -9,7 +9,7 @@ import { countsFile, type Counts } from './counts.ts';
 export interface TestOptions {
   /** Arguments for vitest. */
   readonly args?: readonly string[];
-  /** Commands in place of tests, one after the other until one fails. */
+  /** Commands to run instead of tests, in order, until one fails. */
   readonly commands?: readonly string[];
 }
 
@@ -24,8 +24,9 @@ interface TaskResult {
 }
 
 /**
- * The tests of all packages whose results Nx does not have, in one run of vitest: runs of their own would load the
- * same modules again and again. Commands run beside it, for tests often wait. Nx keeps a result for each package.
+ * Tests all packages without a cached result in a single vitest run, since separate runs would reload the same
+ * modules. The static checks run alongside, because tests often wait. Nx still caches each package's result
+ * separately.
  */
 export async function* testPackages(
   { tasks }: TaskGraph,
@@ -54,7 +55,7 @@ export async function* testPackages(
   yield* await checks;
 }
 
-/** One check after the other: a second one at the same time would slow the tests down. */
+/** Runs the checks one at a time, since two at once would slow the tests down. */
 async function runChecks(
   tasks: readonly Task[],
   options: Readonly<Record<string, TestOptions>>,
@@ -66,7 +67,7 @@ async function runChecks(
   return results;
 }
 
-/** The tests of one package: what Nx asks for when it is told `--batch=false`. */
+/** Tests one package. Nx uses this with `--batch=false`. */
 export async function testPackage(
   options: TestOptions,
   context: ExecutorContext,
@@ -76,7 +77,7 @@ export async function testPackage(
   return (await runVitest(context, [projectName], options))(projectName);
 }
 
-/** Writes the counts of each package to its file, which Nx keeps beside the result. */
+/** Runs vitest. The returned function gives a package's result, and writes its counts for Nx to cache. */
 async function runVitest(
   { root, projectsConfigurations }: ExecutorContext,
   names: readonly string[],
@@ -85,7 +86,7 @@ async function runVitest(
   const folderOf = (name: string): string => `${projectsConfigurations.projects[name]?.root ?? name}/test/`;
   const { filter, options } = parseCLI(['vitest', 'run', ...args]);
   const reporters = process.env['LOCKSTEP_FULL'] === '1' ? 'verbose' : 'minimal';
-  // Files that are named are named from their package, which has to be a project of its own for that.
+  // File filters are relative to their package, which must then be its own vitest project.
   const [files, which] =
     filter.length === 0 ? [names.map(folderOf), { mode: 'together' }] : [filter, { project: [...names] }];
   const vitest = await startVitest('test', files, { reporters, ...options, root, ...which });
@@ -93,9 +94,10 @@ async function runVitest(
   const stray = vitest.state.getUnhandledErrors().map(fileOf);
   await vitest.close();
   return (name) => {
-    const own = modules.filter(({ moduleId }) => moduleId.startsWith(join(root, folderOf(name))));
+    // vitest writes paths with `/` on Windows too.
+    const own = modules.filter(({ moduleId }) => resolve(moduleId).startsWith(join(root, folderOf(name))));
     const counts = count(own);
-    // An error outside of all tests that names no file may be that of any package.
+    // An unhandled error without a file could come from any package, so it fails them all.
     const isSound = stray.every(
       (file) => file !== undefined && !own.some(({ moduleId }) => moduleId === file),
     );
@@ -106,13 +108,13 @@ async function runVitest(
   };
 }
 
-/** The file whose tests ran when an error came that none of them caught. */
+/** Returns the test file that was running when an unhandled error occurred. */
 function fileOf(error: unknown): string | undefined {
   const { VITEST_TEST_PATH: file } = error as { readonly VITEST_TEST_PATH?: string };
   return file;
 }
 
-/** Counts tests; a file that failed otherwise, as in loading it, is a failure. */
+/** Counts passed and failed tests. A file that failed to load counts as one failure. */
 export function count(modules: readonly Pick<TestModule, 'children' | 'state'>[]): Counts {
   let passed = 0;
   let failed = 0;

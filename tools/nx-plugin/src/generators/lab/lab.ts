@@ -10,8 +10,8 @@ const TEMPLATES = join(workspaceRoot, 'tools/nx-plugin/src/generators/lab/files'
 const CONTRACTS = 'libs/api/src/index.ts';
 
 /**
- * Writes a new lab that runs as it stands: labs/NAME, the reference in libs/NAME, the contract in libs/api and a
- * graded example. What it tests is a small system that its author replaces.
+ * Generates a working lab: labs/NAME, its reference in libs/NAME, its contract in libs/api, and a graded example. The
+ * lab tests a small placeholder system for its author to replace.
  */
 export async function lab(tree: Tree, options: { readonly name: string }): Promise<() => void> {
   const names = namesOf(options.name);
@@ -24,7 +24,7 @@ export async function lab(tree: Tree, options: { readonly name: string }): Promi
   return () => console.log(nextSteps(names));
 }
 
-/** A lab's packages may not be called as tools are, nor its types as those of the language, the API or a template. */
+/** Rejects a name that clashes with a package, or with a type of the language, the API or a template. */
 function refuseTaken(tree: Tree, { name, Name }: Names): void {
   const folders = ['labs/', 'libs/', 'tools/', 'test-harness/', ''].map((group) => `${group}${name}`);
   for (const taken of [...folders, `libs/api/src/${name}.ts`]) {
@@ -35,11 +35,11 @@ function refuseTaken(tree: Tree, { name, Name }: Names): void {
     .map((path) => readFileSync(join(TEMPLATES, path), 'utf8'));
   const word = new RegExp(`\\b${Name}\\b`);
   if (Name in globalThis || [tree.read(CONTRACTS, 'utf8') ?? '', ...code].some((text) => word.test(text))) {
-    throw new Error(`${Name} has a meaning already in the code of a lab: choose another name than ${name}.`);
+    throw new Error(`The name ${Name} is already used in a lab's code: choose a name other than ${name}.`);
   }
 }
 
-/** Every template below a folder, relative to the templates' own folder. */
+/** Lists the templates below a folder, relative to the templates' root. */
 function templateFiles(folder: string): string[] {
   return readdirSync(join(TEMPLATES, folder), { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
@@ -61,7 +61,7 @@ function contractExport({ name, Name, NAME }: Names): string {
 function nextSteps({ name }: Names): string {
   return [
     '',
-    `The lab ${name} stands. What it tests is a small system for you to replace. Next:`,
+    `Created the lab ${name}. It tests a small placeholder system for you to replace. Next:`,
     '',
     '  npm install                 links the new packages',
     `  npx lockstep test ${name}    runs the suite on the reference`,

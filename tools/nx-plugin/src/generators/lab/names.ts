@@ -10,10 +10,10 @@ export interface Names {
   readonly title: string;
 }
 
-/** Derives all forms; throws when the name is not kebab-case. */
+/** Derives all forms of a name. Throws unless the name is in kebab-case. */
 export function namesOf(name: string): Names {
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name)) {
-    throw new Error(`"${name}" is no name for a lab: use kebab-case, for instance primary-backup.`);
+    throw new Error(`"${name}" isn't a valid lab name: use kebab-case, such as primary-backup.`);
   }
   const words = name.split('-');
   const sentence = words.join(' ');
@@ -30,8 +30,7 @@ export function render(template: string, names: Names): string {
   const forms: Readonly<Record<string, string>> = { ...names };
   return template.replace(/\{\{(\w+)\}\}|__name__/g, (slot, form: string | undefined) => {
     const value = form === undefined ? names.name : forms[form];
-    if (value === undefined)
-      throw new Error(`A template asks for ${slot}, which is no form of a lab's name.`);
+    if (value === undefined) throw new Error(`A template uses the unknown placeholder ${slot}.`);
     return value;
   });
 }
