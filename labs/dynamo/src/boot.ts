@@ -16,6 +16,7 @@ import {
   TRACE,
   whenMade,
 } from '@lockstep/test-harness/services';
+import { withKeys } from '@lockstep/test-harness/suite';
 import type { BootContext, Sentence } from '@lockstep/test-harness/suite';
 import { showData } from './seen.ts';
 import type { DynamoSeen, Updating, Writing } from './seen.ts';
@@ -58,12 +59,12 @@ export class Driver extends ClientMachine {
 
   /** Reads a key's versions. `settled` is set if the replicas must have converged by now. */
   read(key: string, settled?: number): Promise<Look> {
-    return this.#ask(`get(${key})`, async () => {
+    return this.#ask(String(call('get', key)), async () => {
       const given: unknown = await this.#store.get(key);
       const look = readVersions(this.#context.copy(given, 'what get() gave'));
       this.#context.observe({
         kind: 'read',
-        text: TRACE.say('gives', { operation: `get(${key})`, answer: show(look.values) }),
+        text: TRACE.say('gives', { operation: call('get', key), answer: show(look.values) }),
         key,
         values: look.values,
         contextBytes: sizeOf(look.context),
@@ -77,7 +78,7 @@ export class Driver extends ClientMachine {
   /** Writes or removes a key, replacing the versions that the client had read. */
   write({ key, id, isRemoval, look }: Write): Promise<void> {
     const seen = look?.values ?? [];
-    const operation = isRemoval ? `remove(${key})` : `put(${key}, ${String(show([id]))})`;
+    const operation = isRemoval ? call('remove', key) : call('put', key, String(show([id])));
     const text = say('after', { operation, seen: show(seen) });
     const context = this.#context.copy(look?.context, 'a context');
     return this.#change({ kind: 'writing', text, id, key, seen, isRemoval }, () =>
@@ -95,7 +96,7 @@ export class Driver extends ClientMachine {
   /** Updates a key that merges automatically. */
   update(id: string, key: string, update: DynamoUpdate): Promise<void> {
     const [what] = Object.values(update).slice(1);
-    const text = `${update.kind}(${key}, ${JSON.stringify(what)})`;
+    const text = call(update.kind, key, `${JSON.stringify(what)}`);
     const change = this.#optional('update');
     return this.#change({ kind: 'updating', text, id, key, update }, () => change(key, { ...update }));
   }
@@ -103,10 +104,10 @@ export class Driver extends ClientMachine {
   /** Reads a key that merges automatically. See {@link read} for `settled`. */
   readData(key: string, settled?: number): Promise<DynamoData> {
     const read = this.#optional('read');
-    return this.#ask(`read(${key})`, async () => {
+    return this.#ask(String(call('read', key)), async () => {
       const given: unknown = await read(key);
       const data = readData(this.#context.copy(given, 'what read() gave'));
-      const text = TRACE.say('gives', { operation: `read(${key})`, answer: showData(data) });
+      const text = TRACE.say('gives', { operation: call('read', key), answer: showData(data) });
       this.#context.observe({ kind: 'data', text, key, data, ...(settled === undefined ? {} : { settled }) });
       this.#context.show?.(`returned/${key}`, showData(data));
       return data;
@@ -178,6 +179,10 @@ function readStore(made: unknown): Dynamo {
 }
 
 /** Formats values without their padding. */
+function call(operation: string, key: string, ...rest: readonly string[]): string | Sentence {
+  return withKeys((name) => `${operation}(${[name(key), ...rest].join(', ')})`);
+}
+
 function show(values: readonly string[]): string | Sentence {
   return values.map((value) => value.replace(/\.+$/, '')).join(' | ') || say('nothing', {});
 }

@@ -1,6 +1,7 @@
 import { OutcomeUnknown } from '@lockstep/api';
 import type { Host, KvClerk, KvImplementation } from '@lockstep/api';
 import type { Sentence, StoreInput, StoreOutput } from '@lockstep/linearizability';
+import { withKeys } from '@lockstep/test-harness/suite';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { ClientMachine, RecordedClerk, Recorder, TRACE } from '@lockstep/test-harness/services';
 import type { Task as TaskOf } from '@lockstep/test-harness/services';
@@ -105,7 +106,9 @@ export class Client extends ClientMachine {
 function describe(input: StoreInput, output?: StoreOutput): string | Sentence {
   const { op, key } = input;
   const value = op === 'get' ? '' : `, ${brief(input.value)}`;
-  const asked = `${op}(${key}${value}${op === 'put-if' ? `, version ${input.version}` : ''})`;
+  const asked = withKeys(
+    (name) => `${op}(${name(key)}${value}${op === 'put-if' ? `, version ${input.version}` : ''})`,
+  );
   return output === undefined ? asked : TRACE.say('gives', { operation: asked, answer: show(output) });
 }
 

@@ -22,6 +22,7 @@ export { HistoryReader, MalformedLine } from './jsonl.ts';
 export type { Limit, LimitReached } from './limit.ts';
 export { describeOperation } from './model.ts';
 export { fill, Sentence, sentences, worded } from './sentences.ts';
+export { withKeys } from './with-keys.ts';
 export { HISTORY } from './words.ts';
 export type {
   HashedWords,

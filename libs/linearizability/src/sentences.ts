@@ -77,6 +77,16 @@ export function fill(
   values: Phrase['values'],
   say: (value: string | number | Phrase) => string,
 ): string {
+  // An empty key would be invisible, unless the sentence quotes it.
+  const isKeyHidden = values['key'] === '' && ![words].flat().join('').includes('"{key}"');
+  return fillAsGiven(words, isKeyHidden ? { ...values, key: '""' } : values, say);
+}
+
+function fillAsGiven(
+  words: Words,
+  values: Phrase['values'],
+  say: (value: string | number | Phrase) => string,
+): string {
   const sayAll = (value: Value, between: string): string =>
     isSeveral(value) ? value.map((one) => sayAll(one, between)).join(between) : say(value);
   const parts = partsOf(words);
@@ -132,7 +142,7 @@ export function sentences<const English extends Readonly<Record<string, Words>>>
     say: (id, values) =>
       new Sentence({ id: `${table}/${id}`, values }, (isForHash) =>
         isForHash
-          ? fill(hashed[id] ?? english[id] ?? '', values, hashedTextOf)
+          ? fillAsGiven(hashed[id] ?? english[id] ?? '', values, hashedTextOf)
           : fill(english[id] ?? '', values, String),
       ),
   };

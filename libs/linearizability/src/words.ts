@@ -3,6 +3,7 @@ import { HASHED_WORDS } from './hashed-words.ts';
 
 const ENGLISH = {
   // Operations.
+  text: '{text}',
   'with a version': '{operation} = {value} at version {version}',
   'made a version': '{operation} made version {version}',
   'by a client': '{operation} by client {client}',

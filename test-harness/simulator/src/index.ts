@@ -1,6 +1,6 @@
 /**
- * The simulated world, the fault models, the suite format and judges. Each folder is a subpath of its own; this is
- * what a lab needs first.
+ * The simulated world, fault models, the suite format and judges. This module exports the basics for writing a lab.
+ * Each folder has its own subpath for the rest.
  *
  * @packageDocumentation
  */

@@ -48,7 +48,7 @@ test('a served run can be changed by those who have its address, and is kept as 
         body: JSON.stringify({ overrides }),
       });
     const { run } = (await (await post('/run')).json()) as { run: { texts: string[] } };
-    expect(run.texts).toContain('crash, as asked');
+    expect(run.texts).toContain('crash (added by you)');
     return ((await (await post('/save')).json()) as { file: string }).file;
   };
   let saved: Promise<string> | undefined;

@@ -2,19 +2,19 @@ import { TRACE_KINDS, type Phrase, type StateChange, type TraceEvent } from '@lo
 import type { RunView } from './run-view.ts';
 
 /**
- * A run as a page carries it: events and changes as columns of small numbers, and each text once. That takes a tenth of
- * the room of their objects, and is read in a fraction of the time.
+ * A run as a page stores it. Events and changes are columns of small numbers, and each text appears once. This takes
+ * a tenth of the space of plain objects and parses much faster.
  */
 export interface PackedRun extends Omit<RunView, 'trace' | 'states' | 'phrases'> {
   readonly texts: readonly string[];
-  /** Each number is the difference to the one before. */
+  /** `sequence` and `atUs` hold the difference from the previous event. */
   readonly events: {
     readonly sequence: readonly number[];
     readonly atUs: readonly number[];
     readonly kind: readonly number[];
-    /** Like all texts here: a place in `texts`, and -1 for none. */
+    /** An index into `texts`, or -1 for none. The other text columns work the same way. */
     readonly node: readonly number[];
-    /** How many events back; 0 for none. */
+    /** The distance back to the parent, or 0 for none. */
     readonly parent: readonly number[];
     readonly message: readonly number[];
     readonly text: readonly number[];
@@ -31,7 +31,7 @@ export interface PackedRun extends Omit<RunView, 'trace' | 'states' | 'phrases'>
   };
 }
 
-/** Packs a run. */
+/** Packs a run for a page. */
 export function pack(view: RunView): PackedRun {
   const { trace, states, phrases: _, ...rest } = view;
   const texts = new Texts();
@@ -61,7 +61,7 @@ export function pack(view: RunView): PackedRun {
   };
 }
 
-/** Unpacks what {@link pack} has packed. */
+/** Reverses {@link pack}. */
 export function unpack({ events, changes, texts, ...rest }: PackedRun): RunView {
   const text = (place: number | undefined): string => texts[place ?? -1] ?? '';
   const phrases = new Map<number, Phrase>();

@@ -1,52 +1,52 @@
 import type { Told } from '@lockstep/simulator/failure';
 import type { PhraseOfText, Role, StateChange, TraceEvent, WhyStep } from '@lockstep/simulator/trace';
 
-/** The data of the page of one run. */
+/** The data for one run's page. */
 export interface RunView {
   readonly lab: string;
   readonly test: { readonly id: string; readonly title: string; readonly about: string };
   readonly seed: string;
-  /** Name of the code that ran. */
+  /** The name of the code that ran. */
   readonly implementation: string;
-  /** Absent for a run that passed. */
+  /** Absent if the run passed. */
   readonly failure?: FailureView;
   /** All nodes, in the order of their lanes. */
   readonly nodes: readonly string[];
   readonly trace: readonly TraceEvent[];
   readonly states: readonly StateChange[];
-  /** The texts of the run as data. */
+  /** The phrases of the run's texts, for translation. */
   readonly phrases?: readonly PhraseOfText[];
   /** The role behind each text that a `/role` state has. */
   readonly roles?: Readonly<Record<string, Role>>;
   /** The events that led to the failure. */
   readonly why: readonly WhyStep[];
-  /** The next things to do, with the command for each. */
+  /** Suggested next steps, each with its command. */
   readonly commands: readonly { readonly name: string; readonly command: string }[];
-  /** Pages and files beside this page. */
+  /** Links to related pages and files. */
   readonly links?: readonly { readonly text: string; readonly href: string }[];
-  /** The language of the page; absent: English. */
+  /** The page's language. Default: English. */
   readonly language?: PageLanguage;
-  /** Sentences about the recording itself: that its beginning is left out, for one. */
+  /** Notes about the recording itself, for example that its beginning was dropped. */
   readonly notes: readonly string[];
 }
 
-/** A language for the page. */
+/** A page's language. */
 export interface PageLanguage {
-  /** As HTML has it: `zh-CN`. */
+  /** The HTML language tag, such as `zh-CN`. */
   readonly tag: string;
-  /** The page's own texts and those of the run, by the English ones. */
+  /** Maps the English texts of the page and the run to their translations. */
   readonly words: Readonly<Record<string, string>>;
 }
 
-/** The broken property, and where it was seen. */
+/** The violated property, and where the violation showed. */
 export interface FailureView extends Told {
   readonly headline: string;
-  /** Absent when the process died: then no time is known. */
+  /** Absent if the process died, because then the time is unknown. */
   readonly atMs?: number;
   readonly node?: string;
-  /** What had gone wrong before the violation. The page shows it first. */
+  /** Problems that came before the violation. The page shows them first. */
   readonly earlier?: readonly Told[];
-  /** Further sentences that help to understand it. */
+  /** More sentences that help to explain the failure. */
   readonly hints: readonly Told[];
   readonly stack?: string;
 }

@@ -13,18 +13,14 @@ import {
 } from '@lockstep/test-harness/trace';
 import type { FailureView, RunView } from './run-view.ts';
 
-/** A run as it was recorded. */
+/** A recorded run. */
 export interface RecordedRun {
   readonly trace?: readonly TraceEvent[];
   readonly states?: readonly StateChange[];
   readonly phrases?: readonly PhraseOfText[];
 }
 
-/**
- * The page of a failure file by itself, without another run: the events that tell most.
- *
- * @param file as it would be typed.
- */
+/** Makes a page from a failure file alone, without running the test again. It shows the events that the file kept. */
 export function viewOfFailure(failure: Failure, commands: RunView['commands']): RunView {
   const { lab, test, seed, implementation, trace, states } = failure;
   const facts = { lab, test, seed, implementation: implementation.name, commands };
@@ -34,18 +30,18 @@ export function viewOfFailure(failure: Failure, commands: RunView['commands']): 
   };
   const view = viewOf(recorded, facts, failure);
   const left = (trace?.total ?? 0) - (trace?.events.length ?? 0);
-  const note = `Of this run's ${trace?.total ?? 0} events, the ${trace?.events.length ?? 0} that tell most are here.`;
+  const note = `Showing ${trace?.events.length ?? 0} of ${trace?.total ?? 0} events.`;
   return { ...view, nodes: trace?.nodes ?? [], notes: left > 0 ? [note] : view.notes };
 }
 
-/** The facts about a run besides its recording. */
+/** What a page shows besides the recording. */
 export type ViewFacts = Pick<RunView, 'lab' | 'test' | 'seed' | 'implementation' | 'commands'>;
 
 /** The parts of a failure that a page shows. */
 type ShownFailure = Pick<Failure, 'verdict' | 'threw' | 'why' | 'phrases'> &
   Partial<Pick<Failure, 'traceHash'>>;
 
-/** The page of a run. */
+/** Makes the page of a run. */
 export function viewOf(
   { trace = [], states = [], phrases = [] }: RecordedRun,
   facts: ViewFacts,
@@ -66,8 +62,8 @@ export function viewOf(
     roles: Object.fromEntries([...roles].map((text) => [text, roleOf(known.of(text))])),
     why: failure?.why ?? [],
     notes: [
-      ...(trace.length === 0 ? ['The run took its process down, so there is no recording.'] : []),
-      ...(first > 1 ? [`The first ${first - 1} events of this run are not kept.`] : []),
+      ...(trace.length === 0 ? ['The run crashed its process, so there is no recording.'] : []),
+      ...(first > 1 ? [`The first ${first - 1} events of this run were dropped.`] : []),
     ],
   };
 }

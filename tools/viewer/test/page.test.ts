@@ -66,7 +66,7 @@ describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
 
   test('goes to each step of the way that led there', async () => {
     const page = await open();
-    await click(page, 'commits index 2, whose entry is of term 1', '//li');
+    await click(page, 'commits index 2, an entry from term 1', '//li');
     expect(await heldBy(page, 'n2')).toMatch(/commitIndex\s+2 \(was 0\)/);
     await page.keyboard.press('p');
     expect(await heldBy(page, 'n2')).toMatch(/commitIndex\s+0/);

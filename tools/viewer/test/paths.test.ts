@@ -60,7 +60,7 @@ const BUGS: readonly (readonly [lab: string, bug: string, says: RegExp])[] = [
   [
     'raft',
     'figure-8-commit',
-    /→(n\d): .*commits index 2, whose entry is of term 1$[^]*→(?!\1)n\d: .*applies "overwrites" at index 2/m,
+    /→(n\d): .*commits index 2, an entry from term 1$[^]*→(?!\1)n\d: .*applies "overwrites" at index 2/m,
   ],
   [
     'raft',
@@ -75,7 +75,7 @@ const BUGS: readonly (readonly [lab: string, bug: string, says: RegExp])[] = [
   [
     'kv',
     'refusal-not-kept',
-    /gives a version mismatch$[^]*^c\d→n1: kv\.submit: comes a second time, with </m,
+    /returns a version mismatch$[^]*^c\d→n1: kv\.submit: arrives again, with </m,
   ],
   ['kv', 'lock-believes-in-doubt', /^(c\d+): \1\S* acquires the lock[^]* acquires the lock/m],
   [

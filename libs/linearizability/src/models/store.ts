@@ -1,6 +1,7 @@
 import { decideStore } from '../fast/store.ts';
 import type { Model, Versions } from '../model.ts';
 import type { Sentence } from '../sentences.ts';
+import { withKeys } from '../with-keys.ts';
 import { say } from '../words.ts';
 import { show } from './format.ts';
 import type { StoreInput, StoreOutput, Versioned } from './operations.ts';
@@ -29,16 +30,17 @@ function versions({ op, key }: StoreInput, output: StoreOutput | undefined): Ver
 function describe(input: StoreInput, output: StoreOutput | undefined): string | Sentence {
   if (input.op === 'get') return describeGet(input.key, output);
   const condition = input.op === 'put-if' ? `, version ${input.version}` : '';
-  const operation = `${input.op}(${input.key}, ${show(input.value)}${condition})`;
-  if (output === undefined) return operation;
-  return output === false
-    ? `${operation} refused`
-    : say('made a version', { operation, version: JSON.stringify(output) });
+  const suffix = output === false ? ' refused' : '';
+  const operation = withKeys(
+    (name) => `${input.op}(${name(input.key)}, ${show(input.value)}${condition})${suffix}`,
+  );
+  if (output === undefined || output === false) return operation;
+  return say('made a version', { operation, version: JSON.stringify(output) });
 }
 
 /** Formats a get with its value and version. */
 export function describeGet(key: string, output: StoreOutput | undefined): string | Sentence {
-  const operation = `get(${key})`;
+  const operation = withKeys((name) => `get(${name(key)})`);
   if (typeof output !== 'object') return operation;
   return say('with a version', { operation, value: show(output.value), version: output.version });
 }

@@ -12,6 +12,7 @@ import {
   type TransactionsOutput,
   type Versioned,
 } from './operations.ts';
+import { withKeys } from '../with-keys.ts';
 
 const NEVER_WRITTEN: Versioned = { value: '', version: 0 };
 
@@ -77,11 +78,19 @@ function describe(input: TransactionsInput, output: TransactionsOutput | undefin
   if (input.op !== 'transact') {
     return store.describe?.(input, isTransacted(output) ? undefined : output) ?? '';
   }
+  return withKeys((name) => describeTransaction(input, output, name));
+}
+
+function describeTransaction(
+  input: Extract<TransactionsInput, { op: 'transact' }>,
+  output: TransactionsOutput | undefined,
+  name: (key: string) => string,
+): string {
   const writes = input.writes.map(({ key, value, version }) => {
     const condition = version === undefined ? '' : ` at version ${version}`;
-    return `${key}${condition} := ${show(value)}`;
+    return `${name(key)}${condition} := ${show(value)}`;
   });
-  const asked = `transact(reads ${input.reads.join(' ') || 'nothing'}; ${writes.join(', ') || 'no writes'})`;
+  const asked = `transact(reads ${input.reads.map(name).join(' ') || 'nothing'}; ${writes.join(', ') || 'no writes'})`;
   if (!isTransacted(output)) return asked;
   const seen = output.entries.map(({ value, version }) => `${show(value)} at version ${version}`);
   return `${asked} = ${output.hasCommitted ? 'committed' : 'refused'} (${seen.join(', ')})`;

@@ -13,25 +13,28 @@ import { whyPath } from '../trace/why/path.ts';
 import type { WhyStep } from '../trace/why/step.ts';
 import { visibleText } from '../trace/visible-text.ts';
 
-/** The format of a failure file. Raised when a reader of the old one would misread the new one. */
+/** The format of failure files. Increase it when an old reader would misread a new file. */
 export const FAILURE_VERSION = 'lockstep-failure/1';
 
 const bundle = z.strictObject({
-  name: z.string().describe('For people: a folder name, `reference`, or `reference + <patch>`.'),
-  hash: z.string().describe('SHA-256 over the sources, in hex.'),
+  name: z.string().describe('A display name: a folder name, `reference`, or `reference + <patch>`.'),
+  hash: z.string().describe('The SHA-256 hash of the sources, in hex.'),
 });
 
 const event = z.strictObject({
-  sequence: z.int().describe("Position in the run's total order."),
+  sequence: z.int().describe("The position in the run's total order."),
   atUs: z.number().describe('Virtual time in µs.'),
   kind: z.enum(TRACE_KINDS),
-  node: z.string().exactOptional().describe('Where it happened; absent for the script and the world.'),
-  parent: z.int().exactOptional().describe('Sequence of the event that caused this one.'),
+  node: z
+    .string()
+    .exactOptional()
+    .describe('The node where it happened. Absent for events of the script and the world.'),
+  parent: z.int().exactOptional().describe('The sequence number of the event that caused this one.'),
   message: z
     .string()
     .exactOptional()
-    .describe('Link and number, the same for the sending and the arrival of one message.'),
-  text: z.string().describe('One line for people.'),
+    .describe("The message's link and number. Its send and its delivery have the same one."),
+  text: z.string().describe('The event in English, for display.'),
   phrase: phraseSchema.exactOptional(),
   property: z.string().exactOptional().describe('For a violation: the property, as `text` names it.'),
   contradicts: contradictsSchema.exactOptional(),
@@ -39,7 +42,7 @@ const event = z.strictObject({
 
 const kind = z.enum(['safety', 'liveness', 'budget', 'crash', 'hang']);
 
-/** The addition of a look inside the implementation to a verdict: the first broken invariant of its own. */
+/** Validates the first internal invariant that broke, found by inspecting the implementation. */
 export const explanationSchema = z.strictObject({
   kind,
   property: z.string(),
@@ -49,31 +52,28 @@ export const explanationSchema = z.strictObject({
   atMs: z.number(),
 });
 
-/** Handlers of the implementation that threw: seldom what broke, and often why. */
+/** Handlers that threw. A throw is rarely the violation, but it's often the cause. */
 const thrownSchema = z.strictObject({
-  times: z.int().describe('How often, in the whole run.'),
-  node: z.string().describe('Where it happened first.'),
-  atMs: z.number().describe('When, in virtual time.'),
-  message: z.string().describe('Which handler threw what, and where in the code.'),
+  times: z.int().describe('How many times a handler threw during the run.'),
+  node: z.string().describe('The node where it first happened.'),
+  atMs: z.number().describe('The virtual time at which it first happened, in ms.'),
+  message: z.string().describe('The handler, the error and its location in the code.'),
 });
 
-/** The verdict of a failing run, as artefacts and reports write it. */
+/** Validates a failing verdict, as failure files and reports store it. */
 export const failureVerdictSchema = z.strictObject({
   status: z.literal('fail'),
   kind,
-  property: z.string().describe("The broken property, in the field's words."),
-  message: z.string().describe('What was seen, against which rule.'),
+  property: z.string().describe('The name of the violated property.'),
+  message: z.string().describe('What happened, and which rule it breaks.'),
   phrase: phraseSchema.exactOptional(),
   node: z.string().exactOptional(),
-  atMs: z.number().describe('Virtual time of the failure in ms.'),
-  stack: z.string().exactOptional().describe("The submission's own frames, when its code threw."),
-  notImplemented: z
-    .literal(true)
-    .exactOptional()
-    .describe('The code says itself that it is yet to be written.'),
+  atMs: z.number().describe('The virtual time of the failure, in ms.'),
+  stack: z.string().exactOptional().describe("The submission's stack frames, if its code threw."),
+  notImplemented: z.literal(true).exactOptional().describe('True if the code threw `NotImplemented`.'),
   explanation: explanationSchema
     .exactOptional()
-    .describe('The first invariant that was seen broken inside, usually earlier and nearer to the cause.'),
+    .describe("The first internal invariant that broke. It's usually earlier and closer to the cause."),
 });
 
 const change = z.union([
@@ -81,7 +81,7 @@ const change = z.union([
   z.tuple([z.int(), z.number(), z.string(), z.string(), z.string().nullable(), z.string()]),
 ]);
 
-/** The file that one failing run writes, and `lockstep replay` reads. */
+/** Validates the file that a failing run writes and `lockstep replay` reads. */
 export const failureSchema = z.strictObject({
   version: z.literal(FAILURE_VERSION),
   revision: z
@@ -92,13 +92,13 @@ export const failureSchema = z.strictObject({
   contract: z.string().describe("The version of the lab's contract that the run used."),
   nodeMajor: z
     .int()
-    .describe('Major version of Node. 20, 22, 24 and 26 give the same run; another one may not.'),
+    .describe('The major version of Node. Versions 20, 22, 24 and 26 produce the same run; others may not.'),
   runIdentity: z
     .string()
     .exactOptional()
     .describe(
-      'Version of Node and hashes of harness and suite: all that decides a run beside code, test and seed. ' +
-        'Absent in files that are older than this property.',
+      'The Node version and the hashes of the harness and the suite. Together with the code, the test and ' +
+        'the seed, they determine the run. Absent in older files.',
     ),
   test: z.strictObject({
     id: z.string(),
@@ -106,13 +106,13 @@ export const failureSchema = z.strictObject({
     about: z.string().describe('What the test checks, and where to read about it.'),
   }),
   seed: z.string(),
-  overrides: z.record(z.string(), z.number()).describe("Choices that replace the seed's own, by site."),
-  plan: z.unknown().describe('The fault schedule and workload that the test drew.'),
+  overrides: z.record(z.string(), z.number()).describe("Choices that replace the seed's choices, by site."),
+  plan: z.unknown().describe('The random fault schedule and workload of the test.'),
   implementation: bundle,
   source: z
     .strictObject({
       kind: z.enum(['reference', 'folder']),
-      path: z.string().exactOptional().describe('The folder, from where the command was run.'),
+      path: z.string().exactOptional().describe('The folder, relative to where the command ran.'),
       patch: z.string().exactOptional().describe('The bug file that was applied to the reference.'),
     })
     .describe('Where the implementation was loaded from.'),
@@ -124,68 +124,69 @@ export const failureSchema = z.strictObject({
         lab: z
           .string()
           .exactOptional()
-          .describe("The lab whose reference it is, if that is not the layer's own."),
+          .describe("The lab whose reference was used, if it wasn't the layer's own."),
       }),
     )
-    .describe('The implementations below, by lab; without a path: a reference.'),
-  suites: z.array(z.string()).describe("Suite files beside the lab's own."),
+    .describe('The implementations of the lower layers, by lab. One without a path is a reference.'),
+  suites: z.array(z.string()).describe('Additional suite files.'),
   verdict: failureVerdictSchema,
-  traceHash: z.string().describe('64-bit hash over all events of the run, in hex.'),
+  traceHash: z.string().describe('A 64-bit hash of all events in the run, in hex.'),
   simulatedMs: z.number(),
-  events: z.int().describe('Events of the whole run.'),
-  reached: z.array(z.string()).describe('Situations that the run had reached.'),
+  events: z.int().describe('The number of events in the run.'),
+  reached: z.array(z.string()).describe('The situations that the run reached.'),
   threw: thrownSchema
     .exactOptional()
-    .describe('Handlers that threw before the failure; their callers were told that the call failed.'),
+    .describe('The handlers that threw before the failure. Their callers got an error.'),
   why: z
     .array(
       z.strictObject({
-        sequence: z.int().describe('Of the event, in the order of the run.'),
+        sequence: z.int().describe("The event's sequence number."),
         atUs: z.number().describe('Virtual time in µs.'),
         kind: z.enum(TRACE_KINDS),
-        node: z.string().exactOptional().describe('Where it happened.'),
-        from: z.string().exactOptional().describe('Who sent the message that set it off.'),
-        text: z.string().describe('What happened, as the rest of a sentence about the node.'),
+        node: z.string().exactOptional().describe('The node where it happened.'),
+        from: z.string().exactOptional().describe('The sender of the message that triggered it.'),
+        text: z.string().describe("What the node did, without the node's name."),
       }),
     )
     .exactOptional()
-    .describe(
-      'The events that led to the failure, in order. Absent in files that are older than this property.',
-    ),
+    .describe('The events that led to the failure, in order. Absent in older files.'),
   states: z
     .array(change)
     .exactOptional()
     .describe(
-      'What nodes held when: the sequence number of an event, its virtual time in µs, the node, a name, the value ' +
-        'from then on (null: none), and what the change means. Absent in older files, and where nothing is known.',
+      "Changes in the nodes' states. Each has an event's sequence number, its virtual time in µs, the " +
+        'node, a name, the new value (null if removed) and a description. Absent in older files, or if there ' +
+        'are none.',
     ),
   phrases: z
     .array(z.tuple([z.string(), phraseSchemaOf(MAX_OLD_DEPTH)]).readonly())
     .exactOptional()
-    .describe('What texts of steps, states and events say as data, each with its text.'),
+    .describe('The texts of steps and states, each paired with the same text as data.'),
   trace: z
     .strictObject({
       nodes: z.array(z.string()).describe('All nodes that took part.'),
-      total: z.int().describe('Events recorded.'),
-      events: z.array(event).describe('Those that tell what happened, in order.'),
+      total: z.int().describe('The number of recorded events.'),
+      events: z.array(event).describe('The most relevant events, in order.'),
     })
     .nullable()
-    .describe('Null when there is no recording: the run has taken its process down, and not by hanging.'),
+    .describe(
+      'Null if there is no recording because the run crashed its process. A run that hangs still has one.',
+    ),
 });
 
 type StateRow = NonNullable<Failure['states']>[number];
 
-/** One failing run, ready to be written, shown and replayed. */
+/** A failing run that can be saved, shown and replayed. */
 export type Failure = z.infer<typeof failureSchema>;
 
-/** The contents of a failure file beyond the run's own result. */
+/** The parts of a failure file that don't come from the run's result. */
 export type FailureContext = Pick<
   Failure,
   'lab' | 'contract' | 'nodeMajor' | 'test' | 'implementation' | 'source' | 'layers' | 'suites' | 'overrides'
 > &
   Required<Pick<Failure, 'runIdentity'>>;
 
-/** Makes the artefact of a failing run; `undefined` for a run that passed. */
+/** Makes the contents of a failure file. Returns `undefined` if the run passed. */
 export function makeFailure(run: RunResult, context: FailureContext): Failure | undefined {
   if (run.verdict.status === 'pass') return undefined;
   const { trace } = run;
@@ -217,7 +218,7 @@ export function makeFailure(run: RunResult, context: FailureContext): Failure | 
   };
 }
 
-/** The events that tell most, those among them that led to the failure, and what nodes held at each. */
+/** Keeps the most relevant events, those that led to the failure, and the nodes' states at each of them. */
 function recordingOf(
   trace: readonly TraceEvent[] | undefined,
   states: readonly StateChange[],
@@ -235,7 +236,7 @@ function recordingOf(
   };
 }
 
-/** As the trace words it. */
+/** Returns the explanation's text as it appears in the trace. */
 function noteOf(explanation: z.infer<typeof explanationSchema> | undefined): string | undefined {
   return explanation === undefined ? undefined : violationText(explanation.property, explanation.message);
 }
@@ -249,12 +250,14 @@ function thrownIn(trace: readonly TraceEvent[]): Pick<Failure, 'threw'> {
   };
 }
 
-/** Thrown for a text that is no failure file; the message is a sentence for its reader. */
+/** Thrown if a text isn't a valid failure file. The message follows the file's name: "is not JSON". */
 export class NotAFailureFile extends Error {
   override readonly name = 'NotAFailureFile';
 }
 
-/** Reads a failure file. Throws {@link NotAFailureFile} when it is none, or of another format. */
+/**
+ * Parses a failure file of any release. Throws {@link NotAFailureFile} if the text is invalid or has another format.
+ */
 export function parseFailure(text: string): Failure {
   let json: unknown;
   try {
@@ -275,8 +278,8 @@ export function parseFailure(text: string): Failure {
 }
 
 /**
- * The fault in few words: the broken property, or for code that broke by itself how it did. Safe to show: code
- * that imitates our own errors names a property of its own.
+ * Names a failure in a few words: the violated property, or how the code crashed. The result is escaped, because code
+ * that imitates our errors can choose the property.
  */
 export function headline(verdict: { readonly kind: string; readonly property: string }): string {
   const { kind } = verdict;
@@ -287,7 +290,7 @@ export function headline(verdict: { readonly kind: string; readonly property: st
   return property;
 }
 
-/** The file name of a failure: `raft-B-backup-3.json`. */
+/** Returns the name of a failure's file: `raft-B-backup-3.json`. */
 export function failureFileName(test: string, seed: string): string {
   return `${`${test}-${seed}`.replace(/[^A-Za-z0-9._-]+/g, '-')}.json`;
 }

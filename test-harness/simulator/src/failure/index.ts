@@ -1,4 +1,4 @@
-/** The file that repeats a failing run. */
+/** Failure files, which replay a failing run. */
 export {
   FAILURE_VERSION,
   NotAFailureFile,

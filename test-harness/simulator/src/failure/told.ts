@@ -4,26 +4,26 @@ import type { Violation } from '../suite/verdict.ts';
 import { formatMs, visibleText } from '../text/index.ts';
 import type { Failure } from './failure-file.ts';
 
-/** A sentence as files and pages have it: in English, and as data. */
+/** A sentence as files and pages store it: in English and as data. */
 export type Told = Pick<Violation, 'message' | 'phrase'>;
 
-/** A sentence for a file or a page. */
+/** Converts a sentence for a file or a page. */
 export function toldBy(sentence: Sentence): Told {
   const { id, values } = sentence;
   return { message: String(sentence), phrase: { id, values } satisfies Phrase };
 }
 
-/** An observation, with its time and place. */
+/** Describes the violation, with its time and node. */
 export function failedAt({ verdict, traceHash }: Pick<Failure, 'verdict' | 'traceHash'>): string | Sentence {
   const { message, phrase, node, atMs } = verdict;
   const what = worded(message, phrase);
   const at = formatMs(atMs);
   if (node !== undefined) return say('failed on', { at, node, what: textOf(what) });
-  // A process that died tells no time.
+  // If the process died, we don't know the time.
   return traceHash === '' ? what : say('failed at', { at, what: textOf(what) });
 }
 
-/** The first invariant that was seen broken inside, before the failure showed. */
+/** Describes the first internal invariant that broke before the failure. */
 export function firstBroken(explanation: NonNullable<Failure['verdict']['explanation']>): Sentence {
   const { atMs, property, message, phrase } = explanation;
   return say('first broken', {
@@ -48,7 +48,7 @@ export function causesOf({ verdict, threw }: Pick<Failure, 'verdict' | 'threw'>)
   return { before: before.toSpliced(isFirst ? 0 : 1, 0, firstBroken(explanation)), after: [] };
 }
 
-/** The handlers that threw, for readers who look for the cause; `undefined` when none did. */
+/** Describes the handlers that threw. Returns `undefined` if none did. */
 export function handlersThrew({ threw }: Pick<Failure, 'threw'>): Sentence | undefined {
   if (threw === undefined) return undefined;
   const { times, node, atMs, message } = threw;
@@ -56,7 +56,7 @@ export function handlersThrew({ threw }: Pick<Failure, 'threw'>): Sentence | und
   return times === 1 ? say('a handler threw', values) : say('handlers threw', { times, ...values });
 }
 
-/** The handlers that threw, as an English sentence; `undefined` when none did. */
+/** Like {@link handlersThrew}, but returns English text. */
 export function threwSentence(failure: Pick<Failure, 'threw'>): string | undefined {
   return handlersThrew(failure)?.toString();
 }

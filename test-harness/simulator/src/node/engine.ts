@@ -2,21 +2,21 @@ import { types } from 'node:util';
 import type { Drain, Engine, RejectionListener } from '../world/engine.ts';
 
 interface TickingProcess {
-  // Undocumented, but the only synchronous drain that Node offers; the self-test guards against its absence.
+  // This is undocumented, but Node has no other way to drain synchronously. `makeDrain` checks that it works.
   readonly _tickCallback?: () => void;
 }
 
-// Microtasks can be drained only by the process that they are queued in.
+// Only the real `process` object can drain its microtasks.
 const ticking: TickingProcess = process as unknown as TickingProcess;
 const tick = ticking._tickCallback;
 
 /**
- * Node as the engine of a simulation. `makeDrain` tests the drain on itself: it throws when called from inside a
- * microtask (module top level, an async function's continuation), or on a Node whose internals have changed.
+ * Runs simulations on Node. `makeDrain` tests the drain first. It throws if it's called inside a microtask (at a
+ * module's top level or after an `await`), or if Node's internals have changed.
  */
 export const NODE_ENGINE: Engine = {
   makeDrain,
-  // The hop out of the caller's microtask; nothing of the simulation depends on when it happens.
+  // This only leaves the caller's microtask. The simulation doesn't depend on the timing.
   asMacrotask: (run) => void setImmediate(run),
   divertRejections,
   isProxy: types.isProxy,
@@ -24,7 +24,7 @@ export const NODE_ENGINE: Engine = {
 
 function makeDrain(): Drain {
   if (typeof tick !== 'function')
-    throw new Error(`Node ${process.version} has no way to drain microtasks; take a supported version`);
+    throw new Error(`Node ${process.version} can't drain microtasks. Use a supported version.`);
   const drain = (): void => tick.call(process);
   let steps = 0;
   void Promise.resolve()
@@ -32,13 +32,13 @@ function makeDrain(): Drain {
     .then(() => steps++);
   drain();
   if (steps !== 2)
-    throw new Error('microtasks do not drain here: the simulation must be driven from a macrotask');
+    throw new Error('microtasks do not drain here: run the simulation from a macrotask');
   return drain;
 }
 
 /**
- * The process's own listeners are put aside while `body` runs: what the code under test leaves unhandled is a fact of
- * the simulation, not of the process.
+ * Removes the process's own listeners while `body` runs. Unhandled rejections of the code under test belong to the
+ * simulation and must not end the process.
  */
 function divertRejections(listener: RejectionListener, body: () => void): void {
   const names = ['unhandledRejection', 'rejectionHandled'] as const;

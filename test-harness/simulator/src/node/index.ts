@@ -1,5 +1,5 @@
 /**
- * The simulated world on Node: the only part of this package that knows of it.
+ * Runs the simulator on Node. No other part of this package depends on Node.
  *
  * @packageDocumentation
  */
@@ -9,7 +9,7 @@ import { NODE_ENGINE } from './engine.ts';
 
 export { NODE_ENGINE } from './engine.ts';
 
-/** See `simulate`. */
+/** Runs one test with one seed; see `simulate`. */
 export async function runSimulation(options: RunOptions): Promise<RunResult> {
   return simulate(options, NODE_ENGINE);
 }

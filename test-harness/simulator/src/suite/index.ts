@@ -2,6 +2,7 @@
 export { avoidableSituations, defineLab, definePart, defineTest } from './define.ts';
 export { Interrupted, ViolationError } from './verdict.ts';
 export { violations } from './violations.ts';
+export { withKeys } from '@lockstep/linearizability';
 export type { Sentence, Value } from '@lockstep/linearizability';
 export { misused, textOf } from './words.ts';
 export type { Broken, Violations } from './violations.ts';

@@ -1,4 +1,4 @@
-// Text for people, without the simulator: a command that only prints a line loads nothing else.
+// Text helpers. They are separate so that a command can print a line without loading the simulator.
 export {
   displayWidth,
   fit,
@@ -9,7 +9,7 @@ export {
   wrap,
 } from '../trace/visible-text.ts';
 
-/** Virtual time for people. */
+/** Formats a virtual time for display. */
 export function formatMs(ms: number): string {
   return ms < 10_000 ? `${ms.toFixed(1)} ms` : `${(ms / 1000).toFixed(3)} s`;
 }

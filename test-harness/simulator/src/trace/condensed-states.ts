@@ -1,18 +1,17 @@
 import type { TraceEvent } from './event.ts';
 import { shortenOldValues, type StateChange } from './states.ts';
 
-/** Changes that are kept at most with what is on disk; more, and that is left out. */
+/** The maximum number of changes. If there are more, we leave out the disk contents first. */
 const MAX_CHANGES = 4_000;
 
-/** Characters of long values that a failure file keeps. A class's results hold thousands of these files. */
+/** How many characters of long values a failure file keeps. A class's results hold thousands of these files. */
 const LONG_VALUES = 100_000;
 
-/** Names of values that change with nearly every event, and say little later. */
+/** These values change with nearly every event and explain little afterward. */
 const PASSING = /^(timers|writing)\//;
 
 /**
- * The states of nodes at some events of a trace, without the others: each change counts from the first of these
- * events on that is not before it.
+ * Reduces state changes to those visible at the given events. Each change moves to the first event at or after it.
  */
 export function condensedStates(
   states: readonly StateChange[],

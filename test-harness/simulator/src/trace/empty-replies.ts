@@ -7,17 +7,17 @@ import type { Rpc } from './rpc.ts';
 import { visibleText } from './visible-text.ts';
 
 /**
- * Says which methods have only ever answered nothing, in a run in which something was waited for in vain: a handler may
- * lack its `return`. `undefined` when there is none.
+ * After a liveness failure, names the methods that only ever replied `undefined`. Their handlers may be missing a
+ * `return`. Returns `undefined` if there are no such methods.
  *
- * A caller that went on after such an answer wanted no value; nor did a client that then asked for something else, or a
- * caller that was answered by a call in the other direction.
+ * We assume that no value was needed if the caller acted on the reply, if a client then called another method, or if
+ * the handler called the caller back.
  */
 export function emptyRepliesSentence(kind: string, events?: readonly TraceEvent[]): string | undefined {
   return emptyReplies(kind, events)?.toString();
 }
 
-/** The same, for other languages. */
+/** Like {@link emptyRepliesSentence}, but returns a sentence that can be translated. */
 export function emptyReplies(
   kind: string,
   events: readonly TraceEvent[] | undefined = [],
@@ -41,7 +41,7 @@ function isEmptyReply({ body, error }: Rpc): boolean {
   return error === undefined && body === preview(undefined);
 }
 
-/** Methods after whose empty answers a node that serves nothing has called another one. */
+/** Finds the methods after whose empty reply a client called a different method. */
 function leftByClients(events: readonly TraceEvent[]): ReadonlySet<string> {
   const servers = new Set<string>();
   const answered = new Map<string, string>();
@@ -61,7 +61,7 @@ function leftByClients(events: readonly TraceEvent[]): ReadonlySet<string> {
   return new Set([...left].flatMap(([method, client]) => (servers.has(client) ? [] : [method])));
 }
 
-/** Methods whose handlers have called the caller in their turn. */
+/** Finds the methods whose handlers called the caller back. */
 function callsBackIn(events: readonly TraceEvent[]): ReadonlySet<string> {
   const asked = new Map(
     events.flatMap((event) =>

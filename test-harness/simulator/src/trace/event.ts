@@ -13,7 +13,7 @@ export const TRACE_KINDS = [
   'disk-write',
   'disk-done',
   'log',
-  // A handler of the implementation threw; whoever had called it heard that the call failed.
+  // A handler of the implementation threw, and the caller got an error.
   'threw',
   'observe',
   'control',
@@ -26,25 +26,25 @@ export const TRACE_KINDS = [
 /** See {@link TRACE_KINDS}. */
 export type TraceKind = (typeof TRACE_KINDS)[number];
 
-/** The place and time of something that a violation contradicts. */
+/** The node and time of an event that a violation contradicts. */
 export interface Contradicted {
   readonly node?: NodeId;
   /** Virtual time in µs. */
   readonly atUs: number;
-  /** The node that had to acknowledge first what this one was given at an earlier time. */
+  /** This node should have waited until `from` acknowledged what happened at `sinceUs`. */
   readonly needed?: { readonly from: NodeId; readonly sinceUs: number };
 }
 
 /** One event of a recorded run. */
 export interface TraceEvent {
-  /** Position in the run's total order. */
+  /** The position in the run's total order. */
   readonly sequence: number;
   /** Virtual time in µs. */
   readonly atUs: number;
   readonly kind: TraceKind;
-  /** The node on which it happened; absent for the script and the world. */
+  /** The node where it happened. Absent for events of the script and the world. */
   readonly node?: NodeId;
-  /** Sequence of the event that caused this one; absent for the first. */
+  /** The sequence number of the event that caused this one, if any. */
   readonly parent?: number;
   /** For messages: the link and a number, such as `n1>n2#17`. The send and the delivery have the same one. */
   readonly message?: string;

@@ -1,13 +1,13 @@
 /**
- * Running 64-bit hash over a run's events, in two 32-bit lanes. Two runs with the same hash did the
- * same things at the same times with the same contents; it guards against accidents, not forgery.
+ * A running 64-bit hash of a run's events, in two 32-bit halves. Two runs with the same hash had the same events, at
+ * the same times and with the same contents. It detects accidents but doesn't resist forgery.
  */
 export class TraceHash {
   #low = 0x6a09_e667;
   #high = 0xbb67_ae85 | 0;
 
   add(a: number, b: number, c: number): void {
-    // Times exceed 32 bits; the quotient keeps what `^` would cut off.
+    // Times can exceed 32 bits. The quotient mixes in the bits that `^` drops.
     let low = Math.imul(this.#low ^ a, 0x85eb_ca6b) ^ (a / 0x1_0000_0000);
     low = Math.imul((low << 13) | (low >>> 19), 5) ^ b;
     let high = Math.imul(this.#high ^ c, 0xc2b2_ae35);

@@ -1,4 +1,4 @@
-/** The trace of a run: its events, their hash, and how people are shown them. */
+/** The trace of a run: its events, their hash, and how to display them. */
 export { cut, cutFront, cutPhrase, MAX_NAME, MAX_TEXT } from './bounded.ts';
 export { emptyReplies, emptyRepliesSentence } from './empty-replies.ts';
 export { TRACE_KINDS } from './event.ts';

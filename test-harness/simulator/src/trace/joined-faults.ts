@@ -40,7 +40,7 @@ function linkOf(fault: string | Sentence): LinkFault | undefined {
     : undefined;
 }
 
-/** Directed pairs of nodes, to be told of in as few words as possible. */
+/** A set of directed links that can be described compactly. */
 class Links {
   readonly verb: LinkFault['verb'];
   readonly #targets = new Map<string, Set<string>>();
@@ -55,14 +55,14 @@ class Links {
     this.#targets.set(from, targets.add(to));
   }
 
-  /** Faults of both directions first, and then the rest; nodes with the same partners are told of together. */
+  /** Lists two-way links first, then one-way links. Nodes with the same peers are grouped. */
   describe(): Group[] {
     return [...this.#grouped('↔', (from, to) => this.#has(to, from)), ...this.#grouped('→', () => true)];
   }
 
-  #grouped(arrow: string, isMeant: (from: string, to: string) => boolean): Group[] {
+  #grouped(arrow: string, matches: (from: string, to: string) => boolean): Group[] {
     const partners = (from: string): string[] =>
-      [...(this.#targets.get(from) ?? [])].filter((to) => isMeant(from, to));
+      [...(this.#targets.get(from) ?? [])].filter((to) => matches(from, to));
     const groups: Group[] = [];
     for (const from of this.#targets.keys()) {
       const others = partners(from);

@@ -3,40 +3,38 @@ import type { Value } from '@lockstep/linearizability';
 import type { TraceEvent, TraceKind } from './event.ts';
 import { readMessage, shapeKey } from './message-event.ts';
 
-/** How many events of a trace an artefact keeps. */
+/** How many events a failure file keeps. */
 export const MAX_NEWS = 300;
 
-/** How far back the chain of causes of the violation is kept, whatever else is left out. */
+/** How many of the violation's causes we always keep. */
 const MAX_LINEAGE = 40;
 
-/** The events that a reader wants to see however far back they lie; messages are of interest near the end only. */
+/** Readers want to see these events however old they are. Messages matter only near the end. */
 const LANDMARKS: ReadonlySet<TraceKind> = new Set(['boot', 'crash', 'fault', 'note', 'observe', 'violation']);
 
-/** The kinds of events that make their cause worth showing. */
-const LOUD: ReadonlySet<TraceKind> = new Set([...LANDMARKS, 'log', 'threw', 'device']);
+/** An event that causes one of these is worth showing. */
+const VISIBLE_EFFECTS: ReadonlySet<TraceKind> = new Set([...LANDMARKS, 'log', 'threw', 'device']);
 
-/** True if an event is a landmark of its run. */
+/** Reports whether an event is worth showing however old it is. */
 export function isLandmark(event: TraceEvent): boolean {
   return LANDMARKS.has(event.kind);
 }
 
 /**
- * The events of a trace that tell what happened, in order. Left out are timers, disk operations, and
- * messages that say the same as the one before them on the same link and change nothing that anybody
- * could see: a quiet cluster's heartbeats. Kept in any case are the causes of the violation, what
- * happened at times that it speaks of, and the first time that a handler threw.
+ * Selects up to `limit` events that best explain a run, in order. It stops at the violation. Near the end it keeps
+ * all interesting events, and before that only landmarks.
  *
- * A violation is the end. Near the end everything of interest is kept, before that landmarks alone, `limit` events in
- * all.
+ * It drops timers, disk operations, and repeated messages with no visible effect, such as heartbeats. It always keeps
+ * the violation's causes, the events that the violation refers to, and the first handler that threw.
  *
- * @param toEnd counts the events after what the violation speaks of, too.
+ * @param toEnd keeps the end of the run even if the violation is about much earlier events.
  */
 export function selectNews(
   trace: readonly TraceEvent[],
   limit: number = MAX_NEWS,
   toEnd: boolean = false,
 ): TraceEvent[] {
-  // What the event of the violation went on to do is of no interest.
+  // Events after the violation don't matter.
   const end = trace.findLastIndex(({ kind }) => kind === 'violation');
   const whole = end < 0 ? trace : trace.slice(0, end + 1);
   const events = whole.length > limit && !toEnd ? (upToStory(whole) ?? whole) : whole;
@@ -61,47 +59,47 @@ export function selectNews(
     if (kept.size >= detailed && !isLandmark(event)) continue;
     kept.set(event.sequence, event);
     const cause = event.parent === undefined ? undefined : bySequence.get(event.parent);
-    // When a message was sent is half of its story.
+    // Keep the send too, so that readers can see the delay.
     if (cause?.kind === 'send' && readMessage(event) !== undefined) kept.set(cause.sequence, cause);
   }
   return [...kept.values()].sort((a, b) => a.sequence - b.sequence);
 }
 
-/** True if something happened at a time that the violation contradicts: that is half of the story. */
+/** Returns a function that reports whether the violation refers to an event at a given time. */
 export function mentionedTimes({ contradicts = [] }: Partial<TraceEvent> = {}): (atUs: number) => boolean {
   const times = new Set(contradicts.map(({ atUs }) => atUs));
   return (atUs) => times.has(atUs);
 }
 
 /**
- * A judge that looks at the whole history speaks, at the end of the run, of what happened long before. The events up to
- * there, and the violation; `undefined` where it speaks of the end, or of nothing before.
+ * A judge that checks the whole history reports at the end of the run, often about much earlier events. This returns
+ * the trace up to those events, followed by the violation. It returns `undefined` for other violations.
  */
 export function upToStory(events: readonly TraceEvent[]): TraceEvent[] | undefined {
   const violation = events.at(-1);
   const { contradicts = [], node, atUs = 0 } = violation ?? {};
   if (violation === undefined || node !== undefined || contradicts.length === 0) return undefined;
-  // What another node had not acknowledged shows when that one takes over.
+  // A missing acknowledgment shows only later, when the other node takes over.
   if (contradicts.some(({ needed }) => needed !== undefined)) return undefined;
   const endUs = Math.max(...contradicts.map((event) => event.atUs));
   return endUs >= atUs ? undefined : [...events.filter((event) => event.atUs <= endUs), violation];
 }
 
-/** The tokens among the values of the violation, which occur nowhere else: `<5d81b7c7cefa1a42>` is missing. */
+/** Returns the unique tokens in a violation's values, such as the one in `<5d81b7c7cefa1a42>`. */
 export function mentionedTokens({ kind, phrase }: Partial<TraceEvent> = {}): string[] {
   if (kind !== 'violation' || phrase === undefined) return [];
   const tokens = textsIn(phrase).flatMap((text) => [...text.matchAll(/[<‹]([0-9a-f]{8,})/g)]);
   return [...new Set(tokens.map(([, token = '']) => token))];
 }
 
-/** All texts among the values of a phrase. */
+/** Returns all strings in a phrase's values. */
 export function textsIn(value: Value): string[] {
   if (typeof value === 'number') return [];
   if (typeof value === 'string') return [value];
   return ('id' in value ? Object.values(value.values) : value).flatMap(textsIn);
 }
 
-/** The last violation and its causes, nearest first. */
+/** Returns the last violation and its causes, nearest first. */
 function lineageOf(
   events: readonly TraceEvent[],
   bySequence: ReadonlyMap<number, TraceEvent>,
@@ -123,22 +121,22 @@ function newsFilter(
   const causes = new Set(events.map(({ parent }) => parent));
   const settled = new Set<string>();
   for (const event of events) {
-    if (event.parent !== undefined && LOUD.has(event.kind)) consequential.add(event.parent);
+    if (event.parent !== undefined && VISIBLE_EFFECTS.has(event.kind)) consequential.add(event.parent);
     if (event.message !== undefined && event.kind !== 'send') settled.add(event.message);
   }
   const repeats = repeatedMessages(events);
   return (event) => {
-    if (LOUD.has(event.kind) || lineage.has(event)) return true;
+    if (VISIBLE_EFFECTS.has(event.kind) || lineage.has(event)) return true;
     switch (event.kind) {
       case 'deliver':
       case 'lost':
       case 'timeout':
         return consequential.has(event.sequence) || !repeats.has(event);
       case 'send':
-        // Still under way when the run ended; other messages show when they arrive.
+        // Show a send only if the message was still in flight at the end. The others appear when they arrive.
         return event.message !== undefined && !settled.has(event.message) && !repeats.has(event);
       case 'control':
-        // What the test asked for is worth a line if anything came of it, and nothing else tells.
+        // Show a call by the test if it had an effect that no other row shows.
         return causes.has(event.sequence) && !consequential.has(event.sequence);
       case 'disk-write':
       case 'disk-done':
@@ -150,7 +148,7 @@ function newsFilter(
   };
 }
 
-/** Messages, and failures of calls, that say the same as the one before them on the same link. */
+/** Finds the messages and failed calls that repeat the previous one on the same link. */
 function repeatedMessages(events: readonly TraceEvent[]): Set<TraceEvent> {
   const last = new Map<string, string>();
   const repeats = new Set<TraceEvent>();
@@ -168,7 +166,7 @@ function repeatedMessages(events: readonly TraceEvent[]): Set<TraceEvent> {
   return repeats;
 }
 
-/** All nodes that the events name: letters first, then by number, so that n10 follows n9. */
+/** Returns the nodes in these events, sorted so that n10 comes after n9. */
 export function nodesOf(events: readonly TraceEvent[]): NodeId[] {
   const ids = new Set(events.flatMap(({ node }) => (node === undefined ? [] : [node])));
   const key = (id: NodeId): string => id.replace(/\d+/g, (digits) => digits.padStart(6, '0'));

@@ -1,9 +1,9 @@
-/** How much of a value a preview shows. */
+/** The default length of a preview. */
 const MAX_PREVIEW = 160;
 
 /**
- * One line for people about plain data of ours (a copy, never the original of code under test):
- * `{term: 3, entries: [2 items], leaderCommit: 7}`.
+ * Summarizes a value in one line: `{term: 3, entries: [2 items], leaderCommit: 7}`. Pass only our own copies, never
+ * an object of the code under test.
  */
 export function preview(value: unknown, budget = MAX_PREVIEW): string {
   const text = render(value, 0);

@@ -4,7 +4,7 @@ import { cut, cutPhrase } from './bounded.ts';
 import type { TraceEvent } from './event.ts';
 import { Phrases } from './phrases.ts';
 
-/** How many events a recording keeps: the last ones. A run that fails late is read from its end. */
+/** How many events a recording keeps. It keeps the last ones, because a failure is at the end. */
 const CAPACITY = 200_000;
 
 /** Collects a run's trace. */
@@ -14,7 +14,7 @@ export class Recorder {
   #events: TraceEvent[] = [];
   #sequence = 0;
 
-  /** Adds an event and returns its sequence number, by which later ones name their parent. */
+  /** Adds an event and returns its sequence number. Later events use that number as their `parent`. */
   add(
     event: Pick<TraceEvent, 'atUs' | 'kind' | 'phrase' | 'property' | 'contradicts'> & {
       readonly node?: NodeId | undefined;
@@ -42,7 +42,7 @@ export class Recorder {
     return sequence;
   }
 
-  /** Of the event that was added last; 0 before the first. */
+  /** The sequence number of the last event, or 0. */
   get sequence(): number {
     return this.#sequence;
   }

@@ -2,7 +2,7 @@ import type { TraceEvent } from './event.ts';
 import { readMessage } from './message-event.ts';
 import type { StateChange } from './states.ts';
 
-/** The texts of a run that people are shown, as they are known by: of its steps, events and states. */
+/** Returns the texts of the events, steps and states that a page displays. */
 export function shownTexts(
   trace: readonly TraceEvent[],
   states: readonly StateChange[],

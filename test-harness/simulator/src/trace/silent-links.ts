@@ -4,18 +4,18 @@ import type { TraceEvent } from './event.ts';
 import type { Rpc } from './rpc.ts';
 import { say } from './words.ts';
 
-/** A message that stands for its repetitions. */
+/** A message that is shown in place of its repetitions. */
 export interface Representative {
   readonly event: TraceEvent;
-  /** How many more arrived that said the same. */
+  /** How many repetitions followed. */
   readonly more: number;
-  /** When the last of them arrived, in µs of virtual time. */
+  /** When the last repetition arrived, in µs of virtual time. */
   readonly untilUs: number;
 }
 
 /**
- * Of each direction between two nodes in which messages went from `sequence` on, but none that is shown: the first of
- * them. They repeat what was said before; but left out altogether, it would look as if nobody had said anything.
+ * Picks the first message on each link that has traffic from `sequence` on, but no visible message. These messages
+ * only repeat earlier ones, but without them the link would look silent.
  */
 export function representatives(
   events: readonly TraceEvent[],
@@ -37,10 +37,10 @@ export function representatives(
   return [...byLink.values()].filter((one) => one !== 'shown');
 }
 
-/** How many kinds of messages are named of those that are left out. */
+/** How many kinds of hidden messages a summary names. */
 const MAX_KINDS = 4;
 
-/** The messages that arrived among these events, most often first: `n1→n2 appendEntries ×12`. */
+/** Summarizes the delivered messages, most frequent first: `n1→n2 appendEntries ×12`. */
 export function summaryOf(
   events: readonly TraceEvent[],
   nameOf: (message: Rpc) => string | Sentence,

@@ -8,11 +8,17 @@ import type { Recorder } from './recorder.ts';
 import { say } from './words.ts';
 
 /**
- * One value that a node holds has changed: from the event of this sequence number on, and this virtual time, the node
- * holds `value` under `name`, or nothing when it is null. A name's part before the first slash says what it belongs to:
- * `timers`, `disk` (what is durable), `writing` (what is not durable yet), `network` (whom it cannot reach), `machine`,
- * `storage` (what shared storage keeps for it), `operations` (what its clients wait for), or a word of the
- * lab's. `news` says what the change means, as the rest of a sentence about the node: `votes for n3 in term 2`.
+ * A change in a node's state. From this event and virtual time on, `name` has `value`. Null removes it. `news`
+ * describes the change as a predicate: `votes for n3 in term 2`.
+ *
+ * The part of the name before the first slash is its group. Labs can add groups to these:
+ *
+ * - `timers` and `machine`
+ * - `disk`: durable entries
+ * - `writing`: pending writes
+ * - `network`: nodes that it can't reach
+ * - `storage`: its data in shared storage
+ * - `operations`: its clients' pending operations
  */
 export type StateChange = readonly [
   sequence: number,
@@ -23,48 +29,48 @@ export type StateChange = readonly [
   news?: string,
 ];
 
-/** Changes that a recording keeps at most; twice as many before the oldest are folded into one state. */
+/** How many changes a recording keeps. At twice this number, the older half is merged into one initial state. */
 const CAPACITY = 400_000;
 
-/** Characters of a name, of news, and of a value that has been shortened. */
+/** The maximum length of a name, of news, and of a shortened value. */
 const MAX_VALUE = 200;
 
-/** Characters that all longer values of a recording may add up to. The oldest are shortened first. */
+/** The total length of the long values in a recording. Beyond it, the oldest are shortened first. */
 const LONG_VALUES = 2_000_000;
 
-/** The name under which a node holds the whole content of its latest message, if the trace abbreviates it. */
+/** The state that holds the full content of a node's latest message, if the trace abbreviates it. */
 export const RECEIVED = 'message/received';
 
-/** Names of values that survive a crash. */
+/** These states survive a crash. */
 const DURABLE = /^(disk|network|storage)\//;
 
-/** The value of a node that is down. */
+/** This state is set while a node is down. */
 const DOWN = 'machine/down';
 
-/** Keeps what each node holds, change by change, beside the trace of a run. */
+/** Records every change in the nodes' states, alongside the trace. */
 export class StateRecorder {
   readonly #recorder: Recorder;
   readonly #now = new Map<NodeId, Map<string, string>>();
   #changes: StateChange[] = [];
-  /** The last trace event before the present event of the simulation. */
+  /** The last trace event before the current simulation event. */
   #before = 0;
   /** Characters of long values since the last shortening, and the first change that may still have one. */
   #long = { characters: 0, from: 0 };
 
   readonly #nowUs: () => number;
 
-  /** @param nowUs tells the virtual time. */
+  /** @param nowUs returns the virtual time. */
   constructor(recorder: Recorder, nowUs: () => number) {
     this.#recorder = recorder;
     this.#nowUs = nowUs;
   }
 
-  /** An event of the simulation begins: what changes until the next one is its doing. */
+  /** Starts a simulation event. All changes until the next call belong to it. */
   begin(): void {
     this.#before = this.#recorder.sequence;
   }
 
-  /** The node holds this from now on; `undefined`: nothing of this name. */
+  /** Sets a value in a node's state. `undefined` removes it. */
   set(node: NodeId, name: string, value: unknown, news?: string | Sentence): void {
     this.#setText(
       node,
@@ -84,7 +90,7 @@ export class StateRecorder {
     return this.#recorder.phrases.add(text, cut(String(text), characters));
   }
 
-  /** The node has crashed: all is gone but what is durable, until `boot`. */
+  /** Removes everything that isn't durable, and marks the node as down until `boot`. */
   crash(node: NodeId): void {
     for (const name of this.#now.get(node)?.keys() ?? [])
       if (!DURABLE.test(name)) this.#setText(node, name, undefined);
@@ -95,7 +101,7 @@ export class StateRecorder {
     this.#setText(node, DOWN, undefined);
   }
 
-  /** All changes, oldest first; those from before the first of these events as if they had happened there. */
+  /** Returns all changes, oldest first. Changes before the first of these events are moved to that event. */
   changesSince(events: readonly TraceEvent[]): readonly StateChange[] {
     const first = events[0]?.sequence ?? 0;
     return this.#changes[0] === undefined || this.#changes[0][0] >= first
@@ -150,7 +156,7 @@ function isSaid(value: unknown): value is string | Sentence {
   return typeof value === 'string' || (typeof value === 'object' && value !== null && Sentence.isOne(value));
 }
 
-/** The same changes, with one for each value that was held before the event `first` in place of the earlier ones. */
+/** Replaces the changes before the event `first` with one change for each value that existed then. */
 function folded(changes: readonly StateChange[], first: number): StateChange[] {
   const start = changes.findIndex(([sequence]) => sequence >= first);
   const held = new Map<string, StateChange>();

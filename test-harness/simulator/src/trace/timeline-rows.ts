@@ -10,7 +10,7 @@ import { representatives, summaryOf, type Representative } from './silent-links.
 import { textShape, visibleText } from './visible-text.ts';
 import { say } from './words.ts';
 
-/** The kind of a row; decides its mark and its colour. */
+/** The kind of a row. It determines the row's mark and color. */
 export type RowKind =
   | 'message'
   | 'lost'
@@ -31,31 +31,31 @@ export type RowKind =
 export interface Row {
   readonly kind: RowKind;
   readonly atUs: number;
-  /** Of the event that it shows. */
+  /** The sequence number of the row's event. */
   readonly sequence: number;
-  /** The node on which it happened; for a message, the one that it was sent to. */
+  /** The node where it happened. For a message, the receiver. */
   readonly node?: NodeId;
-  /** For a message: who sent it. */
+  /** For a message: the sender. */
   readonly from?: NodeId;
-  /** For a message: when it was sent, where that is known. */
+  /** For a message: when it was sent, if known. */
   readonly sentUs?: number;
   readonly text: string;
-  /** For a fold and a note: it is of interest however far back it lies. */
+  /** Whether a fold, note or reboot is worth showing however old it is. */
   readonly isLandmark?: boolean;
 }
 
-/** A delivery is said to be late from this many µs on. */
+/** A row mentions a message's delay if it is at least this long, in µs. */
 const LATE_US = 20_000;
 
-/** Rows of detail are at most this share of all; before them come landmarks. */
+/** The share of rows that show the end in detail. The rows before them show only landmarks. */
 const DETAIL_SHARE = 0.7;
 
 /**
- * The rows of a timeline: of the events of interest the last ones in detail, and before them landmarks
- * alone, `limit` in all. What repeats itself is folded.
+ * Lays out about `limit` rows. The last events appear in detail, and earlier ones only if they are landmarks.
+ * Repeated rows are folded.
  *
- * @param toEnd as in {@link selectNews}.
- * @param phrases what texts of events say; those of rows are added.
+ * @param toEnd see {@link selectNews}.
+ * @param phrases receives the phrases of the rows.
  */
 export function timelineRows(
   events: readonly TraceEvent[],
@@ -77,19 +77,19 @@ export function timelineRows(
   return layOut({ events, news: all, more, phrases }, limit + silent.length).rows;
 }
 
-/** The material of a listing. */
+/** The input for a layout. */
 interface Selection {
   readonly events: readonly TraceEvent[];
   readonly news: readonly TraceEvent[];
-  /** Messages that stand for their repetitions. */
+  /** Messages that are shown in place of their repetitions. */
   readonly more: ReadonlyMap<TraceEvent, Representative>;
   readonly phrases: Phrases;
 }
 
-/** The name of a call as rows have it. */
+/** Prepares a message for display in a row. */
 type Strip = (message: Rpc) => Rpc;
 
-/** The rows of these news, and where (in the trace) those begin that are shown in detail. */
+/** Returns the rows, and the sequence number at which the detailed part begins. */
 function layOut(selection: Selection, limit: number): { readonly rows: Row[]; readonly detailFrom: number } {
   const { news, phrases } = selection;
   const strip = scopeStripper(news);
@@ -99,31 +99,31 @@ function layOut(selection: Selection, limit: number): { readonly rows: Row[]; re
   return cut(foldRepeats(marked, mentionedTokens(violation), phrases), limit, violation, phrases);
 }
 
-/** All that the test does to the world at one moment is one row: "connect n1, connect n2". */
+/** Joins simultaneous network faults into one row: "disconnect n1, disconnect n2". */
 function joinWorldRows(rows: readonly Row[], phrases: Phrases): Row[] {
   const joined: Row[] = [];
-  let blow: Row[] = [];
+  let simultaneousFaults: Row[] = [];
   const end = (): void => {
-    const [first, last] = [blow[0], blow.at(-1)];
+    const [first, last] = [simultaneousFaults[0], simultaneousFaults.at(-1)];
     if (first === undefined || last === undefined) return;
     joined.push({
       ...first,
       sequence: last.sequence,
-      text: phrases.add(joinedFaults(blow.map(({ text }) => phrases.of(text)))),
+      text: phrases.add(joinedFaults(simultaneousFaults.map(({ text }) => phrases.of(text)))),
     });
-    blow = [];
+    simultaneousFaults = [];
   };
   for (const row of rows) {
-    const isBlow = row.kind === 'fault' && row.node === undefined;
-    if (!isBlow || blow[0]?.atUs !== row.atUs) end();
-    if (isBlow) blow.push(row);
+    const isNetworkFault = row.kind === 'fault' && row.node === undefined;
+    if (!isNetworkFault || simultaneousFaults[0]?.atUs !== row.atUs) end();
+    if (isNetworkFault) simultaneousFaults.push(row);
     else joined.push(row);
   }
   end();
   return joined;
 }
 
-/** Takes the scope off the names of calls when there is but one: it would only make lines longer. */
+/** Escapes messages for display. If they all have the same scope, it drops the scope to save space. */
 function scopeStripper(news: readonly TraceEvent[]): Strip {
   const scopes = new Set(news.flatMap((event) => readMessage(event) ?? []).map(scopeOf));
   const [only = ''] = scopes;
@@ -136,7 +136,7 @@ function scopeStripper(news: readonly TraceEvent[]): Strip {
   });
 }
 
-/** At least so much time, and so many events that are not shown, make a row that says how many. */
+/** A gap gets its own row if it lasts this long and hides this many events. */
 const ROUTINE_US = 20_000;
 const ROUTINE_EVENTS = 12;
 
@@ -156,7 +156,7 @@ function markRoutine(rows: readonly Row[], { events, phrases }: Selection, strip
   });
 }
 
-/** The place of the first event that comes after this one. */
+/** Returns the index of the first event after `sequence`. */
 function after(events: readonly TraceEvent[], sequence: number): number {
   let [low, high] = [0, events.length];
   while (low < high) {
@@ -171,7 +171,7 @@ function seconds(us: number): string {
   return us < 1_000_000 ? `${(us / 1000).toFixed(0)} ms` : `${(us / 1_000_000).toFixed(2)} s`;
 }
 
-/** How many rows that have a token of the violation in them are kept, however early. */
+/** How many early rows we keep because they contain one of the violation's tokens. */
 const MAX_MENTIONED = 12;
 
 function cut(
@@ -182,7 +182,7 @@ function cut(
 ): { readonly rows: Row[]; readonly detailFrom: number } {
   if (rows.length <= limit) return { rows: [...rows], detailFrom: 0 };
   let detailFrom = rows.length - Math.floor(limit * DETAIL_SHARE);
-  // A fold says something about the rows above it, so it is not the first one.
+  // A fold refers to the rows above it, so it can't be the first row.
   while (rows[detailFrom]?.kind === 'fold') detailFrom++;
   const early = rows.slice(0, detailFrom);
   const isMentioned = mentionedTimes(violation);
@@ -202,7 +202,7 @@ function cut(
       hasHiddenDetail ||= !isLandmarkRow(row);
       continue;
     }
-    // Between landmarks, what is hidden goes without saying, unless landmarks are among it.
+    // Between landmarks, mark a gap only if it hides another landmark.
     const isJump = hidden > 0 && rows.slice(i - hidden, i).some(isLandmarkRow);
     if (isJump || (i === detailFrom && hasHiddenDetail))
       result.push({ ...gap(row, hidden, i < detailFrom, phrases) });
@@ -212,7 +212,7 @@ function cut(
   return { rows: result, detailFrom: rows[detailFrom]?.sequence ?? 0 };
 }
 
-/** The last landmarks; half of the room is for those of which there are few, and which explain much. */
+/** Picks the latest landmarks. Half the room is reserved for rare ones, which explain the most. */
 function chooseLandmarks(rows: readonly Row[], room: number): Row[] {
   const landmarks = rows.filter(isLandmarkRow);
   const rare = landmarks.filter(isRare);
@@ -224,7 +224,7 @@ function chooseLandmarks(rows: readonly Row[], room: number): Row[] {
   return [...chosen];
 }
 
-/** Crashes, what boots after them, and what is said of the whole run. */
+/** Crashes, reboots and notes are rare. */
 function isRare({ kind, isLandmark }: Row): boolean {
   return kind === 'crash' || isLandmark === true;
 }
@@ -267,7 +267,7 @@ function rowsOf(event: TraceEvent, selection: Selection, strip: Strip): Row[] {
     case 'crash':
       return local('crash');
     case 'observe':
-      // An observation without a line of its own is for judges.
+      // An observation without text is only for the judges.
       return text === '' ? [] : local('state');
     case 'log':
       return local('log');
@@ -305,7 +305,7 @@ function messageRow(event: TraceEvent, { news, more, phrases }: Selection, strip
   }
   const same = news.filter(({ message }) => message === event.message);
   if (event.kind === 'send') {
-    // Shown when it arrives, unless it never does within what is seen.
+    // A message gets its row when it arrives. The send gets one only if no arrival is shown.
     const isSettled = same.some(({ kind }) => kind === 'deliver' || kind === 'lost');
     return isSettled
       ? []
@@ -327,13 +327,13 @@ function withMore(message: string | Sentence, repeated: Representative | undefin
     : say('more times', { message, times: repeated.more, until });
 }
 
-/** The longest pattern of rows that is looked for when folding. */
+/** The longest pattern of rows that can be folded. */
 const MAX_PERIOD = 8;
 
 /**
- * Folds rows that repeat themselves with other numbers: a pattern of up to eight rows that comes again
- * at least twice (on the same nodes), or seven times (on any), is shown once, with a row that counts the rest. Rows
- * that have one of these tokens in them stay.
+ * Folds rows that differ only in their numbers. A repeating pattern of up to eight rows appears once, followed by a
+ * row that counts the repetitions. A pattern must repeat twice on the same nodes, or seven times on any nodes. Rows
+ * that contain one of `tokens` are never folded.
  */
 export function foldRepeats(
   rows: readonly Row[],
@@ -344,7 +344,7 @@ export function foldRepeats(
   return foldBy(onSameNodes, shapeOf, 8, tokens, phrases);
 }
 
-/** A text about no node in particular has nodes in it: there a number may be all that matters. */
+/** Rows without a node name their nodes in the text, so their numbers matter and we compare the whole text. */
 function placeAndShape(row: Row): string {
   if (row.node === undefined && row.kind !== 'gap' && row.kind !== 'fold') return `${row.kind} ${row.text}`;
   return `${row.from ?? ''}>${row.node ?? ''} ${shapeOf(row)}`;
@@ -388,7 +388,7 @@ function foldRow(pattern: readonly Row[], last: Row, times: number, phrases: Phr
   return { kind: 'fold', atUs, sequence, text: phrases.add(text), isLandmark: pattern.every(isLandmarkRow) };
 }
 
-/** The text of a row, with its place. */
+/** Returns a row's text, prefixed with its node or link. */
 export function sayRow({ kind, node = '', from, text }: Row, phrases: Phrases): string | Sentence {
   const what = phrases.of(text);
   if (from !== undefined)
@@ -397,7 +397,7 @@ export function sayRow({ kind, node = '', from, text }: Row, phrases: Phrases): 
   return say(kind === 'log' || kind === 'threw' ? 'said by a node' : 'of a node', { node, what });
 }
 
-/** The repetition from `at` on that hides most rows; `times` is 0 when there is none worth folding. */
+/** Finds the repetition at `at` that hides the most rows. `times` is 0 if none is worth folding. */
 function longestRepeat(
   keys: readonly (string | undefined)[],
   at: number,
@@ -408,7 +408,7 @@ function longestRepeat(
     let times = 1;
     while (repeatsAt(keys, at, at + period * times, period)) times++;
     const hides = period * (times - 1);
-    // A row is spent on saying so, hence at least two must go.
+    // The fold takes a row itself, so it must hide at least two.
     if (times >= atLeast && hides >= 2 && hides > best.period * Math.max(0, best.times - 1)) {
       best = { period, times };
     }

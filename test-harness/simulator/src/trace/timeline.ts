@@ -7,36 +7,36 @@ import { sayRow, timelineRows, type Row, type RowKind } from './timeline-rows.ts
 import type { WhyStep } from './why/step.ts';
 import { displayWidth, fit, visibleText, wrap } from './visible-text.ts';
 
-/** The kind of a piece of a timeline, by which it is coloured. */
+/** The style of a piece of text. It determines the color. */
 export type TimelineStyle = 'time' | 'lane' | 'message' | 'lost' | 'state' | 'log' | 'fault' | 'bad' | 'gap';
 
-/** A row's text, in English, and as data. */
+/** A row's text, in English and as data. */
 export interface Said {
   readonly kind: string;
   readonly text: string;
   readonly phrase?: Phrase;
 }
 
-/** How a timeline is drawn. */
+/** Options for drawing a timeline. */
 export interface TimelineOptions {
   /**
-   * The columns of nodes, in this order. Default: every node that the events name. Of many nodes, those that nothing is
-   * shown of have none.
+   * The nodes to draw, in order. Default: all nodes in the events. If there are many, nodes without a row are left
+   * out.
    */
   readonly nodes?: readonly NodeId[];
-  /** Columns of the screen or page. Default 120. */
+  /** The width in characters. Default: 120. */
   readonly width?: number;
-  /** Rows of events at most. Default 40. */
+  /** The maximum number of rows. Default: 40. */
   readonly rows?: number;
-  /** Shows the end of the events even where the violation speaks of what happened long before. */
+  /** Shows the end of the run even if the violation is about much earlier events. */
   readonly toEnd?: boolean;
-  /** The texts of events and steps as data; without them, rows have no phrases. */
+  /** The phrases of the steps. Without them, steps can't be translated. */
   readonly phrases?: Phrases;
-  /** Says what a row tells in another language. */
+  /** Translates a row. */
   readonly say?: (row: Said) => string;
-  /** Draws with `-`, `|` and `>` alone, for terminals without more. */
+  /** Draws with ASCII characters only, for simple terminals. */
   readonly ascii?: boolean;
-  /** Colours a piece of text; it must not change its width. */
+  /** Colors a piece of text. It must not change the text's width. */
   readonly paint?: (style: TimelineStyle, text: string) => string;
 }
 
@@ -125,18 +125,18 @@ const STYLES: Readonly<Record<RowKind, TimelineStyle>> = {
 
 const TIME_COLUMNS = 11;
 
-/** Of more nodes than these, those that nothing is shown of get no column: the text needs the room. */
+/** With more nodes than this, nodes without a row get no column. The text needs the space. */
 const MAX_IDLE_COLUMNS = 8;
 
-/** Lines of text that one row may take. */
+/** How many lines one row may take. */
 const MAX_LINES = 3;
 const MAX_MESSAGE_LINES = 2;
-/** The whole sentence is said before. */
+/** The full message is already printed above the timeline. */
 const MAX_VIOLATION_LINES = 4;
 
 /**
- * The last events of a run as lines of text: the virtual time in ms, one column a node with its state
- * and the messages between columns, and beside them what happened.
+ * Draws the last events of a run as text. Each row has the virtual time in ms, one column per node, and a
+ * description. Messages are arrows between the columns.
  */
 export function renderTimeline(events: readonly TraceEvent[], options: TimelineOptions = {}): string[] {
   const { phrases = new Phrases() } = options;
@@ -148,7 +148,7 @@ export function renderTimeline(events: readonly TraceEvent[], options: TimelineO
   return [canvas.header(), ...rows.flatMap((row) => canvas.row(row))];
 }
 
-/** The way from the cause of a failure to the failure, drawn like a timeline. */
+/** Draws the steps that led to a failure as a timeline. */
 export function renderWhy(
   steps: readonly WhyStep[],
   options: Omit<TimelineOptions, 'rows' | 'toEnd'> = {},
@@ -181,7 +181,7 @@ function isIn(rows: readonly Row[], node: NodeId): boolean {
   return rows.some((row) => row.node === node || row.from === node);
 }
 
-/** The meanings of a timeline's marks, in one line. */
+/** Returns a one-line legend for a timeline's marks. */
 export function timelineLegend(ascii = false): string {
   const { marks, start, shaft, right, lost } = ascii ? ASCII : UNICODE;
   const arrow = `${start}${shaft}${right}`;
@@ -197,7 +197,7 @@ export function timelineLegend(ascii = false): string {
   ].join('   ');
 }
 
-/** One character of the columns. */
+/** One character in the node columns. */
 interface Cell {
   readonly style: TimelineStyle | undefined;
   readonly char: string;
@@ -212,7 +212,7 @@ class Canvas {
   readonly #say: (row: Row) => string;
   readonly #lane: number;
   readonly #textColumns: number;
-  /** Nodes that are down, and since when. */
+  /** The nodes that are down, and when each one crashed. */
   readonly #down = new Map<NodeId, number>();
 
   constructor(nodes: readonly NodeId[], options: TimelineOptions & { readonly phrases: Phrases }) {
@@ -233,7 +233,7 @@ class Canvas {
     this.#textColumns = Math.max(24, width - TIME_COLUMNS - this.#lane * nodes.length - 1);
   }
 
-  /** A node whose first sign is its boot was down before. */
+  /** Marks nodes as down if they boot before they crash in these rows. */
   beginWith(rows: readonly Row[]): void {
     for (const node of this.#nodes) {
       const first = rows.find((row) => row.node === node && (row.kind === 'boot' || row.kind === 'crash'));
@@ -247,8 +247,7 @@ class Canvas {
   }
 
   row(row: Row): string[] {
-    // A node that does something is up, though its boot may not be among the rows; what it sent before its crash may
-    // arrive after it.
+    // A node that acts is up, even if its boot isn't shown. But a message sent before a crash can arrive after it.
     const actor = row.from ?? row.node;
     const downSince = actor === undefined ? undefined : this.#down.get(actor);
     const isAlive =
@@ -283,7 +282,7 @@ class Canvas {
     return [...kept, fit(lines.slice(max - 1).join(' '), this.#textColumns)];
   }
 
-  /** The columns of the nodes at this row, with its mark or arrow. */
+  /** Draws the node columns of a row, with its mark or arrow. */
   #lanes(row: Row): string {
     const cells = this.#blankCells();
     const style = STYLES[row.kind];
@@ -299,7 +298,7 @@ class Canvas {
   #arrow(cells: Cell[], from: number, to: number, isLost: boolean, style: TimelineStyle): void {
     const step = Math.sign(to - from);
     const { start, shaft, right, left, lost } = this.#glyphs;
-    // To itself, by way of the network: nothing to draw between.
+    // A message from a node to itself has no arrow.
     if (step === 0) {
       cells[to] = { style, char: isLost ? lost : start };
       return;
@@ -323,7 +322,7 @@ class Canvas {
     return cells;
   }
 
-  /** Paints runs of one style at once: a colour for each character would be most of a page. */
+  /** Colors each run of characters at once. An escape sequence per character would bloat the output. */
   #joinCells(cells: readonly Cell[]): string {
     let line = '';
     let run = '';
@@ -336,7 +335,7 @@ class Canvas {
       style = cell.style;
       run += cell.char;
     }
-    // The last blank only ended the last run.
+    // Drop the blank that we added to end the last run.
     return run === '' ? line : line + run.slice(0, -1);
   }
 
@@ -346,7 +345,7 @@ class Canvas {
   }
 }
 
-/** A row about rows. */
+/** Reports whether a row stands for hidden rows. */
 function isGap({ kind }: Row): boolean {
   return kind === 'gap' || kind === 'fold';
 }

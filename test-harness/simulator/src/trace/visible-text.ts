@@ -1,6 +1,6 @@
 /**
- * Text of code under test, safe to show: control characters could move a terminal's cursor, and marks
- * of writing direction could make a line read as another.
+ * Makes text from code under test safe to print. Control characters could move the terminal's cursor, and direction
+ * marks could disguise a line.
  */
 export function visibleText(text: string): string {
   let shown = '';
@@ -8,12 +8,12 @@ export function visibleText(text: string): string {
   return shown;
 }
 
-/** The same for text of several lines, whose breaks are kept: a stack. */
+/** Like {@link visibleText}, but keeps line breaks. Use it for stack traces. */
 export function visibleLines(text: string): string {
   return text.split('\n').map(visibleText).join('\n');
 }
 
-/** The same for a place in HTML or XML; XML 1.0 has no way to write most control characters. */
+/** Escapes text for HTML or XML. XML 1.0 can't represent most control characters, so they are replaced. */
 export function markup(text: string): string {
   const codes: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
   return visibleLines(text).replace(/[&<>"]/g, (char) => codes[char] ?? char);
@@ -22,14 +22,14 @@ export function markup(text: string): string {
 function visibleChar(char: string, code: number): string {
   if (code >= 0x20 && code < 0x7f) return char;
   if (char === '\n' || char === '\r' || char === '\t') return ' ';
-  // Unicode has a picture for each of the classic control characters.
+  // Unicode has a visible symbol for each ASCII control character.
   if (code < 0x20) return String.fromCharCode(0x2400 + code);
   return isUnsafe(code) ? '\u{fffd}' : char;
 }
 
 /**
- * Further control characters, lone surrogates, line separators, what is no character, and what is invisible or turns
- * text around.
+ * Matches the other control characters, lone surrogates, line separators, noncharacters, invisible characters and
+ * direction marks.
  */
 function isUnsafe(code: number): boolean {
   return (
@@ -48,14 +48,14 @@ function isUnsafe(code: number): boolean {
   );
 }
 
-/** Columns that a text takes on a terminal. An estimate for rare scripts; right for Latin, CJK and emoji. */
+/** Returns a text's width on a terminal. It's exact for Latin, CJK and emoji, and an estimate for rare scripts. */
 export function displayWidth(text: string): number {
   let width = 0;
   for (const char of text) width += charWidth(char.codePointAt(0) ?? 0);
   return width;
 }
 
-/** The text, cut to so many columns; a cut shows as `…`. */
+/** Shortens a text to `columns`. A shortened text ends in `…`. */
 export function fit(text: string, columns: number): string {
   if (displayWidth(text) <= columns) return text;
   let width = 0;
@@ -68,7 +68,7 @@ export function fit(text: string, columns: number): string {
   return columns > 0 ? `${kept}…` : '';
 }
 
-/** Breaks a text at spaces into lines of at most so many columns; a longer word is broken anywhere. */
+/** Wraps a text at spaces. A word that doesn't fit on one line is split. */
 export function wrap(text: string, columns: number): string[] {
   const width = Math.max(1, columns);
   const lines: string[] = [];
@@ -94,16 +94,16 @@ export function wrap(text: string, columns: number): string[] {
   return lines;
 }
 
-/** In Chinese no line begins with one of these: the character before comes along. */
+/** A line of Chinese must not start with these marks, so the preceding character moves down with them. */
 const CLOSING = /[，。、；：！？）》”’…]/u;
 
 const IDEOGRAPH = /[\u3040-\u30ff\u3400-\u9fff]/u;
 
-/** One character with the marks that stay with it, or what stands between such characters. */
+/** Matches one ideograph or a run of other characters, with any attached punctuation. */
 const PIECE =
   /[（《“‘]*(?:[\u3040-\u30ff\u3400-\u9fff]|[^\u3040-\u30ff\u3400-\u9fff（《“‘，。、；：！？）》”’…]+)?[，。、；：！？）》”’…]*/gu;
 
-/** The places at which a word may be broken: in Chinese, which has no spaces, between any two characters. */
+/** Splits a word where a line may break. Chinese has no spaces and can break between any two characters. */
 function piecesOf(word: string): string[] {
   return IDEOGRAPH.test(word) ? (word.match(PIECE) ?? []).filter((piece) => piece !== '') : [word];
 }
@@ -151,7 +151,7 @@ function isWide(code: number): boolean {
   );
 }
 
-/** The shape of a text: all but its numbers, and from the values of strings (commands, nonces). */
+/** Masks the numbers and quoted strings in a text, so that similar texts compare equal. */
 export function textShape(text: string): string {
   return text.replace(/"[^"]*"/g, '"').replace(/\d+(\.\d+)?/g, '#');
 }

@@ -1,6 +1,6 @@
 import type { Counters } from '../suite/counters.ts';
 
-/** Counters under way. */
+/** A node's running totals. */
 export class Account implements Counters {
   calls = 0;
   messages = 0;
@@ -10,14 +10,14 @@ export class Account implements Counters {
   diskWrites = 0;
   diskBytes = 0;
 
-  /** The sum of several accounts. */
+  /** Adds up several accounts. */
   static sum(accounts: readonly Counters[]): Counters {
     const sum = new Account();
     for (const account of accounts) sum.add(account);
     return sum;
   }
 
-  /** Adds another account's values to these. */
+  /** Adds another account's totals to this one. */
   add(other: Counters): void {
     this.calls += other.calls;
     this.messages += other.messages;

@@ -2,25 +2,25 @@ import { deriveKey } from './streams.ts';
 import type { StreamKey } from './streams.ts';
 
 /**
- * The kinds of choice that a run makes. With up to three numbers, a kind names a *site*: a place in
- * the run that stays the same when choices elsewhere change.
+ * The kinds of choices that a run makes. A kind and up to three numbers identify a *site*. A site keeps its name when
+ * other choices in the run change.
  */
 export const SITE = {
-  /** Order of events that fall on the same microsecond: (source, time, -). */
+  /** The order of events in the same microsecond: (source, time, -). */
   tie: 0,
-  /** Fates of messages: (link, number on the link, purpose). */
+  /** What happens to a message: (link, number on the link, purpose). */
   message: 1,
-  /** Disk operations: (node, boot, operation) and the purpose as the last. */
+  /** Disk operations: (node and boot, operation, purpose). */
   disk: 2,
-  /** A node's own randomness: (node and boot, number of the draw, half). */
+  /** A node's own random numbers: (node and boot, number of the draw, -). */
   random: 3,
-  /** A test's draw up front: (number of the draw). */
+  /** A draw for the test's plan: (-, number of the draw, -). */
   plan: 4,
-  /** A script's draw while it runs: (number of the draw). */
+  /** A draw by the running script: (-, number of the draw, -). */
   script: 5,
   /** A draw for a device call: (device and call, caller's node and boot plus the number of the draw). */
   device: 6,
-  /** A cut in the script: (number of the step, -, purpose); see cuts.ts. There is none, unless overridden. */
+  /** A cut in the script: (number of the step, -, purpose). Only overrides make cuts; see cuts.ts. */
   cut: 7,
 } as const;
 
@@ -41,23 +41,23 @@ export function sharesDeviceSites(overrides: Readonly<Record<string, number>> = 
 export type SiteKind = (typeof SITE)[keyof typeof SITE];
 
 /**
- * Makes every nondeterministic choice of a run. A seed is one chooser; replay with overrides,
- * shrinking and exploration are others.
+ * Makes every nondeterministic choice in a run. The usual chooser derives them from a seed. Replay, shrinking and
+ * exploration override some of them.
  */
 export interface Chooser {
   /**
-   * An integer in [0, `domain`), the same whenever it is asked for the same site. 0 is the most benign outcome where
-   * there is one.
+   * Returns an integer in [0, `domain`). The same site always gets the same value. Where outcomes differ in severity,
+   * 0 is the mildest.
    */
   choose(kind: SiteKind, a: number, b: number, c: number, domain: number): number;
 }
 
-/** A site as text: what an override in an artefact is keyed by. */
+/** Returns the name of a site. Failure files use these names as the keys of their overrides. */
 export function siteName(kind: SiteKind, a: number, b: number, c: number): string {
   return `${SITE_NAMES[kind]}:${a}:${b}:${c}`;
 }
 
-/** murmur3's finalizer: every input bit reaches every output bit. */
+/** The murmur3 finalizer. Every input bit affects every output bit. */
 function avalanche(h: number): number {
   h ^= h >>> 16;
   h = Math.imul(h, 0x85ebca6b);
@@ -66,7 +66,7 @@ function avalanche(h: number): number {
   return h ^ (h >>> 16);
 }
 
-/** 32 uniform bits for (key, a, b, c): no state, so a site's choice does not depend on what was asked before. */
+/** Returns 32 uniform bits. It has no state, so a choice doesn't depend on earlier choices. */
 function mix(key: StreamKey, a: number, b: number, c: number): number {
   let h = avalanche(key[0] ^ Math.imul(a, 0x9e3779b1));
   h = avalanche(h ^ key[1] ^ Math.imul(b, 0x85ebca77) ^ (b / 0x1_0000_0000));
@@ -74,7 +74,7 @@ function mix(key: StreamKey, a: number, b: number, c: number): number {
   return avalanche(h + key[3]) >>> 0;
 }
 
-/** All choices of a run, derived from its seed. */
+/** Derives all of a run's choices from its seed. */
 export class SeedChooser implements Chooser {
   readonly #seed: string;
   readonly #keys: readonly StreamKey[];
@@ -91,10 +91,7 @@ export class SeedChooser implements Chooser {
     return Math.floor((mix(key, a, b, c) / 0x1_0000_0000) * domain);
   }
 
-  /**
-   * A node can see all that it draws, so each node and boot has a key of its own: nothing follows from it for other
-   * nodes.
-   */
+  /** A node sees its own random numbers. Each node and boot gets a separate key, so it can't predict the others. */
   #ownKey(node: number): StreamKey {
     let key = this.#ownKeys.get(node);
     if (key === undefined) {
@@ -105,14 +102,14 @@ export class SeedChooser implements Chooser {
   }
 }
 
-/** All sites of a kind with the same last number, as text: one override for the whole family. */
+/** Returns a name that matches all sites of one kind with the same last number. */
 export function familyName(kind: SiteKind, c: number): string {
   return `${SITE_NAMES[kind]}:*:*:${c}`;
 }
 
 /**
- * Another chooser with some of its choices replaced: what replays a shrunk or explored failure. An override names one
- * site, or a whole family (`message:*:*:2`, all losses of messages); one for the site itself counts first.
+ * Replaces some choices of another chooser, to replay a shrunk or explored failure. An override names one site or a
+ * family of sites: `message:*:*:2` covers all message losses. A site's own override wins over its family's.
  */
 export class OverridingChooser implements Chooser {
   readonly #base: Chooser;
@@ -129,19 +126,19 @@ export class OverridingChooser implements Chooser {
     const own = this.#overrides.get(siteName(kind, a, b, c));
     const value = own ?? (this.#hasFamilies ? this.#overrides.get(familyName(kind, c)) : undefined);
     if (value === undefined) return this.#base.choose(kind, a, b, c, domain);
-    // An override from a run of other code may lie outside the domain; the nearest value keeps the replay going.
+    // If the code has changed, an override may be out of range. Clamping it lets the replay continue.
     return Math.max(0, Math.min(domain - 1, Math.trunc(value)));
   }
 }
 
-/** One choice that was made. */
+/** A recorded choice. */
 export interface Choice {
   readonly site: string;
   readonly domain: number;
   readonly value: number;
 }
 
-/** Passes choices through and keeps them. */
+/** Records the choices of another chooser. */
 export class RecordingChooser implements Chooser {
   readonly choices: Choice[] = [];
   readonly #base: Chooser;

@@ -1,11 +1,11 @@
 import type { IsProxy } from './engine.ts';
 
-/** No deeper than what can be copied. */
+/** Deeper values can't be copied anyway. */
 const MAX_DEPTH = 64;
 
 /**
- * True if no code runs when the value and all that it holds are read: no getter, no proxy. For looks that are taken of
- * some runs alone, and must not change them.
+ * Reports whether a value can be read without running any getter or proxy. Only recorded runs read some values, so
+ * reading them must not change the run.
  */
 export function isCodeFree(value: unknown, isProxy: IsProxy, depth = 0): boolean {
   if (typeof value !== 'object' || value === null) return true;

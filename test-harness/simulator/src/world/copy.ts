@@ -2,46 +2,43 @@ import { encode, MAX_VALUE_DEPTH, NotPlainData } from '@lockstep/api';
 import { Sentence } from '@lockstep/linearizability';
 
 /**
- * The copy that crosses from one party to another: made, measured and hashed in one walk, since this
- * is what every message pays for. Measures as the canonical encoding does (a test holds them together).
+ * A copy of a value that passes between nodes, devices and the script. Every message needs one, so a single pass
+ * copies, measures and hashes it. A test checks that the size matches the canonical encoding.
  */
 export interface Copied {
   value: unknown;
-  /** Bytes in the canonical encoding. */
+  /** The size in the canonical encoding. */
   bytes: number;
-  /** 32-bit hash over everything in the value. */
+  /** A 32-bit hash of the whole value. */
   hash: number;
 }
 
 let bytes = 0;
 let hash = 0;
 
-/**
- * Names that an assignment to a plain object would not make an own property of, or (when intrinsics are frozen) would
- * refuse.
- */
+/** Assigning to these names doesn't create an own property, or throws if the intrinsics are frozen. */
 const INHERITED = new Set(Object.getOwnPropertyNames(Object.prototype));
 
-/** Thrown inside the walk; the caller then asks `encode` for the path. */
+/** The walk throws this. The caller then runs `encode` to find the path of the bad value. */
 const REFUSED = new NotPlainData('not plain data');
 
-/** Size and hash of what {@link copyPlain} copied last: read them at once. */
+/** The size and hash of the value that {@link copyPlain} copied last. The next copy overwrites them. */
 export const lastCopy = { bytes: 0, hash: 0 };
 
-/** {@link copyPlain} with its measures in one object, for callers that keep them together. */
+/** Like {@link copyPlain}, but returns the size and hash together with the copy. */
 export function copyValue(value: unknown, what: string): Copied {
   const copy = copyPlain(value, what);
   return { value: copy, bytes: lastCopy.bytes, hash: lastCopy.hash };
 }
 
 /**
- * Copies plain data, and leaves its size and hash in {@link lastCopy}: the hot path makes no object for them.
+ * Copies plain data. It stores the size and hash in {@link lastCopy}, which saves an allocation on the hot path.
  *
- * @param what names the value in the error, e.g. `the arguments of requestVote`.
- * @throws {@link NotPlainData} naming the path to what is not plain data.
+ * @param what names the value in the error, such as `the arguments of requestVote`.
+ * @throws {@link NotPlainData} with the path of the offending value.
  */
 export function copyPlain(value: unknown, what: string): unknown {
-  // A getter of the value may come back here through the Host, so the outer walk's sums are kept.
+  // A getter may call the Host and reenter this function, so save the outer walk's totals.
   const outerBytes = bytes;
   const outerHash = hash;
   bytes = 0;
@@ -54,7 +51,7 @@ export function copyPlain(value: unknown, what: string): unknown {
   } catch (error) {
     if (error !== REFUSED) throw error;
     encode(value, what);
-    // Never the shared one: code that gets hold of it could leave marks on it for others.
+    // Throw a new error. Code under test could use the shared one to pass data between nodes.
     throw new NotPlainData(`${what} changes while it is read`);
   } finally {
     bytes = outerBytes;
@@ -110,7 +107,7 @@ function addNumber(n: number): void {
     return;
   }
   floats[0] = n;
-  // Every NaN is the same value here, whatever its bits.
+  // All NaNs get the same hash, whatever their bits are.
   mixIn(n === n ? (words[0] as number) : 0x7ff8);
   mixIn(n === n ? (words[1] as number) : 0);
   if (!Number.isSafeInteger(n) || (n === 0 && 1 / n < 0)) {
@@ -125,7 +122,7 @@ function addNumber(n: number): void {
   }
 }
 
-/** Bytes of a 31-bit magnitude as a zigzag varint: six bits in the first byte, seven in each further one. */
+/** Returns the size of a 31-bit magnitude as a zigzag varint. The first byte holds six bits, the others seven. */
 function smallIntegerBytes(magnitude: number): number {
   if (magnitude < 0x40) return 1;
   if (magnitude < 0x2000) return 2;
@@ -134,7 +131,7 @@ function smallIntegerBytes(magnitude: number): number {
   return 5;
 }
 
-/** Bytes of a length below 2^31 as a varint. */
+/** Counts a length below 2^31 as a varint. */
 function addLength(n: number): void {
   bytes += n < 0x80 ? 1 : n < 0x4000 ? 2 : n < 0x20_0000 ? 3 : n < 0x1000_0000 ? 4 : 5;
   mixIn(n);
@@ -155,8 +152,8 @@ function addText(text: string): void {
 }
 
 /**
- * Bytes beyond the first that the unit at `i` takes in UTF-8. A surrogate pair takes four bytes for its
- * two units, a lone surrogate three, so each half of a pair counts one beyond its own.
+ * Returns how many UTF-8 bytes the code unit at `i` needs beyond the first. A surrogate pair takes four bytes, so
+ * each half adds one. A lone surrogate takes three bytes.
  */
 function extraBytes(text: string, i: number, unit: number): number {
   if (unit < 0x800) return 1;
@@ -175,7 +172,7 @@ function walkObject(value: object, depth: number): unknown {
   const source = value as Record<string, unknown>;
   const copy: Record<string, unknown> = {};
   let count = 0;
-  // The prototype is Object.prototype or nothing, so there is nothing enumerable to inherit.
+  // `for … in` is safe here: the prototype has no enumerable properties.
   for (const key in source) {
     count++;
     addText(key);
@@ -202,7 +199,7 @@ function walkArray(value: readonly unknown[], depth: number): unknown[] {
   bytes += 1;
   mixIn(9);
   addLength(length);
-  // Most are short, and one that grows takes room for 17 items.
+  // Most arrays are short. A literal avoids the 17 slots that V8 reserves on the first push.
   const next = depth + 1;
   if (length === 1) return [walk(value[0], next)];
   if (length === 2) return [walk(value[0], next), walk(value[1], next)];

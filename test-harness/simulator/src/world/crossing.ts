@@ -3,30 +3,29 @@ import type { Violation } from '../suite/verdict.ts';
 import { broken as violation } from '../suite/words.ts';
 
 /*
- * Code under test can call into ours from the very edge of its stack: what we do then ends halfway, wherever the stack
- * happens to run out, and the caller catches the error and goes on with a world that has forgotten something. A judge
- * that was told half of what happened is worth as much as none. So every entrance counts who comes in and who has gone
- * out in good order; when the two differ at the end of an event, the run ends there, with that node at fault.
+ * Code under test can call the Host when its stack is almost full. Our code then stops halfway, and the caller can
+ * catch the error and continue in an inconsistent world. A judge that missed an event can't be trusted. So we count
+ * the calls that were entered and the calls that finished. If the counts differ at the end of an event, the run fails
+ * and blames that node.
  *
- * If the end of the stack is the process's (see the runner's `stack-end.ts`) no run comes that far; this is for
- * machines that cannot do it.
+ * This is a fallback. Where it can, the runner ends the process on a stack overflow (see `stack-end.ts`).
  */
 
-/** The property that code breaks whose calls go deeper than the stack. */
+/** The property that a stack overflow violates. */
 export const STACK_PROPERTY = 'bounded stack';
 
-/** The engine's message for that. */
+/** V8's message for a stack overflow. */
 export const OVERFLOW = 'Maximum call stack size exceeded';
 
-/** How many came in through the entrances of one world, and how many went out in good order. */
+/** Counts the calls from code under test into the simulator, and how many of them finished. */
 export class Crossings {
   entered = 0;
   left = 0;
 
   /**
-   * The node's violation if a call by it into our code ended halfway since this was asked last.
+   * Returns a violation if a call into the simulator has stopped halfway since the last check.
    *
-   * @param node whose event has just come to its end.
+   * @param node the node whose event just ended.
    */
   broken(node: NodeId): Violation | undefined {
     if (this.entered === this.left) return undefined;
@@ -35,7 +34,7 @@ export class Crossings {
   }
 }
 
-/** Makes an entrance: a function of at most two parameters that does what `run` does, and keeps count. */
+/** Wraps a function with up to two parameters so that its calls are counted. */
 export function crossing<R>(crossings: Crossings, run: () => R): () => R;
 export function crossing<A, R>(crossings: Crossings, run: (a: A) => R): (a: A) => R;
 export function crossing<A, B, R>(crossings: Crossings, run: (a: A, b: B) => R): (a: A, b: B) => R;
@@ -46,7 +45,8 @@ export function crossing<A, B, R>(crossings: Crossings, run: (a: A, b: B) => R):
     try {
       result = run(a, b);
     } catch (error) {
-      // Errors that we mean to throw leave nothing half done. Should even this look run out of stack: good, too.
+      // Our intended errors leave the world consistent. If this check overflows too, the call rightly stays
+      // unfinished.
       if (!isOverflow(error)) crossings.left++;
       throw error;
     }
@@ -56,8 +56,8 @@ export function crossing<A, B, R>(crossings: Crossings, run: (a: A, b: B) => R):
 }
 
 /**
- * Puts entrances in place of all functions and getters of an object of ours, and of what it holds, and freezes all of
- * it. Every boot makes such objects, so this reads no more of them than it has to.
+ * Wraps all functions and getters of an object with {@link crossing}, recursively, and freezes the object. This runs
+ * on every boot, so it avoids needless property reads.
  */
 export function guardAll(crossings: Crossings, object: object): void {
   const members = object as Record<string, unknown>;

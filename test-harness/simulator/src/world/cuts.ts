@@ -1,25 +1,25 @@
 import { familyName, SITE } from './chooser.ts';
 import type { Choice, Chooser } from './chooser.ts';
 
-/** The kinds of things that may be cut out of a test's script: the last number of the site. */
+/** What the shrinker can cut from a test's script. The value is the last number of the site. */
 export const CUTS = {
-  /** A fault, or the end of one: 1 leaves it out. */
+  /** A fault or its repair. 1 skips it. */
   fault: 0,
-  /** A call of a node: 1 makes the node seem down. */
+  /** A call to a node. 1 makes the node appear to be down. */
   call: 1,
-  /** A node: 1 keeps it from ever booting. */
+  /** A node. 1 keeps it from booting. */
   node: 2,
-  /** A pause: it is so many hundredths shorter. */
+  /** A sleep. The value shortens it by that percentage. */
   sleep: 3,
 } as const;
 
 /** See {@link CUTS}. */
 export type Cut = keyof typeof CUTS;
 
-/** Pseudo-choices that mark where a part of the script that must not be cut begins and ends. */
+/** Pseudo-choices that mark the start and the end of a protected part of the script. */
 const UNCUT = { begin: 4, end: 5 } as const;
 
-/** True if these choices of a run cut something out of a part that `ScriptWorld.uncut` protects. */
+/** Reports whether these choices cut anything from a part that `ScriptWorld.uncut` protects. */
 export function cutsProtectedPart(choices: readonly Choice[]): boolean {
   let depth = 0;
   for (const { site, value } of choices) {
@@ -31,19 +31,19 @@ export function cutsProtectedPart(choices: readonly Choice[]): boolean {
   return false;
 }
 
-/** The override that cuts all there is of one kind. */
+/** Returns the name of the override that applies every cut of one kind. */
 export function cutFamily(cut: Cut): string {
   return familyName(SITE.cut, CUTS[cut]);
 }
 
-/** True if anything is cut out of a run with these overrides. */
+/** Reports whether these overrides cut anything from the script. */
 export function isCutShort(overrides: Readonly<Record<string, number>> = {}): boolean {
   return Object.keys(overrides).some((site) => site.startsWith('cut:'));
 }
 
 /**
- * The cuts in a script, for shrinking: its faults, calls and nodes, by their numbers, and its pauses. Judges go
- * on watching; the script itself no longer knows what it sees, so whatever it would have to say is no verdict.
+ * Cuts faults, calls, nodes and sleeps from a script while shrinking. The judges still check a run that has cuts. The
+ * script's own assertions no longer count, because its assumptions may not hold.
  */
 export class Cuts {
   readonly #chooser: Chooser;
@@ -55,22 +55,22 @@ export class Cuts {
     this.#chooser = chooser;
   }
 
-  /** True if the script's next fault is left out. */
-  takesFault(): boolean {
+  /** Reports whether to skip the script's next fault. */
+  skipsFault(): boolean {
     return this.#chooser.choose(SITE.cut, ++this.#faults, 0, CUTS.fault, 2) === 1;
   }
 
-  /** True if the script's next call is not made. */
-  takesCall(): boolean {
+  /** Reports whether to skip the script's next call. */
+  skipsCall(): boolean {
     return this.#chooser.choose(SITE.cut, ++this.#calls, 0, CUTS.call, 2) === 1;
   }
 
-  /** True if a node is not there at all. */
-  takesNode(index: number): boolean {
+  /** Reports whether to leave a node out. */
+  skipsNode(index: number): boolean {
     return this.#chooser.choose(SITE.cut, index, 0, CUTS.node, 2) === 1;
   }
 
-  /** The script's next pause. */
+  /** Returns the length of the script's next sleep. */
   pauseMs(ms: number): number {
     return (ms * (100 - this.#chooser.choose(SITE.cut, ++this.#sleeps, 0, CUTS.sleep, 100))) / 100;
   }
@@ -86,12 +86,12 @@ export class Cuts {
     return running;
   }
 
-  /** The methods of a control that are faults, each left out when it is cut. */
+  /** Wraps fault methods so that each call can be cut. */
   faults<T extends Readonly<Record<string, (...args: never[]) => void>>>(methods: T): T {
     const entries = Object.entries(methods).map(([name, method]) => [
       name,
       (...args: never[]): void => {
-        if (!this.takesFault()) method(...args);
+        if (!this.skipsFault()) method(...args);
       },
     ]);
     return Object.fromEntries(entries) as T;

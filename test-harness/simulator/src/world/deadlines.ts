@@ -4,9 +4,9 @@ import { Scheduled } from './world.ts';
 import type { World } from './world.ts';
 
 /**
- * The deadlines of calls. Nearly all calls end long before theirs, so a heap entry for each would
- * make the queue mostly dead. Calls of the same duration expire in the order of their making: a FIFO
- * for each duration, with only its first live call in the heap.
+ * Tracks the deadlines of calls. Nearly all calls finish early, so one heap entry per call would fill the heap with
+ * dead entries. Calls with the same timeout expire in the order they were made. So each timeout has a FIFO queue, and
+ * only the queue's first live call is in the heap.
  */
 export class Deadlines {
   readonly #world: World;
@@ -31,7 +31,7 @@ class DurationQueue extends Scheduled {
   #calls: Call[] = [];
   #head = 0;
   #isArmed = false;
-  /** Length at which ended calls are swept out; twice what was alive at the last sweep. */
+  /** The queue length that triggers a sweep: twice the number of live calls at the last sweep. */
   #sweepAt = MIN_SWEEP;
 
   constructor(world: World) {
@@ -45,7 +45,7 @@ class DurationQueue extends Scheduled {
     if (!this.#isArmed) this.#arm();
   }
 
-  /** Most calls end long before their deadlines; keeping them until then would keep all that they hold. */
+  /** Drops finished calls, so their data can be garbage-collected before their deadlines. */
   #sweep(): void {
     const alive: Call[] = [];
     for (let i = this.#head; i < this.#calls.length; i++) {
@@ -57,7 +57,7 @@ class DurationQueue extends Scheduled {
     this.#sweepAt = Math.max(MIN_SWEEP, 2 * alive.length);
   }
 
-  /** Waits for the deadline of the first call that has not ended. */
+  /** Schedules the deadline of the first unfinished call. */
   #arm(): void {
     const calls = this.#calls;
     while (this.#head < calls.length && calls[this.#head]?.isWaiting !== true) this.#head++;

@@ -10,19 +10,19 @@ import { NodeWork } from './node.ts';
 import type { Incarnation, SimWorld } from './node.ts';
 import { CODE, Scheduled } from './world.ts';
 
-/** Source numbers of devices for ties, above all nodes, links and the script. */
+/** The first device's source number for breaking ties. Nodes, links and the script have lower numbers. */
 const FIRST_DEVICE = 70_000;
 
-/** How long a call to a device takes each way unless the device says otherwise, in µs. */
+/** The default one-way delay of a device call, in µs. */
 const HOP_US: readonly [lo: number, hi: number] = [50, 100];
 
-/** Places of devices' own draws, above those of calls. */
+/** The first site number for a device's own draws. Calls use lower numbers. */
 const OWN_DRAWS = 1_000_000_000;
 
-/** Characters of an argument that a timeline shows. */
+/** How many characters of an argument a timeline shows. */
 const MAX_ARGUMENT = 100;
 
-/** One device of a run. */
+/** A device with its name and position. */
 interface Named {
   readonly name: string;
   readonly device: Device;
@@ -33,7 +33,7 @@ function named(devices: Readonly<Record<string, Device>>): Named[] {
   return Object.entries(devices).map(([name, device], index) => ({ name, device, index }));
 }
 
-/** Gives each device its own hand on the world. */
+/** Starts the devices and gives each one access to the world. */
 export function startDevices(
   world: SimWorld,
   devices: Readonly<Record<string, Device>>,
@@ -41,7 +41,7 @@ export function startDevices(
 ): void {
   for (const { name, device, index } of named(devices)) {
     const source = FIRST_DEVICE + index;
-    const hand: DeviceWorld = {
+    const deviceWorld: DeviceWorld = {
       get atMs() {
         return world.nowUs / 1000;
       },
@@ -57,13 +57,13 @@ export function startDevices(
       note: (text) =>
         void world.trace('device', undefined, say('said by a node', { node: name, what: text })),
     };
-    device.start?.(hand);
+    device.start?.(deviceWorld);
   }
 }
 
 /**
- * A node's access to the environment's devices: for each, an object whose methods are the device's
- * handlers. A call is an event of the device, its answer an event of the node; values cross as copies.
+ * Makes a node's device objects, with one method for each handler. A call is an event on the device, and the answer
+ * is an event on the node. Arguments and answers are copied.
  *
  * @param areSitesShared see `SHARED_DEVICE_SITES`.
  */
@@ -109,12 +109,12 @@ function call({ incarnation, stream }: Caller, to: Named, method: string, args: 
     count(incarnation.calling, step, 1);
     const send = (settle: () => void): void => {
       const answered = world.happenedBefore?.sent(device);
-      const heard = (): void => {
+      const received = (): void => {
         if (answered !== undefined) world.happenedBefore?.received(node.index, device, answered);
         settle();
       };
       const arrived = (): void => count(incarnation.calling, step, -1);
-      world.schedule(world.nowUs + hopUs(), source, new DeviceAnswer(incarnation, arrived, heard));
+      world.schedule(world.nowUs + hopUs(), source, new DeviceAnswer(incarnation, arrived, received));
     };
     const answer: DeferredAnswer = {
       answer: (value) => {
@@ -134,14 +134,14 @@ function call({ incarnation, stream }: Caller, to: Named, method: string, args: 
     }
     incarnation.afterEffect();
   };
-  // A promise swallows what its executor throws.
+  // A promise swallows errors from its executor, so the executor must count its own overflow.
   const promise = new Promise(crossing(world.crossings, submit));
-  // It need not be awaited; see `Host`.
+  // Callers don't have to await the promise; see `Host`.
   promise.then(undefined, () => undefined);
   return promise;
 }
 
-/** Adds to the number of calls of a kind that are under way. */
+/** Updates the number of calls in flight for one device method. */
 function count(calling: Map<string, number>, step: string | undefined, by: number): void {
   if (step === undefined) return;
   const calls = (calling.get(step) ?? 0) + by;
@@ -149,7 +149,7 @@ function count(calling: Map<string, number>, step: string | undefined, by: numbe
   else calling.set(step, calls);
 }
 
-/** A call has arrived: asks the handler, and sends its answer unless it is to come later. */
+/** Runs the device's handler and sends the answer, unless the handler defers it. */
 function handleCall(
   { world, node, boot }: Incarnation,
   {
@@ -189,7 +189,7 @@ function handleCall(
   if (!isDeferred) answer.answer(result);
 }
 
-/** An event of a device: a call has arrived, or something that it has planned itself. */
+/** An event on a device: an incoming call, or something the device scheduled. */
 class DeviceEvent extends Scheduled {
   readonly #source: number;
   readonly #hash: number;
@@ -222,7 +222,7 @@ class DeviceAnswer extends NodeWork {
   }
 
   override fire(world: SimWorld): void {
-    // The end of a call is no event in the middle of it.
+    // Mark the call as finished first, so its own answer doesn't count as an overlap.
     this.#arrived();
     super.fire(world);
   }

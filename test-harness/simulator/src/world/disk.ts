@@ -26,28 +26,28 @@ class Entry {
     this.value = value;
   }
 
-  /** Size of name and value in the canonical encoding: measured when it is asked for, which for most never happens. */
+  /** The encoded size of the name and the value. It's computed lazily, because most runs never need it. */
   get bytes(): number {
     return (this.#bytes ??= copyValue(this.#name, 'a name').bytes + copyValue(this.value, 'a value').bytes);
   }
 }
 
-/** All that one scope has stored. */
+/** The entries of one scope. */
 type Contents = Map<string, Entry>;
 
-/** One submitted batch that the disk has not confirmed. */
+/** A batch that the disk hasn't confirmed yet. */
 interface PendingWrite {
   readonly scope: string;
-  /** `undefined` deletes. */
+  /** `undefined` deletes the entry. */
   readonly entries: readonly (readonly [name: string, entry: Entry | undefined])[];
   readonly incarnation: Incarnation;
   readonly operation: number;
   readonly bytes: number;
-  /** When the disk will be ready. */
+  /** When the write will finish. */
   endUs: number;
-  /** The node's knowledge when it submitted the batch; see `HappenedBefore`. */
+  /** What the node knew when it submitted the batch; see `HappenedBefore`. */
   readonly past: Past | undefined;
-  /** The same batch in the run's evidence, if that is collected. */
+  /** The record of this batch, if the run collects evidence. */
   readonly noted: Write | undefined;
   readonly resolve: () => void;
   readonly reject: (error: DiskError) => void;
@@ -55,11 +55,11 @@ interface PendingWrite {
 
 const PURPOSES = { latency: 0, failure: 1, fate: 2, 'rejected-fate': 3 } as const;
 
-/** A node's disk. It outlives the node's crashes; what was not confirmed may not. */
+/** A node's disk. It survives crashes, but unconfirmed writes may be lost. */
 export class SimDisk {
   readonly #node: SimNode;
   #durable = new Map<string, Contents>();
-  /** The contents as the running node sees them: the durable ones and its own pending writes. */
+  /** What the running node reads: the durable entries plus its own pending writes. */
   #visible = new Map<string, Contents>();
   #pending: PendingWrite[] = [];
   #lastEndUs = 0;
@@ -71,8 +71,8 @@ export class SimDisk {
   }
 
   /**
-   * The disk behaves like this from now on. A quicker one is quick with the batches that wait, too: those of code that
-   * waits for each batch by itself would else keep the server busy long after the disk is sound again.
+   * Switches to another model. A faster model also speeds up the queued batches. Otherwise a long queue would keep
+   * the server busy well after the disk has recovered.
    */
   use(model: DiskModel): void {
     this.#model = model;
@@ -85,10 +85,10 @@ export class SimDisk {
     this.#lastEndUs = endUs;
   }
 
-  /** Submits a batch. The promise settles in an event of the node. */
+  /** Submits a batch. The promise settles in a later event on the node. */
   write(incarnation: Incarnation, scope: string, batch: Readonly<Record<string, unknown>>): Promise<void> {
     const { world } = this.#node;
-    // Refused batches throw here, before anything has happened.
+    // An invalid batch throws here, before it has any effect.
     const copied = copyValue(batch, 'the batch');
     const submit = (resolve: () => void, reject: (error: DiskError) => void): void => {
       if (!incarnation.effect()) return;
@@ -111,7 +111,7 @@ export class SimDisk {
       this.#endAt(endUs, write);
       incarnation.afterEffect();
     };
-    // A promise swallows what its executor throws.
+    // A promise swallows errors from its executor, so the executor must count its own overflow.
     return new Promise<void>(crossing(world.crossings, submit));
   }
 
@@ -119,7 +119,7 @@ export class SimDisk {
     return Math.max(1, Math.floor(this.#model.writeLatencyUs(bytes, this.#draw(incarnation, operation))));
   }
 
-  /** An end that was to be later comes too, and finds the write done. */
+  /** Schedules the end of a write. If a later end is already scheduled, that one will do nothing. */
   #endAt(endUs: number, write: PendingWrite): void {
     write.endUs = endUs;
     this.#node.world.schedule(endUs, this.#node.index, new WriteEnd(this, write));
@@ -148,7 +148,7 @@ export class SimDisk {
     return kindsOf(this.#pending.flatMap(({ entries }) => entries));
   }
 
-  /** Bytes in the scopes whose name is `scope` or lies below it; of all scopes without one. */
+  /** Returns the bytes used by `scope` and its subscopes, or by all scopes if none is given. */
   usedBytes(scope?: string, exactly = false): number {
     let bytes = 0;
     for (const [name, contents] of this.#visible) {
@@ -158,7 +158,7 @@ export class SimDisk {
     return bytes;
   }
 
-  /** The disk has finished a write. */
+  /** Finishes a write. */
   end(write: PendingWrite): void {
     const index = this.#pending.indexOf(write);
     if (index < 0) return;
@@ -177,12 +177,12 @@ export class SimDisk {
         write.reject(new DiskError('the disk failed to write; whether the batch was written is unknown'));
       else write.resolve();
     };
-    const tell = (): Sentence =>
+    const describe = (): Sentence =>
       say(fails ? 'failed to write' : 'has written', { what: describeBatch(write.entries) });
-    this.#node.arrive(new DiskDone(this.#node, write, write.entries, settle, tell));
+    this.#node.arrive(new DiskDone(this.#node, write, write.entries, settle, describe));
   }
 
-  /** The write is durable. */
+  /** Makes a write durable. */
   #keep(write: PendingWrite): void {
     apply(this.#durable, write);
     const { states, happenedBefore, evidence } = this.#node.world;
@@ -193,9 +193,7 @@ export class SimDisk {
       states.set(this.#node.id, `disk/${write.scope === '' ? '' : `${write.scope}/`}${name}`, entry?.value);
   }
 
-  /**
-   * The node has crashed: each unconfirmed batch survives or not, whole. Says how many there were, and which are lost.
-   */
+  /** Handles a crash. Each unconfirmed batch either survives whole or is lost. */
   crash(): WritesAtCrash {
     const pending = this.#pending;
     this.#pending = [];
@@ -214,10 +212,10 @@ export class SimDisk {
     for (const { noted, bytes } of lost)
       if (noted !== undefined) this.#node.world.evidence?.lost(noted, bytes);
     this.#rebuildVisible();
-    const tells = this.#node.world.recorder !== undefined;
+    const isRecorded = this.#node.world.recorder !== undefined;
     return {
       unfinished: pending.length,
-      lost: [...lost].map((write) => (tells ? describeBatch(write.entries) : '')),
+      lost: [...lost].map((write) => (isRecorded ? describeBatch(write.entries) : '')),
     };
   }
 
@@ -233,8 +231,8 @@ export class SimDisk {
     const copy = copyValue(value, 'the stored value').value;
     const latency = Math.max(1, Math.floor(this.#model.readLatencyUs(this.#draw(incarnation, operation))));
     const submit = (resolve: (value: unknown) => void): void => {
-      const tell = (): Sentence => say('has read', { what });
-      const done = new DiskDone(this.#node, { incarnation, operation }, [], () => resolve(copy), tell);
+      const describe = (): Sentence => say('has read', { what });
+      const done = new DiskDone(this.#node, { incarnation, operation }, [], () => resolve(copy), describe);
       world.schedule(this.#node.departureUs + latency, this.#node.index, done);
     };
     return new Promise(crossing(world.crossings, submit));
@@ -259,7 +257,7 @@ export class SimDisk {
   }
 }
 
-/** The end of a write belongs to the disk, even when the node that submitted it is busy. */
+/** The disk finishes a write on time, even if the node is busy. */
 class WriteEnd extends Scheduled {
   readonly #disk: SimDisk;
   readonly #write: PendingWrite;
@@ -276,27 +274,27 @@ class WriteEnd extends Scheduled {
   }
 }
 
-/** A node learns what became of its disk operation. */
+/** Delivers the result of a disk operation to the node. */
 class DiskDone extends NodeWork {
   readonly code = CODE.disk;
   readonly detail: number;
   readonly #written: PendingWrite['entries'];
   readonly #settle: () => void;
-  readonly #tell: () => Sentence;
+  readonly #describe: () => Sentence;
 
-  /** @param tell says what has been done; called when there is a recording. */
+  /** @param describe is called only if the run is recorded. */
   constructor(
     node: SimNode,
     { incarnation, operation }: Pick<PendingWrite, 'incarnation' | 'operation'>,
     written: PendingWrite['entries'],
     settle: () => void,
-    tell: () => Sentence,
+    describe: () => Sentence,
   ) {
     super(node, incarnation);
     this.detail = operation;
     this.#written = written;
     this.#settle = settle;
-    this.#tell = tell;
+    this.#describe = describe;
     this.parent = node.world.cause;
   }
 
@@ -305,22 +303,22 @@ class DiskDone extends NodeWork {
   }
 
   execute(world: World): void {
-    if (world.recorder !== undefined) world.cause = world.trace('disk-done', this.node.id, this.#tell());
+    if (world.recorder !== undefined) world.cause = world.trace('disk-done', this.node.id, this.#describe());
     this.#settle();
   }
 }
 
-/** The names of these entries without their numbers. */
+/** Returns the entries' names with the digits removed. */
 function kindsOf(entries: PendingWrite['entries']): string {
   const names = new Set(entries.map(([name]) => name.replace(/\d+/g, '')));
   return [...names].sort(byCodeUnits).join();
 }
 
-/** Entries of a batch that a line names, and characters of each one's value. */
+/** How many entries of a batch an event lists, and how many characters of each value. */
 const NAMED_ENTRIES = 6;
 const VALUE_CHARACTERS = 60;
 
-/** The writes of a batch, for people: `currentTerm: 3, votedFor: "n2"`. */
+/** Describes a batch: `currentTerm: 3, votedFor: "n2"`. */
 function describeBatch(entries: PendingWrite['entries']): string {
   const named = entries
     .slice(0, NAMED_ENTRIES)

@@ -1,19 +1,18 @@
 /**
- * The parts of the JavaScript engine that a simulation needs and cannot have in the language itself. The world
- * knows nothing else of its surroundings.
+ * What a simulation needs from the JavaScript engine beyond the language. The world has no other dependency on it.
  */
 export interface Engine {
   /**
-   * A function that runs all queued microtasks to the end, and those that they queue.
+   * Returns a function that runs microtasks until the queue is empty.
    *
-   * @throws when microtasks cannot be drained from where this is called.
+   * @throws if microtasks can't be drained in the current context.
    */
   makeDrain(): Drain;
-  /** Calls `run` as a macrotask: with no microtask under way, so that draining works. */
+  /** Calls `run` as a macrotask. Draining doesn't work inside a microtask. */
   asMacrotask(run: () => void): void;
-  /** Reports unhandled rejections to `listener` alone while `body` runs. */
+  /** While `body` runs, sends unhandled rejections only to `listener`. */
   divertRejections(listener: RejectionListener, body: () => void): void;
-  /** True if looking at the value's properties could run code that traps it. */
+  /** Reports whether a value is a proxy. Reading a proxy's properties can run code. */
   readonly isProxy: IsProxy;
 }
 
@@ -23,7 +22,7 @@ export type Drain = () => void;
 /** See {@link Engine}. */
 export type IsProxy = (value: unknown) => boolean;
 
-/** The receiver of promises that were rejected while nothing was listening. */
+/** Receives unhandled rejections, and learns when one is handled after all. */
 export interface RejectionListener {
   unhandled(reason: unknown, promise: Promise<unknown>): void;
   handled(promise: Promise<unknown>): void;

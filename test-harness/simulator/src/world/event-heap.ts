@@ -1,15 +1,15 @@
-/** Largest value of a tie: 20 bits. */
+/** The largest tie-breaker (20 bits). */
 export const MAX_TIE = 0xf_ffff;
 
-/** An event in its place: the first of all that hang below it. */
+/** A heap entry. It comes before all entries below it. */
 class Entry<T> {
   readonly at: number;
   readonly tie: number;
   readonly insertion: number;
   readonly payload: T;
-  /** The first of those below. */
-  below: Entry<T> | undefined = undefined;
-  /** The next one below the same entry. */
+  /** The first child. */
+  child: Entry<T> | undefined = undefined;
+  /** The next sibling. */
   next: Entry<T> | undefined = undefined;
 
   constructor(at: number, tie: number, insertion: number, payload: T) {
@@ -21,14 +21,14 @@ class Entry<T> {
 }
 
 /**
- * A pairing heap ordered by (time, tie, order of insertion). Its entries are linked: where all prototypes are frozen,
- * storing into an array takes ten times as long as setting a field.
+ * A pairing heap ordered by time, then tie-breaker, then insertion. It uses linked entries because, with frozen
+ * prototypes, an array store is ten times slower than a field store.
  */
 export class EventHeap<T> {
   #first: Entry<T> | undefined;
   #insertions = 0;
   #size = 0;
-  /** Time of the event that was popped last. */
+  /** The time of the event that was popped last. */
   poppedAt = 0;
 
   get size(): number {
@@ -45,7 +45,7 @@ export class EventHeap<T> {
   pop(): T | undefined {
     const first = this.#first;
     if (first === undefined) return undefined;
-    this.#first = allJoined(first.below);
+    this.#first = allJoined(first.child);
     this.#size--;
     this.poppedAt = first.at;
     return first.payload;
@@ -57,15 +57,15 @@ function isBefore<T>(a: Entry<T>, b: Entry<T>): boolean {
   return a.tie === b.tie ? a.insertion < b.insertion : a.tie < b.tie;
 }
 
-/** Hangs the later one below the earlier one, which it gives. */
+/** Makes the later entry a child of the earlier one, and returns the earlier one. */
 function joined<T>(a: Entry<T>, b: Entry<T>): Entry<T> {
   if (isBefore(b, a)) return joined(b, a);
-  b.next = a.below;
-  a.below = b;
+  b.next = a.child;
+  a.child = b;
   return a;
 }
 
-/** Joins entries in pairs, and then the pairs: so a pop takes logarithmic time on average. */
+/** Joins the entries in pairs, then joins the pairs. This makes a pop take amortized logarithmic time. */
 function allJoined<T>(entries: Entry<T> | undefined): Entry<T> | undefined {
   let pairs: Entry<T> | undefined;
   for (let a = entries; a !== undefined;) {

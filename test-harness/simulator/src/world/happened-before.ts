@@ -1,45 +1,45 @@
 import type { NodeId } from '@lockstep/api';
 import type { Causality, Mark } from '../suite/types.ts';
 
-/** The part of the world that is needed. */
+/** The part of the world that this file needs. */
 interface Events {
-  /** The number of the present event. */
+  /** The number of the current event. */
   readonly sequence: number;
   node(id: NodeId): { readonly index: number };
 }
 
-/** How many marks of each process are known: one row for each process that this was heard of. */
+/** A matrix clock. Row i counts the marks of each process that process i is known to have seen. */
 type Knowledge = readonly (readonly number[])[];
 
 /**
- * The knowledge at the end of one event, and so of all that is sent in it. It changes until the event is over: a judge
- * may set its mark after the message has left.
+ * What a process knows at the end of an event. All messages sent in that event share it. It can change until the
+ * event ends, because a judge may set a mark after a message was sent.
  */
 export interface Past {
   knowledge: Knowledge;
 }
 
-/** One node or device: what it knows, as of its event number `sequence`. */
+/** What a node or device knows as of the event `sequence`. */
 interface Process {
   sequence: number;
   past: Past;
-  /** The last messages of each other process, which need not be taken in again. */
+  /** The knowledge last received from each process. We skip the merge if it arrives again. */
   readonly latest: (Knowledge | undefined)[];
-  /** How many marks of each process were known when something was written that is durable now. */
+  /** How many marks of each process the node's durable writes reflect. */
   stored: readonly number[];
 }
 
 /**
- * Happened-before (Lamport, 1978) between the marks that judges set: a matrix clock, which says of each process not
- * only what it knows, but also what it knows that others know. Nodes keep what they know when they crash, for it may be
- * on their disks. Nothing of this is in the trace hash.
+ * Tracks the happened-before relation (Lamport, 1978) between marks that judges set. It uses a matrix clock, so it
+ * also tracks what each process knows about the others' knowledge. A node keeps its knowledge when it crashes,
+ * because that knowledge may be on its disk. None of this affects the trace hash.
  */
 export class HappenedBefore implements Causality {
   readonly #world: Events;
   readonly #processes: Process[];
   readonly #boots = new Map<NodeId, Mark>();
 
-  /** @param processes the number of nodes and devices; nodes come first. */
+  /** @param processes the number of nodes and devices. Nodes come first. */
   constructor(world: Events, processes: number) {
     this.#world = world;
     const nothing = Array.from({ length: processes }, () => 0);
@@ -47,7 +47,7 @@ export class HappenedBefore implements Causality {
     this.#processes = nothing.map(() => ({ sequence: -1, past: { knowledge }, latest: [], stored: nothing }));
   }
 
-  /** The knowledge that goes along with all that a process sends in its present event. */
+  /** Returns the knowledge to attach to everything a process sends in the current event. */
   sent(process: number): Past {
     const known = this.#process(process);
     if (known.sequence !== this.#world.sequence) {
@@ -57,7 +57,7 @@ export class HappenedBefore implements Causality {
     return known.past;
   }
 
-  /** A process takes in what `sender` has sent. */
+  /** Merges the knowledge in a message into the receiver's. */
   received(process: number, sender: number, { knowledge }: Past): void {
     const { latest } = this.#process(process);
     if (latest[sender] === knowledge) return;
@@ -66,13 +66,13 @@ export class HappenedBefore implements Causality {
     past.knowledge = merge(past.knowledge, knowledge, process, sender);
   }
 
-  /** Something is durable that the node began to write in the event of this past. */
+  /** Records that a write is now durable, with what the node knew when it submitted the write. */
   wrote(process: number, { knowledge }: Past): void {
     const known = this.#process(process);
     known.stored = laterOf(known.stored, rowOf(knowledge, process));
   }
 
-  /** Marks the boot of a node, before its code does anything. */
+  /** Marks a node's boot, before any of its code runs. */
   booted(node: NodeId): void {
     this.#boots.set(node, this.mark(node));
   }
@@ -109,7 +109,7 @@ export class HappenedBefore implements Causality {
   }
 }
 
-/** All that either of them knows; the receiver itself now knows all that the sender knew. Called for each message. */
+/** Merges two clocks. The receiver also learns everything the sender knew. This runs for every message. */
 function merge(mine: Knowledge, theirs: Knowledge, receiver: number, sender: number): Knowledge {
   let merged: (readonly number[])[] | undefined;
   for (let i = 0; i < mine.length; i++) {
@@ -121,7 +121,7 @@ function merge(mine: Knowledge, theirs: Knowledge, receiver: number, sender: num
   return merged ?? mine;
 }
 
-/** The greater number at each place: one of the two, if it has them all, so that rows are seldom compared twice. */
+/** Returns the element-wise maximum. It reuses an argument if possible, so later calls can compare by identity. */
 function laterOf(a: readonly number[], b: readonly number[]): readonly number[] {
   if (a === b) return a;
   let hasFirstAll = true;

@@ -26,23 +26,22 @@ import type { IsProxy } from './engine.ts';
 import { describeRefusal } from './thrown.ts';
 import { CODE } from './world.ts';
 
-/** The parts of a simulated Host. */
+/** What a simulated Host is built from. */
 interface Parts {
   readonly incarnation: Incarnation;
   readonly deadlines: Deadlines;
 }
 
-/** In place of a log line's data that cannot be shown. */
+/** Replaces log data that can't be shown. */
 const NOT_PLAIN = '(not plain data)';
 
-/** Characters of a log line's data that a timeline keeps. */
+/** How many characters of a log line's data the trace keeps. */
 const MAX_LOGGED_TEXT = 300;
 
 const SCOPE_NAME = /^[A-Za-z0-9_-]{1,64}$/;
 
 /**
- * The Host of one boot in the simulated world. Everything in it is frozen and made of closures, so
- * that nothing but the documented API can be reached from it.
+ * Makes the Host for one boot. It consists of frozen closures, so code under test can reach only the documented API.
  */
 export function makeHost(incarnation: Incarnation, deadlines: Deadlines): Host {
   return makeScope({ incarnation, deadlines }, '');
@@ -72,7 +71,7 @@ function makeScope(parts: Parts, scope: string): Host {
       return client as Client<S>;
     },
     scope: (name) => {
-      // A name that is made text twice could be another one the second time.
+      // Require a real string. An object could convert to a different string each time.
       const given: unknown = name;
       if (typeof given !== 'string' || !SCOPE_NAME.test(given)) {
         const what = typeof given === 'string' ? JSON.stringify(given) : kindOf(given);
@@ -94,14 +93,14 @@ function scopeState(incarnation: Incarnation, scope: string): ScopeState {
   return state;
 }
 
-/** A promise that never settles: what calls on a dead node's Host give. */
+/** Returns a promise that never settles. Calls on a crashed node's Host return this. */
 function never<T>(): Promise<T> {
   return new Promise<T>(() => undefined);
 }
 
 function ignore(): void {}
 
-/** A rejected promise that counts as handled: callers need not await it. */
+/** Returns a rejected promise that counts as handled, so callers don't have to await it. */
 function rejected<T>(error: Error): Promise<T> {
   const promise = Promise.reject<T>(error);
   promise.then(undefined, ignore);
@@ -112,7 +111,7 @@ function makeClient(parts: Parts, scope: string, id: string): object {
   const methods = new Map<string, (args: unknown, options?: CallOptions) => Promise<unknown>>();
   return new Proxy(Object.freeze({}), {
     get: (_target, method) => {
-      // An awaited client must not look like a promise.
+      // A client must not have a `then` method, or `await` would treat it as a promise.
       if (typeof method !== 'string' || method === 'then') return undefined;
       let call = methods.get(method);
       if (call === undefined) {
@@ -161,7 +160,7 @@ function startCall(
     copy = copyPlain(args, 'the argument');
   } catch (error) {
     const why = describeRefusal(error, world.isProxy);
-    // Code that takes every failed call for a lost one would never show this to its author.
+    // Record the reason. Code that treats every failed call as lost would hide it.
     world.trace('note', node.id, say('refused', { method: to.method, why }));
     return rejected(new RpcError('invalid-argument', `${to.method}: ${why}`));
   }
@@ -170,7 +169,7 @@ function startCall(
   const durationUs = Math.max(1, node.clock.trueUs(timeoutMs));
   const call = new Call(incarnation, callee, to.scope, to.method, world.nowUs + durationUs);
   deadlines.add(call, durationUs);
-  if (signal !== undefined) heed(signal, call);
+  if (signal !== undefined) cancelOnAbort(signal, call);
   sendRequest(world, call, copy, bytes, hash);
   incarnation.afterEffect();
   return call.promise;
@@ -182,8 +181,8 @@ function isSignal(given: unknown): given is CancelSignal {
   return typeof addEventListener === 'function' && typeof removeEventListener === 'function';
 }
 
-/** Ends the call when its caller's signal says so. */
-function heed(signal: CancelSignal, call: Call): void {
+/** Cancels the call when the signal is aborted. */
+function cancelOnAbort(signal: CancelSignal, call: Call): void {
   const cancel = (): void => call.fail('cancelled', 'the caller cancelled the call');
   const forget = (): void => signal.removeEventListener('abort', cancel);
   signal.addEventListener('abort', cancel);
@@ -226,7 +225,7 @@ function startTimer(world: SimWorld, incarnation: Incarnation, ms: number, run: 
   return Object.freeze({ cancel: crossing(world.crossings, () => work.cancel()) });
 }
 
-/** When the node's next timer fires. */
+/** Returns when the node's new timer fires. A what-if override can move it. */
 function dueAt({ whatIf, nowUs }: SimWorld, { id, account }: SimNode, dueUs: number): number {
   return whatIf === undefined ? dueUs : whatIf.timerDueUs(id, account.timers, dueUs, nowUs);
 }
@@ -235,7 +234,7 @@ class TimerWork extends NodeWork {
   readonly code = CODE.timer;
   readonly detail = 0;
   readonly #owner: Incarnation;
-  /** Among the node's timers. */
+  /** The timer's number on its node. */
   readonly #number: number;
   readonly #ms: number;
   readonly #setAtUs: number;
@@ -250,7 +249,7 @@ class TimerWork extends NodeWork {
     this.#number = incarnation.node.account.timers;
   }
 
-  /** Its name in the recorded states. */
+  /** The timer's name in the recorded states. */
   get stateName(): string {
     return `timers/${this.#number}`;
   }
@@ -337,7 +336,7 @@ function makeLogger(incarnation: Incarnation, scope: string): Logger {
     incarnation.logLines++;
     if (incarnation.logLines > logLines) return;
     const text = typeof message === 'string' ? message.slice(0, 2000) : '';
-    // What is logged is part of what a run does; hashing it finds a difference where it first shows.
+    // Hashing log lines reveals a difference between two runs as early as possible.
     world.hash.add(node.index, CODE.log, text.length);
     if (world.recorder === undefined) return;
     const shown = data === undefined ? '' : ` ${previewOf(data, world.isProxy)}`;
@@ -353,7 +352,7 @@ function makeLogger(incarnation: Incarnation, scope: string): Logger {
   };
 }
 
-/** Only recordings are looked at, and a recording is the same run: no code of the data may run. */
+/** Previews data without running its getters or proxies. Running them would make a recorded run differ. */
 export function previewOf(data: unknown, isProxy: IsProxy): string {
   try {
     if (!isCodeFree(data, isProxy)) return NOT_PLAIN;

@@ -1,4 +1,4 @@
-/** The simulated world: time, network, disks, nodes. See `@lockstep/simulator/node` for running it. */
+/** The simulated world: time, network, disks and nodes. Use `@lockstep/simulator/node` to run it. */
 export { simulate } from './simulate.ts';
 export type { Engine } from './engine.ts';
 export { copyPlain, copyValue, lastCopy } from './copy.ts';

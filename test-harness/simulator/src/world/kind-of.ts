@@ -1,4 +1,4 @@
-/** The kind of an argument that should have been another one, for a message: runs no code of it. */
+/** Describes a wrong argument for an error message, without running any of its code. */
 export function kindOf(value: unknown): string {
   if (typeof value === 'number' || value === null || value === undefined) return String(value);
   return typeof value === 'object' ? 'an object' : `a ${typeof value}`;

@@ -3,13 +3,13 @@ import { SITE } from './chooser.ts';
 import type { Chooser } from './chooser.ts';
 import type { DrawPurpose, MessageDraw, MessageFate, NetworkModel } from '../faults/network-model.ts';
 
-/** The least time that any message is on the wire, in µs. */
+/** The minimum delay of a message, in µs. */
 export const MIN_DELAY_US = 50;
 
-/** At most so many nodes in one world; links are numbered from * MAX_NODES + to. */
+/** The maximum number of nodes. A link's number is `from * MAX_NODES + to`. */
 export const MAX_NODES = 64;
 
-/** A number for each purpose: part of the choice's site, so never renumbered. */
+/** These numbers are part of choice sites, so never change them. */
 export const PURPOSES: Readonly<Record<DrawPurpose, number>> = {
   latency: 0,
   jitter: 1,
@@ -23,13 +23,13 @@ export const PURPOSES: Readonly<Record<DrawPurpose, number>> = {
   deviation: 9,
 };
 
-/** Probabilities are compared in millionths, so that they are choices from a finite domain. */
+/** We draw probabilities in millionths, because every choice needs a finite domain. */
 export const MILLION = 1_000_000;
 
-/** The links between nodes, and the present model. */
+/** The links between nodes, and the current network model. */
 export class Network {
   readonly #ids: readonly NodeId[];
-  /** 1 where a message gets from the one to the other. */
+  /** 1 for each link that is up. */
   readonly #open = new Uint8Array(MAX_NODES * MAX_NODES).fill(1);
   readonly #numbers = new Uint32Array(MAX_NODES * MAX_NODES);
   readonly #disconnected = new Set<number>();
@@ -50,7 +50,7 @@ export class Network {
     return this.#open[from * MAX_NODES + to] === 1;
   }
 
-  /** The number of the next message on a link; the first is 1. */
+  /** Returns the number of the next message on a link, starting at 1. */
   nextNumber(from: number, to: number): number {
     const link = from * MAX_NODES + to;
     const number = (this.#numbers[link] ?? 0) + 1;
@@ -58,7 +58,7 @@ export class Network {
     return number;
   }
 
-  /** Draws for one message. The object is reused: valid until the next call. */
+  /** Returns the random source for one message. The next call reuses the object. */
   drawFor(from: number, to: number, number: number, bytes: number): MessageDraw {
     const draw = this.#draw;
     draw.link = from * MAX_NODES + to;
@@ -85,7 +85,7 @@ export class Network {
     this.#recompute();
   }
 
-  /** Group of each node, or `undefined` to end the partition. Nodes that are in no group are alone. */
+  /** Partitions the network, or ends the partition if `groups` is `undefined`. Nodes without a group are isolated. */
   setGroups(groups: ReadonlyMap<number, number> | undefined): void {
     this.#groups = groups;
     this.#recompute();
@@ -137,12 +137,12 @@ class LinkDraw implements MessageDraw {
   }
 }
 
-/** A fate to reuse for one message after another. */
+/** Makes a fate object that can be reused for many messages. */
 export function freshFate(): MessageFate {
   return { delayUs: MIN_DELAY_US, lost: false, failAfterUs: undefined, copies: [] };
 }
 
-/** Sets a fate to what every message starts from: delivered once, after 50-150 µs. */
+/** Resets a fate to the default: the message arrives once, after 50 to 150 µs. */
 export function resetFate(fate: MessageFate, draw: MessageDraw): void {
   fate.delayUs = MIN_DELAY_US + draw.below('latency', 101);
   fate.lost = false;

@@ -1,6 +1,6 @@
 /**
- * One node's own clock, as a piecewise linear function of true virtual time. It never goes back: a
- * backward skew makes it stand still until true time has caught up.
+ * A node's local clock, a piecewise linear function of virtual time. It never runs backward. After a negative skew it
+ * stands still until the function catches up.
  */
 export class NodeClock {
   #baseTrueUs = 0;
@@ -8,19 +8,19 @@ export class NodeClock {
   #rate = 1;
   #latestUs = 0;
 
-  /** Local time in µs at the true time `nowUs`. */
+  /** Returns the local time in µs at the virtual time `nowUs`. */
   read(nowUs: number): number {
     const local = this.#baseLocalUs + (nowUs - this.#baseTrueUs) * this.#rate;
     if (local > this.#latestUs) this.#latestUs = local;
     return this.#latestUs;
   }
 
-  /** True µs that pass while this clock advances by `ms`; at least 0, rounded up to whole µs. */
+  /** Returns how much virtual time passes while this clock advances by `ms`, rounded up to whole µs. */
   trueUs(ms: number): number {
     return Math.max(0, Math.ceil((ms * 1000) / this.#rate));
   }
 
-  /** Jumps by `skewMs` and runs at `rate` from now on. Timers that are set already keep their true time. */
+  /** Shifts the clock by `skewMs` and sets its rate. Pending timers still fire at the same virtual time. */
   bend(nowUs: number, skewMs: number, rate: number | undefined): void {
     if (rate !== undefined && !(rate > 0 && rate < Infinity))
       throw new RangeError(`a clock can't run at the rate ${rate}`);

@@ -13,16 +13,16 @@ import { describeThrown } from './thrown.ts';
 import { CODE, Scheduled } from './world.ts';
 import type { CrashTime, Failure, World } from './world.ts';
 
-/** The world, of which these are the nodes. */
+/** A world of simulated nodes. */
 export type SimWorld = World<SimNode>;
 
-/** The cost of every event for a node, in µs of its time. */
+/** How long a node takes to handle an event, in µs. */
 export const EVENT_COST_US = 5;
 
-/** Bytes that a node takes in or puts out per µs: a gigabit per second. */
+/** A node sends or receives one gigabit per second. */
 export const BYTES_PER_US = 125;
 
-/** Events that reach a node from outside of the step that it is at: of the disk, the end of one write among others. */
+/** Events that can reach a node in the middle of a step. That includes the end of one of several writes. */
 const ARRIVALS: ReadonlySet<number> = new Set([
   CODE.request,
   CODE.reply,
@@ -32,13 +32,10 @@ const ARRIVALS: ReadonlySet<number> = new Set([
   CODE.disk,
 ]);
 
-/** An event of a node. It waits until the node has time for it. */
+/** An event on a node. It waits in a queue while the node is busy. */
 export abstract class NodeWork extends Scheduled {
   readonly node: SimNode;
-  /**
-   * The boot that it belongs to; when the node has rebooted meanwhile, the event is void. Absent: the boot that is
-   * running.
-   */
+  /** The boot that this event is for. A reboot cancels the event. If undefined, any boot can receive it. */
   readonly incarnation: Incarnation | undefined;
 
   constructor(node: SimNode, incarnation: Incarnation | undefined) {
@@ -49,41 +46,41 @@ export abstract class NodeWork extends Scheduled {
 
   /** See `CODE`. */
   abstract readonly code: number;
-  /** Its number in the trace hash. */
+  /** What the event adds to the trace hash. */
   abstract readonly detail: number;
-  /** Its name among those of its code: the method that a message is for. */
+  /** For a message: its method. */
   get what(): string {
     return '';
   }
 
-  /** The same for all events in which the like happens: what searches tell events apart by. */
+  /** A key that is equal for similar events. Searches use it to classify events. */
   get kind(): string {
     return `${this.code} ${this.what}`;
   }
 
-  /** Bytes that the node has to take in for it. */
+  /** How many bytes the node must receive. */
   get bytes(): number {
     return 0;
   }
 
-  /** The sender of a message. */
+  /** For a message: its sender. */
   get from(): SimNode | undefined {
     return undefined;
   }
 
-  /** Another one like it, if it is a message. */
+  /** For a message: returns a copy. */
   duplicate(): NodeWork | undefined {
     return undefined;
   }
 
-  /** Tells of its being held back. */
+  /** Records that the message was held back. */
   noteHeld(): void {
     const { node, from } = this;
     node.world.countFault('messages held back');
     node.world.fault(node, say('held back', { method: this.what, from: from?.id ?? node.id }));
   }
 
-  /** Has it reach its node now. */
+  /** Delivers the event now. */
   deliver(): void {
     const { world, index } = this.node;
     world.schedule(world.nowUs, index, this);
@@ -95,52 +92,52 @@ export abstract class NodeWork extends Scheduled {
 
   abstract execute(world: World, incarnation: Incarnation): void;
 
-  /** The node is down, or goes down while this waits. */
+  /** Called if the node is down, or crashes while the event is queued. */
   drop(_world: World): void {}
 }
 
-/** The fate that a crash gives the writes that are under way. */
+/** What a crash did to the pending writes. */
 export interface WritesAtCrash {
   readonly unfinished: number;
-  /** The text of each lost one, for people; empty texts when nothing is recorded. */
+  /** A description of each lost write. The strings are empty unless the run is recorded. */
   readonly lost: readonly string[];
 }
 
 /** A node's disk; see `SimDisk`. */
 export interface NodeDisk {
-  /** It behaves like this from now on. */
+  /** Switches to another model. */
   use(model: DiskModel): void;
   write(incarnation: Incarnation, scope: string, batch: Readonly<Record<string, unknown>>): Promise<void>;
   read(incarnation: Incarnation, scope: string, name: string): Promise<unknown>;
   entries(incarnation: Incarnation, scope: string, prefix: string): Promise<unknown>;
   usedBytes(scope?: string, exactly?: boolean): number;
-  /** True if a write is under way. */
+  /** Whether a write is pending. */
   readonly isWriting: boolean;
-  /** Names in the writes that are under way, without their numbers. */
+  /** The names in the pending writes, with the digits removed. */
   readonly writing: string;
   crash(): WritesAtCrash;
 }
 
-/** The registrations of one layer of an incarnation. */
+/** The service and the counters of one scope in one boot. */
 export interface ScopeState {
   service: object | undefined;
   readonly account: Account;
 }
 
-/** A call whose handler is under way. */
+/** A call whose handler is still running. */
 export interface HandledCall {
-  /** The node dies before it replies. */
+  /** Called if the node crashes before it replies. */
   loseReply(): void;
 }
 
-/** The error of a waiting script when the node dies. */
+/** A script that waits for a node. A crash interrupts it. */
 export interface Waiter {
   interrupt(): void;
 }
 
 /**
- * One boot of one node. Dead once `alive` is false: whatever its code still does in the event that
- * killed it has no effect, and nothing of it ever runs again.
+ * One boot of a node. Once `alive` is false, the rest of the current event has no effect and none of the boot's code
+ * runs again.
  */
 export class Incarnation {
   readonly node: SimNode;
@@ -149,13 +146,13 @@ export class Incarnation {
   readonly lab: Lab;
   readonly implementation: Implementation;
   readonly scopes = new Map<string, ScopeState>();
-  /** Calls whose handlers are under way here: their callers must not wait for ever. */
+  /** Calls that this node is still handling. After a crash, their callers must not wait forever. */
   readonly handling = new Set<HandledCall>();
-  /** Calls of devices that are under way, by device and method; without those that wait for something to happen. */
+  /** The number of device calls in flight, by device and method. Methods that wait for an event don't count. */
   readonly calling = new Map<string, number>();
   readonly waiters = new Set<Waiter>();
   alive = true;
-  /** The lab's hold on the node, once it has booted. */
+  /** The lab's driver for the node, once it has booted. */
   driver: unknown = undefined;
   context: BootContext | undefined = undefined;
   isBooted = false;
@@ -164,9 +161,9 @@ export class Incarnation {
   logLines = 0;
   diskOperations = 0;
   randomDraws = 0;
-  /** While the harness only looks (status, inspect): the Host refuses everything. */
+  /** True during status() and inspect(), which may not use the Host. */
   muted = false;
-  /** Effects that this incarnation may still have before it dies. */
+  /** How many more effects this boot may have before it crashes. */
   #effectsLeft = Infinity;
 
   constructor(node: SimNode, lab: Lab, implementation: Implementation) {
@@ -178,8 +175,8 @@ export class Incarnation {
   }
 
   /**
-   * Asks leave for one effect: a message sent, a write submitted. False when the node is dead, or dies
-   * before it. An armed crash strikes right after the last effect that it allows.
+   * Call this before an effect (sending a message or submitting a write). It returns false if the node has crashed or
+   * crashes now. A scheduled crash happens right after the last allowed effect.
    */
   effect(): boolean {
     this.refuseWhenMuted();
@@ -193,7 +190,7 @@ export class Incarnation {
     return true;
   }
 
-  /** After an effect: dies if it was the last one allowed. */
+  /** Call this after an effect. The node crashes if that was the last one allowed. */
   afterEffect(): void {
     if (this.#effectsLeft === 0) this.alive = false;
   }
@@ -206,7 +203,7 @@ export class Incarnation {
     if (this.muted) throw new TypeError('status() and inspect() must only look: they may not touch the Host');
   }
 
-  /** The code of this node threw where it is not caught: the node crashes, and with it the run fails. */
+  /** Fails the run because the node's code threw an uncaught error. */
   failed(error: unknown, when: CrashTime = 'running'): void {
     if (this.alive || ViolationError.violationOf(error) !== undefined)
       this.world.fail(this.crashOf(error, when));
@@ -215,9 +212,9 @@ export class Incarnation {
   crashOf(error: unknown, when: CrashTime): Failure {
     const violation = ViolationError.violationOf(error);
     if (violation !== undefined) return violation;
-    const { text, notImplemented, isMute } = describeThrown(error, this.world.isProxy);
+    const { text, notImplemented, isAnonymous } = describeThrown(error, this.world.isProxy);
     const { explain, describeStack } = this.implementation;
-    const what = explain?.(error) ?? (isMute ? `threw ${text}` : text);
+    const what = explain?.(error) ?? (isAnonymous ? `threw ${text}` : text);
     const described = describeStack(error);
     const stack = described === '' ? {} : { stack: described };
     const { id: node } = this.node;
@@ -226,7 +223,7 @@ export class Incarnation {
       : { ...broken(`no crash/${when}`, { node, error: what }, { kind: 'crash' }), ...stack };
   }
 
-  /** Looks at the node, after each of its events. */
+  /** Lets the lab look at the node. This runs after each of the node's events. */
   sample(): void {
     if (!this.isBooted || this.lab.sample === undefined || this.context === undefined) return;
     this.world.onNodeLook?.();
@@ -241,7 +238,7 @@ export class Incarnation {
     this.world.drain();
   }
 
-  /** The node has crashed: nothing settles any more, and those who wait for it are told. */
+  /** Ends the boot after a crash, and notifies the scripts and callers that wait for it. */
   end(): void {
     this.alive = false;
     for (const waiter of this.waiters) waiter.interrupt();
@@ -252,27 +249,27 @@ export class Incarnation {
   }
 }
 
-/** A machine: what survives crashes (its disk, its accounts), and at most one incarnation at a time. */
+/** A machine. Its disk and counters survive crashes. It runs at most one incarnation at a time. */
 export class SimNode {
   readonly world: SimWorld;
   readonly index: number;
   readonly id: NodeId;
   readonly role: string;
   readonly disk: NodeDisk;
-  /** The facts that handlers learn of a call by this node. */
+  /** The context that handlers get when this node calls them. */
   readonly callContext: CallContext;
   readonly clock = new NodeClock();
   readonly account = new Account();
   readonly #scopeAccounts = new Map<string, Account>();
-  /** Effects of all boots, until the script spares the node: messages sent, writes submitted. */
+  /** Messages sent and writes submitted in all boots, until the script spares the node. */
   effects = 0;
   isSpared = false;
-  /** The order of this node's events, without times; kept for exploration alone. */
+  /** A hash of the order of this node's events, without their times. Only exploration uses it. */
   orderHash: TraceHash | undefined = undefined;
-  /** Counts boots, from 1. */
+  /** How many times the node has booted. */
   boots = 0;
   incarnation: Incarnation | undefined = undefined;
-  /** When the node will have done what it has begun, in µs. */
+  /** When the node will finish its current work, in µs. */
   freeAtUs = 0;
   slowness = 1;
   #paused = false;
@@ -297,7 +294,7 @@ export class SimNode {
     this.disk = makeDisk(this);
   }
 
-  /** Counts the message that is being sent, among those of this second of virtual time. */
+  /** Returns how many messages the node has sent in this second of virtual time, including the current one. */
   messagesThisSecond(nowUs: number): number {
     const second = Math.floor(nowUs / 1_000_000);
     if (second !== this.#second) {
@@ -307,7 +304,7 @@ export class SimNode {
     return this.account.messages - this.#messagesBefore;
   }
 
-  /** The account of one scope of this node, over all its boots. */
+  /** Returns the counters of one scope, across all boots. */
   scopeAccount(scope: string): Account {
     let account = this.#scopeAccounts.get(scope);
     if (account === undefined) {
@@ -317,7 +314,7 @@ export class SimNode {
     return account;
   }
 
-  /** An event has come to this node: it happens now, or after what is before it. */
+  /** Runs an event now, or queues it if the node is busy or paused. */
   arrive(work: NodeWork): void {
     if (this.#isVoid(work)) return work.drop(this.world);
     if (this.#paused || this.freeAtUs > this.world.nowUs || this.#inboxHead < this.#inbox.length) {
@@ -328,12 +325,12 @@ export class SimNode {
     this.#execute(work);
   }
 
-  /** Spends the node's time on `bytes` that it takes in or puts out. */
+  /** Charges the node the time it takes to send or receive `bytes`. */
   spend(bytes: number): void {
     this.freeAtUs += Math.floor((bytes / BYTES_PER_US) * this.slowness);
   }
 
-  /** When something that the node sends now leaves it, in µs. */
+  /** When a message sent now leaves the node, in µs. */
   get departureUs(): number {
     return Math.max(this.world.nowUs, this.freeAtUs);
   }
@@ -347,14 +344,14 @@ export class SimNode {
     this.#scheduleWake();
   }
 
-  /** Stops the node dead, from outside of its own events. */
+  /** Crashes the node. Don't call this while the node's code is running. */
   crash(why: 'crash' | 'crash, as asked' | 'crash in an event' = 'crash'): void {
     const incarnation = this.incarnation;
     if (incarnation === undefined) return;
     this.incarnation = undefined;
     this.#paused = false;
     const writes = this.disk.crash();
-    this.world.cause = this.world.trace('crash', this.id, withCost(say(why, {}), writes));
+    this.world.cause = this.world.trace('crash', this.id, withPendingWrites(say(why, {}), writes));
     this.world.hash.add(this.world.nowUs, (CODE.crash << 16) ^ this.index, this.boots);
     this.world.countFault('crashes');
     incarnation.end();
@@ -380,7 +377,7 @@ export class SimNode {
     this.world.schedule(at, this.index, new Wake(this));
   }
 
-  /** Takes the next event from the queue, if the node has time. */
+  /** Runs the next queued event if the node is free. */
   wake(): void {
     this.#wakeAt = -1;
     if (this.#paused || this.#inboxHead >= this.#inbox.length) return;
@@ -396,8 +393,8 @@ export class SimNode {
     this.#scheduleWake();
   }
 
-  /** True if a write of its own, or a request that it handles, is under way. */
-  #isAtWork({ handling, calling }: Incarnation): boolean {
+  /** Reports whether the node is writing, handling a request or waiting for a device. */
+  #isBusy({ handling, calling }: Incarnation): boolean {
     return this.disk.isWriting || handling.size > 0 || calling.size > 0;
   }
 
@@ -405,7 +402,7 @@ export class SimNode {
     return [this.disk.writing, Math.min(handling.size, 2), ...[...calling.keys()].sort()].join(' ');
   }
 
-  /** Faults that a script causes at an overlap have that for their cause. */
+  /** Records an overlap, and makes it the cause of the faults that the script injects next. */
   #noteOverlap({ what }: NodeWork, writing: string): void {
     const { world } = this;
     if (world.recorder === undefined) return;
@@ -419,7 +416,7 @@ export class SimNode {
     const { world, incarnation } = this;
     if (incarnation === undefined) return;
     const awaited = ARRIVALS.has(work.code) ? world.eventWaits?.meet(work) : undefined;
-    if (awaited?.isHeld === true) return awaited.tell();
+    if (awaited?.isHeld === true) return awaited.notify();
     world.begin(work.code, this.index, work.detail, work.parent);
     world.running = incarnation;
     this.account.events++;
@@ -427,7 +424,7 @@ export class SimNode {
     this.freeAtUs = world.nowUs + EVENT_COST_US * this.slowness;
     this.spend(work.bytes);
     world.onNodeEvent?.(this.id, world.nowUs / 1000);
-    const isOverlap = world.looksForOverlaps && ARRIVALS.has(work.code) && this.#isAtWork(incarnation);
+    const isOverlap = world.looksForOverlaps && ARRIVALS.has(work.code) && this.#isBusy(incarnation);
     const writing = isOverlap ? this.disk.writing : '';
     const wasWriting = this.disk.isWriting;
     if (isOverlap) world.novelty?.overlapped(work.kind, this.#stepOf(incarnation));
@@ -439,15 +436,15 @@ export class SimNode {
     world.drain();
     if (incarnation.alive) incarnation.sample();
     else if (this.incarnation === incarnation) this.crash('crash in an event');
-    // Code that polls has a timer every few milliseconds, which would hide all else.
+    // Ignore timers. In code that polls, they would outnumber all other overlaps.
     if (isOverlap && work.code !== CODE.timer)
-      for (const { tell } of world.overlaps?.over(this.id, 'arrival') ?? []) {
+      for (const { notify } of world.overlaps?.over(this.id, 'arrival') ?? []) {
         this.#noteOverlap(work, writing);
-        tell(this.id);
+        notify(this.id);
       }
     if (work.code === CODE.disk && !wasWriting && this.disk.isWriting)
-      for (const { tell } of world.overlaps?.over(this.id, 'next write') ?? []) tell(this.id);
-    awaited?.tell();
+      for (const { notify } of world.overlaps?.over(this.id, 'next write') ?? []) notify(this.id);
+    awaited?.notify();
     const broken = world.crossings.broken(this.id);
     if (broken !== undefined) world.fail(broken);
   }
@@ -466,8 +463,8 @@ class Wake extends Scheduled {
   }
 }
 
-/** The losses of a crash: the fate of interrupted writes shows nowhere else until the node reads. */
-function withCost(crash: Sentence, { unfinished, lost }: WritesAtCrash): Sentence {
+/** Adds the interrupted writes to a crash's description. Nothing else shows them until the node reads its disk. */
+function withPendingWrites(crash: Sentence, { unfinished, lost }: WritesAtCrash): Sentence {
   if (unfinished === 0) return crash;
   const writes = lost.filter((batch) => batch !== '').slice(0, 3);
   const lostOnes = lost.length === unfinished ? say('lost', {}) : say('some lost', { count: lost.length });

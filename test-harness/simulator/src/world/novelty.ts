@@ -1,29 +1,29 @@
 import type { NodeId } from '@lockstep/api';
 import type { Observation } from '../suite/types.ts';
 
-/** Runs have some hundreds; one that has more is not worth telling more of. */
+/** Typical runs have a few hundred features. */
 const MAX_FEATURES = 4_000;
 
 /**
- * The features of a run for a search, as hashes: which event reached a server in the middle of which step, and how
- * the states that servers show stood to each other. Neither names a server or an exact number, so that the same
- * situation on another server, or later, is not new.
+ * Collects hashed features that tell a search whether a run did something new. One kind of feature is which event
+ * reached a server during which step. The other is how the servers' states compare. Features contain no server names
+ * or exact numbers, so the same situation isn't new on another server or at a later time.
  */
 export class Novelty {
   readonly #features = new Set<number>();
-  /** The latest observation of each kind that has numbers, by node. */
+  /** Each node's latest observation of each kind, if it has numbers or booleans. */
   readonly #shown = new Map<string, Map<NodeId, Readonly<Record<string, unknown>>>>();
 
   get features(): number[] {
     return [...this.#features].sort((a, b) => a - b);
   }
 
-  /** An event has reached a node in the middle of a step. */
+  /** Notes that an event reached a node in the middle of a step. */
   overlapped(event: string, step: string): void {
     this.#add(`${event} in ${step}`);
   }
 
-  /** A node shows its judges something. */
+  /** Notes how a node's observation compares with the other nodes' observations. */
   observed(node: NodeId, seen: Observation): void {
     const values: Readonly<Record<string, unknown>> = { ...seen };
     const names = Object.keys(values).filter((name) => isMeasure(values[name]));
@@ -50,7 +50,7 @@ function isMeasure(value: unknown): value is number | boolean {
   return typeof value === 'number' || typeof value === 'boolean';
 }
 
-/** How a value stands to that of another server. */
+/** Compares a value with another server's. */
 function relation(own: unknown, other: unknown): string {
   if (!isMeasure(own) || !isMeasure(other)) return '?';
   if (typeof own === 'boolean') return own === other ? (own ? 'b' : 'n') : own ? '1' : '0';

@@ -4,8 +4,8 @@ import type { Verdict, Violation } from '../suite/verdict.ts';
 import type { World } from './world.ts';
 
 /**
- * True if the cause of the verdict may be a rejected promise that a node can still handle: then the run goes on until
- * that is known. No run passes with one outstanding, and nodes that do nothing may have died of it.
+ * Reports whether an unhandled rejection could still change the verdict. If so, the run continues until the rejection
+ * is handled or overdue. A run can't pass with one pending, and it may be the reason why a node stalled.
  */
 export function mayHideCrash(verdict: Verdict): boolean {
   return verdict.status === 'pass' || verdict.kind === 'liveness';

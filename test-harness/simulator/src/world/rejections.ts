@@ -8,15 +8,15 @@ import { describeThrown } from './thrown.ts';
 import { describeViolation, Scheduled } from './world.ts';
 import type { Failure, Running, World } from './world.ts';
 
-/** A rejection may stay unhandled for so long, in virtual ms, before it is its node's crash. */
+/** How long a rejection may stay unhandled before it counts as a crash, in virtual ms. */
 export const UNHANDLED_GRACE_MS = 5_000;
 
-/** The place of an event in the run. */
+/** The position of an event in the run. */
 interface Place {
   readonly atUs: number;
-  /** Of the last event in the recording; 0 without one. */
+  /** The sequence number of the last recorded event, or 0. */
   readonly sequence: number;
-  /** The event in the recording that it came of. */
+  /** The recorded event that caused it. */
   readonly cause: number;
 }
 
@@ -32,7 +32,7 @@ interface Uncaught {
 /** Failed calls and writes. Correct code often handles these a little later. */
 const ROUTINE = /^(RpcError|DiskError)\b/;
 
-/** A crash that shows later than it happened. */
+/** A crash that we detect only some time after it happened. */
 export class LateCrash {
   readonly failure: Failure;
   readonly #place: Place;
@@ -47,7 +47,7 @@ export class LateCrash {
     return this.#place.atUs / 1000;
   }
 
-  /** A recording that ends with the crash: what came after it explains nothing. */
+  /** Cuts a trace off at the crash. Later events can't explain it. */
   endOf(trace: readonly TraceEvent[]): TraceEvent[] {
     const { atUs, sequence, cause } = this.#place;
     const { node } = this.failure;
@@ -62,30 +62,30 @@ export class LateCrash {
     return [...trace.filter((event) => event.sequence <= sequence), end];
   }
 
-  /** The states of nodes up to the crash. */
+  /** Returns the state changes up to the crash. */
   statesOf(states: readonly StateChange[]): StateChange[] {
     return states.filter(([sequence]) => sequence <= this.#place.sequence);
   }
 }
 
 /**
- * Unhandled rejections. Code that awaits two promises one after the other leaves the second unhandled for a while,
- * which is no fault; what is still unhandled after the grace is a crash, as it would be in a process, at the time when
- * it was rejected.
+ * Tracks unhandled rejections. Code that awaits two promises in turn leaves the second unhandled for a while, and
+ * that's fine. A rejection that is still unhandled after the grace period crashes the node, as it would crash a
+ * process. The crash gets the time of the rejection.
  */
 export class Rejections implements RejectionListener {
   readonly #open = new Map<Promise<unknown>, Running>();
   /** Only kept when the run should explain its failure. */
   readonly #uncaught = new Map<Promise<unknown>, Uncaught>();
   #world: World | undefined;
-  /** The first rejection that its node has not handled in time. */
+  /** The first rejection that wasn't handled in time. */
   crash: LateCrash | undefined;
 
   watch(world: World): void {
     this.#world = world;
   }
 
-  /** True if a node that is up can still handle one. */
+  /** Whether a running node could still handle a rejection. */
   get areOpen(): boolean {
     return this.crash === undefined && [...this.#open.values()].some(({ alive }) => alive);
   }

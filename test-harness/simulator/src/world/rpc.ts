@@ -20,18 +20,18 @@ const fate = freshFate();
 
 function ignore(): void {}
 
-/** Methods that every object has; never callable from afar. */
+/** The methods of `Object.prototype`. Peers can't call them. */
 const COMMON = new Set(Object.getOwnPropertyNames(Object.prototype));
 
-/** One call under way. `done` once the caller has its answer, or is dead. */
+/** A call in flight. It is `done` once it has succeeded or failed. */
 export class Call {
   readonly caller: Incarnation;
   readonly callee: SimNode;
   readonly scope: string;
   readonly method: string;
-  /** Counts what the caller's scope does. */
+  /** The counters of the caller's scope. */
   readonly account: Account;
-  /** When the caller gives up, in µs. */
+  /** When the call times out, in µs. */
   readonly deadlineUs: number;
   /** The promise that the caller awaits. */
   readonly promise: Promise<unknown>;
@@ -63,7 +63,7 @@ export class Call {
   fail(code: RpcErrorCode, message: string): void {
     if (this.done) return;
     this.done = true;
-    // The promise need not be awaited: a lost fire-and-forget call is no crash.
+    // Callers don't have to await the promise. Losing a fire-and-forget call must not crash the node.
     this.promise.then(undefined, ignore);
     this.#reject(makeRpcError(code, message));
   }
@@ -72,7 +72,7 @@ export class Call {
     return !this.done && this.caller.alive;
   }
 
-  /** No reply will come: the network says so after a while, or the caller's time-out does. */
+  /** Fails the call after `afterUs`. If that is undefined or too late, the call times out instead. */
   failAfter(afterUs: number | undefined): void {
     if (afterUs === undefined || !this.isWaiting) return;
     const { world, node } = this.caller;
@@ -80,7 +80,7 @@ export class Call {
     if (at < this.deadlineUs) world.schedule(at, node.index, new CallFailure(this));
   }
 
-  /** The other side is gone, or can't be reached. */
+  /** Called when the callee has crashed or is unreachable. */
   loseReply(): void {
     const { world, node } = this.caller;
     if (!this.isWaiting) return;
@@ -88,15 +88,15 @@ export class Call {
     this.failAfter(world.network.model.unreachable(draw));
   }
 
-  /** For people: a proxy takes methods and scopes of any length. */
+  /** The name to display. It's shortened, because code can call a method with a name of any length. */
   get name(): string {
     return cut(this.scope === '' ? this.method : `${this.scope}.${this.method}`, MAX_NAME);
   }
 }
 
 /**
- * An `RpcError` without a stack: none of its frames would be the caller's, and capturing them would cost more than all
- * the rest of a lost call. It has its members before it is an error: hardened errors take assignments slowly.
+ * Makes an `RpcError` without a stack. None of the frames would be the caller's, and capturing them would cost more
+ * than the rest of a lost call. We set the prototype last, because assignments to hardened errors are slow.
  */
 function makeRpcError(code: RpcErrorCode, message: string): RpcError {
   return Object.setPrototypeOf({ name: 'RpcError', message, code }, RpcError.prototype) as RpcError;
@@ -110,7 +110,7 @@ export function sendRequest(world: World, call: Call, args: unknown, bytes: numb
   transmit(world, from, call.callee, call, new Request(call, args, bytes, hash), call.account);
 }
 
-/** Puts one message on the wire and settles its fate. */
+/** Sends a message. The network model decides what happens to it. */
 function transmit(
   world: World,
   from: SimNode,
@@ -156,7 +156,7 @@ function transmit(
     message.lose(world, 'lost', fate.failAfterUs);
   } else {
     const source = 1024 + from.index * MAX_NODES + to.index;
-    // Copies first: sending may run into the fate that is shared by all messages.
+    // Schedule the copies now. All messages share the `fate` object, so the next send overwrites it.
     for (const delay of fate.copies) {
       world.countFault('messages duplicated');
       world.schedule(departure + delay, source, message.duplicate());
@@ -167,8 +167,8 @@ function transmit(
 }
 
 /**
- * Messages that one node may send within a second of virtual time: more than whole clusters need for the longest test.
- * A storm that never ends is over with it long before the budget of the run is.
+ * How many messages a node may send per second of virtual time. Whole clusters send fewer in the longest test. This
+ * limit stops a message storm long before the run's budget would.
  */
 const MAX_MESSAGES_A_SECOND = 40_000;
 
@@ -192,7 +192,7 @@ abstract class Message extends NodeWork {
   readonly hash: number;
   number = 0;
   link = '';
-  /** The knowledge of its sender. */
+  /** What the sender knew. */
   past: Past | undefined = undefined;
 
   constructor(
@@ -240,14 +240,14 @@ abstract class Message extends NodeWork {
     this.lose(world, 'is down', this.unreachable(world));
   }
 
-  /** This message never arrives. */
+  /** Drops the message. */
   lose(world: World, loss: Loss, failAfterUs: number | undefined): void {
     this.record(world, 'lost', loss);
     this.call.failAfter(failAfterUs);
   }
 
-  /** The receiver's code gets to see the message. */
-  heard(world: World): void {
+  /** Records that the receiver's code has seen the message. */
+  markReceived(world: World): void {
     if (this.past !== undefined) world.happenedBefore?.received(this.node.index, this.from.index, this.past);
   }
 
@@ -260,7 +260,7 @@ abstract class Message extends NodeWork {
     return world.network.model.unreachable(draw);
   }
 
-  /** Makes the delivery the cause of what the node does. */
+  /** Records the delivery, and makes it the cause of what the node does next. */
   traceDelivery(world: World): void {
     if (world.recorder === undefined) return;
     world.cause = this.record(world, 'deliver');
@@ -321,7 +321,7 @@ class Request extends Message {
         refusal('unknown-method', `${this.node.id} serves no method "${call.method}"`),
       );
     }
-    this.heard(world);
+    this.markReceived(world);
     let result: unknown;
     let isLater: boolean;
     try {
@@ -351,7 +351,7 @@ function answer(world: World, incarnation: Incarnation, call: Call, value: unkno
   reply(world, incarnation, call, { ok: true, value });
 }
 
-/** Awaits a handler's result: whatever that result makes of `then`, there is one answer, and at its time. */
+/** Awaits a handler's result. Even a misbehaving thenable produces only one reply. */
 async function answerLater(
   world: World,
   incarnation: Incarnation,
@@ -433,7 +433,7 @@ class Reply extends Message {
   }
 
   override duplicate(): Message {
-    // A second reply finds its call done: it costs the caller time, and nothing else.
+    // A duplicate reply finds its call already done. It only costs the caller time.
     const copy = new Reply(this.call, this.content, this.size, this.hash, this.#error);
     copy.link = this.link;
     copy.number = this.number;
@@ -443,14 +443,15 @@ class Reply extends Message {
 
   execute(world: World): void {
     this.traceDelivery(world);
-    // That nothing is served there says the network; what a handler throws, its author may have chosen.
-    if (!this.call.done && (this.#error?.code ?? 'handler-failed') === 'handler-failed') this.heard(world);
+    // Other errors come from the network. Only a result or a handler's error carries the callee's knowledge.
+    if (!this.call.done && (this.#error?.code ?? 'handler-failed') === 'handler-failed')
+      this.markReceived(world);
     if (this.#error === undefined) this.call.succeed(this.content);
     else this.call.fail(this.#error.code, this.#error.message);
   }
 }
 
-/** The network, or the caller's deadline, ends a call. */
+/** Fails a call because of the network or a timeout. */
 export class CallFailure extends NodeWork {
   readonly code = CODE.callFailure;
   readonly #call: Call;

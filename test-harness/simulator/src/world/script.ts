@@ -19,10 +19,10 @@ import type { Cuts } from './cuts.ts';
 import { EventWaits, Waits } from './waits.ts';
 import { CODE, Scheduled } from './world.ts';
 
-/** The script's own source number for ties. */
+/** The script's source number for breaking ties. */
 const SCRIPT = 65_535;
 
-/** The needs of a script's hand on the world besides the world. */
+/** What a script needs besides the world. */
 export interface ScriptOptions {
   readonly seed: string;
   readonly servers: readonly NodeId[];
@@ -35,12 +35,12 @@ export interface ScriptOptions {
   readonly cuts: Cuts;
 }
 
-/** The script's party: its events, and its hand on the world. */
-export class ScriptParty {
+/** Schedules the script's events and handles its errors. */
+export class ScriptScheduler {
   readonly #world: SimWorld;
   readonly #isCutShort: boolean;
 
-  /** @param isCutShort whether something is cut out of the script: then it has nothing to say. */
+  /** @param isCutShort whether parts of the script were cut. If so, its errors don't fail the run. */
   constructor(world: SimWorld, isCutShort: boolean) {
     this.#world = world;
     this.#isCutShort = isCutShort;
@@ -51,7 +51,7 @@ export class ScriptParty {
     this.#world.schedule(atUs, SCRIPT, new ScriptStep(resume));
   }
 
-  /** Starts a thread of the script; what it throws ends the run. */
+  /** Starts a task of the script. An error in the task ends the run. */
   async run(body: () => Promise<void>): Promise<void> {
     try {
       await body();
@@ -64,7 +64,7 @@ export class ScriptParty {
     if (this.#isCutShort) return this.#world.finish();
     const violation = ViolationError.violationOf(error);
     if (violation !== undefined) return this.#world.fail(violation);
-    // Not the submission's fault but the suite's: this must not look like a verdict.
+    // This is a bug in the suite, so it must not look like a verdict on the submission.
     this.#world.abort(error);
   }
 }
@@ -84,13 +84,13 @@ class ScriptStep extends Scheduled {
   }
 }
 
-/** An event of a node that the script asked for. */
+/** An event in which the script calls a node's driver. */
 class Control extends NodeWork implements Waiter {
   readonly code = CODE.control;
   readonly detail: number;
   readonly #name: string;
   readonly #body: (driver: unknown) => unknown;
-  readonly #party: ScriptParty;
+  readonly #scheduler: ScriptScheduler;
   readonly #resolve: (value: unknown) => void;
   readonly #reject: (error: Error) => void;
   #isAnswered = false;
@@ -98,14 +98,14 @@ class Control extends NodeWork implements Waiter {
   constructor(
     node: SimNode,
     incarnation: Incarnation,
-    party: ScriptParty,
+    scheduler: ScriptScheduler,
     task: { name: string; body: (driver: unknown) => unknown },
     settle: { resolve: (value: unknown) => void; reject: (error: Error) => void },
   ) {
     super(node, incarnation);
     this.#name = task.name;
     this.#body = task.body;
-    this.#party = party;
+    this.#scheduler = scheduler;
     this.#resolve = settle.resolve;
     this.#reject = settle.reject;
     this.detail = task.name.length;
@@ -119,23 +119,27 @@ class Control extends NodeWork implements Waiter {
     if (!incarnation.alive) return;
     incarnation.waiters.delete(this);
     this.#isAnswered = true;
-    this.#party.schedule(world.nowUs, () => this.#resolve(value));
+    this.#scheduler.schedule(world.nowUs, () => this.#resolve(value));
   }
 
   interrupt(): void {
     if (this.#isAnswered) return;
     this.#isAnswered = true;
     const error = new Interrupted(`${this.node.id} crashed before it answered ${this.#name}`);
-    this.#party.schedule(this.node.world.nowUs, () => this.#reject(error));
+    this.#scheduler.schedule(this.node.world.nowUs, () => this.#reject(error));
   }
 }
 
-/** Makes what a test's script drives. */
-export function makeScriptWorld(world: SimWorld, party: ScriptParty, options: ScriptOptions): ScriptWorld {
+/** Makes the object through which a test's script controls the world. */
+export function makeScriptWorld(
+  world: SimWorld,
+  scheduler: ScriptScheduler,
+  options: ScriptOptions,
+): ScriptWorld {
   const nodes = world.nodes.map((node) => node.id);
   let nonces = 0;
   const sleep = (ms: number): Promise<void> =>
-    new Promise((resolve) => party.schedule(world.nowUs + Math.max(0, Math.round(ms * 1000)), resolve));
+    new Promise((resolve) => scheduler.schedule(world.nowUs + Math.max(0, Math.round(ms * 1000)), resolve));
   return {
     get now() {
       return world.nowUs / 1000;
@@ -163,8 +167,8 @@ export function makeScriptWorld(world: SimWorld, party: ScriptParty, options: Sc
       }
     },
     uncut: (part) => options.cuts.protect(part),
-    spawn: (body) => party.run(body),
-    ...makeNodeControl(world, party, options),
+    spawn: (body) => scheduler.run(body),
+    ...makeNodeControl(world, scheduler, options),
     reached: (situation) => reach(world, options.situations, situation),
     note: (text) => void world.trace('note', undefined, text),
     fail: (violation) => {
@@ -174,7 +178,7 @@ export function makeScriptWorld(world: SimWorld, party: ScriptParty, options: Sc
   };
 }
 
-/** Marks a situation; an undeclared one is a mistake in the suite. */
+/** Marks a situation as reached. It ignores situations that the test doesn't declare. */
 export function reach(world: SimWorld, situations: ReadonlySet<string>, situation: string): void {
   if (!situations.has(situation) || world.reached.has(situation)) return;
   world.reached.add(situation);
@@ -200,18 +204,18 @@ type NodeControl = Pick<
   | 'diskBytes'
 >;
 
-function makeNodeControl(world: SimWorld, party: ScriptParty, options: ScriptOptions): NodeControl {
+function makeNodeControl(world: SimWorld, scheduler: ScriptScheduler, options: ScriptOptions): NodeControl {
   const later = (ms: number, act: () => void): void =>
-    party.schedule(world.nowUs + Math.round(ms * 1000), act);
+    scheduler.schedule(world.nowUs + Math.round(ms * 1000), act);
   return {
     isUp: (id) => world.node(id).incarnation !== undefined,
     counters: (id, scope) => countersOf(world, id, scope),
     invoke: <R>(id: NodeId, name: string, body: (driver: never) => R) =>
-      invoke<R>(world, party, world.node(id), name, body, options.cuts),
+      invoke<R>(world, scheduler, world.node(id), name, body, options.cuts),
     overlap: (ids, { of: kind = 'arrival', ...asked }) =>
       (world.overlaps ??= new Waits()).wait(ids, { kind, ...asked }, later),
     event: (ids, { keeps, ...asked }) => {
-      const kept = keeps === undefined || options.cuts.takesFault() ? {} : { keeps };
+      const kept = keeps === undefined || options.cuts.skipsFault() ? {} : { keeps };
       return (world.eventWaits ??= new EventWaits()).wait(ids, { ...asked, ...kept }, later);
     },
     driver: (id) => {
@@ -290,7 +294,7 @@ function countersOf(
 
 function invoke<R>(
   world: SimWorld,
-  party: ScriptParty,
+  scheduler: ScriptScheduler,
   node: SimNode,
   name: string,
   body: (driver: never) => R,
@@ -298,13 +302,13 @@ function invoke<R>(
 ): Promise<R> {
   return new Promise<R>((resolve, reject) => {
     const { incarnation } = node;
-    if (cuts.takesCall() || incarnation === undefined || !incarnation.isBooted) {
+    if (cuts.skipsCall() || incarnation === undefined || !incarnation.isBooted) {
       const error = new Interrupted(`${node.id} is ${incarnation === undefined ? 'down' : 'booting'}`);
-      return party.schedule(world.nowUs, () => reject(error));
+      return scheduler.schedule(world.nowUs, () => reject(error));
     }
     const task = { name, body: body as (driver: unknown) => unknown };
     const settle = { resolve: resolve as (value: unknown) => void, reject };
-    world.schedule(world.nowUs, node.index, new Control(node, incarnation, party, task, settle));
+    world.schedule(world.nowUs, node.index, new Control(node, incarnation, scheduler, task, settle));
   });
 }
 
@@ -355,7 +359,7 @@ function oneWay(from: NodeId, to: NodeId): { links: string; from: NodeId; to: No
   return { links: `${from} → ${to}`, from, to };
 }
 
-/** The same methods, each followed by `then`. */
+/** Wraps methods so that `then` runs after each call. */
 function eachThen<T extends Readonly<Record<string, (...args: never[]) => void>>>(
   methods: T,
   then: () => void,
@@ -376,7 +380,7 @@ function checkBound(
   value: number,
   { of: unit, ...bound }: Parameters<ScriptWorld['bound']>[2],
 ): void {
-  // A share of nothing is no number: no row can have it, and it is within no bound.
+  // A ratio can be NaN or infinite, and a row can't store that. NaN fails every bound.
   if (Number.isFinite(value)) bounds.push({ name, value, ...bound });
   const isLow = bound.atLeast !== undefined && !(value >= bound.atLeast);
   const isHigh = bound.atMost !== undefined && !(value <= bound.atMost);

@@ -1,7 +1,7 @@
 import { say } from '../trace/words.ts';
 import type { SimWorld } from './node.ts';
 
-/** Keeps, beside a recording, whom each node cannot exchange messages with. */
+/** Records which nodes each node is cut off from. */
 export function showNetwork({ states, network, nodes }: SimWorld): void {
   if (states === undefined) return;
   for (const node of nodes) {

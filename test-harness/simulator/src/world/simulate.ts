@@ -37,27 +37,27 @@ import { Network } from './network.ts';
 import { Novelty } from './novelty.ts';
 import { mayHideCrash, toVerdict, withException } from './outcome.ts';
 import { Rejections } from './rejections.ts';
-import { makeScriptWorld, reach, ScriptParty } from './script.ts';
+import { makeScriptWorld, reach, ScriptScheduler } from './script.ts';
 import { Cuts, isCutShort } from './cuts.ts';
 import { WhatIf } from './what-if.ts';
 import { CODE, DEFAULT_LIMITS, World } from './world.ts';
 import type { WorldLimits } from './world.ts';
 
 /**
- * Events between two looks of the watchdog: few enough that they take a small part of its patience even where each is
- * heavy, and so many that a look, which costs some 0.1 ms, does not matter.
+ * How many events run between two watchdog checks. Even heavy events stay well within the watchdog's limit, and the
+ * check (about 0.1 ms) adds little.
  */
 const SLICE = 1_000;
 
-/** When the script starts: a millisecond after the machines were switched on. */
+/** The script starts 1 ms after the nodes boot. */
 const SCRIPT_START_US = 1_000;
 
-/** The course's own limit for one test. */
+/** The course's time limit for one test. */
 const DEFAULT_TIME_LIMIT_MS = 120_000;
 
 /**
- * Runs one test with one seed in a world of its own, and gives its verdict: the only way to drive a
- * world. Rejects only for a defect of the harness or the suite, never because of the code under test.
+ * Runs one test with one seed in a new world and returns the result. It rejects only if the harness or the suite has
+ * a bug, never because of the code under test.
  */
 export async function simulate(options: RunOptions, engine: Engine): Promise<RunResult> {
   const simulation = new Simulation(options, engine);
@@ -85,16 +85,16 @@ class Simulation {
   readonly #bounds: BoundResult[] = [];
   readonly #situations: ReadonlySet<string>;
   readonly #plan: unknown;
-  /** With `explore`: what the plan was made of. */
+  /** With `explore`: the choices that produced the plan. */
   readonly #drawn: readonly Choice[] = [];
   readonly #servers: readonly NodeId[];
   #world: SimWorld | undefined;
   readonly #rejections = new Rejections();
   #judges: readonly Judge[] = [];
-  /** The script has come to its end without a violation. */
+  /** Whether the script has finished without a violation. */
   #isScriptDone = false;
   #explanation: (Violation & { readonly atMs: number }) | undefined;
-  /** Known once the run has ended. */
+  /** Set when the run ends. */
   #result: RunResult | undefined;
   /** True if the verdict is final, and the run continues only to see whether a rejection gets handled. */
   #isVerdictFinal = false;
@@ -114,13 +114,13 @@ class Simulation {
     this.#plan = options.plan ?? test.plan?.(makeDraw(planning, SITE.plan, 0));
     if (planning instanceof RecordingChooser) this.#drawn = planning.choices;
     const drawn = test.world?.(this.#plan);
-    // Settings member by member: what a lab wants of all its tests holds in drawn worlds, too.
+    // Merge the settings, so that those the lab gives all its tests also apply in random worlds.
     this.#test = { ...test, ...drawn, settings: { ...test.settings, ...drawn?.settings } };
-    // Frozen: every node's code may be handed this very array.
+    // Freeze the array, because all nodes may receive it.
     this.#servers = Object.freeze(Array.from({ length: this.#test.servers }, (_, index) => `n${index + 1}`));
   }
 
-  /** Runs one slice; false when the run is over. */
+  /** Runs one slice of events. Returns false when the run is over. */
   proceed(): boolean {
     const slice = (): boolean => {
       this.#world ??= this.#build();
@@ -238,7 +238,7 @@ class Simulation {
     const devices = this.#test.devices?.() ?? {};
     const cuts = new Cuts(this.#chooser);
     const boot = (node: SimNode): void => {
-      if (cuts.takesNode(node.index)) return;
+      if (cuts.skipsNode(node.index)) return;
       node.boots++;
       world.states?.boot(node.id);
       const incarnation = new Incarnation(node, this.#lab, this.#options.implementation);
@@ -253,8 +253,8 @@ class Simulation {
       );
     };
     for (const node of world.nodes) boot(node);
-    const party = new ScriptParty(world, isCutShort(this.#options.overrides));
-    const scriptWorld = makeScriptWorld(world, party, {
+    const scheduler = new ScriptScheduler(world, isCutShort(this.#options.overrides));
+    const scriptWorld = makeScriptWorld(world, scheduler, {
       seed: this.#options.seed,
       servers: this.#servers,
       settings: this.#test.settings ?? {},
@@ -268,8 +268,8 @@ class Simulation {
     for (const { node: id, atUs, backUs } of world.whatIf?.crashes ?? []) {
       const node = world.find(id);
       if (node === undefined) continue;
-      party.schedule(atUs, () => node.crash('crash, as asked'));
-      party.schedule(backUs, () => {
+      scheduler.schedule(atUs, () => node.crash('crash, as asked'));
+      scheduler.schedule(backUs, () => {
         if (node.incarnation === undefined) boot(node);
       });
     }
@@ -280,10 +280,10 @@ class Simulation {
     });
     const script = this.#lab.script(scriptWorld);
     const limitMs = this.#test.timeLimitMs ?? DEFAULT_TIME_LIMIT_MS;
-    party.schedule(limitMs * 1000, () => party.failed(new ViolationError(tookTooLong(limitMs))));
-    // The machines are switched on first; a factory that is not asynchronous has then returned.
-    party.schedule(SCRIPT_START_US, () => {
-      void party.run(async () => {
+    scheduler.schedule(limitMs * 1000, () => scheduler.failed(new ViolationError(tookTooLong(limitMs))));
+    // The nodes boot first, so a synchronous factory has returned before the script starts.
+    scheduler.schedule(SCRIPT_START_US, () => {
+      void scheduler.run(async () => {
         await this.#test.run(script, this.#plan);
         this.#isScriptDone = world.ending === undefined;
         world.finish();
@@ -292,8 +292,8 @@ class Simulation {
   }
 
   /**
-   * Asks the judges once more, when the script has come to its end. Outside of the watchdog: a judge that takes its
-   * time is no hang of the code under test.
+   * Runs the judges' final checks after the script has finished. The watchdog is off, so a slow judge doesn't count
+   * as a hang in the code under test.
    */
   #lastViolation(world: SimWorld): Violation | undefined {
     if (!this.#isScriptDone || world.ending?.violation !== undefined) return undefined;
@@ -344,7 +344,7 @@ class Simulation {
     };
   }
 
-  /** @param incarnation whose observation it is; `undefined` for a device's. */
+  /** @param incarnation the boot that made the observation, or `undefined` for a device. */
   #observe(world: SimWorld, incarnation: Incarnation | undefined, seen: Observation): void {
     if (incarnation?.alive === false) return;
     const copied = copyValue(seen, 'the observation');
@@ -355,20 +355,20 @@ class Simulation {
     if (copy.text !== undefined) world.trace('observe', incarnation?.node.id, copy.text);
     if (copy.text !== undefined) world.evidence?.observed(copy.text);
     const moment = momentAt(world, incarnation);
-    for (const judge of this.#judges) this.#heed(world, judge, judge.observe(copy, moment));
+    for (const judge of this.#judges) this.#applyJudgment(world, judge, judge.observe(copy, moment));
   }
 
-  /** Shows something to the advisory judges alone: neither the verdict nor the trace hash may depend on it. */
+  /** Passes an observation to the advisory judges only. It must not affect the verdict or the trace hash. */
   #peek(world: SimWorld, incarnation: Incarnation, seen: Observation): void {
     if (this.#result !== undefined) return;
     const copy = copyValue(seen, 'the inspection').value as Observation;
     const moment = momentAt(world, incarnation);
     for (const judge of this.#judges) {
-      if (judge.advisory === true) this.#heed(world, judge, judge.observe(copy, moment));
+      if (judge.advisory === true) this.#applyJudgment(world, judge, judge.observe(copy, moment));
     }
   }
 
-  #heed(world: SimWorld, judge: Judge, broken: Violation | undefined): void {
+  #applyJudgment(world: SimWorld, judge: Judge, broken: Violation | undefined): void {
     if (broken === undefined) return;
     if (judge.advisory !== true) return world.fail(broken);
     if (this.#explanation !== undefined) return;
@@ -389,10 +389,10 @@ function momentAt(world: SimWorld, incarnation: Incarnation | undefined): Moment
   };
 }
 
-/** What a boot is given; what its code exports is known once that has been evaluated. */
+/** A boot's context. `exports` is set once the code has been evaluated. */
 type OpenContext = BootContext & { exports: BootContext['exports'] };
 
-/** The first event of an incarnation: its code is evaluated, and the lab starts it. */
+/** The first event of an incarnation. It evaluates the code, and the lab starts it. */
 class Boot extends NodeWork {
   readonly code = CODE.boot;
   readonly #context: OpenContext;
@@ -447,7 +447,7 @@ function findTest(lab: Lab, id: string): Test<unknown> {
   return test;
 }
 
-/** Values of implementations are looked at without running any code of theirs. */
+/** Records a state without running any code of the implementation. */
 function showState(
   { states, isProxy }: SimWorld,
   node: NodeId,
@@ -479,7 +479,7 @@ function explorationOf(world: SimWorld, drawn: readonly Choice[]): Exploration {
 }
 
 function makeTotals(world: SimWorld): RunResult['counters'] {
-  // The script's and the devices' events count, too.
+  // The total includes the events of the script and the devices.
   return { ...Account.sum(world.nodes.map(({ account }) => account)), events: world.sequence };
 }
 

@@ -4,7 +4,7 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 /** 128 bits of key material. */
 export type StreamKey = readonly [number, number, number, number];
 
-/** Everything derived of one seed so far. */
+/** The keys and nonces derived from one seed so far. */
 class Derived {
   readonly seed: string;
   readonly keys = new Map<string, StreamKey>();
@@ -15,7 +15,7 @@ class Derived {
   }
 }
 
-/** Of the seed that was asked for last: all tests with one seed need the same keys and nonces. */
+/** Caches the most recent seed. All tests with that seed need the same keys and nonces. */
 let last = new Derived('');
 
 function derivedOf(seed: string): Derived {
@@ -24,8 +24,8 @@ function derivedOf(seed: string): Derived {
 }
 
 /**
- * The key of one stream of randomness. Streams of different labels are independent: SHA-256 stands
- * between them, so what one reveals says nothing about another or about the seed.
+ * Derives the key of a random stream. It uses SHA-256, so one stream reveals nothing about the seed or about streams
+ * with other labels.
  */
 export function deriveKey(seed: string, ...label: readonly (string | number)[]): StreamKey {
   const { keys } = derivedOf(seed);
@@ -40,7 +40,7 @@ export function deriveKey(seed: string, ...label: readonly (string | number)[]):
   return key;
 }
 
-/** 64 bits in hex for this label; for nonces, which are shown to the code under test. */
+/** Derives a 64-bit nonce in hex. Code under test gets to see nonces. */
 export function deriveNonce(seed: string, index: number): string {
   return (derivedOf(seed).nonces[index] ??= bytesToHex(digestOf([seed, 'nonce', index]).subarray(0, 8)));
 }

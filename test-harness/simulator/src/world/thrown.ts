@@ -2,19 +2,20 @@ import { NotPlainData } from '@lockstep/api';
 import type { IsProxy } from './engine.ts';
 import { kindOf } from './kind-of.ts';
 
-/** The description of a thrown value: by its name and message when it has any, else by its kind. */
+/** Describes a thrown value by its name and message, or by its type if it has neither. */
 export interface Thrown {
   readonly text: string;
   readonly notImplemented: boolean;
-  /** It says nothing of itself, such as `null`: `text` only makes sense after "threw". */
-  readonly isMute: boolean;
+  /** True for values such as `null`. Their `text` makes sense only after the word "threw". */
+  readonly isAnonymous: boolean;
 }
 
-/** Looks at what was thrown without running any code of it. */
+/** Describes a thrown value without running any of its code. */
 export function describeThrown(error: unknown, isProxy: IsProxy): Thrown {
-  if (typeof error === 'string') return { text: error.slice(0, 500), notImplemented: false, isMute: false };
+  if (typeof error === 'string')
+    return { text: error.slice(0, 500), notImplemented: false, isAnonymous: false };
   if (typeof error !== 'object' || error === null)
-    return { text: kindOf(error), notImplemented: false, isMute: true };
+    return { text: kindOf(error), notImplemented: false, isAnonymous: true };
   const chain = chainOf(error, isProxy);
   const isError = chain.includes(Error.prototype);
   const message = ownText(chain[0], 'message');
@@ -23,23 +24,25 @@ export function describeThrown(error: unknown, isProxy: IsProxy): Thrown {
     return {
       text: name ?? 'an object',
       notImplemented: name === 'NotImplemented',
-      isMute: name === undefined,
+      isAnonymous: name === undefined,
     };
   return {
     text: name === 'NotImplemented' ? message : `${name ?? 'object'}: ${message}`,
     notImplemented: name === 'NotImplemented',
-    isMute: false,
+    isAnonymous: false,
   };
 }
 
-/** Why something could not be copied, if that was it; otherwise what was thrown. Runs no code of it either. */
+/**
+ * Explains why a value couldn't be copied, or describes the error if it's a different one. It runs no foreign code.
+ */
 export function describeRefusal(error: unknown, isProxy: IsProxy): string {
   const chain = typeof error === 'object' && error !== null ? chainOf(error, isProxy) : [];
   const refusal = chain.includes(NotPlainData.prototype) ? ownText(chain[0], 'message') : undefined;
   return refusal ?? describeThrown(error, isProxy).text;
 }
 
-/** An object and its prototypes, as far as no proxy is among them: those run code when they are looked at. */
+/** Returns an object and its prototypes. It stops at a proxy, because reading one runs code. */
 function chainOf(error: object, isProxy: IsProxy): readonly object[] {
   const chain: object[] = [];
   let next: object | null = error;
@@ -56,7 +59,7 @@ function ownText(object: object | undefined, key: string): string | undefined {
   return typeof value === 'string' ? value.slice(0, 500) : undefined;
 }
 
-/** The name that an error class gives its instances, looked up without getters. */
+/** Returns the name of an error's class without calling any getter. */
 function inheritedName([, ...prototypes]: readonly object[], isProxy: IsProxy): string {
   for (const prototype of prototypes) {
     const constructor: unknown = Object.getOwnPropertyDescriptor(prototype, 'constructor')?.value;

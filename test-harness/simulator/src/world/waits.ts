@@ -1,17 +1,17 @@
 import type { NodeId } from '@lockstep/api';
 import type { AwaitedEvent, MetEvent } from '../suite/types.ts';
 
-/** Something that a script waits for: the last of so many events of a kind, within a time. */
+/** What a script waits for: the n-th event of some kind, within a time limit. */
 type Asked<Kind> = Omit<AwaitedEvent, 'kind'> & { readonly kind: Kind };
 
-/** A script that waits for the event after which `left` is 0. */
+/** A waiting script. `left` counts the events that it still needs. */
 interface Wait<Kind, Met> extends Asked<Kind> {
   readonly nodes: readonly NodeId[];
   left: number;
-  readonly tell: (met: Met | undefined) => void;
+  readonly notify: (met: Met | undefined) => void;
 }
 
-/** Scripts that wait for events at nodes. */
+/** The scripts that are waiting for events on nodes. */
 export class Waits<Kind, Met> {
   readonly #waits = new Set<Wait<Kind, Met>>();
 
@@ -20,9 +20,9 @@ export class Waits<Kind, Met> {
   }
 
   /**
-   * Resolves with what the last of the events gives, or with nothing when its time is over.
+   * Resolves with the awaited event, or with `undefined` on timeout.
    *
-   * @param later has the script act, so many ms from now.
+   * @param later schedules a step of the script after `ms`.
    */
   wait(
     nodes: readonly NodeId[],
@@ -30,16 +30,16 @@ export class Waits<Kind, Met> {
     later: (ms: number, act: () => void) => void,
   ): Promise<Met | undefined> {
     return new Promise((resolve) => {
-      const tell = (met: Met | undefined): void => later(0, () => resolve(met));
-      const wait = { ...asked, nodes, left: asked.count, tell };
+      const notify = (met: Met | undefined): void => later(0, () => resolve(met));
+      const wait = { ...asked, nodes, left: asked.count, notify };
       this.#waits.add(wait);
       later(asked.withinMs, () => {
-        if (this.#waits.delete(wait)) tell(undefined);
+        if (this.#waits.delete(wait)) notify(undefined);
       });
     });
   }
 
-  /** Counts an event of a node, and gives the waits that it ends. */
+  /** Counts an event on a node and yields the waits that it completes. */
   *over(node: NodeId, kind: Kind): Generator<Wait<Kind, Met>, void> {
     for (const wait of this.#waits) {
       if (wait.kind !== kind || !wait.nodes.includes(node) || --wait.left > 0) continue;
@@ -49,7 +49,7 @@ export class Waits<Kind, Met> {
   }
 }
 
-/** An overlap: in the middle of a step an event arrives, or the step goes on from one write to the next. */
+/** The two kinds of overlap: an event arrives during a step, or a step starts its next write. */
 export type Overlap = 'arrival' | 'next write';
 
 /** An event on its way to a node; see `NodeWork`. */
@@ -62,26 +62,25 @@ interface Arriving {
   deliver(): void;
 }
 
-/** Waits for events by the number of their kind: kinds go by the order in which the run comes to them. */
+/** Waits for events by kind. Kinds are numbered in the order in which they first occur in the run. */
 export class EventWaits extends Waits<number, MetEvent> {
   readonly #kinds = new Map<string, number>();
 
   /**
-   * An event reaches its node.
-   *
-   * @returns whether the node does not get to see it now, and what tells the script when the node has taken it in.
+   * Called when an event reaches its node. If a script is waiting for the event, the result says whether to hold it
+   * back, and has a function that wakes the script.
    */
-  meet(work: Arriving): { readonly isHeld: boolean; readonly tell: () => void } | undefined {
+  meet(work: Arriving): { readonly isHeld: boolean; readonly notify: () => void } | undefined {
     const kind = this.#kinds.get(work.kind) ?? this.#kinds.size;
     this.#kinds.set(work.kind, kind);
     const { node, from } = work;
-    for (const { keeps, tell } of this.over(node.id, kind)) {
+    for (const { keeps, notify } of this.over(node.id, kind)) {
       const copy = keeps === undefined ? undefined : work.duplicate();
       const isHeld = keeps === 'it' && copy !== undefined;
       const kept = isHeld ? work : copy;
       if (isHeld) work.noteHeld();
       const met = { node: node.id, ...(from === undefined ? {} : { from: from.id }) };
-      return { isHeld, tell: () => tell({ ...met, release: () => kept?.deliver() }) };
+      return { isHeld, notify: () => notify({ ...met, release: () => kept?.deliver() }) };
     }
     return undefined;
   }

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { MessageFate } from '../faults/network-model.ts';
 
-/** A crash that nobody but the person who looks at the run has asked for. */
+/** A crash that the user added to the run. */
 export interface AskedCrash {
   readonly node: NodeId;
   readonly atUs: number;
@@ -10,9 +10,13 @@ export interface AskedCrash {
 }
 
 /**
- * Single things of a run that a person wants otherwise. They stand among the overrides of a failure file, under names
- * of their own: `lose:n1>n2#17`, `delay:n1>n2#17` (ms), `crash:n3:1250000` (at this µs; for so many ms), and
- * `timer:n2:45` (the µs at which the node's timer of this number fires). Everything before is as it was.
+ * The changes that a user makes to a run. The run stays the same up to the first change. A failure file stores them
+ * among its overrides:
+ *
+ * - `lose:n1>n2#17` drops a message.
+ * - `delay:n1>n2#17` delays it by the value, in ms.
+ * - `crash:n3:1250000` crashes n3 at that time (µs). The value is the downtime in ms.
+ * - `timer:n2:45` moves timer 45 of n2. The value is the time in µs.
  */
 export class WhatIf {
   readonly crashes: readonly AskedCrash[];
@@ -28,13 +32,13 @@ export class WhatIf {
     });
   }
 
-  /** `undefined` when all is left as it is, which costs a run nothing. */
+  /** Returns `undefined` if there are no changes, so that ordinary runs pay nothing. */
   static of(overrides: Readonly<Record<string, number>> = {}): WhatIf | undefined {
     const isWanted = Object.keys(overrides).some((name) => /^(lose|delay|crash|timer):/.test(name));
     return isWanted ? new WhatIf(overrides) : undefined;
   }
 
-  /** Changes what becomes of a message, named as in a recording. */
+  /** Applies the changes to a message. `message` is its id in the trace. */
   refine(fate: MessageFate, message: string): void {
     if (this.#overrides[`lose:${message}`] !== undefined) {
       fate.lost = true;
@@ -45,7 +49,7 @@ export class WhatIf {
     if (delayMs !== undefined) fate.delayUs += Math.max(0, Math.round(delayMs * 1000));
   }
 
-  /** When a timer fires that would be due at `dueUs`. */
+  /** Returns when a timer fires. Without a change, that is `dueUs`. */
   timerDueUs(node: NodeId, number: number, dueUs: number, nowUs: number): number {
     const wanted = this.#overrides[`timer:${node}:${number}`];
     return wanted === undefined ? dueUs : Math.max(nowUs, wanted);

@@ -22,35 +22,35 @@ import type { Network } from './network.ts';
 import type { Novelty } from './novelty.ts';
 import type { EventWaits, Overlap, Waits } from './waits.ts';
 
-/** A node as the world itself knows it; the nodes are `SimNode`s. */
+/** What the world needs to know about a node. `SimNode` implements it. */
 export interface Member {
   readonly id: NodeId;
-  /** Its place among all nodes, from 0. */
+  /** The node's position among all nodes, from 0. */
   readonly index: number;
 }
 
-/** When the code of a node broke, as `no crash` tells it. */
+/** When a node's code crashed. Each value has its own `no crash` sentence. */
 export type CrashTime = 'running' | 'starting' | 'loading' | 'rejected' | 'rejected at its start';
 
-/** The boot of a node whose event is being executed. */
+/** The boot whose event is running. */
 export interface Running {
   readonly node: Member;
   readonly alive: boolean;
-  /** The world's event in which its code was loaded and started. */
+  /** The event in which its code was loaded and started. */
   readonly bootSequence: number;
-  /** The violation of code that throws `error` and does not catch it. */
+  /** Returns the violation for an uncaught `error`. */
   crashOf(error: unknown, when: CrashTime): Failure;
-  /** Its code has thrown; `how` says in which way, for the message. */
+  /** Fails the run because the boot's code threw. */
   failed(error: unknown, when?: CrashTime): void;
 }
 
-/** Something that happens at a time. `parent` is the trace event that caused it. */
+/** A scheduled event. `parent` is the trace event that caused it. */
 export abstract class Scheduled {
   parent = 0;
   abstract fire(world: World): void;
 }
 
-/** Codes of what happens, for the trace hash. Never renumbered: recorded hashes are compared across versions. */
+/** The event codes in the trace hash. Never renumber them, because we compare hashes across versions. */
 export const CODE = {
   boot: 1,
   request: 2,
@@ -69,7 +69,7 @@ export const CODE = {
   log: 15,
 } as const;
 
-/** A violation, and what is known of the code that threw. */
+/** A violation, with details about the code that threw. */
 export type Failure = Violation & { readonly stack?: string; readonly notImplemented?: true };
 
 /** Returns the text, phrase and property of a violation's trace event. */
@@ -84,14 +84,14 @@ export function describeViolation(violation: Violation): Pick<TraceEvent, 'text'
   };
 }
 
-/** Why and with what a run ended. */
+/** How a run ended. */
 export interface Ending {
   readonly violation?: Failure;
   /** What the evidence adds to the violation. */
   readonly finding?: Sentence;
 }
 
-/** Deterministic limits of a run; see `Budget`. */
+/** The deterministic limits of a run; see `Budget`. */
 export interface WorldLimits {
   readonly events: number;
   readonly messages: number;
@@ -100,7 +100,7 @@ export interface WorldLimits {
   readonly logLines: number;
 }
 
-/** Limits that correct implementations stay far below. */
+/** Correct implementations stay far below these limits. */
 export const DEFAULT_LIMITS: WorldLimits = {
   events: 5_000_000,
   messages: 1_000_000,
@@ -110,39 +110,39 @@ export const DEFAULT_LIMITS: WorldLimits = {
 };
 
 /**
- * The simulated world: virtual time, the queue of what is to happen, and the accounts of what did.
- * Its parts know messages, nodes and disks; the world only puts events in order.
+ * The simulated world: virtual time, the event queue and the run's totals. It only orders events. Other classes
+ * handle messages, nodes and disks.
  *
- * Fields that begin as `undefined` say so: the engine would take each order in which they come to be for another kind
- * of object, and every event reads them.
+ * Optional fields are initialized to `undefined` so that all worlds have the same hidden class. Every event reads
+ * them.
  */
 export class World<Node extends Member = Member> {
   /** Virtual time in µs. */
   nowUs = 0;
-  /** Number of events executed; the position of the present one in the total order. */
+  /** How many events have run. This is also the current event's position in the total order. */
   sequence = 0;
-  /** Trace event that causes what is done now. */
+  /** The trace event that causes whatever happens now. */
   cause = 0;
   ending: Ending | undefined = undefined;
-  /** A fault of the suite or the harness itself: the run has no verdict. */
+  /** A bug in the suite or the harness. If it is set, the run has no verdict. */
   defect: Error | undefined = undefined;
-  /** Whose event is being executed; `undefined` for the script's and the world's own. */
+  /** The boot whose event is running, or `undefined` for events of the script and the world. */
   running: Running | undefined = undefined;
-  /** Names of situations reached. */
+  /** The situations that the run has reached. */
   readonly reached = new Set<string>();
   readonly faults = new Map<string, number>();
   readonly hash = new TraceHash();
-  /** The choices that a person has made otherwise; mostly none. */
+  /** The user's changes to the run, if any. */
   whatIf: WhatIf | undefined = undefined;
-  /** Present once a judge has asked for it. */
+  /** Set once a judge asks for it. */
   happenedBefore: HappenedBefore | undefined = undefined;
-  /** Present when a search wants to know what is new in the run. */
+  /** Set if a search needs the run's features. */
   novelty: Novelty | undefined = undefined;
-  /** Present while a script waits for an overlap. */
+  /** Set once a script has waited for an overlap. */
   overlaps: Waits<Overlap, NodeId> | undefined = undefined;
-  /** Present once a script has waited for an event. */
+  /** Set once a script has waited for an event. */
   eventWaits: EventWaits | undefined = undefined;
-  /** Calls of the code under test into ours. */
+  /** Counts the calls from code under test into the simulator. */
   readonly crossings = new Crossings();
   readonly nodes: Node[] = [];
   readonly chooser: Chooser;
@@ -150,7 +150,7 @@ export class World<Node extends Member = Member> {
   /** See `Engine`. */
   readonly isProxy: IsProxy;
   readonly recorder: Recorder | undefined;
-  /** The states of each node; kept beside the recording. */
+  /** Records each node's state, if the run is recorded. */
   readonly states: StateRecorder | undefined;
   /** Present when a recorded run should explain its failure. */
   readonly evidence: Evidence | undefined;
@@ -185,7 +185,7 @@ export class World<Node extends Member = Member> {
     this.onNodeLook = options.onNodeLook;
   }
 
-  /** True if it matters that an event reaches a node in the middle of a step. */
+  /** Whether anything needs to know about events that reach a node in the middle of a step. */
   get looksForOverlaps(): boolean {
     return this.novelty !== undefined || this.overlaps?.areAny === true;
   }
@@ -208,7 +208,7 @@ export class World<Node extends Member = Member> {
     return this.#byId.get(id);
   }
 
-  /** The node of this id; throws for an unknown one, with the ids that exist. */
+  /** Returns the node with this id. For an unknown id it throws an error that lists the nodes. */
   node(id: NodeId): Node {
     const node = this.#byId.get(id);
     if (node === undefined) {
@@ -218,10 +218,10 @@ export class World<Node extends Member = Member> {
   }
 
   /**
-   * Puts an event into the queue. Events of one source at one time keep their order; those of
-   * different sources are ordered by a choice.
+   * Schedules an event. Simultaneous events from one source keep their order. The chooser orders simultaneous events
+   * from different sources.
    *
-   * @param source a small integer that names who schedules: a node, a link, the script.
+   * @param source a small integer that identifies a node, a link or the script.
    */
   schedule(atUs: number, source: number, event: Scheduled): void {
     event.parent = this.cause;
@@ -229,7 +229,7 @@ export class World<Node extends Member = Member> {
     this.#heap.push(atUs, tie, event);
   }
 
-  /** Executes up to `count` events; false when the run is over. */
+  /** Runs up to `count` events. Returns false when the run is over. */
   runSlice(count: number): boolean {
     for (let left = count; left > 0; left--) {
       if (this.ending !== undefined) return false;
@@ -239,22 +239,21 @@ export class World<Node extends Member = Member> {
     return this.ending === undefined;
   }
 
-  /** Goes on for up to `count` events after the run has ended, which changes its ending no more. */
+  /** Runs up to `count` more events after the run has ended. They don't change its ending. */
   runOn(count: number): void {
     for (let left = count; left > 0 && this.#next(); left--);
   }
 
-  /** Executes the next event; false when there is none. */
+  /** Runs the next event. Returns false if there is none. */
   #next(): boolean {
     const event = this.#heap.pop();
     if (event === undefined) return false;
-    // The heap's first time was the popped one's: the queue is ordered, so time only moves on.
     this.nowUs = this.#heap.poppedAt;
     event.fire(this);
     return true;
   }
 
-  /** Opens an event: everything until the next one is its doing. */
+  /** Starts an event. Everything that happens until the next call belongs to it. */
   begin(code: number, source: number, detail: number, parent: number): void {
     this.sequence++;
     this.states?.begin();
@@ -267,7 +266,7 @@ export class World<Node extends Member = Member> {
     }
   }
 
-  /** Ends the run with a violation; the first one counts. */
+  /** Ends the run with a violation, unless it has already ended. */
   fail(seen: Failure): void {
     if (this.ending !== undefined) return;
     const violation = boundedViolation(seen);
@@ -292,25 +291,25 @@ export class World<Node extends Member = Member> {
     });
   }
 
-  /** Ends the run without a verdict: the suite or the harness is at fault. */
+  /** Ends the run without a verdict, because the suite or the harness has a bug. */
   abort(error: unknown): void {
     if (this.ending !== undefined) return;
     this.defect = error instanceof Error ? error : new Error(String(error));
     this.ending = {};
   }
 
-  /** Ends the run without one. */
+  /** Ends the run without a violation. */
   finish(): void {
     this.ending ??= {};
   }
 
-  /** Turns the end of a run without a violation into one with it: what is seen only when all is over. */
+  /** Fails a run that has already finished. Some violations show only at the end. */
   judge(violation: Violation): void {
     this.ending = undefined;
     this.fail(violation);
   }
 
-  /** Notes what the script does to a node, or to the network: in the hash, whole, and as the cause of what follows. */
+  /** Hashes and records a fault that the script injects. The fault becomes the cause of what follows. */
   fault(node: Member | undefined, text: Sentence): void {
     this.hash.add(node?.index ?? -1, CODE.fault, copyValue(text, 'the fault').hash);
     if (this.recorder !== undefined) this.cause = this.trace('fault', node?.id, text);
@@ -320,7 +319,7 @@ export class World<Node extends Member = Member> {
     this.faults.set(name, (this.faults.get(name) ?? 0) + 1);
   }
 
-  /** Adds to the recording, if there is one, and makes the event the cause of what follows when `cause` is set. */
+  /** Records an event and returns its sequence number. It returns 0 if the run isn't recorded. */
   trace(kind: TraceKind, node: NodeId | undefined, text: string | Sentence): number {
     if (this.recorder === undefined) return 0;
     return this.recorder.add({ atUs: this.nowUs, kind, node, parent: this.cause, text });

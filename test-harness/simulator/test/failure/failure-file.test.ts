@@ -67,11 +67,11 @@ describe('a failure file', () => {
     expect(failure.phrases).toContainEqual(['get(k) gives <value>', phrase]);
   });
 
-  test('is made of failing runs alone', () => {
+  test("isn't made for a run that passed", () => {
     expect(makeFailure({ ...run, verdict: { status: 'pass' } }, context)).toBeUndefined();
   });
 
-  test('tells of handlers that threw, however long before the failure', () => {
+  test('reports handlers that threw, even long before the failure', () => {
     const trace = new TraceWriter().at(812.34);
     trace.add('threw', 'n3', 'the handler of vote threw TypeError: x is undefined at vote (raft.ts:12:5)');
     for (let i = 0; i < 2000; i++) trace.add('observe', 'n1', `n1 leads term ${i}`);
@@ -88,7 +88,7 @@ describe('a failure file', () => {
     expect(threwSentence(makeFailure(run, context) ?? failure)).toBeUndefined();
   });
 
-  test('has no trace when the run took its process down', () => {
+  test('has no trace if the run crashed its process', () => {
     const { trace: _, ...untraced } = run;
     expect(makeFailure(untraced, context)?.trace).toBeNull();
   });
@@ -102,7 +102,7 @@ describe('a failure file', () => {
     expect(() => parseFailure(text)).toThrow(reason);
   });
 
-  test('has a name that every file system takes', () => {
+  test('has a name that is valid on every file system', () => {
     expect(failureFileName('raft/B/backup', '3')).toBe('raft-B-backup-3.json');
   });
 });

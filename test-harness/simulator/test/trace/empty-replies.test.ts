@@ -8,7 +8,7 @@ function answered(...replies: readonly string[]): string | undefined {
   return emptyRepliesSentence('liveness', trace.events);
 }
 
-test('names the methods that have never answered anything, where something is waited for', () => {
+test('names the methods that only replied undefined, after a liveness failure', () => {
   const vote = 'raft.requestVote reply undefined';
   expect(answered(vote, vote, 'raft.append reply {ok: true}')).toContain(
     'raft.requestVote gave undefined alone',
@@ -18,7 +18,7 @@ test('names the methods that have never answered anything, where something is wa
   expect(emptyRepliesSentence('safety', [])).toBeUndefined();
 });
 
-test('says nothing of a handler whose caller went on without a value', () => {
+test('ignores a handler whose caller continued without a value', () => {
   const trace = new TraceWriter();
   const told = trace.message('n2', 'n1', 'raft.keep reply undefined');
   expect(emptyRepliesSentence('liveness', trace.events)).toContain('raft.keep');
@@ -26,7 +26,7 @@ test('says nothing of a handler whose caller went on without a value', () => {
   expect(emptyRepliesSentence('liveness', trace.events)).toBeUndefined();
 });
 
-test('says nothing of a handler whose client then asks for something else', () => {
+test('ignores a handler whose client then calls another method', () => {
   const trace = new TraceWriter();
   trace.message('n2', 'c1', 'kv.news reply undefined');
   trace.message('c1', 'n2', 'kv.news {}');
@@ -36,7 +36,7 @@ test('says nothing of a handler whose client then asks for something else', () =
   expect(emptyRepliesSentence('liveness', trace.events)).toBeUndefined();
 });
 
-test('says nothing of a handler that answers by a call of its own', () => {
+test('ignores a handler that calls the caller back', () => {
   const trace = new TraceWriter();
   const asked = trace.message('n1', 'n2', 'raft.canIVote {term: 1}');
   trace.message('n2', 'n1', 'raft.vote {term: 1}', { parent: asked });

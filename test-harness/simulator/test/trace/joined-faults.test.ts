@@ -11,12 +11,12 @@ function joinedFaults(texts: readonly string[]): string {
   return String(join(texts.map((text) => phrases.of(text))));
 }
 
-/** The faults of a test that cuts these from those, pair by pair. */
+/** Returns the faults that cut two sides apart, pair by pair. */
 const cuts = (some: readonly string[], others: readonly string[]): string[] =>
   some.flatMap((one) => others.flatMap((other) => [`cut ${one} → ${other}`, `cut ${other} → ${one}`]));
 
-describe('what a test does to the world at one moment', () => {
-  it('is told of in one row', () => {
+describe('a set of simultaneous faults', () => {
+  it('takes one row', () => {
     expect(joinedFaults(['connect n1', 'connect n2'])).toBe('connect n1, connect n2');
     expect(joinedFaults(['heal the network'])).toBe('heal the network');
   });
@@ -25,7 +25,7 @@ describe('what a test does to the world at one moment', () => {
     expect(joinedFaults(cuts(['n1', 'n2'], ['n3', 'n4', 'n5']))).toBe('cut {n1 n2} ↔ {n3 n4 n5}');
     expect(joinedFaults(cuts(['n1'], ['n2']))).toBe('cut n1 ↔ n2');
     expect(joinedFaults(cuts(['n1'], ['n2']).map((text) => text.replace('cut', 'mend')))).toBe(
-      'mend n1 ↔ n2',
+      'restore n1 ↔ n2',
     );
   });
 
@@ -34,9 +34,9 @@ describe('what a test does to the world at one moment', () => {
     expect(joinedFaults([...cuts(['n1'], ['n2']), 'cut n1 → n3'])).toBe('cut n1 ↔ n2, cut n1 → n3');
   });
 
-  it('keeps the order of what is not alike', () => {
+  it('keeps different faults in order', () => {
     expect(joinedFaults(['heal the network', 'cut n1 → n2', 'mend n1 → n2', 'disconnect n3'])).toBe(
-      'heal the network, cut n1 → n2, mend n1 → n2, disconnect n3',
+      'heal the network, cut n1 → n2, restore n1 → n2, disconnect n3',
     );
   });
 

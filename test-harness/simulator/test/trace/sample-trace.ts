@@ -41,7 +41,7 @@ export class TraceWriter {
       this.events.push({ ...last, contradicts, phrase: { id: 'test/it', values: { values } } });
   }
 
-  /** A message that arrives so many ms later, or is lost. Returns the sequence of its arrival. */
+  /** Adds a message that arrives after `ms` or is lost. Returns the sequence number of its last event. */
   message(
     from: string,
     to: string,

@@ -7,8 +7,8 @@ function lines(events: readonly TraceEvent[], width = 110): string {
   return renderTimeline(events, { width }).join('\n');
 }
 
-describe('the news of a trace', () => {
-  test('leaves out messages that say what the one before them said and change nothing', () => {
+describe('the selection of events', () => {
+  test('leaves out repeated messages that change nothing', () => {
     const news = selectNews(twoLeaders().events);
     const heartbeats = news.filter(
       ({ kind, text }) => kind === 'deliver' && text.startsWith('raft.appendEntries {'),
@@ -16,7 +16,7 @@ describe('the news of a trace', () => {
     expect(heartbeats.map(({ node }) => node)).toEqual(['n2', 'n3']);
   });
 
-  test('keeps a repeated message when somebody could see what it changed', () => {
+  test('keeps a repeated message that has a visible effect', () => {
     const trace = new TraceWriter();
     for (let i = 0; i < 5; i++) trace.at(i * 10).message('n1', 'n2', 'hello {}');
     const arrived = trace.at(100).message('n1', 'n2', 'hello {}');
@@ -25,7 +25,7 @@ describe('the news of a trace', () => {
     expect(delivered.map(({ sequence }) => sequence)).toEqual([2, arrived]);
   });
 
-  test('keeps the causes of the violation, however far back they lie', () => {
+  test('keeps the causes of the violation, however old they are', () => {
     const trace = new TraceWriter();
     const first = trace.at(1).message('n1', 'n2', 'vote {}');
     for (let i = 0; i < 1000; i++) trace.at(2 + i).add('log', 'n3', `line ${i}`);
@@ -35,7 +35,7 @@ describe('the news of a trace', () => {
     expect(news.slice(0, 2).map(({ kind }) => kind)).toEqual(['send', 'deliver']);
   });
 
-  test('before the last events keeps landmarks alone', () => {
+  test('keeps only landmarks before the last events', () => {
     const trace = new TraceWriter();
     trace.at(1).add('crash', 'n1', 'crashed by the test');
     for (let i = 0; i < 500; i++) trace.at(2 + i).add('log', 'n3', `line ${i}`);
@@ -45,8 +45,8 @@ describe('the news of a trace', () => {
   });
 });
 
-describe('what the test asked of a node', () => {
-  test('is shown when something came of it that nothing else tells', () => {
+describe('a call by the test', () => {
+  test('is shown if it had an effect that no other row shows', () => {
     const trace = new TraceWriter();
     trace.at(1).add('control', 'n1', 'start("a")');
     const heard = trace.at(2).add('control', 'n2', 'start("b")');
@@ -63,7 +63,7 @@ describe('what the test asked of a node', () => {
 });
 
 describe('a timeline', () => {
-  test('draws a column a node, messages between them, and what happened beside them', () => {
+  test('draws one column per node, arrows for messages, and a description', () => {
     expect(lines(twoLeaders().events)).toMatchInlineSnapshot(`
       "       ms      n1        n2        n3
            0.00      ▲                          n1 boot 1
@@ -95,7 +95,7 @@ describe('a timeline', () => {
     `);
   });
 
-  test('says of messages that only repeat themselves that they were there', () => {
+  test('mentions repeated messages that it hides', () => {
     const trace = new TraceWriter();
     trace.at(1).message('n1', 'n2', 'append {}');
     trace.at(1).message('n2', 'n1', 'append reply {ok: false}');
@@ -104,12 +104,12 @@ describe('a timeline', () => {
       trace.at(i * 2).message('n2', 'n1', 'append reply {ok: false}');
     }
     const drawn = renderTimeline(trace.events, { rows: 12 }).join('\n');
-    expect(drawn).toMatch(/n2→n1 append reply \{ok: false\} \(and \d+ times more until 78\.1 ms\)/);
-    expect(drawn).toContain('from here on, without repetitions');
+    expect(drawn).toMatch(/n2→n1 append reply \{ok: false\} \(repeated \d+ times until 78\.1 ms\)/);
+    expect(drawn).toContain('later rows omit only repetitions');
     expect(drawn).not.toContain('n1→n2');
   });
 
-  test('shows the end of the story that the violation tells, if that is not the end of the run', () => {
+  test('ends at the events that the violation is about, even if the run went on', () => {
     const trace = new TraceWriter();
     const letters = 'abcdefghijklmnopqrstuvwxyz'.repeat(40);
     for (let i = 0; i < 900; i++) trace.at(i).add('log', 'n1', `line ${letters.slice(i, i + 3 + (i % 7))}`);
@@ -128,12 +128,12 @@ describe('a timeline', () => {
       ).join('\n');
     };
     const story = 'linearizability: get(x) = 3 by client c1 (90.2 to 100.0 ms) returns';
-    expect(told(story, [90, 99.96])).toMatch(/99\.00 .*\n.*get\(x\) gives 3\n.*850 ms pass.*\n.*950\.00/);
+    expect(told(story, [90, 99.96])).toMatch(/99\.00 .*\n.*get\(x\) gives 3\n.*in 850 ms not shown.*\n.*950\.00/);
     expect(told(story, [90, 99.96], 'n2')).toContain('899.00');
     expect(told('linearizability: no order explains it', [])).toContain('899.00');
   });
 
-  test('has no columns for idle nodes where there are many', () => {
+  test('leaves out the columns of idle nodes if there are many nodes', () => {
     const trace = new TraceWriter();
     trace.at(1).message('n1', 'n9', 'hello {}');
     const header = (nodes: number): string | undefined =>
@@ -142,7 +142,7 @@ describe('a timeline', () => {
     expect(header(8)?.trim().split(/\s+/)).toHaveLength(9);
   });
 
-  test('neither folds nor drops what names the token that the violation is about', () => {
+  test("never folds or drops a row that contains the violation's token", () => {
     const trace = new TraceWriter();
     const tokens = Array.from({ length: 60 }, (_, i) => `<${String(i).padStart(16, '0')}>`);
     for (const [i, token] of tokens.entries()) trace.at(i).add('observe', 'n1', `append(k1, "${token}")`);
@@ -171,14 +171,14 @@ describe('a timeline', () => {
     }
   });
 
-  test('shows the last rows, and landmarks before them, when there is no room for all', () => {
+  test('shows the last rows and earlier landmarks if not all rows fit', () => {
     const rows = renderTimeline(twoLeaders().events, { width: 100, rows: 10 }).join('\n');
     expect(rows).toContain('n1 leads term 1');
     expect(rows).not.toContain('150.10');
     expect(rows).toContain('election safety: n1 and n2 both lead term 1');
   });
 
-  test('goes back to a time that the violation speaks of', () => {
+  test('includes the time that the violation refers to', () => {
     const trace = new TraceWriter();
     trace.at(12.34).add('observe', 'n1', 'applies "a"');
     for (let i = 0; i < 90; i++) trace.at(20 + i).add('boot', 'n2', `boot ${i}`);
@@ -189,7 +189,7 @@ describe('a timeline', () => {
     expect(rows).toMatch(/\d+ lines not shown/);
   });
 
-  test('goes back to both ends of a span that the violation speaks of', () => {
+  test('includes both ends of a span that the violation refers to', () => {
     const trace = new TraceWriter();
     trace.at(12.34).add('observe', 'n1', 'calls "a"');
     trace.at(15.66).add('observe', 'n1', 'returns "a"');
@@ -201,7 +201,7 @@ describe('a timeline', () => {
     expect(rows).toContain('n1 returns "a"');
   });
 
-  test('never begins with a count of what was left out above it', () => {
+  test('never begins with a count of hidden repetitions', () => {
     const trace = new TraceWriter();
     for (let i = 0; i < 60; i++) trace.at(i).add('observe', 'n1', `applies ${i}`);
     for (let i = 0; i < 4; i++) trace.at(100 + i).add('crash', 'n1', 'crash');
@@ -209,14 +209,14 @@ describe('a timeline', () => {
     expect(rows[1]).not.toContain('more times');
   });
 
-  test('tells what the test does to the world at one moment in one row', () => {
+  test('shows simultaneous faults in one row', () => {
     const trace = new TraceWriter();
     for (const node of ['n1', 'n2']) trace.at(1).add('fault', undefined, `connect ${node}`);
     trace.at(1).add('boot', 'n1', 'boot');
     expect(lines(trace.events)).toContain('connect n1, connect n2');
   });
 
-  test('shows what comes after that story on request', () => {
+  test('shows the real end of the run on request', () => {
     const trace = new TraceWriter();
     const letters = 'abcdefghijklmnopqrstuvwxyz'.repeat(40);
     for (let i = 0; i < 900; i++) trace.at(i).add('log', 'n1', `line ${letters.slice(i, i + 3 + (i % 7))}`);
@@ -260,20 +260,20 @@ describe('a timeline', () => {
     const trace = new TraceWriter();
     trace.at(5).message('n1', 'n2', 'hello {}', { ms: 400 });
     expect(lines(trace.events)).toContain('405.00');
-    expect(lines(trace.events)).toContain('hello {} (sent 400 ms before)');
+    expect(lines(trace.events)).toContain('hello {} (sent 400 ms earlier)');
   });
 
-  test('shows a message that was still under way at the end, and a second copy of one that came twice', () => {
+  test('shows a message that was still in flight at the end, and a duplicate', () => {
     const trace = new TraceWriter();
     const sequence = trace.at(1).message('n1', 'n2', 'hello {}');
     trace.at(3).add('deliver', 'n2', 'hello {} ← n1', sequence - 1, 'n1>n2#0');
     trace.at(4).add('observe', 'n2', 'greeted twice', 3);
     trace.at(5).add('send', 'n2', 'bye {} → n1', undefined, 'n2>n1#0');
-    expect(lines(trace.events)).toContain('hello {} (a second copy)');
-    expect(lines(trace.events)).toContain('bye {} (still under way)');
+    expect(lines(trace.events)).toContain('hello {} (duplicate)');
+    expect(lines(trace.events)).toContain('bye {} (still in flight)');
   });
 
-  test('control characters of the code under test do nothing to a terminal', () => {
+  test("control characters from the code under test can't affect a terminal", () => {
     const trace = new TraceWriter();
     trace.at(1).add('log', 'n1', 'before\u001b[2Jafter\u202eworld\nnext');
     expect(lines(trace.events)).toContain('n1: before␛[2Jafter\u{fffd}world next');
@@ -289,7 +289,7 @@ describe('folding', () => {
   const row = (node: string, text: string): Row => ({ kind: 'state', atUs: 0, sequence: 0, node, text });
   const texts = (rows: readonly Row[]): string[] => foldRepeats(rows).map(({ text }) => text);
 
-  test('a pattern that comes again with other numbers is shown once', () => {
+  test('a pattern that repeats with other numbers is shown once', () => {
     const rows = Array.from({ length: 5 }, (_, i) => [
       row('n1', `candidate of term ${i}`),
       row('n2', `votes in ${i}`),
@@ -297,21 +297,21 @@ describe('folding', () => {
     expect(texts(rows.flat())).toEqual([
       'candidate of term 0',
       'votes in 0',
-      'the 2 lines above, 4 more times with other numbers',
+      'the 2 lines above repeat 4 more times with different numbers',
     ]);
   });
 
-  test('three nodes that do the same are no repetition', () => {
+  test("three nodes that do the same thing aren't folded", () => {
     const rows = ['n1', 'n2', 'n3'].map((node) => row(node, 'applies index 4'));
     expect(texts(rows)).toHaveLength(3);
   });
 
-  test('a long storm of the same on any nodes is', () => {
+  test('a long series of similar rows is folded, even across nodes', () => {
     const nodes = '3 1 4 1 5 9 2 6 5 3 5 8 9 7 9 3 2 3 8 4'.split(' ');
     const rows = nodes.map((n, i) => row(`n${n}`, `candidate of term ${i}`));
     expect(texts(rows)).toEqual([
       'candidate of term 0',
-      '19 more times with other numbers; the last: n4 candidate of term 19',
+      '19 more times with different numbers; last: n4 candidate of term 19',
     ]);
   });
 });

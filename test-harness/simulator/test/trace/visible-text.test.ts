@@ -3,7 +3,7 @@ import { headline } from '../../src/failure/index.ts';
 import { visibleLines, visibleText, wrap } from '../../src/trace/index.ts';
 
 describe('text that is safe to show', () => {
-  it('keeps what people write', () => {
+  it('keeps ordinary text', () => {
     const text = 'Zoë, 李小明: «naïve» – 😀 👩‍💻 x²';
     expect(visibleText(text)).toBe(text);
   });
@@ -23,14 +23,14 @@ describe('text that is safe to show', () => {
     expect(visibleLines('at a\u001b\n  at b')).toBe('at a␛\n  at b');
   });
 
-  it('is what a headline is made of, whatever the property is called', () => {
+  it("is used for headlines, whatever the property's name is", () => {
     expect(headline({ kind: 'safety', property: '\u202eno' })).toBe('\u{fffd}no');
     expect(headline({ kind: 'crash', property: '\u001bno' })).toBe('crash (␛no)');
   });
 });
 
-describe('lines of a text', () => {
-  it('end between words, and where there are none, anywhere but before a closing mark', () => {
+describe('wrapped lines', () => {
+  it('break between words, or else anywhere except before closing punctuation', () => {
     expect(wrap('one two three', 7)).toEqual(['one two', 'three']);
     expect(wrap('它回来之后，另一台来要选票', 10)).toEqual(['它回来之', '后，另一台', '来要选票']);
     expect(wrap('n2 在 10 ms 起就在领导它，重启之后', 20)).toEqual([

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { whyPath, type StateChange, type TraceEvent } from '../../src/trace/index.ts';
 import { TraceWriter } from './sample-trace.ts';
 
-/** n2 votes for n1, forgets it in a crash, and votes for n3; heartbeats of another node go on beside it. */
+/** n2 votes for n1, forgets the vote in a crash, and votes for n3. An unrelated timer fires on n4. */
 const TRACE: readonly TraceEvent[] = [
   { sequence: 1, atUs: 1_000, kind: 'timer', node: 'n1', text: 'a timer fires' },
   { sequence: 2, atUs: 1_000, kind: 'send', node: 'n1', parent: 1, message: 'n1>n2#1', text: 'vote → n2' },
@@ -76,8 +76,8 @@ const STATES: readonly StateChange[] = [
   [12, 2_100, 'n2', 'raft/vote', 'n3', 'votes for n3'],
 ];
 
-describe('the way from the cause of a failure to the failure', () => {
-  test('goes back from both moments that contradict each other, with the crash and the boot between them', () => {
+describe("the path from a failure's cause to the failure", () => {
+  test('traces both contradicting events back, and includes the crash and the boot between them', () => {
     const steps = whyPath(TRACE, STATES).map(({ node, text }) => `${node ?? ''} ${text}`);
     expect(steps).toEqual([
       'n2 vote: votes for n1',
@@ -90,14 +90,14 @@ describe('the way from the cause of a failure to the failure', () => {
     ]);
   });
 
-  test('names the crash of a node of which only its messages are seen', () => {
+  test('includes the crash of a node that only sent messages', () => {
     const steps = whyPath(TRACE, []).map(({ node, text }) => `${node ?? ''} ${text}`);
     expect(steps).toContain('n2 crash');
   });
 
   test.each([
-    [900, 'vote reply: n2 acknowledges what happened at 0.9 ms'],
-    [1_200, 'n2 has not acknowledged what happened at 1.2 ms'],
+    [900, 'vote reply: n2 acknowledges the event at 0.9 ms'],
+    [1_200, "n2 hasn't acknowledged the event at 1.2 ms"],
   ])(
     'says where the acknowledgement came that was needed, or that there was none (%i µs)',
     (sinceUs, text) => {
@@ -107,7 +107,7 @@ describe('the way from the cause of a failure to the failure', () => {
     },
   );
 
-  test('names what may have brought back a value: the crash of a node that knew better, and a late copy', () => {
+  test('shows what could have resurrected a value: a crash and a late duplicate', () => {
     const trace = new TraceWriter();
     trace.at(1).add('observe', 'n1', 'n1 remove(k0) after <v1-5d81b7c7>');
     trace.message('n3', 'n2', 'tell {key: "k0", versions: [1 items]}');
@@ -118,11 +118,11 @@ describe('the way from the cause of a failure to the failure', () => {
     trace.at(5000).add('observe', 'n2', 'n2 get(k0) gives <v1-5d81b7c7>');
     trace.violation('n2', 'n2 gives <v1-5d81b7c7> for k0', { values: ['n2', '<v1-5d81b7c7>', 'k0'] });
     const steps = whyPath(trace.events, []).map(({ node, text }) => `${node ?? ''} ${text}`);
-    const copy: unknown = expect.stringMatching(/^n2 tell: comes a second time, with "k0"/);
+    const copy: unknown = expect.stringMatching(/^n2 tell: arrives again, with "k0"/);
     expect(steps).toEqual(expect.arrayContaining(['n1 crash', copy]));
   });
 
-  test('has what nodes warned of when something was waited for in vain', () => {
+  test('includes warnings if the test timed out', () => {
     const trace = new TraceWriter();
     const fetched = trace.at(1).message('n2', 'n1', 'fetch reply {}');
     trace.at(1.1).add('log', 'n1', 'warn: TypeError: no such key', fetched);

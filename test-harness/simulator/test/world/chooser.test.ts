@@ -5,7 +5,7 @@ import { OverridingChooser, RecordingChooser, SeedChooser, SITE, siteName } from
 const sites = fc.array(fc.tuple(fc.nat(1000), fc.nat(1000), fc.nat(8)), { minLength: 2, maxLength: 30 });
 
 describe("a seed's choices", () => {
-  it('depend on the site alone, not on what was asked before', () => {
+  it('depend only on the site, not on earlier choices', () => {
     fc.assert(
       fc.property(fc.string(), sites, (seed, asked) => {
         const forward = new SeedChooser(seed);
@@ -46,12 +46,12 @@ describe("a seed's choices", () => {
         (sum, count) => sum + ((count - expected) * (count - expected)) / expected,
         0,
       );
-      // 63 degrees of freedom: beyond 117 once in 20,000 for a fair draw.
+      // With 63 degrees of freedom, a fair draw exceeds 117 once in 20,000 tries.
       expect(chiSquare).toBeLessThan(117);
     }
   });
 
-  it('of neighbouring sites are not correlated', () => {
+  it('are uncorrelated at neighboring sites', () => {
     const chooser = new SeedChooser('neighbours');
     let same = 0;
     for (let i = 0; i < 100_000; i++) {
@@ -60,7 +60,7 @@ describe("a seed's choices", () => {
     expect(Math.abs(same - 50_000)).toBeLessThan(800);
   });
 
-  it("of a node's own randomness are those of its own key", () => {
+  it("use a separate key for each node's random numbers", () => {
     const chooser = new SeedChooser('keys');
     const draws = (node: number): number[] =>
       Array.from({ length: 20 }, (_, i) => chooser.choose(SITE.random, node, i, 0, 1000));

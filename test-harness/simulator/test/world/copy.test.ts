@@ -33,8 +33,8 @@ const plain = fc.letrec((tie) => ({
   value: fc.oneof({ maxDepth: 4 }, scalar, fc.array(tie('value')), fc.dictionary(key, tie('value'))),
 })).value;
 
-describe('the copy that crosses between parties', () => {
-  it('encodes to the same bytes as the original, and knows their number', () => {
+describe('a copied value', () => {
+  it('has the same encoding as the original, and knows its size', () => {
     fc.assert(
       fc.property(plain, (value) => {
         const copied = copyValue(value, 'value');
@@ -45,7 +45,7 @@ describe('the copy that crosses between parties', () => {
     );
   });
 
-  it('goes as deep as the encoding does', () => {
+  it('may be nested as deeply as the encoding allows', () => {
     const nested = (levels: number): unknown => (levels === 0 ? [] : [nested(levels - 1)]);
     expect(copyValue(nested(MAX_VALUE_DEPTH), 'it').bytes).toBe(encode(nested(MAX_VALUE_DEPTH)).length);
     expect(() => copyValue(nested(MAX_VALUE_DEPTH + 1), 'it')).toThrow('nested deeper than');
@@ -86,14 +86,14 @@ describe('the copy that crosses between parties', () => {
     expect(hashes.size).toBe(values.length);
   });
 
-  it('says where the offender is', () => {
+  it('is rejected with the path of the invalid part', () => {
     expect(() => copyValue({ a: [0, () => 1] }, 'the arguments of vote')).toThrow(
       'the arguments of vote.a[1] is a function',
     );
     expect(() => copyValue({ at: new Date(0) }, 'the batch')).toThrow('the batch.at is an instance of Date');
   });
 
-  it('keeps its sums when a getter of the value copies something itself', () => {
+  it('has the right size and hash even if a getter makes another copy', () => {
     const sneaky = {
       a: 1,
       get b() {

@@ -45,7 +45,7 @@ describe('a crash', () => {
     });
   }
 
-  it('leaves nothing of the old incarnation running, and its Host inert', async () => {
+  it('stops the old incarnation and disables its Host', async () => {
     const events: string[] = [];
     let old: Host | undefined;
     const program: ToyProgram = (host) => {
@@ -73,7 +73,7 @@ describe('a crash', () => {
       await world.sleep(100);
       world.restart('n1');
       await world.sleep(10);
-      // The harness itself would never touch a dead Host; code that leaked out of its node could.
+      // The harness never uses a dead Host, but code that escaped its node could.
       void old?.disk.write({ late: 1 });
       void old?.peer<{ x(n: number): void }>('n2').x(1);
       old?.clock.after(1, () => events.push('ghost'));
@@ -120,7 +120,7 @@ describe('a crash', () => {
     expect(answers).toEqual([]);
   });
 
-  it('tells a script that waits for the node: interrupted, outcome unknown', async () => {
+  it('interrupts a script that is waiting for the node', async () => {
     const program: ToyProgram = () => ({ value: () => 1 });
     const options = toyRun(program, async (world) => {
       world.pause('n1');
@@ -236,7 +236,7 @@ describe('a disk', () => {
     }
   });
 
-  it('leaves the fate of a rejected write open', async () => {
+  it('may or may not keep a write that it rejected', async () => {
     const fates = new Set<string>();
     const program: ToyProgram = async (host) => {
       const before = await host.disk.read('a');
@@ -265,7 +265,7 @@ describe('a disk', () => {
     );
   });
 
-  it('shows a node its own writes at once, as copies', async () => {
+  it('lets a node read copies of its own writes immediately', async () => {
     const program: ToyProgram = async (host) => {
       const value = { list: [1] };
       const written = host.disk.write({ a: value });

@@ -6,7 +6,7 @@ import { runSimulation } from '../../src/node/index.ts';
 import { toyRun } from './toy.ts';
 import type { ToyNode, ToyProgram } from './toy.ts';
 
-/** A program that does a bit of everything, driven by its own randomness. */
+/** A random program that uses every part of the Host. */
 const busy: ToyProgram = async (host, servers) => {
   const boots = ((await host.disk.read<number>('boots')) ?? 0) + 1;
   await host.disk.write({ boots });
@@ -77,7 +77,7 @@ const plans = fc.array(
 );
 
 describe('a run is a pure function of code, test and choices', () => {
-  it('so that two runs agree in everything, whatever the seed and the faults', async () => {
+  it('so two runs are identical for any seed and faults', async () => {
     await fc.assert(
       fc.asyncProperty(fc.string(), plans, async (seed, plan) => {
         expect(await run(seed, plan)).toEqual(await run(seed, plan));
@@ -86,7 +86,7 @@ describe('a run is a pure function of code, test and choices', () => {
     );
   });
 
-  it('alone or among others that run at the same time', async () => {
+  it('even if other runs are going on at the same time', async () => {
     const plan = [0, 4, 1, 2, 4, 3, 4].map((what, i) => ({ node: `n${(i % 3) + 1}`, what, ms: 3000 }));
     const alone = await run('a', plan);
     const together = await Promise.all(['b', 'a', 'c'].map((seed) => run(seed, plan)));
@@ -94,7 +94,7 @@ describe('a run is a pure function of code, test and choices', () => {
     expect(new Set(together.map((result) => result.traceHash)).size).toBe(3);
   });
 
-  it('and every event of a recording names a cause that came before it', async () => {
+  it('and every recorded event comes after its cause', async () => {
     const plan = [4, 0, 1, 4, 2, 3, 4].map((what, i) => ({ node: `n${(i % 3) + 1}`, what, ms: 500 }));
     const { trace = [], traceHash } = await run('r', plan, true);
     expect(traceHash).toBe((await run('r', plan)).traceHash);
@@ -110,7 +110,7 @@ describe('a run is a pure function of code, test and choices', () => {
 });
 
 describe('the chooser', () => {
-  it('decides everything: with all choices recorded and overridden, any seed repeats the run', async () => {
+  it('makes every choice, so overriding them all repeats the run with any seed', async () => {
     const base = toyRun(busy, (world) => world.sleep(500), { network: () => labrpc({ unreliable: true }) });
     const first = await runSimulation({ ...base, seed: 'one', recordChoices: true });
     const overrides = Object.fromEntries((first.choices ?? []).map(({ site, value }) => [site, value]));

@@ -3,7 +3,7 @@ import { disk, promptDisk } from '../../src/faults/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
 import { toyRun } from './toy.ts';
 
-it('writes what waits at the speed of a new disk, and goes on with what it is at', async () => {
+it("finishes the current write, then does the queued ones at the new disk's speed", async () => {
   const ends: string[] = [];
   const options = toyRun(
     (host) => {

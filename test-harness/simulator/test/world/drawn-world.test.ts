@@ -5,7 +5,7 @@ import type { Device, DeviceContext, ScriptWorld } from '../../src/suite/index.t
 import { toyRun } from './toy.ts';
 import type { ToyNode, ToyProgram } from './toy.ts';
 
-/** n1 calls n2 every 2 ms; n2 begins to write when it is told to. */
+/** n1 calls n2 every 2 ms. n2 starts writing on command. */
 const program: ToyProgram = (host) => {
   host.serve({ beat: () => true });
   if (host.id === 'n1') {
@@ -44,7 +44,7 @@ test('an overlap is an event that reaches a server in the middle of a write', as
   expect(seen).toEqual([undefined, 'n2']);
 });
 
-test('a server is between two writes when the first is on its disk, and the second is not', async () => {
+test('a server is between two writes when only the first is durable', async () => {
   const { verdict, trace = [] } = await runSimulation(
     toyRun(
       program,
@@ -58,10 +58,10 @@ test('a server is between two writes when the first is on its disk, and the seco
   );
   expect(verdict).toEqual({ status: 'pass' });
   const crash = trace.find(({ kind }) => kind === 'crash');
-  expect(crash?.text).toBe('crash (the write under way: lost, with end: 2)');
+  expect(crash?.text).toBe('crash (1 pending write: lost, including end: 2)');
 });
 
-test('what a script does at an overlap follows from it', async () => {
+test("an overlap is recorded as the cause of the script's next action", async () => {
   const { trace = [] } = await runSimulation(
     toyRun(
       program,
@@ -74,7 +74,7 @@ test('what a script does at an overlap follows from it', async () => {
     ),
   );
   const parent = trace.find(({ kind }) => kind === 'crash')?.parent ?? 0;
-  expect(trace[parent - 1]).toMatchObject({ node: 'n2', text: 'takes in beat while it writes entry' });
+  expect(trace[parent - 1]).toMatchObject({ node: 'n2', text: 'receives beat while writing entry' });
 });
 
 test('a device call is a step, unless it waits for something to happen', async () => {
@@ -111,7 +111,7 @@ test('a device call is a step, unless it waits for something to happen', async (
   expect(seen).toEqual([undefined, 'n2']);
 });
 
-test('a plan draws how many servers there are, and what each of their disks is like', async () => {
+test("a plan chooses the number of servers and each server's disk", async () => {
   const run = async (servers: number): Promise<unknown> => {
     let took = 0;
     const { verdict } = await runSimulation(
@@ -141,7 +141,7 @@ test('a plan draws how many servers there are, and what each of their disks is l
   expect(await run(4)).toEqual({ status: 'pass' });
 });
 
-test('settings that a plan does not draw are those of the test', async () => {
+test("settings that the plan doesn't choose come from the test", async () => {
   const settings: unknown[] = [];
   await runSimulation(
     toyRun(

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { EventHeap, MAX_TIE } from '../../src/world/event-heap.ts';
 
-describe('the queue of events', () => {
-  it('gives events by time, then by tie, then in the order of their coming', () => {
+describe('the event queue', () => {
+  it('orders events by time, then by tie-breaker, then by insertion', () => {
     const keys = fc.record({ at: fc.integer({ min: 0, max: 20 }), tie: fc.constantFrom(0, 1, MAX_TIE) });
     fc.assert(
       fc.property(fc.array(keys, { maxLength: 200 }), (events) => {
@@ -42,7 +42,7 @@ describe('the queue of events', () => {
     );
   });
 
-  it('holds thousands', () => {
+  it('holds thousands of events', () => {
     const heap = new EventHeap<number>();
     for (let i = 5000; i > 0; i--) heap.push(i, 0, i);
     for (let i = 1; i <= 5000; i++) expect(heap.pop()).toBe(i);

@@ -6,7 +6,7 @@ import type { Strike } from '../../src/services/index.ts';
 import { toyRun } from './toy.ts';
 import type { ToyNode } from './toy.ts';
 
-/** The numbers that reach n2, in their order, when n1 sends them one after the other. */
+/** Has n1 send numbers in sequence, and returns them in the order in which n2 receives them. */
 async function heard(
   numbers: readonly number[],
   meddle: (world: ScriptWorld<ToyNode>, sending: Promise<void>) => Promise<void>,
@@ -35,11 +35,11 @@ async function heard(
   return arrived;
 }
 
-/** The first kind of event is the request, the second the answer. */
+/** The first kind of event is the request, and the second is the reply. */
 const [REQUEST, ANSWER] = [0, 1] as const;
 const second: AwaitedEvent = { kind: REQUEST, count: 2, withinMs: 100 };
 
-test('a message that is held back comes when it is released, after later ones', async () => {
+test('a held message arrives when it is released, after later messages', async () => {
   const meddle = async (world: ScriptWorld<ToyNode>, sending: Promise<void>): Promise<void> => {
     const met = await world.event(['n1', 'n2'], { ...second, keeps: 'it' });
     expect(met).toMatchObject({ node: 'n2', from: 'n1' });
@@ -49,7 +49,7 @@ test('a message that is held back comes when it is released, after later ones', 
   expect(await heard([1, 2, 3], meddle)).toEqual([1, 3, 2]);
 });
 
-test('a message of which a copy is kept comes in time, and once more', async () => {
+test('a copied message arrives on time, and again when the copy is released', async () => {
   const meddle = async (world: ScriptWorld<ToyNode>, sending: Promise<void>): Promise<void> => {
     const met = await world.event(['n2'], { ...second, keeps: 'a copy' });
     await sending;
@@ -58,21 +58,21 @@ test('a message of which a copy is kept comes in time, and once more', async () 
   expect(await heard([1, 2, 3], meddle)).toEqual([1, 2, 3, 2]);
 });
 
-test('an event that does not come is given up', async () => {
+test('waiting for an event times out if it never happens', async () => {
   const meddle = async (world: ScriptWorld<ToyNode>): Promise<void> => {
     expect(await world.event(['n2'], { ...second, count: 9, withinMs: 30 })).toBeUndefined();
-    // Answers reach n1 alone.
+    // Only n1 receives replies.
     expect(await world.event(['n2'], { kind: ANSWER, count: 1, withinMs: 30 })).toBeUndefined();
   };
   expect(await heard([1, 2, 3], meddle)).toEqual([1, 2, 3]);
 });
 
-test('a strike lasts for as many further strikes as it says', async () => {
+test('a strike lasts for the given number of later strikes', async () => {
   const strike: Strike = { kind: REQUEST, count: 1, fault: 'cut', whom: 'receiver', lasts: 0 };
   const strikes: readonly Strike[] = [
     // Lost.
     { ...strike, fault: 'hold' },
-    // Back when 4 has arrived.
+    // The link is restored once 4 has arrived.
     { ...strike, fault: 'hold', lasts: 2 },
     strike,
     strike,
@@ -81,7 +81,7 @@ test('a strike lasts for as many further strikes as it says', async () => {
   expect(await heard([1, 2, 3, 4, 5], meddle)).toEqual([3, 4, 2, 5]);
 });
 
-test('whatever strikes are drawn, all is whole when they are over', async () => {
+test('everything is repaired after any sequence of strikes', async () => {
   const meddle = async (world: ScriptWorld<ToyNode>): Promise<void> => {
     await strikeEvents(world, world.servers, drawStrikes(world.draw, 20));
     for (const node of world.servers) {

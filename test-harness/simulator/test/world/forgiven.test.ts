@@ -12,7 +12,7 @@ interface Peer {
 
 const passes = { status: 'pass' };
 
-/** Runs n1's program for 20 virtual seconds on a network that loses a lot. */
+/** Runs n1's program for 20 virtual seconds on a very lossy network. */
 async function verdictOf(program: ToyProgram): Promise<unknown> {
   const onN1: ToyProgram = (host, servers, observe) =>
     host.id === 'n1' ? program(host, servers, observe) : {};
@@ -23,7 +23,7 @@ async function verdictOf(program: ToyProgram): Promise<unknown> {
   return (await runSimulation(options)).verdict;
 }
 
-describe('correct code is not punished', () => {
+describe("correct code doesn't fail", () => {
   it('for calls that it fires and forgets', async () => {
     const program: ToyProgram = (host) => {
       const fire = (): void => {
@@ -59,7 +59,7 @@ describe('correct code is not punished', () => {
     expect(failures).toBe(20);
   });
 
-  it('for a rejection of its own that it handles within the grace', async () => {
+  it('for a rejection that it handles within the grace period', async () => {
     const program: ToyProgram = (host) => {
       const late = (async () => {
         await host.clock.sleep(1);
@@ -86,7 +86,7 @@ describe('correct code is not punished', () => {
     expect(simulatedMs).toBe(1_001);
   });
 
-  it('for a disk that fails, when it copes', async () => {
+  it('for a disk error that it handles', async () => {
     let errors = 0;
     const program: ToyProgram = (host) => {
       const run = async (): Promise<void> => {
@@ -139,7 +139,7 @@ describe('faulty code is', () => {
     },
   );
 
-  it('a crash at once, when a factory throws or rejects', async () => {
+  it('reported as a crash at once if its factory throws or rejects', async () => {
     const throws: ToyProgram = () => {
       throw new Error('no boot');
     };
@@ -151,7 +151,7 @@ describe('faulty code is', () => {
     });
   });
 
-  it('stopped by a budget, when it never stops', async () => {
+  it('stopped by a budget if it never stops', async () => {
     const runaway: ToyProgram = (host) => {
       const spin = (): void => void host.clock.after(0, spin);
       spin();
@@ -186,7 +186,7 @@ describe('faulty code is', () => {
     });
   });
 
-  it('caught when looking at it has effects', async () => {
+  it('caught if inspecting it has side effects', async () => {
     const options = toyRun(
       (host) => ({ look: () => host.clock.after(1, () => undefined) }),
       (world) => world.sleep(10),

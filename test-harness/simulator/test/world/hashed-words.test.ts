@@ -1,4 +1,4 @@
-import { sentences } from '@lockstep/linearizability';
+import { sentences, store, withKeys } from '@lockstep/linearizability';
 import { describe, expect, test } from 'vitest';
 import { refused } from '../../src/services/refused.ts';
 import { copyValue } from '../../src/world/copy.ts';
@@ -20,5 +20,21 @@ describe('a reworded sentence', () => {
 
   test('keeps the old wording in an error that code under test can catch and send', () => {
     expect(refused(reworded).message).toBe('get(k) gives 1');
+  });
+});
+
+describe('the empty key', () => {
+  test('prints as "" in an operation, and keeps its hash', () => {
+    const put = store.describe?.({ op: 'put', key: '', value: 'v' }, 1);
+    expect(String(put)).toContain('put("", "v")');
+    expect(hashOf(put)).toBe(hashOf('put(, "v") made version 1'));
+    expect(withKeys((name) => `get(${name('k')})`)).toBe('get(k)');
+  });
+
+  test('prints as "" in a sentence, whether or not the sentence quotes it', () => {
+    const table = sentences('lab', { bare: 'lost {key}', quoted: 'lost "{key}"' });
+    expect(String(table.say('bare', { key: '' }))).toBe('lost ""');
+    expect(String(table.say('quoted', { key: '' }))).toBe('lost ""');
+    expect(hashOf(table.say('bare', { key: '' }))).toBe(hashOf('lost '));
   });
 });

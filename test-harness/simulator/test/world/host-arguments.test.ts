@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { runSimulation } from '../../src/node/index.ts';
 import { toyRun } from './toy.ts';
 
-/** A Host's answer to this, in an event of its node. */
+/** Runs a call in a node's event and returns the Host's response. */
 async function said(act: (host: Host) => unknown): Promise<unknown> {
   let heard: unknown = 'nothing';
   const program = (host: Host): Record<string, never> => {
@@ -28,7 +28,7 @@ async function said(act: (host: Host) => unknown): Promise<unknown> {
   return heard;
 }
 
-/** Text that is another one each time that it is asked for; nobody may ask. */
+/** An object that converts to a different string each time. The Host must never convert it. */
 const changing = {
   toString: () => {
     throw new Error('somebody has run my code');
@@ -37,7 +37,7 @@ const changing = {
 const text = changing as unknown as string;
 const number = changing as unknown as number;
 
-describe('a Host tells whoever calls it what is wrong with an argument, and runs no code of it', () => {
+describe("a Host explains what is wrong with an argument, without running the argument's code", () => {
   it.each<[string, (host: Host) => unknown, Error]>([
     [
       'the name of a scope',
@@ -101,12 +101,12 @@ describe('a Host tells whoever calls it what is wrong with an argument, and runs
     expect(await said(act)).toEqual(error);
   });
 
-  it('but for what is logged: that never fails', async () => {
+  it('except for logging, which never fails', async () => {
     expect(await said((host) => host.log.info(text, changing))).toBeUndefined();
   });
 });
 
-describe('what is logged is looked at in recordings alone, and', () => {
+describe('only recorded runs read logged data, and', () => {
   const proxy = (run: () => void): object =>
     new Proxy({}, { ownKeys: () => (run(), []), getPrototypeOf: () => (run(), null) });
   it.each<[string, (run: () => void) => unknown]>([
@@ -137,7 +137,7 @@ describe('what is logged is looked at in recordings alone, and', () => {
     ],
     ['a proxy', (run) => proxy(run)],
     ['the prototype of bytes', (run) => Object.setPrototypeOf(Uint8Array.of(1), proxy(run))],
-  ])('%s of it does not run there either', async (_, make) => {
+  ])("they don't run %s in it", async (_, make) => {
     let runs = 0;
     const program = (host: Host): Record<string, never> => {
       host.log.info(
@@ -154,7 +154,7 @@ describe('what is logged is looked at in recordings alone, and', () => {
     expect(runs).toBe(0);
   });
 
-  it('plain data is shown', async () => {
+  it('they show plain data', async () => {
     const program = (host: Host): Record<string, never> => {
       host.log.info('look', { term: 3, list: [1, 2], bytes: Uint8Array.of(1), none: undefined });
       return {};

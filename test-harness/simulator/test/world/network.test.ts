@@ -22,7 +22,7 @@ interface Answer {
   readonly handled: number;
 }
 
-/** n1 calls n2 `calls` times, one after the other; both keep what they saw. */
+/** Has n1 call n2 `calls` times in sequence. Both record what they see. */
 function caller(calls: number, timeoutMs = 10_000): ToyProgram {
   return (host: Host) => {
     let handled = 0;
@@ -55,7 +55,7 @@ const read =
   (node: ToyNode): T =>
     (node[name] as () => T)();
 
-/** All answers of `calls` calls under a model, and what n2 handled. */
+/** Returns the results of `calls` calls under a model, and the requests that n2 handled. */
 async function measure(
   network: NetworkModel,
   calls: number,
@@ -92,7 +92,7 @@ describe("the course's network", () => {
     expect(answers.every(({ ok, tookMs }) => ok && tookMs >= 0.1 && tookMs < 0.5)).toBe(true);
   });
 
-  it('loses a tenth of the requests and a tenth of the replies when it is not, and says so at once', async () => {
+  it('loses a tenth of the requests and replies when it is unreliable, and fails those calls promptly', async () => {
     const { answers, seen } = await measure(labrpc({ unreliable: true }), 4000);
     const lost = answers.filter(({ ok }) => !ok);
     // 0.1 + 0.9 * 0.1 = 0.19; the bounds are four standard deviations.
@@ -106,7 +106,7 @@ describe("the course's network", () => {
     expect(mean).toBeLessThan(14);
   });
 
-  it('delays two replies of three by 200 to 2200 ms when reordering is on', async () => {
+  it('delays two thirds of the replies by 200 to 2200 ms when reordering is on', async () => {
     const { answers } = await measure(labrpc({ longReordering: true }), 3000);
     const late = answers.filter(({ tookMs }) => tookMs >= 200);
     expect(share(late, answers)).toBeGreaterThan(0.63);
@@ -154,8 +154,8 @@ describe("the course's network", () => {
   }
 });
 
-describe('network faults beyond the course', () => {
-  it('lose silently: the caller learns of it by its time-out alone, whether request or reply was lost', async () => {
+describe('additional network faults', () => {
+  it('lose requests and replies silently, so the caller only sees a timeout', async () => {
     const { answers } = await measure(compose(labrpc(), silentLoss(0.2)), 2000, 50);
     const lost = answers.filter(({ ok }) => !ok);
     expect(share(lost, answers)).toBeGreaterThan(0.32);
@@ -163,14 +163,14 @@ describe('network faults beyond the course', () => {
     expect(new Set(lost.map(({ tookMs }) => Math.round(tookMs)))).toEqual(new Set([50]));
   });
 
-  it('deliver a request twice, and a call still ends once', async () => {
+  it('deliver a request twice, but the call still ends only once', async () => {
     const { answers, seen } = await measure(compose(labrpc(), duplication(0.3, 5)), 1000);
     expect(answers.every(({ ok }) => ok)).toBe(true);
     expect(seen.length / answers.length).toBeGreaterThan(1.25);
     expect(seen.length / answers.length).toBeLessThan(1.35);
   });
 
-  it('deliver every message once more, so long after the first', async () => {
+  it('deliver every message again after a given delay', async () => {
     const { answers, seen } = await measure(compose(labrpc(), repetition(0.01)), 100);
     expect(answers.every(({ ok }) => ok)).toBe(true);
     expect(seen.slice(0, 198)).toEqual(Array.from({ length: 198 }, (_, i) => Math.floor(i / 2)));
@@ -206,7 +206,7 @@ describe('network faults beyond the course', () => {
     expect((await runSimulation(options)).verdict).toEqual({ status: 'pass' });
   });
 
-  it('partition into groups, lose what is on its way, and heal', async () => {
+  it('partition the network, lose messages in flight, and heal', async () => {
     const options = toyRun(
       caller(100_000, 20),
       async (world) => {

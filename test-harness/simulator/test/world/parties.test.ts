@@ -3,7 +3,7 @@ import { runSimulation } from '../../src/node/index.ts';
 import { toyRun } from './toy.ts';
 import type { ToyProgram } from './toy.ts';
 
-describe('parties share nothing', () => {
+describe('nodes and the script share nothing', () => {
   it("an event runs all of its node's microtasks before the next event begins", async () => {
     const log: string[] = [];
     const program: ToyProgram = (host) => {
@@ -52,7 +52,7 @@ describe('parties share nothing', () => {
     expect(stored.secret).toEqual([1]);
   });
 
-  it("a script's results are copies, and its steps are events of their own", async () => {
+  it("a script's results are copies, and its steps are separate events", async () => {
     const inner = { n: 1 };
     const program: ToyProgram = () => ({ get: () => inner });
     const options = toyRun(program, async (world) => {

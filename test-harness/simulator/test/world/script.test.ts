@@ -30,7 +30,7 @@ describe('a script', () => {
     });
   });
 
-  it('waits for a condition, and fails with a violation of its own making when it does not come', async () => {
+  it('waits for a condition, and fails with its own violation on timeout', async () => {
     const options = toyRun(silent, async (world) => {
       const start = world.now;
       const at = await world.until(() => (world.now >= 50 ? world.now : undefined), {
@@ -84,7 +84,7 @@ describe('a script', () => {
     });
   });
 
-  it('runs threads beside each other, and fails with the first that fails', async () => {
+  it('runs concurrent tasks, and fails with the first one that fails', async () => {
     const log: string[] = [];
     const options = toyRun(silent, async (world) => {
       const thread = (name: string) => async (): Promise<void> => {
@@ -99,7 +99,7 @@ describe('a script', () => {
     expect(log).toEqual(['a', 'b', 'a', 'b', 'a', 'b']);
   });
 
-  it('that throws something else is a defect of the suite, never a verdict', async () => {
+  it('that throws any other error is a bug in the suite, not a verdict', async () => {
     const options = toyRun(silent, async (world) => {
       await world.sleep(1);
       throw new TypeError('a typo in the suite');
@@ -129,7 +129,7 @@ describe('a script', () => {
     expect(nonces.size).toBe(200);
   });
 
-  it('draws a plan up front, which the result carries and an artefact can replace', async () => {
+  it('draws a plan first, which appears in the result and which a failure file can replace', async () => {
     const plan = (draw: Draw): unknown => ({ steps: draw.sample([1, 2, 3, 4], 2) });
     const options = toyRun(silent, (world) => world.sleep(1), { plan });
     const first = await runSimulation(options);
@@ -165,7 +165,7 @@ describe('judges', () => {
     return {};
   };
 
-  it('end the run with the event in which the property broke', async () => {
+  it('end the run at the event that violated the property', async () => {
     const options = toyRun(ticking, (world) => world.sleep(1000), { lab: { judges: () => [counting(5)] } });
     expect((await runSimulation(options)).verdict).toMatchObject({
       kind: 'safety',
@@ -174,7 +174,7 @@ describe('judges', () => {
     });
   });
 
-  it('have the last word when the script has come to its end', async () => {
+  it('run a final check when the script has finished', async () => {
     const incomplete: Judge = {
       property: 'completeness',
       observe: () => undefined,
@@ -191,7 +191,7 @@ describe('judges', () => {
     });
   });
 
-  it('that are advisory never decide, and explain a failure for another reason', async () => {
+  it('that are advisory never fail a run, but explain other failures', async () => {
     const judges = (): Judge[] => [counting(3, true)];
     const fine = toyRun(ticking, (world) => world.sleep(1000), { lab: { judges } });
     expect((await runSimulation(fine)).verdict).toEqual({ status: 'pass' });
@@ -206,7 +206,7 @@ describe('judges', () => {
 });
 
 describe('a device', () => {
-  it('answers calls of nodes one at a time, in events of its own, with copies', async () => {
+  it('answers calls one at a time, in its own events, with copied values', async () => {
     const results: boolean[] = [];
     const makeLock = (): Device => {
       let holder: string | undefined;
@@ -239,7 +239,7 @@ describe('a device', () => {
     expect(result.trace?.some(({ text }) => text.includes('holds the lock'))).toBe(true);
   });
 
-  it('may put an answer off, plan ahead, observe, and be held by the script', async () => {
+  it('can defer an answer, schedule events, make observations and be controlled by the script', async () => {
     const rang: string[] = [];
     const seen: string[] = [];
     class Bell implements Device {

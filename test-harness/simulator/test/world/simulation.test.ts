@@ -46,7 +46,7 @@ describe('a simulation', () => {
     expect(result.simulatedMs).toBeGreaterThanOrEqual(1000);
   });
 
-  it('is the same again with the same seed, and different with another', async () => {
+  it('repeats with the same seed and differs with another', async () => {
     const run = (seed: string): Promise<string> =>
       runSimulation(
         toyRun(echoing, (world) => world.sleep(2000), { seed, network: () => labrpc({ unreliable: true }) }),
@@ -64,13 +64,13 @@ describe('a simulation', () => {
     expect(recorded.trace?.length).toBeGreaterThan(100);
   });
 
-  it('says so when a script waits for something that can never happen', async () => {
+  it('fails if a script waits for something that can never happen', async () => {
     const silent: ToyProgram = () => ({});
     const result = await runSimulation(toyRun(silent, () => new Promise<void>(() => undefined)));
     expect(result.verdict).toMatchObject({ status: 'fail', kind: 'liveness' });
   });
 
-  it('charges an exception in a timer to the node as a crash, with its message', async () => {
+  it("reports an exception in a timer as that node's crash, with its message", async () => {
     const program: ToyProgram = (host: Host) => {
       host.clock.after(10, () => {
         throw new TypeError('oops');

@@ -3,7 +3,7 @@ import { runSimulation } from '../../src/node/index.ts';
 import { toyRun } from './toy.ts';
 import type { ToyProgram } from './toy.ts';
 
-it('a storm of messages ends the run long before the budget of a whole run is spent', async () => {
+it('a message storm ends the run long before its budget is spent', async () => {
   const storm: ToyProgram = (host) => {
     host.serve({ echo: () => 1 });
     if (host.id !== 'n1') return {};

@@ -7,7 +7,7 @@ import * as thrown from '../../src/world/thrown.ts';
 const describeThrown = (error: unknown) => thrown.describeThrown(error, NODE_ENGINE.isProxy);
 const describeRefusal = (error: unknown) => thrown.describeRefusal(error, NODE_ENGINE.isProxy);
 
-/** Whoever looks at it runs code, which throws. */
+/** An object that throws when it is inspected. */
 const trap = (): never => {
   throw new Error('somebody looked');
 };
@@ -15,7 +15,7 @@ const TRAPS = { get: trap, getPrototypeOf: trap, getOwnPropertyDescriptor: trap,
 
 class LostQuorum extends Error {}
 
-describe('what was thrown is described', () => {
+describe('a thrown value is described', () => {
   it('by its name and message', () => {
     expect(describeThrown(new TypeError('no')).text).toBe('TypeError: no');
     expect(describeThrown(new LostQuorum('of n1')).text).toBe('LostQuorum: of n1');
@@ -23,11 +23,11 @@ describe('what was thrown is described', () => {
     expect(describeThrown('words').text).toBe('words');
   });
 
-  it('by its kind when it says nothing of itself', () => {
+  it('by its type if it has neither', () => {
     const texts = [null, undefined, 7, Symbol('x'), {}].map((value) => describeThrown(value));
     expect(texts.map(({ text }) => text)).toEqual(['null', 'undefined', '7', 'a symbol', 'an object']);
-    expect(texts.every(({ isMute }) => isMute)).toBe(true);
-    expect(describeThrown(new Error()).isMute).toBe(false);
+    expect(texts.every(({ isAnonymous }) => isAnonymous)).toBe(true);
+    expect(describeThrown(new Error()).isAnonymous).toBe(false);
   });
 
   it('without running any of its code', () => {
@@ -39,7 +39,7 @@ describe('what was thrown is described', () => {
     expect(describeThrown(withGetter).text).toBe('Error');
   });
 
-  it('as a refusal to copy by its message alone', () => {
+  it('by its message only if it is a copy error', () => {
     expect(describeRefusal(new NotPlainData('a function'))).toBe('a function');
     expect(describeRefusal(new TypeError('no'))).toBe('TypeError: no');
     expect(describeRefusal(new Proxy(new NotPlainData('a function'), TRAPS))).toBe('an object');
@@ -50,13 +50,13 @@ describe('a violation that code under test may catch', () => {
   const violation = { kind: 'crash', property: 'contract', message: 'twice' } as const;
   const caught = new ViolationError(violation);
 
-  it('is found in what was thrown, and in nothing that looks like it', () => {
+  it('is recognized when it is thrown, but imitations are not', () => {
     expect(ViolationError.violationOf(caught)).toEqual(violation);
     for (const like of [Object.create(caught), new Proxy(caught, {}), { violation }, violation, undefined])
       expect(ViolationError.violationOf(like)).toBeUndefined();
   });
 
-  it('leads to no way of making one, and to nothing that can be changed', () => {
+  it('gives no way to forge another one or to change shared objects', () => {
     const prototype = Object.getPrototypeOf(caught) as object;
     expect(caught.constructor).not.toBe(ViolationError);
     expect(Object.isFrozen(prototype)).toBe(true);

@@ -11,7 +11,7 @@ const read =
 const passes = { status: 'pass' };
 
 describe("a node's clock", () => {
-  it('never goes back, whatever is done to it', () => {
+  it('never runs backward', () => {
     const clock = new NodeClock();
     const readings: number[] = [];
     for (let now = 0; now < 1000; now += 10) {
@@ -24,7 +24,7 @@ describe("a node's clock", () => {
       expect(reading).toBeGreaterThanOrEqual(readings[i - 1] ?? 0);
   });
 
-  it('is told with all digits of its rate, for the hash of a run counts them', async () => {
+  it('is described with all digits of its rate, because they go into the trace hash', async () => {
     const bend = toyRun(
       () => ({}),
       async (world) => world.bendClock('n1', { skewMs: 0.1 + 0.2, rate: 1 / 3 }),
@@ -56,7 +56,7 @@ describe("a node's clock", () => {
 });
 
 describe('timers', () => {
-  it('of one node that are due together run in the order of their making', async () => {
+  it('that are due together on one node run in the order they were set', async () => {
     const order: number[] = [];
     const program: ToyProgram = (host) => {
       if (host.id !== 'n1') return {};
@@ -70,7 +70,7 @@ describe('timers', () => {
     expect(order).toEqual(Array.from({ length: 50 }, (_, i) => i));
   });
 
-  it('of different nodes that are due together run in an order that the seed chooses', async () => {
+  it('that are due together on different nodes run in an order that the seed chooses', async () => {
     const orders = new Set<string>();
     for (let seed = 0; seed < 40; seed++) {
       const order: string[] = [];
@@ -97,7 +97,7 @@ describe('a machine', () => {
     return { ticks: () => ticks };
   };
 
-  it('that is paused does nothing, and then goes on', async () => {
+  it('does nothing while it is paused, and then continues', async () => {
     const options = toyRun(counting, async (world) => {
       await world.sleep(100);
       const before = await world.invoke('n1', 'ticks', read<number>('ticks'));
@@ -112,7 +112,7 @@ describe('a machine', () => {
     expect((await runSimulation(options)).verdict).toEqual(passes);
   });
 
-  it('serves one event after the other: a flood of calls queues, and takes its time', async () => {
+  it('handles one event at a time, so a flood of calls queues up', async () => {
     const calls = 1000;
     const ends: number[] = [];
     const program: ToyProgram = (host) => {
@@ -135,7 +135,7 @@ describe('a machine', () => {
     });
     expect((await runSimulation(options)).verdict).toEqual(passes);
     expect(ends.length).toBe(calls);
-    // 5 µs for each request at n2: the last can't have been answered before 5 ms.
+    // Each request takes n2 5 µs, so the last reply can't come before 5 ms.
     expect(Math.max(...ends)).toBeGreaterThan(5);
     expect(Math.max(...ends)).toBeLessThan(20);
   });
@@ -159,12 +159,12 @@ describe('a machine', () => {
       await world.sleep(1000);
     });
     await runSimulation(options);
-    // Out of n1 and into n2: twice 8 ms.
+    // 8 ms to leave n1, and 8 ms to enter n2.
     expect(took[0]).toBeGreaterThan(16);
     expect(took[0]).toBeLessThan(17);
   });
 
-  it('that is slowed takes so many times as long for everything', async () => {
+  it('that is slowed takes longer for everything, by that factor', async () => {
     const took: number[] = [];
     const program: ToyProgram = (host) => {
       host.serve({ work: () => 1 });

@@ -2,7 +2,7 @@ import type { Host, NodeId } from '@lockstep/api';
 import type { Implementation, RunOptions } from '../../src/suite/run.ts';
 import type { Lab, Observation, ScriptWorld, Test } from '../../src/suite/index.ts';
 
-/** A node's code in these tests: a function of its Host, and what the script may do with it. */
+/** A node's driver in these tests: the methods that the script can call. */
 export interface ToyNode {
   readonly [method: string]: unknown;
 }
@@ -14,7 +14,7 @@ export type ToyProgram = (
   observe: (seen: Observation) => void,
 ) => ToyNode | Promise<ToyNode>;
 
-/** A lab of one test, whose implementation is a plain function (no compartment). */
+/** A lab with one test. Its implementation is a plain function, without a compartment. */
 export function toyLab(
   test: Partial<Test<ScriptWorld<ToyNode>>> & Pick<Test<ScriptWorld<ToyNode>>, 'run'>,
   parts: Partial<Lab> = {},

@@ -1,3 +1,4 @@
+import type { Role } from '@lockstep/simulator/trace';
 import type { Axis } from './axis.ts';
 import type { Message, Run, Span } from './run.ts';
 import { say } from './words.ts';
@@ -159,10 +160,11 @@ export class Drawing {
     for (const span of this.#run.roles) {
       if (!this.#isSeen(span)) continue;
       const [x, y, width, height] = this.#box(span, -half, 2 * half);
-      context.fillStyle = roleColour(span.text, this.#palette.isDark);
+      const role = this.#run.role(span.text);
+      context.fillStyle = roleColour(role, this.#palette.isDark);
       context.fillRect(x, y, width, height);
       context.fillStyle = this.#palette.soft;
-      if (!span.text.startsWith('follower')) this.#label(say(span.text), x, y + 6, width);
+      if (!role.name.startsWith('follower')) this.#label(say(span.text), x, y + 6, width);
     }
   }
 
@@ -320,10 +322,9 @@ export function formatTime(atUs: number, stepUs: number): string {
 }
 
 /** Each term or epoch has its own colour, which is strongest for the leader. */
-export function roleColour(role: string, isDark: boolean): string {
-  const number = Number(/\d+/.exec(role)?.[0] ?? 0);
-  const hue = (number * 137.5 + 200) % 360;
-  if (/^(leader|primary)/.test(role)) return `hsl(${hue} 65% ${isDark ? 30 : 78}%)`;
-  if (role.startsWith('candidate')) return `hsl(${hue} 45% ${isDark ? 22 : 90}%)`;
+export function roleColour({ name, leads, epoch }: Role, isDark: boolean): string {
+  const hue = (epoch * 137.5 + 200) % 360;
+  if (leads) return `hsl(${hue} 65% ${isDark ? 30 : 78}%)`;
+  if (name.startsWith('candidate')) return `hsl(${hue} 45% ${isDark ? 22 : 90}%)`;
   return `hsl(215 15% ${isDark ? 15 : 95}%)`;
 }

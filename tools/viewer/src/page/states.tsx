@@ -85,6 +85,7 @@ export function States({ run, cursor, onPick }: Props): VNode {
       {nodes.map((node) => (
         <NodeCard
           key={node}
+          run={run}
           node={node}
           held={now.get(node) ?? EMPTY}
           before={before.get(node) ?? EMPTY}
@@ -163,6 +164,7 @@ function senderFirst(step: Work): string {
 const EMPTY: Held = new Map();
 
 interface CardProps {
+  readonly run: Run;
   readonly node: string;
   readonly held: Held;
   readonly before: Held;
@@ -172,7 +174,7 @@ interface CardProps {
   readonly children: VNode;
 }
 
-function NodeCard({ node, held, before, atUs, isActive, isDown, children }: CardProps): VNode {
+function NodeCard({ run, node, held, before, atUs, isActive, isDown, children }: CardProps): VNode {
   const groups = groupsOf(held, before);
   const role = [...held].find(([name]) => name.endsWith('/role'))?.[1];
   const dark = matchMedia('(prefers-color-scheme: dark)').matches;
@@ -182,7 +184,7 @@ function NodeCard({ node, held, before, atUs, isActive, isDown, children }: Card
         {visibleText(node)}
         {isDown && <span class="role down">{say('down')}</span>}
         {role !== undefined && (
-          <span class="role" style={{ background: roleColour(role, dark) }}>
+          <span class="role" style={{ background: roleColour(run.role(role), dark) }}>
             {visibleText(say(role))}
           </span>
         )}

@@ -3,7 +3,9 @@ import { scopeOf } from '../message-event.ts';
 import type { Rpc } from '../rpc.ts';
 import { messageOf, type Work } from './works.ts';
 
-/** Which servers replicate one log together: of a sharded store, each group, and the controller. */
+/**
+ * Finds the groups of servers that replicate one log. In a sharded store, these are the groups and the controller.
+ */
 export class Groups {
   readonly #parents = new Map<NodeId, NodeId>();
   readonly #scopes: readonly string[];
@@ -24,22 +26,22 @@ export class Groups {
     }
   }
 
-  /** True if there is more than one, so that it matters which of them is in charge. */
+  /** Whether there is more than one group. */
   get areSeveral(): boolean {
     return new Set([...this.#parents.keys()].map((node) => this.#find(node))).size > 1;
   }
 
-  /** True if a message only copies a log that serves something above it: followers then repeat what is known. */
+  /** Reports whether a message only replicates the log under a service. Such messages rarely show anything new. */
   isCopy(message: Rpc | undefined): boolean {
     return this.#hasService && message !== undefined && this.#scopes.includes(scopeOf(message));
   }
 
-  /** One server that stands for the group of a node; `undefined` for clients. */
+  /** Returns the server that represents a node's group, or `undefined` for a client. */
   of(node: NodeId | undefined): NodeId | undefined {
     return node === undefined || !this.#parents.has(node) ? undefined : this.#find(node);
   }
 
-  /** The nodes that take part in these works; of servers, those that clients or other groups have talked to, if any. */
+  /** Returns the servers in these works that talked to clients or other groups. If none did, it returns all nodes. */
   actorsIn(works: Iterable<Work>): ReadonlySet<NodeId | undefined> {
     const ends = [...works].map((work) => [work.node, messageOf(work)?.from] as const);
     const outer = ends.filter(([to, from]) => from !== undefined && this.of(to) !== this.of(from));
@@ -47,7 +49,7 @@ export class Groups {
     return new Set(served.length > 0 ? served : ends.flat());
   }
 
-  /** True if a message of one group has set a work of another one off. */
+  /** Reports whether a message from another group triggered the work. */
   isBetween(work: Work): boolean {
     const [from, to] = [this.of(messageOf(work)?.from), this.of(work.node)];
     return from !== undefined && to !== undefined && from !== to;

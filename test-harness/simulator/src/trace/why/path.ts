@@ -6,21 +6,21 @@ import { causes, overlaps } from './rules/causes.ts';
 import { crashes, firstCrashes } from './rules/crashes.ts';
 import { handover, roles } from './rules/leaders.ts';
 import { acknowledgements, invariant, moments } from './rules/moments.ts';
-import { ownership, whereabouts } from './rules/shards.ts';
-import { lastHeard, lastRound, network } from './rules/silence.ts';
+import { ownership, missingShards } from './rules/shards.ts';
+import { lastReceived, lastRound, network } from './rules/silence.ts';
 import { copies, values } from './rules/values.ts';
 import { Renderer, stepAt, type WhyStep } from './step.ts';
 import { newsOf, storyOf, triggerOf, type Evidence, type Found, type Rule, type Story } from './story.ts';
 import type { Work } from './works.ts';
 
 /**
- * The rules that look for a path, each with the weight of what it finds: of a long path, the lightest is left out, and
- * what weighs less than 1 is only in a short one. The rules of a stage know what the stages before it have found.
+ * The rules that find steps, each with a weight. If there are too many steps, the lightest are dropped. Steps that
+ * weigh less than 1 appear only in short paths. Each stage sees what the earlier stages found.
  */
 const STAGES: readonly (readonly (readonly [weight: number, rule: Rule])[])[] = [
-  // What contradicts what.
+  // The events that contradict each other.
   [[9, moments]],
-  // What led there.
+  // Their causes.
   [
     [9, invariant],
     [9, acknowledgements],
@@ -29,16 +29,16 @@ const STAGES: readonly (readonly (readonly [weight: number, rule: Rule])[])[] = 
     [6, values],
     [6, copies],
   ],
-  // Who was in charge, and what they knew.
+  // Who was leader, and what each node knew.
   [
     [7, crashes],
     [5, ownership],
-    [1, whereabouts],
-    [0.8, lastHeard],
+    [1, missingShards],
+    [0.8, lastReceived],
     [3, roles],
     [3, handover],
   ],
-  // What came between.
+  // Crashes and network faults in between.
   [
     [2, firstCrashes],
     [2, network],
@@ -46,21 +46,21 @@ const STAGES: readonly (readonly (readonly [weight: number, rule: Rule])[])[] = 
   ],
 ];
 
-/** Steps of a path at the most. */
+/** The maximum number of steps in a path. */
 export const MAX_STEPS = 15;
 
-/** With fewer steps, a path has room for what explains little. */
+/** A path with fewer steps has room for minor ones. */
 const FEW_STEPS = 6;
 
-/** How often a path says the same with other numbers: done twice, it may be what broke; a third time says no more. */
+/** How many similar steps a path shows. Doing something twice may be the bug, but a third time adds nothing. */
 const MAX_ALIKE = 2;
 
 /**
- * The events that led to the violation at the end of a trace, in order, at most {@link MAX_STEPS}; none when the trace
- * does not end in a violation.
+ * Returns up to {@link MAX_STEPS} events that led to a trace's violation, in order. The result is empty if there is
+ * no violation.
  *
- * @param explanation the first invariant that was seen broken inside, as the trace words it.
- * @param phrases what texts of the trace and the states say; those of steps are added.
+ * @param explanation the text of the note about the first internal invariant that broke.
+ * @param phrases the phrases of the states. It receives those of the steps.
  */
 export function whyPath(
   trace: readonly TraceEvent[],
@@ -111,7 +111,7 @@ function choose(story: Story, found: Found): Work[] {
   return chosen;
 }
 
-/** What a work has in common with those that do the same with other numbers. */
+/** Returns a key that is equal for works that differ only in their numbers. */
 function kindOf(story: Story, work: Work): string {
   const news = newsOf(story, work).map((text) => text.replace(/\d+/g, '#'));
   return news.length === 0 ? triggerOf(work) : [work.node, ...new Set(news)].join();

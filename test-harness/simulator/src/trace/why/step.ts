@@ -10,39 +10,39 @@ import { say } from '../words.ts';
 import { newsOf, type Story } from './story.ts';
 import { insideOf, messageOf, textsOf, type Work } from './works.ts';
 
-/** One step on the way from the cause of a failure to the failure. */
+/** One step on the path from a failure's cause to the failure. */
 export interface WhyStep {
-  /** Of the event in the trace. */
+  /** The event's sequence number in the trace. */
   readonly sequence: number;
   readonly atUs: number;
   readonly kind: TraceKind;
   readonly node?: NodeId;
-  /** The sender of the message that set it off. */
+  /** The sender of the message that triggered the step. */
   readonly from?: NodeId;
-  /** The event, as the rest of a sentence about the node. */
+  /** What the node did, without the node's name. */
   readonly text: string;
 }
 
-/** Characters of one thing that a step says, and how many things it says. */
+/** The maximum length of each part of a step, and the maximum number of parts. */
 const MAX_TEXT = 110;
 const MAX_TEXTS = 3;
 
-/** With more steps, a path has no room for all that is said in them. */
+/** In a longer path, each step gets half the space. */
 const LONG_PATH = 10;
 
-/** Says in one line each what the works of a path have done. */
+/** Describes each work on a path in one line. */
 export class Renderer {
   readonly #story: Story;
-  /** Characters that a step may have. */
+  /** How many characters a step may have. */
   readonly #room: number;
 
-  /** @param length of the path. */
+  /** @param length the number of steps in the path. */
   constructor(story: Story, length: number) {
     this.#story = story;
     this.#room = (length > LONG_PATH ? 1 : 2) * MAX_TEXT;
   }
 
-  /** @param clues what rules say of the work. */
+  /** @param clues what the rules found out about the work. */
   stepOf(work: Work, clues: readonly (string | Sentence)[]): WhyStep {
     const { phrases, works } = this.#story;
     const { opener } = work;
@@ -66,7 +66,7 @@ export class Renderer {
     }
     if (opener.kind === 'boot' && texts.length === 0) return stepAt(opener, this.#describeBoot(work));
     const parts = texts.length === 0 ? [this.#shorten(opener.text, MAX_TEXT)] : texts;
-    // What is seen of a node from outside has its name in the text.
+    // A device's report about a node starts with that node's name.
     const { node } = phrases.seenOf(opener.text);
     if (opener.node === undefined && node !== undefined && works.nodes.includes(node)) {
       const seen = parts.map((text) => phrases.seenOf(text).what);
@@ -76,7 +76,7 @@ export class Renderer {
       'one by one',
       parts.map((text) => phrases.of(text)),
     );
-    // That nothing has restarted a timer since it was set may be all there is to see.
+    // Name the timer, because the bug may be that nothing reset it.
     const isTimer = opener.kind === 'timer' && texts.length > 0;
     return stepAt(
       opener,
@@ -84,7 +84,7 @@ export class Renderer {
     );
   }
 
-  /** What is to be said of a work: what rules say of it in any case, the violation's values before the rest. */
+  /** Picks the texts for a work. Texts with the violation's values come first, then the rules' clues. */
   #textsOf(work: Work, said: readonly (string | Sentence)[]): string[] {
     const { phrases, tokens } = this.#story;
     const news = newsOf(this.#story, work);
@@ -95,7 +95,7 @@ export class Renderer {
     return texts.map((text) => this.#shorten(text, texts.length === 1 ? this.#room : MAX_TEXT));
   }
 
-  /** A boot as text: how long its node had been down, and how far the snapshot reached that it then had. */
+  /** Describes a boot, with the time of the crash before it and the snapshot that the node had. */
   #describeBoot({ node, opener: { sequence, atUs, text } }: Work): string {
     const { works, phrases } = this.#story;
     const crash = works.lastOf(node, 'crash', sequence)?.opener;
@@ -121,19 +121,19 @@ export class Renderer {
   }
 }
 
-/** True if others say the same of an operation, and more. */
+/** Reports whether another text already covers the same operation. */
 function isSaid(said: string | Sentence, others: readonly string[]): boolean {
   if (typeof said === 'string' || said.values['operation'] === undefined) return false;
   const operation = String(said.values['operation'] as string | Sentence);
   return others.some((other) => other.includes(operation));
 }
 
-/** A step that says this of an event. */
+/** Makes a step from an event and a description. */
 export function stepAt({ sequence, atUs, kind, node }: TraceEvent, text: string): WhyStep {
   return { sequence, atUs, kind, ...(node === undefined ? {} : { node }), text };
 }
 
-/** What a message said, or what came of it, and in brackets what it said, as far as there is room. */
+/** Describes a delivery by its effects, and adds the message's body if there is room. */
 function describeDelivery(message: Rpc, effects: readonly (string | Sentence)[], room: number): Sentence {
   if (effects.length === 0) return sayBriefly(message, room);
   const { isReply, body } = message;

@@ -10,47 +10,47 @@ import { Groups } from './groups.ts';
 import { Tokens } from './tokens.ts';
 import { insideOf, messageOf, textsOf, Works, type Work } from './works.ts';
 
-/** A work that answers a question about the failure. */
+/** A work that helps to explain the failure. */
 export interface Clue {
-  /** Absent where the question has no answer. */
+  /** Undefined if the rule found nothing. */
   readonly work: Work | undefined;
-  /** What there is to say beside what the work says itself. */
+  /** Text to add to the work's own description. */
   readonly says?: string | Sentence;
-  /** The part of its rule's weight that it has; default: 1. */
+  /** The fraction of the rule's weight that this clue gets. Default: 1. */
   readonly worth?: number;
 }
 
-/** What is known of a work: how much it explains, and what clues say of it. */
+/** A work's weight, and the texts that clues added to it. */
 export interface Evidence {
   readonly weight: number;
   readonly said: readonly (string | Sentence)[];
 }
 
-/** Works of a run that explain its failure. */
+/** The works found so far. */
 export type Found = ReadonlyMap<Work, Evidence>;
 
-/** Looks for the answers to one question about a failure; knows what the stages before it have found. */
+/** Looks for one kind of clue. `found` has the results of the earlier stages. */
 export type Rule = (story: Story, found: Found) => Iterable<Clue>;
 
-/** A run that failed, as rules look at it. */
+/** A failed run, prepared for the rules. */
 export interface Story {
   readonly trace: readonly TraceEvent[];
   readonly states: readonly StateChange[];
   readonly phrases: Phrases;
   readonly hints: TraceHints;
   readonly violation: TraceEvent;
-  /** The texts among the values of the violation. */
+  /** The strings in the violation's values. */
   readonly values: readonly string[];
-  /** The first invariant that was seen broken inside, as the trace words it. */
+  /** The text of the note about the first internal invariant that broke. */
   readonly explanation: string | undefined;
   readonly works: Works;
   readonly tokens: Tokens;
   readonly groups: Groups;
-  /** Nodes that tell what changes inside. */
+  /** The nodes that report changes in their internal state. */
   readonly open: ReadonlySet<NodeId | undefined>;
 }
 
-/** The story of a run up to its violation; `undefined` when there is none. */
+/** Prepares a run up to its violation. Returns `undefined` if there is no violation. */
 export function storyOf(
   trace: readonly TraceEvent[],
   states: readonly StateChange[],
@@ -62,7 +62,7 @@ export function storyOf(
   const violation = trace[end];
   if (violation === undefined) return undefined;
   const whole = trace.slice(0, end + 1);
-  // What came after the last moment that the violation speaks of has not led to it.
+  // Events after the last one that the violation refers to can't have caused it.
   const events = upToStory(whole) ?? whole;
   const last = events === whole ? Infinity : (events.at(-2)?.sequence ?? 0);
   const held = states.filter(([sequence]) => sequence <= last);
@@ -85,16 +85,16 @@ export function storyOf(
   };
 }
 
-/** What a work says by itself; empty when it has changed nothing that one sees. */
+/** Returns the texts of a work's visible effects. */
 export function newsOf({ works, tokens, open, violation, explanation }: Story, work: Work): string[] {
   const named = textsOf(work, 'observe', 'device', 'log', 'lost').filter((text) => tokens.areIn(text));
-  // Of a node that tells what changes inside, what else is seen counts only when the violation speaks of it.
+  // If a node reports its internal state, observations matter only if they contain one of the violation's values.
   const isEnough = open.has(work.node) || named.length > 0;
-  // What the code said just before it failed is worth a line, and what it warned of while others waited.
+  // Show the last log line before the failure. If the test timed out, show warnings too.
   const isLast = work === works.of(violation.parent);
-  const isVain = violation.node === undefined;
+  const isTimeout = violation.node === undefined;
   const logs = work.events
-    .filter(({ kind, phrase }) => kind === 'log' && (isLast || (isVain && phrase?.id === 'trace/warning')))
+    .filter(({ kind, phrase }) => kind === 'log' && (isLast || (isTimeout && phrase?.id === 'trace/warning')))
     .map(({ text }) => text);
   const all = [
     ...logs.slice(-1),
@@ -107,23 +107,23 @@ export function newsOf({ works, tokens, open, violation, explanation }: Story, w
   return [...new Set(all)];
 }
 
-/** What a work has in common with those that the same thing sets off. */
+/** Returns a key that is equal for works with the same kind of trigger. */
 export function triggerOf(work: Work): string {
   const message = messageOf(work);
   return [work.node, work.opener.kind, message?.from, message && shapeKey(message)].join();
 }
 
-/** The first of these works for each thing that sets works off, so many at the most. */
-export function firstOfEach(works: readonly Work[], most: number, isMeant = (_work: Work) => true): Work[] {
+/** Returns the first matching work for each kind of trigger, up to `most`. */
+export function firstOfEach(works: readonly Work[], most: number, matches = (_work: Work) => true): Work[] {
   const first = new Map<string, Work>();
   for (const work of works) {
     if (first.size >= most) break;
-    if (isMeant(work) && !first.has(triggerOf(work))) first.set(triggerOf(work), work);
+    if (matches(work) && !first.has(triggerOf(work))) first.set(triggerOf(work), work);
   }
   return [...first.values()];
 }
 
-/** The id of what is said, where it is known as a sentence. */
+/** Returns a sentence's id, or `undefined` for plain text. */
 export function idOf(said: string | Sentence): string | undefined {
   return typeof said === 'string' ? undefined : said.id;
 }

@@ -1,26 +1,26 @@
 import { cut } from '../bounded.ts';
 
-/** Values that a violation speaks of: what is looked for elsewhere in the run. */
+/** The values in a violation that we look for in the rest of the run. */
 export class Tokens {
   readonly all: readonly string[];
-  /** True if the values occur nowhere else, so that everything else is of less interest. */
+  /** Whether the values are unique. If so, events without them matter less. */
   readonly areUnique: boolean;
 
-  /** @param texts the values of the violation. */
+  /** @param texts the violation's values. */
   constructor(texts: readonly string[]) {
     const find = (pattern: RegExp): string[] => texts.join('\n').match(pattern) ?? [];
-    // What suites make up to be found again: nonces in angle brackets, and the bytes of packets.
+    // Suites make values traceable: nonces in angle brackets, and packet bytes in hex.
     const unique = find(/<[^<>\s]{3,}>|\b[0-9a-f]{16,}/g);
     this.areUnique = unique.length > 0;
     this.all = this.areUnique ? unique : find(/"[^"]{2,}"|[\w.-]+\/[\w./-]*\w/g);
   }
 
-  /** True if a text speaks of one of them. */
+  /** Reports whether a text contains one of the values. */
   areIn(text: string): boolean {
     return this.all.some((token) => text.includes(token));
   }
 
-  /** The text in so many characters, with the part around the first of these values. */
+  /** Shortens a text to `characters`, keeping the first value that it contains. */
   shorten(text: string, characters: number): string {
     if (text.length <= characters) return text;
     const token = this.all.find((one) => text.includes(one)) ?? '';

@@ -3,18 +3,18 @@ import type { TraceEvent, TraceKind } from '../event.ts';
 import { readMessage, type MessagePart } from '../message-event.ts';
 import type { StateChange } from '../states.ts';
 
-/** All that a node, or the test's script, does in one event: from what set it off to what came of it. */
+/** Everything that a node or the script does in one simulation event. */
 export interface Work {
   readonly node: NodeId | undefined;
-  /** The event that set it off: a message that arrived, a timer, a write that has ended, … */
+  /** The trigger, such as a delivered message, a timer or a finished write. */
   readonly opener: TraceEvent;
-  /** All that was recorded of it, the opener first. */
+  /** All its trace events, starting with the opener. */
   readonly events: TraceEvent[];
-  /** The values that the node holds since then; without timers and disk. */
+  /** Its changes to the node's state, except for the states that the harness keeps. */
   readonly changes: StateChange[];
 }
 
-/** Events of the trace that begin a work. */
+/** The kinds of trace events that start a work. */
 const OPENERS: ReadonlySet<TraceKind> = new Set([
   'boot',
   'crash',
@@ -26,11 +26,11 @@ const OPENERS: ReadonlySet<TraceKind> = new Set([
   'fault',
 ]);
 
-/** Names of values that the harness itself keeps. */
+/** The states that the harness keeps. */
 const OF_HARNESS =
   /^(timers|writing|disk|network|machine|operations|message|applied|inspect|confirmed|returned)\//;
 
-/** The works of a run, and what caused which. */
+/** Groups a trace into works, and links each work to its cause. */
 export class Works {
   readonly all: Work[] = [];
   readonly #byEvent = new Map<number, Work>();
@@ -41,34 +41,34 @@ export class Works {
     this.#addChanges(states);
   }
 
-  /** The work that an event belongs to. */
+  /** Returns the work that an event belongs to. */
   of(sequence: number | undefined): Work | undefined {
     return sequence === undefined ? undefined : this.#byEvent.get(sequence);
   }
 
-  /** The direct cause of a work: on the same node, or on the one that sent the message. */
+  /** Returns the work that directly caused this one, on the same node or on a message's sender. */
   causeOf({ opener }: Work): Work | undefined {
     return this.of(opener.parent);
   }
 
-  /** The works of a node, or of the test and the world, in order. */
+  /** Returns a node's works in order. `undefined` stands for the script and the world. */
   ofNode(node: NodeId | undefined): readonly Work[] {
     return this.#byNode.get(node) ?? [];
   }
 
-  /** All nodes that have done something. */
+  /** All nodes that have at least one work. */
   get nodes(): readonly NodeId[] {
     return [...this.#byNode.keys()].filter((node) => node !== undefined);
   }
 
-  /** The last work of a node, or of the test, that such an event set off, or that is meant. */
+  /** Returns a node's last work before `sequence` that has this kind of trigger or matches this predicate. */
   lastOf(
     node: NodeId | undefined,
     sort: TraceKind | ((work: Work) => boolean),
     sequence: number = Infinity,
   ): Work | undefined {
-    const isMeant = typeof sort === 'string' ? ({ opener }: Work) => opener.kind === sort : sort;
-    return this.ofNode(node).findLast((work) => work.opener.sequence < sequence && isMeant(work));
+    const matches = typeof sort === 'string' ? ({ opener }: Work) => opener.kind === sort : sort;
+    return this.ofNode(node).findLast((work) => work.opener.sequence < sequence && matches(work));
   }
 
   #add(event: TraceEvent): void {
@@ -86,7 +86,7 @@ export class Works {
   #workAround({ node, parent, atUs }: TraceEvent): Work | undefined {
     const before = this.of(parent);
     if (before?.node === node && before?.opener.atUs === atUs) return before;
-    // When a device has answered, its caller goes on at a time of its own.
+    // A device's answer has no trace event of its own, so group the events that follow it by time and cause.
     const last = this.all.at(-1);
     const goesOn = last?.node === node && last?.opener.parent === parent && last?.opener.atUs === atUs;
     return goesOn ? last : undefined;
@@ -109,22 +109,22 @@ export class Works {
   }
 }
 
-/** The message that set a work off. */
+/** Returns the message that triggered a work. */
 export function messageOf({ opener }: Work): MessagePart | undefined {
   return opener.kind === 'deliver' ? readMessage(opener) : undefined;
 }
 
-/** The changes that a work has made inside its node, as the rest of sentences about it. */
+/** Returns the descriptions of a work's changes to its node's internal state. */
 export function insideOf({ changes }: Work): string[] {
   return changes.flatMap(([, , , , , text]) => text ?? []);
 }
 
-/** Texts of what was recorded of a work, of these kinds. */
+/** Returns the texts of a work's events of these kinds. */
 export function textsOf({ events }: Work, ...kinds: readonly TraceKind[]): string[] {
   return events.flatMap(({ kind, text }) => (kinds.includes(kind) && text !== '' ? [text] : []));
 }
 
-/** The facts that a work has made, comparable between nodes. */
+/** Returns the facts that a work established, in a form that can be compared across nodes. */
 export function factsOf(work: Work): string[] {
   return [
     ...work.changes.flatMap(([, , , name, value]) => (value === null ? [] : [`${name}: ${value}`])),

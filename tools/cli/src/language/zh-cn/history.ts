@@ -2,6 +2,7 @@ import type { HISTORY as ENGLISH, Translation } from '@lockstep/linearizability'
 
 /** The sentences about operations and their order. */
 export const HISTORY: Translation<typeof ENGLISH> = {
+  text: '{text}',
   'with a version': '{operation} 得到版本 {version} 的 {value}',
   'made a version': '{operation} 产生版本 {version}',
   'by a client': '{operation}（客户端 {client}）',

@@ -1,9 +1,9 @@
 import { newsOf, type Clue, type Found, type Story } from '../story.ts';
 
-/** "What did a crash make it forget?": of each node that had done something, the crash after that, and the boot. */
+/** Finds the crashes and reboots that may have made a node forget what it did. */
 export function* crashes(story: Story, found: Found): Iterable<Clue> {
   const { works } = story;
-  // A node that sent a message has acted, too, even if nothing changed that one sees.
+  // Sending a message counts as acting, even without a visible change.
   const all = [...found.keys()].flatMap((work) => [work, works.causeOf(work) ?? work]);
   const acts = all.filter(
     (work) => !['boot', 'crash'].includes(work.opener.kind) || newsOf(story, work).length > 0,
@@ -12,10 +12,10 @@ export function* crashes(story: Story, found: Found): Iterable<Clue> {
     const { node, opener } = crash;
     const own = acts.filter((work) => work.node === node).map((work) => work.opener.sequence);
     const next = Math.min(...own.filter((sequence) => sequence > opener.sequence));
-    // Of several crashes in a row, the last one says it.
+    // Of several crashes in a row, show only the last.
     const isLast = works.lastOf(node, 'crash', next) === crash;
     if (!isLast || !own.some((sequence) => sequence < opener.sequence)) continue;
-    // That a node which has only sent something crashed later matters when it acts again.
+    // If the node only sent a message, its crash matters only if it acts again.
     if (next === Infinity && !acts.some((work) => work.node === node && found.has(work))) continue;
     const boot = works.lastOf(node, 'boot', next);
     const isUp = boot !== undefined && boot.opener.sequence > opener.sequence;
@@ -23,7 +23,7 @@ export function* crashes(story: Story, found: Found): Iterable<Clue> {
   }
 }
 
-/** The same, asked again of all that was found, where no crash was. */
+/** Repeats {@link crashes} on everything found so far, unless a crash was already found. */
 export function firstCrashes(story: Story, found: Found): Iterable<Clue> {
   return [...found.keys()].some(({ opener }) => opener.kind === 'crash') ? [] : crashes(story, found);
 }

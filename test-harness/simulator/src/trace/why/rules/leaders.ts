@@ -4,14 +4,14 @@ import { roleOf } from '../../roles.ts';
 import type { Clue, Found, Story } from '../story.ts';
 import { messageOf, textsOf, type Work } from '../works.ts';
 
-/** "Who was in charge, and since when?": the last change of role of each server that has acted. */
+/** Finds the last role change of each server that acted. */
 export function* roles(story: Story, found: Found): Iterable<Clue> {
   const { groups } = story;
   const actors = groups.actorsIn(found.keys());
   const changed = new Set(takeoversIn(story).map(({ work }) => groups.of(work.node)));
   for (const work of lastRoles(story)) {
     const group = groups.of(work.node);
-    // An election among many matters where it chose who then acted; of several groups, where that changed.
+    // An election matters only if its winner acted. With several groups, the group's leader must also have changed.
     if (groups.areSeveral && !changed.has(group)) continue;
     if (group !== undefined && !actors.has(work.node)) continue;
     yield { work };
@@ -19,7 +19,7 @@ export function* roles(story: Story, found: Found): Iterable<Clue> {
   }
 }
 
-/** The request to a device that gave a node its role, and what others saw of it. */
+/** Finds the device call that gave a node its role, and the device's report of it. */
 function* askedFor({ works }: Story, role: Work): Iterable<Clue> {
   const work = works.causeOf(role);
   const texts = work === undefined || work === role ? [] : textsOf(work, 'device');
@@ -32,8 +32,8 @@ function* askedFor({ works }: Story, role: Work): Iterable<Clue> {
 }
 
 /**
- * "What did the next leader know?": without an election, what it had heard of the former one. That is the last message,
- * with its answer and the next one, which was lost; and the crash that ended it.
+ * Shows what a new leader knew after a takeover without an election. It finds the last message in each direction, the
+ * first message that was lost, and the old leader's crash.
  */
 export function* handover(story: Story): Iterable<Clue> {
   const { trace, works } = story;
@@ -41,34 +41,34 @@ export function* handover(story: Story): Iterable<Clue> {
   const { work, from } = takeoversIn(story).find((one) => last.includes(one.work)) ?? {};
   if (work?.node === undefined || from === undefined || messageOf(work) !== undefined) return;
   const { node, opener } = work;
-  const heard = (receiver: NodeId, sender: NodeId): Work | undefined =>
+  const lastMessage = (receiver: NodeId, sender: NodeId): Work | undefined =>
     works.lastOf(receiver, (one) => messageOf(one)?.from === sender, opener.sequence);
-  const told = heard(node, from);
+  const lastUpdate = lastMessage(node, from);
   const lost = trace.find((event) => {
-    const isAfter = event.sequence > (told?.opener.sequence ?? 0) && event.sequence < opener.sequence;
+    const isAfter = event.sequence > (lastUpdate?.opener.sequence ?? 0) && event.sequence < opener.sequence;
     const part = isAfter && event.kind === 'lost' ? readMessage(event) : undefined;
     return part?.from === from && part.to === node;
   });
   if (lost !== undefined) yield { work: { node: from, opener: lost, events: [lost], changes: [] } };
   yield* [
-    { work: told },
-    { work: heard(from, node) },
+    { work: lastUpdate },
+    { work: lastMessage(from, node) },
     { work: works.lastOf(from, 'crash', opener.sequence) },
   ];
 }
 
-/** The role of its node that a work has told; `undefined` when nothing. */
+/** Returns the role that a work reported for its node, if any. */
 function roleIn({ changes }: Work): string | undefined {
   const change = changes.findLast(([, , , name, , news]) => name.endsWith('/role') && news !== undefined);
   return change?.[4] ?? undefined;
 }
 
-/** The works in which nodes have told their last roles. */
+/** Returns the work in which each node reported its last role. */
 function lastRoles({ works }: Story): Work[] {
   return works.nodes.flatMap((node) => works.lastOf(node, (work) => roleIn(work) !== undefined) ?? []);
 }
 
-/** The works in which a server begins to lead where another one did. */
+/** Returns the works in which a server took over from another leader. */
 function takeoversIn({ works, groups, phrases }: Story): { readonly work: Work; readonly from: NodeId }[] {
   const leaders = new Map<NodeId | undefined, NodeId>();
   return works.all.flatMap((work) => {

@@ -5,15 +5,15 @@ import { textsIn } from '../../news.ts';
 import { firstOfEach, type Clue, type Found, type Story } from '../story.ts';
 import { insideOf, messageOf, type Work } from '../works.ts';
 
-/** Messages about a missing shard that are looked for. */
+/** How many messages about a missing shard we show. */
 const ENOUGH = 4;
 
 /** A numeric field in the preview of a value: `shard: 3`, or `shard 3` in an operation. */
 const FIELD = /\b(\w+):? (\d+)/g;
 
 /**
- * "Whose was the shard, and since when?": what groups changed for another one's word (transfers, and the steps of
- * transactions), and the last that administrators heard of who owns what.
+ * Shows who owned a shard. It finds the changes that one group made at another's request (transfers and transaction
+ * steps), and the last reassignment that an administrator saw.
  */
 export function* ownership(story: Story, found: Found): Iterable<Clue> {
   const { works, groups, hints } = story;
@@ -27,7 +27,7 @@ export function* ownership(story: Story, found: Found): Iterable<Clue> {
     const named = shardsOf(story, work);
     return named.length === 0 || shards.size === 0 || named.some((shard) => shards.has(shard));
   };
-  const isTold = (work: Work): boolean =>
+  const isReassignment = (work: Work): boolean =>
     work.events.some(({ kind, phrase }) => {
       const answer = phrase?.values['answer'];
       return kind === 'observe' && isPhrase(answer) && answer.id === sharding.reassigned;
@@ -35,18 +35,20 @@ export function* ownership(story: Story, found: Found): Iterable<Clue> {
   const isChange = (work: Work): boolean =>
     groups.isBetween(work) && involved.has(groups.of(work.node)) && insideOf(work).length > 0;
   const earlier = works.all.filter(({ opener }) => opener.sequence <= last).toReversed();
-  yield { work: earlier.find((work) => groups.of(work.node) === undefined && isTold(work) && isAbout(work)) };
+  yield {
+    work: earlier.find((work) => groups.of(work.node) === undefined && isReassignment(work) && isAbout(work)),
+  };
   for (const work of earlier) if (isChange(work) && isAbout(work)) yield { work };
 }
 
-/** "Where is the shard now?": what groups told each other last of the one that a client waits for. */
-export function whereabouts(story: Story): Clue[] {
+/** Finds the last messages between groups about the shard that a client is waiting for. */
+export function missingShards(story: Story): Clue[] {
   const { violation, works, groups } = story;
   const shards = new Set(shardsIn(story, [violation.phrase ?? violation.text]));
   if (shards.size === 0) return [];
-  const isMeant = (work: Work): boolean =>
+  const matches = (work: Work): boolean =>
     groups.isBetween(work) && shardsOf(story, work).some((shard) => shards.has(shard));
-  return firstOfEach(works.all.toReversed(), ENOUGH, isMeant).map((work) => ({ work }));
+  return firstOfEach(works.all.toReversed(), ENOUGH, matches).map((work) => ({ work }));
 }
 
 function shardsOf(story: Story, work: Work): string[] {

@@ -1,32 +1,32 @@
 import { firstOfEach, idOf, newsOf, type Clue, type Found, type Story } from '../story.ts';
 import { messageOf, type Work } from '../works.ts';
 
-/** Steps that are enough to tell of a wait in vain. */
+/** How many steps we show for a timeout. */
 const ENOUGH = 8;
 
-/** Works at the end of a run that are looked through for them. */
+/** How many works we search, counting from the end of the run. */
 const MAX_WORKS = 5_000;
 
-/** "Could they reach each other?": the last faults of the network before the first and the last step. */
+/** Finds the last network fault before the first step, and the last one before the final step. */
 export function* network({ works }: Story, found: Found): Iterable<Clue> {
   const sequences = [...found.keys()].map(({ opener }) => opener.sequence);
   for (const at of [Math.min(...sequences), Math.max(...sequences)])
     yield { work: works.lastOf(undefined, 'fault', at) };
 }
 
-/** "Why did a timer fire?": the last message that its node had heard, for timers are there for silence. */
-export function* lastHeard({ works }: Story, found: Found): Iterable<Clue> {
+/** Finds the last message that a node received before its timer fired. Most timers detect silence. */
+export function* lastReceived({ works }: Story, found: Found): Iterable<Clue> {
   for (const { node, opener } of found.keys())
     if (opener.kind === 'timer') yield { work: works.lastOf(node, 'deliver', opener.sequence) };
 }
 
 /**
- * "What did everybody do while nothing came?": who is down does not answer, and what the others did last is what they
- * did again and again. The client that waits has heard why.
+ * Shows what the nodes were doing while the test waited. It finds the nodes that are down, the replies that the
+ * waiting client got, and the last round of repeated activity.
  */
 export function* lastRound(story: Story, found: Found): Iterable<Clue> {
   const { violation, works, groups } = story;
-  // Where an operation has returned, there was an answer, which was wrong.
+  // If an operation returned, the problem is a wrong answer and not a missing one.
   const isWrong = [...found.values()].some(({ said }) => said.some((one) => idOf(one) === 'trace/returns'));
   if (isWrong || (violation.node !== undefined && found.size > 0)) return;
   for (const node of works.nodes) {
@@ -35,14 +35,14 @@ export function* lastRound(story: Story, found: Found): Iterable<Clue> {
   }
   const named = new Set(story.values.flatMap((value) => value.split(/[^\w-]+/)));
   const { areSeveral } = groups;
-  const isTold = (work: Work): boolean => messageOf(work) !== undefined;
-  const isHeard = (work: Work): boolean =>
-    areSeveral && isTold(work) && groups.of(work.node) === undefined && named.has(work.node ?? '');
+  const isDelivery = (work: Work): boolean => messageOf(work) !== undefined;
+  const isReplyToWaiter = (work: Work): boolean =>
+    areSeveral && isDelivery(work) && groups.of(work.node) === undefined && named.has(work.node ?? '');
   const isNews = (work: Work): boolean => newsOf(story, work).length > 0;
   const last = works.all
     .filter(({ node }) => node !== undefined)
     .slice(-MAX_WORKS)
     .toReversed();
-  const all = [isHeard, isNews, isTold].flatMap((isMeant) => last.filter(isMeant));
+  const all = [isReplyToWaiter, isNews, isDelivery].flatMap((matches) => last.filter(matches));
   yield* firstOfEach(all, ENOUGH - found.size).map((work) => ({ work }));
 }

@@ -2,7 +2,7 @@ import { say } from '../../words.ts';
 import type { Clue, Story } from '../story.ts';
 import { factsOf, messageOf, type Work } from '../works.ts';
 
-/** "Where has this value been?": where each fact with a value of the violation was first seen. */
+/** Finds where each fact about one of the violation's values first appeared. */
 export function* values({ tokens, works }: Story): Iterable<Clue> {
   const known = new Set<string>();
   for (const work of works.all) {
@@ -13,8 +13,8 @@ export function* values({ tokens, works }: Story): Iterable<Clue> {
 }
 
 /**
- * "Did a message come twice?": copies that arrive late, and hold a value of the violation. Where none shows it, the
- * latest one about something else that the violation names, such as the key: values are cut from long messages.
+ * Finds duplicate messages that contain one of the violation's values. Previews can omit values, so the fallback is
+ * the most delayed duplicate with something else that the violation names, such as the key.
  */
 export function copies(story: Story): Clue[] {
   const { tokens, works } = story;
