@@ -78,8 +78,8 @@ describe('a timeline', () => {
          160.10      ◀─────────○         │      n2→n1 appendEntries reply {term: 1, success: true}
          160.10      ○───────────────────▶      n1→n3 appendEntries {term: 1, entries: [], leaderCommit: 0}
          160.10      ◀───────────────────○      n3→n1 appendEntries reply {term: 1, success: true}
-                     │         │         │      1.54 s pass, with 261 events that are not shown: n1→n2 appendEntries
-                     │         │         │      ×29, n2→n1 appendEntries reply ×29, n1→n3 appendEntries ×29, n3→n1
+                     │         │         │      261 events in 1.54 s not shown: n1→n2 appendEntries ×29, n2→n1
+                     │         │         │      appendEntries reply ×29, n1→n3 appendEntries ×29, n3→n1
                      │         │         │      appendEntries reply ×29
         1700.00  ┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄ partition n1 | n2 n3
         1710.00      ○────────╳│         │      n1→n2 lost: appendEntries {term: 1, entries: [], leaderCommit: 0}
@@ -88,7 +88,7 @@ describe('a timeline', () => {
         1820.00      │         │         ▲      n3 boot 2
         1820.00      │         │         »      n3: restored from disk: term 0
         1935.00      │         ○─────────▶      n2→n3 requestVote {term: 1, candidateId: "n2", lastLogIndex: 0}
-                     │         │         │      (sent 35 ms before)
+                     │         │         │      (sent 35 ms earlier)
         1936.10      │         ◀─────────○      n3→n2 requestVote reply {term: 1, voteGranted: true}
         1936.20      │         ●         │      n2 leads term 1
         1936.20      │         ╳         │      n2 election safety: n1 and n2 both lead term 1"

@@ -31,7 +31,7 @@ describe("a node's clock", () => {
       { options: { record: true } },
     );
     const { trace } = await runSimulation(bend);
-    const skewed = 'clock skewed by 0.30000000000000004 ms, now at rate 0.3333333333333333';
+    const skewed = 'clock skewed by 0.30000000000000004 ms, now running at rate 0.3333333333333333';
     expect(JSON.stringify(trace)).toContain(skewed);
   });
 
