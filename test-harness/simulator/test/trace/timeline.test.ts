@@ -105,7 +105,7 @@ describe('a timeline', () => {
     }
     const drawn = renderTimeline(trace.events, { rows: 12 }).join('\n');
     expect(drawn).toMatch(/n2→n1 append reply \{ok: false\} \(repeated \d+ times until 78\.1 ms\)/);
-    expect(drawn).toContain('later rows omit only repetitions');
+    expect(drawn).toContain('earlier rows omit messages and logs');
     expect(drawn).not.toContain('n1→n2');
   });
 
