@@ -210,7 +210,7 @@ export default async (host: any) => {
   await later();
 };`);
     expect(row.verdict).toMatchObject({
-      message: expect.stringMatching(/^n\d crashed while it started: Error: late$/) as string,
+      message: expect.stringMatching(/^n\d crashed while starting: Error: late$/) as string,
     });
     expect(row.verdict).toHaveProperty('stack', expect.stringContaining('echo.ts:5:11'));
   });
@@ -219,9 +219,7 @@ export default async (host: any) => {
     const row = await runOne('const x: number = 1;\nthrow new Error(`at the top, ${x}`);\nexport default 1;');
     expect(row.verdict).toMatchObject({
       kind: 'crash',
-      message: expect.stringMatching(
-        /^n\d crashed while its code was loaded: Error: at the top, 1$/,
-      ) as string,
+      message: expect.stringMatching(/^n\d crashed while loading its code: Error: at the top, 1$/) as string,
       stack: expect.stringMatching(/^at echo\.ts:2:7/) as string,
     });
   });

@@ -6,51 +6,50 @@ import { HASHED_WORDS } from './hashed-words.ts';
 
 const ENGLISH = {
   text: '{text}',
-  // What a reader is told of a failure.
+  // Failure reports.
   'failed at': 'at {at}: {what}',
   'failed on': 'at {at} on {node}: {what}',
   'first broken': 'First, at {at}: {property}: {what}',
   'a handler threw': 'A handler threw at {at} ms on {node}: {error}',
   'handlers threw': 'Handlers threw {times} times, first at {at} ms on {node}: {error}',
   'empty replies':
-    'Calls of {methods, } gave undefined alone. Where that should be a value, the handler lacks its return.',
-  // Code that broke.
+    'Calls of {methods, } always returned undefined. If they should return a value, the handler may lack a `return`.',
+  // Crashes.
   'no crash/running': '{node} crashed: {error}',
-  'no crash/starting': '{node} crashed while it started: {error}',
-  'no crash/loading': '{node} crashed while its code was loaded: {error}',
-  'no crash/rejected': '{node} crashed (a rejected promise that nobody handled): {error}',
-  'no crash/rejected at its start':
-    '{node} crashed at its start (a rejected promise that nobody handled): {error}',
-  'bounded stack/host':
-    '{node} called its Host or its service with so little stack left that the call could not end',
+  'no crash/starting': '{node} crashed while starting: {error}',
+  'no crash/loading': '{node} crashed while loading its code: {error}',
+  'no crash/rejected': '{node} crashed (unhandled promise rejection): {error}',
+  'no crash/rejected at its start': '{node} crashed while starting (unhandled promise rejection): {error}',
+  'bounded stack/host': '{node} ran out of stack space during a call to its Host or its service',
   // Limits.
-  'bounded work/events': 'the run exceeded {limit} events; something keeps going without making progress',
+  'bounded work/events':
+    'the run exceeded {limit} events; something is probably looping without making progress',
   'bounded timers/pending': '{node} has more than {limit} timers pending at the same time',
   'bounded traffic/storm': '{node} sent more than {limit} messages within a second',
   'bounded traffic/messages': '{node} sent more than {limit} messages in one run',
   'bounded traffic/bytes': '{node} sent more than {limit} bytes in one run',
   'bound/at least': '{value}, but at least {limit} expected',
   'bound/at most': '{value}, but at most {limit} expected',
-  'progress/time': 'the test did not come to its end within {limit} s of virtual time',
-  'progress/nothing left': 'nothing is left to happen, and the test is still waiting',
-  'progress/no answer': 'After {waited} ms operations of {clients, } still had no answer: {why}',
-  // Implementations that do not keep their contracts.
+  'progress/time': 'the test did not finish within {limit} s of virtual time',
+  'progress/nothing left': 'the test is still waiting, but no timers or messages are pending',
+  'progress/no answer': 'After {waited} ms, operations of {clients, } still had no reply: {why}',
+  // Contract violations.
   'contract/misused': '{node}: {what}',
   'contract/said': '{what}',
-  'contract/another': '{entry} exports another contract than this lab\'s, "{contract}"',
-  'contract/for another': '{entry} exports contract = {given}, and this lab is for "{contract}"',
+  'contract/another': '{entry} exports the wrong contract; this lab needs "{contract}"',
+  'contract/for another': '{entry} exports contract = {given}, but this lab is for "{contract}"',
   'contract/no function': 'the default export of {entry} is {given}, not a function',
   'contract/no such function': 'the default export of {entry} must be an object with a function {name}',
-  'contract/second Raft': 'the server starts Raft a second time in the same boot',
+  'contract/second Raft': 'the server started Raft twice in the same boot',
   'contract/status below': [
-    'status() of the Raft below gave something else than a term, which is an integer from 0, whether it leads, and ',
-    'perhaps the id of a server',
+    'status() of the underlying Raft must return its term (a non-negative integer), whether it is the leader, and ',
+    "optionally the leader's id",
   ],
-  'contract/Raft below': 'the Raft below is not written for "{contract}"',
-  'contract/no Raft below': 'the Raft below has no default export that makes one',
-  'contract/version': "{operation}() gave {given} instead of the key's new version, an integer from 1",
-  'contract/entry':
-    '{operation}() gave something else than a value, which is a string, and a version, an integer from 0',
+  'contract/Raft below': 'the underlying Raft does not implement "{contract}"',
+  'contract/no Raft below':
+    'the default export of the underlying Raft must be a function that creates a server',
+  'contract/version': "{operation}() returned {given} instead of the key's new version (a positive integer)",
+  'contract/entry': '{operation}() must return a value (a string) and a version (a non-negative integer)',
   // Judges.
   'linearizability/broken': 'The {count} operations on "{key}" are not linearizable: {why}',
   'linearizability/no order': 'no order of the operations explains what they returned',
@@ -63,36 +62,36 @@ const ENGLISH = {
     'servers applied a retry without recognizing it as a duplicate.',
   ],
   'exactly once/order': [
-    '"{key}", read by {client} {span}, holds {token} behind {other}, though {later} was called only after {earlier} ',
+    '"{key}", read by {client} {span}, contains {token} after {other}, although {later} started only after {earlier} ',
     'had returned',
   ],
   'exactly once/lacking':
-    '"{key}", read by {client} {span}, lacks {token}, though {append} had returned before the read began',
+    '"{key}", read by {client} {span}, is missing {token}, although {append} had returned before the read began',
   'election needs a majority/few':
-    '{node} leads term {term}, but {few} can have voted for it: {node} has heard of no other that was in that term',
+    '{node} leads term {term}, but {few} can have voted for it: {node} has heard from no other server in that term',
   'commitment needs a majority/few':
-    '{node} {what}, but {few} can have stored it: no message that could acknowledge it has come from any other',
+    '{node} {what}, but {few} can have stored it: no other server has sent a message that could acknowledge it',
   'commitment needs a majority/too early': '{node} {what}, but {few} can have it on disk: {culprit}',
   'acknowledged early': '{node} acknowledged it before its own write had finished',
   'all acknowledged early': '{servers, } acknowledged it before their own writes had finished',
   'counted itself early': '{node} counted its own copy before its write had finished',
   none: 'none of {count} servers',
-  only: 'of {count} servers only {servers, }',
+  only: 'only {servers, } (of {count} servers)',
 } as const;
 
-/** All that the harness says of a run, whatever the lab. */
+/** The harness's messages about a run that all labs share. */
 export const WORLD = violations('world', ENGLISH, HASHED_WORDS);
 
 export const { broken, say } = WORLD;
 
-/** An implementation has handed over something that the contract rules out. */
+/** Reports that an implementation passed or returned something that its contract forbids. */
 export function misused(what: string | Sentence, node?: NodeId): Violation {
   return node === undefined
     ? broken('contract/said', { what: textOf(what) })
     : broken('contract/misused', { node, what: textOf(what) });
 }
 
-/** A text of a suite's or a property's name, which has no values: other languages know it by its English words. */
+/** Wraps a fixed text, such as a property's name. Translations look it up by its English wording. */
 export function textOf(text: string | Sentence): Sentence {
   return typeof text === 'string' ? say('text', { text }) : text;
 }

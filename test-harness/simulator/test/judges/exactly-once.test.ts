@@ -39,7 +39,7 @@ describe('the judge of appends', () => {
 
   test('says whose append is lacking, when it had returned, and when it was missed', () => {
     expect(judged([append('<a>', 'c1'), appended('<a>'), ...read('')])).toBe(
-      '"k", read by c3 (3.0 to 4.5 ms), lacks <a>, though c1\'s append of it (0.0 to 1.5 ms) had returned ' +
+      '"k", read by c3 (3.0 to 4.5 ms), is missing <a>, although c1\'s append of it (0.0 to 1.5 ms) had returned ' +
         'before the read began',
     );
   });
@@ -54,7 +54,7 @@ describe('the judge of appends', () => {
   test('says of two in the wrong order when each ran', () => {
     const inTurn = [append('<a>', 'c1'), appended('<a>'), append('<b>', 'c2'), appended('<b>')];
     expect(judged([...inTurn, ...read('<b><a>')])).toBe(
-      '"k", read by c3 (6.0 to 7.5 ms), holds <a> behind <b>, though c2\'s append of <b> (3.0 to 4.5 ms) was called ' +
+      '"k", read by c3 (6.0 to 7.5 ms), contains <a> after <b>, although c2\'s append of <b> (3.0 to 4.5 ms) started ' +
         "only after c1's append of <a> (0.0 to 1.5 ms) had returned",
     );
   });

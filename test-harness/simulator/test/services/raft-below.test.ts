@@ -52,7 +52,7 @@ describe('what the Raft below says of itself', () => {
     expect(ViolationError.violationOf(thrown)).toMatchObject({
       kind: 'crash',
       property: 'contract',
-      message: expect.stringMatching(/^status\(\) of the Raft below gave something else/) as string,
+      message: expect.stringMatching(/^status\(\) of the underlying Raft must return/) as string,
     });
     expect(below.status).toEqual({ term: 0, isLeader: false });
     expect(shown).toEqual([]);

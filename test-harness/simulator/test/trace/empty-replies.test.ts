@@ -11,7 +11,7 @@ function answered(...replies: readonly string[]): string | undefined {
 test('names the methods that only replied undefined, after a liveness failure', () => {
   const vote = 'raft.requestVote reply undefined';
   expect(answered(vote, vote, 'raft.append reply {ok: true}')).toContain(
-    'raft.requestVote gave undefined alone',
+    'raft.requestVote always returned undefined',
   );
   expect(answered(vote, 'raft.requestVote reply unavailable: n2 is down')).toContain('raft.requestVote');
   expect(answered(vote, 'raft.requestVote reply {granted: false}')).toBeUndefined();

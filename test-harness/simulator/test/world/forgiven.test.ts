@@ -147,7 +147,7 @@ describe('faulty code is', () => {
     expect(await verdictOf(throws)).toMatchObject({ kind: 'crash', message: 'n1 crashed: Error: no boot' });
     expect(await verdictOf(rejects)).toMatchObject({
       kind: 'crash',
-      message: 'n1 crashed while it started: Error: no boot',
+      message: 'n1 crashed while starting: Error: no boot',
     });
   });
 
