@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { hasSameCode } from '../../cli/src/new/comments.ts';
 import { canProduce, missingTexts, unusedKeys } from '../src/translations/dictionaries.ts';
 import { literalsIn } from '../src/translations/literals.ts';
 import { checkTables } from '../src/translations/tables.ts';
@@ -47,13 +46,8 @@ test('a table is checked for missing ids, unknown ids and unknown placeholders',
 });
 
 test('a translation is outdated from a change of words in its original until it is accepted', () => {
-  const versions = accepted(new Map(Object.entries({ a: '// one two', b: 'x', c: 'y' })), {}, ['']);
-  const changed = new Map(Object.entries({ a: '// one\n// two', b: 'new x', c: 'new y' }));
+  const versions = accepted(new Map(Object.entries({ a: 'one two', b: 'x', c: 'y' })), {}, ['']);
+  const changed = new Map(Object.entries({ a: 'one\ntwo', b: 'new x', c: 'new y' }));
   expect(outdated(changed, versions)).toEqual(['b', 'c']);
   expect(outdated(changed, accepted(changed, versions, ['b']))).toEqual(['c']);
-});
-
-test('a translated contract is used only while it has the code of its original', () => {
-  expect(hasSameCode('/** A term. */\ntype A = 1;', '/** 任期。 */ type A = 1;')).toBe(true);
-  expect(hasSameCode('/** A term. */\ntype A = 2;', '/** 任期。 */ type A = 1;')).toBe(false);
 });

@@ -8,7 +8,6 @@ import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { pageWords, translate } from '../../../cli/src/language/translate.ts';
 import { CHINESE } from '../../../cli/src/language/zh-cn/index.ts';
-import { hasSameCode } from '../../../cli/src/new/comments.ts';
 import { checkText, documentsIn } from '../documents.ts';
 import { filesIn, ROOT } from '../files.ts';
 import { canProduce, missingTexts, unusedKeys } from './dictionaries.ts';
@@ -48,25 +47,16 @@ async function checkDictionaries(): Promise<string[]> {
   return [...missing, ...leftOver];
 }
 
-function checkContract(path: string): string[] {
-  const original = originalOf(path) ?? '';
-  if (!existsSync(original)) return [`left over  ${nameOf(path)}`];
-  return hasSameCode(read(path), read(original))
-    ? []
-    : [`outdated   ${nameOf(path)}  Its code differs from the original's.`];
-}
-
 const { values, positionals } = parseArgs({
   options: { accept: { type: 'boolean' } },
   allowPositionals: true,
 });
 const pages = documentsIn(ROOT).filter((path) => originalOf(path) !== undefined);
-const contracts = filesIn(join(ROOT, 'libs/api/src', LANGUAGE));
 const tables = await englishTables(ROOT);
 const translated = sentencesOf(CHINESE.tables);
 const originals = new Map([
   ...[...sentencesOf(tables)].filter(([id]) => translated.has(id)),
-  ...[...pages, ...contracts].flatMap((path) => {
+  ...pages.flatMap((path) => {
     const original = originalOf(path) ?? '';
     return existsSync(original) ? [[nameOf(path), read(original)] as const] : [];
   }),
@@ -80,7 +70,6 @@ if (values.accept === true) {
   const problems = [
     ...checkTables(tables, CHINESE.tables),
     ...(await checkDictionaries()),
-    ...contracts.flatMap(checkContract),
     ...[...pages.flatMap((path) => checkText(ROOT, path)), ...checkTranslations(ROOT, pages)].map(
       (problem) => `outdated   ${problem}`,
     ),

@@ -25,13 +25,14 @@ const IN_SUITES = [
   /\.ended\([^;']*, '([^'\n]+)'/g,
 ];
 
-/** Collects the English texts of the sources, the labs, the demos and the help. */
+/** Collects the English texts of the sources, the contracts, the labs, the demos and the help. */
 export async function englishTexts(root: string): Promise<Text[]> {
   const demos = DEMOS.flatMap(({ name, title, story, moral }) =>
     required(`demo ${name}`, [title, story, moral]),
   );
   const help = helpTexts(makeProgram(processIo(), () => undefined));
-  return [...sourceTexts(root), ...(await labTexts(root)), ...demos, ...help];
+  const contracts = commentTexts(root, join(root, 'libs/api/src'));
+  return [...sourceTexts(root), ...contracts, ...(await labTexts(root)), ...demos, ...help];
 }
 
 function required(place: string, texts: readonly string[]): Text[] {
@@ -75,11 +76,11 @@ async function labTexts(root: string): Promise<Text[]> {
         required(test.id, [test.title, test.about, ...Object.keys(test.situations)]),
       ),
     ]),
-    ...starterTexts(root, join(folder, 'starter')),
+    ...commentTexts(root, join(folder, 'starter')),
   ]);
 }
 
-function starterTexts(root: string, folder: string): Text[] {
+function commentTexts(root: string, folder: string): Text[] {
   return (existsSync(folder) ? readdirSync(folder) : []).flatMap((name) => {
     const comments: string[] = [];
     withComments(readFileSync(join(folder, name), 'utf8'), (text) => {

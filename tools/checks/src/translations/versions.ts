@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 
 /**
- * English texts whose translations are stored under a name: pages, contracts and the sentences of a `words.ts`. Only a
+ * English texts whose translations are stored under a name: pages and the sentences of a `words.ts`. Only a
  * recorded hash can show that such a text has changed since it was translated.
  */
 export type Originals = ReadonlyMap<string, string>;
@@ -24,8 +24,8 @@ export function accepted(originals: Originals, versions: Versions, prefixes: rea
   return Object.fromEntries(entries);
 }
 
-/** Ignores where lines break, in prose and in comments. */
+/** Ignores where lines break. */
 function hashOf(text: string): string {
-  const words = text.replace(/^[ \t]*(?:\*|\/\/)(?=\s)/gm, '').replace(/\s+/g, ' ');
+  const words = text.replace(/\s+/g, ' ');
   return createHash('sha256').update(words).digest('hex').slice(0, 8);
 }

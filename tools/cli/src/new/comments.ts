@@ -1,4 +1,9 @@
-/** Matches a comment and the spaces before it. No starter has a string that looks like a comment. */
+import { displayWidth, wrap } from '@lockstep/test-harness/trace';
+
+/** The line width of our sources. */
+const COLUMNS = 110;
+
+/** Matches a comment and the spaces before it. No starter or contract has a string that looks like a comment. */
 const COMMENT = /( *)(?:\/\/.*|\/\*[^]*?\*\/)/g;
 
 /** Translates the comments in source code. `say` gets each comment as one line, and may return several lines. */
@@ -9,15 +14,21 @@ export function withComments(source: string, say: (text: string) => string): str
     const english = text.trim().replace(/\s*\n\s*/g, ' ');
     const said = say(english);
     if (said === english) return comment;
-    if (start === '//') return `${indent}// ${said}`;
-    if (!said.includes('\n')) return `${indent}${start} ${said} */`;
-    const lines = said.split('\n').map((line) => `${indent} * ${line}`.trimEnd());
-    return [`${indent}${start}`, ...lines, `${indent} */`].join('\n');
+    const lines = said.split('\n').flatMap((line) => wrapLine(line, COLUMNS - `${indent} * `.length));
+    if (start === '//') return lines.map((line) => `${indent}// ${line}`).join('\n');
+    const short = `${indent}${start} ${said} */`;
+    if (lines.length === 1 && displayWidth(short) <= COLUMNS) return short;
+    const body = lines.map((line) => `${indent} * ${line}`.trimEnd());
+    return [`${indent}${start}`, ...body, `${indent} */`].join('\n');
   });
 }
 
-/** Reports whether two source files differ only in comments and white space. */
-export function hasSameCode(one: string, other: string): boolean {
-  const codeOf = (source: string): string => source.replace(COMMENT, '').replace(/\s+/g, '');
-  return codeOf(one) === codeOf(other);
+/** Wraps one line of a comment. Links and code spans stay whole, and list items and tags get a hanging indent. */
+function wrapLine(line: string, columns: number): string[] {
+  if (displayWidth(line) <= columns) return [line];
+  const hang = /^(?:- |@)/.test(line) ? '  ' : '';
+  const glued = line.replace(/\{@link [^}]*\}|`[^`]*`/g, (span) => span.replaceAll(' ', '\u00a0'));
+  return wrap(glued, columns - hang.length).map(
+    (part, i) => (i === 0 ? '' : hang) + part.replaceAll('\u00a0', ' '),
+  );
 }

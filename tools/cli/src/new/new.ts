@@ -3,13 +3,12 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, wri
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { toJson, workFolder } from '@lockstep/grader';
 import { API_FOLDER, type Files } from '@lockstep/site/formats';
-import { LANGUAGES } from '../language/language.ts';
 import { findLab } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { engine, isInside, nextCommand, REPO_ROOT, shortPath, shellWord } from '../shared/harness.ts';
 import { said, type Io, type Speech } from '../shared/io.ts';
 import { submissionCompilerOptions } from '../shared/submission-types.ts';
-import { hasSameCode, withComments } from './comments.ts';
+import { withComments } from './comments.ts';
 import { sampleSuite, suiteSettings } from './suite-sample.ts';
 
 /** Creates a work folder for a lab. */
@@ -69,16 +68,18 @@ export function writeWork(io: Io, target: string, lab: LabInfo): Written {
 export function starterFiles(io: Speech, lab: LabInfo): Files {
   const starter = join(lab.folder, 'starter');
   if (!existsSync(starter)) throw new UsageError(`${lab.title} has no starter.`);
-  const read = (path: string): string =>
-    withComments(readFileSync(join(starter, path), 'utf8'), (text) => said(io, text));
-  return Object.fromEntries(filesIn(starter).map((path) => [path, read(path)]));
+  return translatedFiles(io, starter);
 }
 
 /** The sources of `@lockstep/api`, with comments in the user's language. */
 export function contractFiles(io: Speech): Files {
-  const source = join(REPO_ROOT, 'libs/api/src');
-  const paths = filesIn(source).filter((path) => !LANGUAGES.some((tag) => path.startsWith(`${tag}/`)));
-  return Object.fromEntries(paths.map((path) => [path, readFileSync(spoken(io, source, path), 'utf8')]));
+  return translatedFiles(io, join(REPO_ROOT, 'libs/api/src'));
+}
+
+function translatedFiles(io: Speech, folder: string): Files {
+  const read = (path: string): string =>
+    withComments(readFileSync(join(folder, path), 'utf8'), (text) => said(io, text));
+  return Object.fromEntries(filesIn(folder).map((path) => [path, read(path)]));
 }
 
 /** Functions that write files, keyed by path. */
@@ -108,15 +109,6 @@ function filesIn(folder: string): string[] {
     .filter((item) => item.isFile())
     .map((item) => relative(folder, join(item.parentPath, item.name)).split(sep).join('/'))
     .sort();
-}
-
-/** The path of the file's translation, or of the file itself if the translation is missing or has older code. */
-function spoken({ page }: Speech, folder: string, path: string): string {
-  const [original, translated] = [join(folder, path), join(folder, page?.tag ?? '', path)];
-  if (page === undefined || !existsSync(translated)) return original;
-  return hasSameCode(readFileSync(original, 'utf8'), readFileSync(translated, 'utf8'))
-    ? translated
-    : original;
 }
 
 /** Copies the sources of `@lockstep/api` into a work folder, so that an editor finds them wherever the folder is. */

@@ -55,7 +55,7 @@ export function renderDocument(path: string, { route, routes, actionOf, say }: S
       if (/^https?:/.test(href))
         return `<a href="${markup(href)}" target="_blank" rel="noreferrer">${label}</a>`;
       const [file = '', anchor] = href.split('#');
-      const contract = /(?:libs\/api\/src|\.lockstep-api)\/(?:zh-CN\/)?([\w.-]+\.ts)$/.exec(file)?.[1];
+      const contract = /(?:libs\/api\/src|\.lockstep-api)\/([\w.-]+\.ts)$/.exec(file)?.[1];
       if (contract !== undefined && route.startsWith('#/lab/'))
         return `<button type="button" class="link" data-contract="${contract}">${label}</button>`;
       const [, name = ''] = /([\w-]+)(?:\/README[\w.-]*\.md|\.md|\/)?$/.exec(file) ?? [];

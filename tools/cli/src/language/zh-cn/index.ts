@@ -9,6 +9,7 @@ import raftAbouts from './abouts/raft.json';
 import shardkvAbouts from './abouts/shardkv.json';
 import commands from './commands.json';
 import complaints from './complaints.json';
+import contracts from './contracts.json';
 import counted from './counted.json';
 import help from './help.json';
 import measures from './measures.json';
@@ -65,7 +66,16 @@ const ABOUTS = {
 export const CHINESE: Translations = {
   tables: TABLES,
   texts: new Map([
-    ...Object.entries({ ...ABOUTS, ...titles, ...situations, ...starters, ...help, ...measures, ...texts }),
+    ...Object.entries({
+      ...ABOUTS,
+      ...titles,
+      ...situations,
+      ...starters,
+      ...contracts,
+      ...help,
+      ...measures,
+      ...texts,
+    }),
     // A property keeps its name, by which documents and files call it.
     ...Object.entries(properties).map(([name, chinese]): [string, string] => [name, `${chinese}（${name}）`]),
     ...DEMOS.flatMap(({ name, story, moral }): [string, string][] => {
