@@ -3,7 +3,6 @@ import { createServer } from 'node:net';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { encodeReply, RedisError } from './reply.ts';
 import { RequestReader } from './request-reader.ts';
-import type { Request } from './request-reader.ts';
 import { Session } from './session.ts';
 import type { SessionParts } from './session.ts';
 
@@ -84,6 +83,7 @@ export class FrontEnd {
   async #converse(socket: Socket, session: Session): Promise<void> {
     const { connection } = session;
     const reader = new RequestReader();
+    const hasMore = (): boolean => !reader.isEmpty || socket.readableLength > 0;
     let batchSize = FIRST_BATCH;
     for await (const chunk of socket.iterator({ destroyOnReturn: false })) {
       reader.push(chunk as Uint8Array);
@@ -92,18 +92,18 @@ export class FrontEnd {
         // Parse one command at a time until the client is authenticated, because that changes the size limits.
         const requests = reader.take(connection.isTrusted ? batchSize : 1);
         if (requests.length === 0) break;
-        const bytes = await this.#answer(socket, session, requests);
+        const bytes = await this.#send(socket, session.answers(requests, hasMore));
         if (connection.isOver || socket.destroyed) return;
         batchSize = bytes > SHORT_ANSWERS_BYTES ? 1 : Math.min(2 * batchSize, MAX_BATCH);
       }
-      if (reader.isEmpty && socket.readableLength === 0) session.caughtUp();
+      if (!hasMore()) session.caughtUp();
     }
   }
 
   /** Resolves with the size of the replies. */
-  async #answer(socket: Socket, session: Session, requests: readonly Request[]): Promise<number> {
+  async #send(socket: Socket, answers: AsyncIterable<string>): Promise<number> {
     let bytes = 0;
-    for await (const answer of session.answers(requests)) {
+    for await (const answer of answers) {
       this.answered++;
       bytes += answer.length;
       if (socket.writable && !socket.write(answer, 'latin1')) await drained(socket);

@@ -26,7 +26,7 @@ const COMMANDS: Readonly<Record<string, MergedCommand>> = {
   exists: { arity: -2, ...read, keyStep: 1, run: ({ type }) => Number(type !== 'none') },
   type: { arity: 2, ...read, run: ({ type }) => new Status(type) },
   get: { arity: 2, ...read, on: 'string', run: ({ text }) => text ?? null },
-  set: { arity: 3, ...write, run: (key, [value = '']) => key.set(value).then(() => OK) },
+  set: { arity: -3, ...write, run: set },
   incr: { arity: 2, ...count, run: (key) => key.add(1n) },
   decr: { arity: 2, ...count, run: (key) => key.add(-1n) },
   incrby: { arity: 3, ...count, run: (key, [amount = '']) => key.add(readInteger(amount)) },
@@ -85,6 +85,12 @@ export class MergedData implements Store<MergedCommand> {
       return run(key, args);
     });
   }
+}
+
+async function set(key: MergedKey, [value = '', ...options]: Request): Promise<Reply> {
+  if (options.length > 0) throw new RedisError('ERR options of SET are not supported by this store');
+  await key.set(value);
+  return OK;
 }
 
 async function remove(key: MergedKey): Promise<Reply> {

@@ -45,6 +45,8 @@ export class Session {
   #queuedBytes = 0;
   /** A command that the transaction relies on was rejected, so EXEC must fail. */
   #mustAbort = false;
+  /** The client has sent a write since it last had all its replies. */
+  #hasWrite = false;
   readonly #own: Readonly<Record<string, OwnCommand>> = {
     multi: { arity: 1, run: () => this.#multi() },
     exec: { arity: 1, run: () => this.#exec() },
@@ -60,16 +62,21 @@ export class Session {
     this.connection = new Connection(id, { ...parts, others: { ...parts.store.commands, ...this.#own } });
   }
 
-  /** Yields the encoded replies in request order. Consecutive store commands go to the store as one batch. */
-  async *answers(requests: readonly Request[]): AsyncGenerator<string> {
+  /**
+   * Yields the encoded replies in request order. Consecutive store commands go to the store as one batch.
+   *
+   * @param hasMore true if the client has already sent further requests.
+   */
+  async *answers(requests: readonly Request[], hasMore = (): boolean => false): AsyncGenerator<string> {
     const { connection } = this;
-    // go-redis resends a whole pipeline, writes included, if the first reply is an error that it can retry.
-    const hasWrite = requests.some(
+    // go-redis resends a whole pipeline, writes included, after an error that it can retry. The requests that
+    // haven't been parsed yet may be writes, too.
+    this.#hasWrite ||= requests.some(
       ([word = '']) => this.#findOnData(word.toLowerCase(), [])?.command.isWrite,
     );
     const encode = (reply: Reply): string =>
       encodeReply(
-        hasWrite && reply instanceof NotExecuted ? reply.withoutRetry() : reply,
+        reply instanceof NotExecuted && (this.#hasWrite || hasMore()) ? reply.withoutRetry() : reply,
         connection.protocol,
       );
     for (let place = 0; place < requests.length && !connection.isOver;) {
@@ -87,7 +94,9 @@ export class Session {
 
   /** Call this when every request has been answered. A later MULTI comes from a client that saw its WATCH fail. */
   caughtUp(): void {
-    if (this.#queue === undefined) this.#mustAbort = false;
+    if (this.#queue !== undefined) return;
+    this.#mustAbort = false;
+    this.#hasWrite = false;
   }
 
   /** Returns the leading requests that can go straight to the store. */

@@ -170,6 +170,16 @@ test('a client gets an error when no server answers, and is told that its write 
   expect(await redis.ping()).toBe('PONG');
 });
 
+test.each([
+  ['after', `${'GET k\r\n'.repeat(40)}SET k 1\r\n`],
+  ['before', `SET k 1\r\n${'GET k\r\n'.repeat(40)}`],
+])('no read invites a client to resend a long pipeline with a write %s it', async (_, pipeline) => {
+  const clerk = new MemoryClerk();
+  clerk.get = clerk.put = () => new Promise<never>(() => undefined);
+  const replies = await exchange((await start(clerk, 1)).port, `${pipeline}QUIT\r\n`);
+  expect(replies.match(/^-\w+/gm)).toEqual(Array.from({ length: 41 }, () => '-ERR'));
+});
+
 test('a rejected WATCH aborts a transaction that was already sent, but not a later one', async () => {
   const redis = client((await start()).port);
   await expect(redis.watch('k')).rejects.toThrow('WATCH is not supported');
