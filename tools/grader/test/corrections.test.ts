@@ -122,6 +122,30 @@ describe('a correction for one of two labs', () => {
     await expect(grade(['mail/toy.ts'], both)).rejects.toThrow('There is no kv.ts in "toy.ts"');
   });
 
+  test('still counts when only that lab is graded', async () => {
+    await grade(['mail/toy.ts'], both);
+    expect(entries(await grade())).toEqual(['toy2', undefined]);
+  });
+
+  test('still counts when the other lab is added to the grading', async () => {
+    await grade();
+    await grade(['mail/toy.ts']);
+    const outcome = await grade(undefined, both);
+    expect(entries(outcome)).toEqual(['toy2', 'kv1']);
+    expect(outcome.notes).not.toContain('has changed');
+  });
+
+  test("survives the student's correction for next week's lab", async () => {
+    const next: How = { labs: [KV], gradesAll: true };
+    await grade();
+    await grade(['mail/toy.ts']);
+    await grade(undefined, next);
+    toy.write('mail/kv.ts', 'kv2');
+    await grade(['mail/kv.ts'], next);
+    expect(entries(await grade())).toEqual(['toy2', undefined]);
+    expect(entries(await grade(undefined, next))).toEqual([undefined, 'kv2']);
+  });
+
   test('still counts after the student hands in new code for the other lab', async () => {
     await grade(['mail/toy.ts'], both);
     toy.write('class/bob/work/kv/kv.ts', 'kv2');
@@ -156,6 +180,7 @@ describe('a submission that is downloaded after a correction', () => {
     const file = 'out/replacements/bob/replacement.json';
     const { replaces: _, ...released } = JSON.parse(toy.read(file)) as Record<string, unknown>;
     utimesSync(toy.write(file, JSON.stringify(released)), 1000, 1000);
+    utimesSync(toy.in('class/bob'), 1, 1);
     expect(await grade()).toEqual({
       built: { toy: { 'toy.ts': 'mailed' } },
       notes: expect.stringContaining('is newer than "toy.ts"'),

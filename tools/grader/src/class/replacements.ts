@@ -39,7 +39,8 @@ const recordSchema = z.strictObject({
   replaces: z.record(z.string(), z.string()).exactOptional(),
 });
 
-type Replacement = z.infer<typeof recordSchema>;
+/** A stored correction, and the name of its folder. */
+type Replacement = z.infer<typeof recordSchema> & { readonly folder: string };
 type Reader = Pick<Engine, 'readSubmission'>;
 type CodeHashes = Readonly<Record<string, string>>;
 
@@ -57,6 +58,8 @@ export class Replacements {
   readonly #folder: string;
   readonly #plans: readonly LabPlan[];
   readonly #labs: readonly LabInfo[];
+  readonly #all: readonly Replacement[];
+  /** The correction that applies to these labs, by student. */
   readonly #records: ReadonlyMap<string, Replacement>;
 
   /** @param plans the labs being graded. */
@@ -64,8 +67,12 @@ export class Replacements {
     this.#folder = folder;
     this.#plans = plans;
     this.#labs = plans.map(({ lab }) => lab);
-    const ids = this.#labs.map(({ id }) => id).join();
-    const records = readRecords(folder).filter(({ labs }) => labs.join() === ids);
+    this.#all = readRecords(folder);
+    const shared = ({ labs }: Replacement): number => this.#labs.filter(({ id }) => labs.includes(id)).length;
+    // A correction still applies if the teacher adds or drops a lab. The closest fit comes last, and wins.
+    const records = this.#all
+      .filter((record) => shared(record) > 0)
+      .sort((a, b) => shared(a) - shared(b) || b.labs.length - a.labs.length);
     this.#records = new Map(records.map((record) => [record.name, record]));
   }
 
@@ -156,6 +163,7 @@ export class Replacements {
       file,
       place,
       labs: this.#labs.map(({ id }) => id),
+      folder: this.#folderFor(sent.name),
       ...(replaces === undefined ? {} : { replaces }),
     };
     const path = this.#sourcesOf(record);
@@ -167,7 +175,21 @@ export class Replacements {
 
   /** Deletes a student's correction, so their own submission counts again. */
   drop(name: string): void {
-    rmSync(join(this.#folder, safeFolderName(name)), { recursive: true, force: true });
+    const record = this.#records.get(name);
+    if (record !== undefined) this.#remove(record);
+  }
+
+  #remove({ folder }: Replacement): void {
+    rmSync(join(this.#folder, folder), { recursive: true, force: true });
+  }
+
+  /** A new correction overwrites the student's earlier one, unless that covers a lab that isn't being graded. */
+  #folderFor(name: string): string {
+    const ids = this.#labs.map(({ id }) => id);
+    const own = this.#all.filter((record) => record.name === name);
+    const outdated = own.filter(({ labs }) => labs.every((id) => ids.includes(id)));
+    const [widest] = outdated.sort((a, b) => b.labs.length - a.labs.length);
+    return widest?.folder ?? safeFolderName(own.length === 0 ? name : [name, ...ids].join('-'));
   }
 
   /** The sources that were last graded for a student, and the code that the class folder had at that time. */
@@ -190,27 +212,31 @@ export class Replacements {
   }
 
   async #newerOf(engine: Reader, own: Submission, record: Replacement): Promise<Submission> {
-    const { name, file, replaces } = record;
+    const { file, labs } = record;
     const corrected = this.#replace(own, record);
     const sources = own.problem === undefined ? await sourcesIn(engine, own.handin) : undefined;
     const hashes = sources === undefined ? {} : this.#hashes(sources);
-    if (sources === undefined || replaces === undefined || Object.keys(hashes).length === 0) {
-      // There is no code to compare, so only the file times can hint at a newer submission.
-      const storedAt = modifiedAt(join(this.#folder, safeFolderName(name), RECORD));
-      const paths = [...(own.handin.files?.values() ?? [own.handin.path])];
-      if (paths.every((path) => modifiedAt(path) <= storedAt)) return corrected;
-      const hint = `The submission in the class folder is newer than ${show(file)}. Check which should count.`;
-      return { ...corrected, notes: [...(corrected.notes ?? []), hint] };
-    }
+    const replaces =
+      record.replaces ?? Object.fromEntries(Object.entries(hashes).filter(([id]) => labs.includes(id)));
+    // Without code to compare, only the file times can hint at a newer submission.
+    const isComparable = record.replaces !== undefined && Object.keys(hashes).length > 0;
+    const storedAt = modifiedAt(join(this.#folder, record.folder, RECORD));
+    const hints =
+      isComparable || pathsIn(own.handin, sources).every((path) => modifiedAt(path) <= storedAt)
+        ? []
+        : [`The submission in the class folder is newer than ${show(file)}. Check which should count.`];
     const changed = this.#labs.filter(({ id }) => hashes[id] !== undefined && hashes[id] !== replaces[id]);
-    if (changed.length === 0) return corrected;
-    const entries = changed.map(({ entry }) => entry).join(', ');
+    if (sources === undefined || changed.length === 0)
+      return { ...corrected, notes: [noteOn(record), ...hints] };
+    const entries = changed.flatMap(({ id, entry }) => (labs.includes(id) ? [entry] : [])).join(', ');
     const note =
-      `The code of ${entries} in the class folder has changed since the correction ${show(file)} was graded, so ` +
-      'the newer submission counts. To use the correction instead, grade it again with --student.';
+      entries === ''
+        ? noteOn(record)
+        : `The code of ${entries} in the class folder has changed since the correction ${show(file)} was graded, so ` +
+          'the newer submission counts. To use the correction instead, grade it again with --student.';
     const stored = await this.#stored(engine, record);
     const merged = stored === undefined ? sources : this.#withUntouchedLabs(sources, stored, replaces);
-    return { ...own, sources: merged, notes: [...(own.notes ?? []), note] };
+    return { ...own, sources: merged, notes: [...(own.notes ?? []), note, ...hints] };
   }
 
   /** Adds the corrected code of each lab that the newer submission didn't change. */
@@ -241,9 +267,10 @@ export class Replacements {
   }
 
   #keep(record: Replacement, { files }: Sources): void {
-    this.drop(record.name);
+    const { folder, ...stored } = record;
+    this.#remove(record);
     for (const [path, text] of files) writeWhole(join(this.#sourcesOf(record), path), text);
-    writeWhole(join(this.#folder, safeFolderName(record.name), RECORD), toJson(record));
+    writeWhole(join(this.#folder, folder, RECORD), toJson(stored));
   }
 
   #stored(engine: Reader, record: Replacement): Promise<Sources | undefined> {
@@ -257,8 +284,8 @@ export class Replacements {
   }
 
   /** The folder is named after the correction, because stored runs are looked up by folder name. */
-  #sourcesOf({ name, file }: Replacement): string {
-    return join(this.#folder, safeFolderName(name), safeFolderName(file.replace(ARCHIVE_NAME, '')));
+  #sourcesOf({ folder, file }: Replacement): string {
+    return join(this.#folder, folder, safeFolderName(file.replace(ARCHIVE_NAME, '')));
   }
 }
 
@@ -266,7 +293,8 @@ function readRecords(folder: string): Replacement[] {
   if (!existsSync(folder)) return [];
   return readdirSync(folder).flatMap((name) => {
     try {
-      return [recordSchema.parse(JSON.parse(readFileSync(join(folder, name, RECORD), 'utf8')))];
+      const record = recordSchema.parse(JSON.parse(readFileSync(join(folder, name, RECORD), 'utf8')));
+      return [{ ...record, folder: name }];
     } catch {
       return [];
     }
@@ -289,14 +317,21 @@ async function sourcesIn(engine: Reader, handin: Handin): Promise<Sources | unde
   return read.ok ? read.sources : undefined;
 }
 
+/** The files of a submission. A folder's own time doesn't change when a file in it is overwritten. */
+function pathsIn({ path, files }: Handin, sources: Sources | undefined): string[] {
+  if (files !== undefined) return [...files.values()];
+  const names = ARCHIVE_NAME.test(path) ? [] : [...(sources?.files.keys() ?? [])];
+  return [path, ...names.map((name) => join(path, name))];
+}
+
 function modifiedAt(path: string): number {
   return statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 }
 
-function noteOn({ name, file }: Replacement): string {
+function noteOn({ folder, file }: Replacement): string {
   return (
     `${show(file)} was graded in place of the student's submission. To undo this, delete ` +
-    `replacements/${safeFolderName(name)} from the results folder.`
+    `replacements/${folder} from the results folder.`
   );
 }
 
