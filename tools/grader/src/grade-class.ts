@@ -103,6 +103,7 @@ export async function gradeClass(
       grading,
       options: { ...options, onFailure },
       submission,
+      identity,
       allLabs,
     });
     const graded = await grader.grade();
@@ -152,6 +153,7 @@ interface SubmissionTask extends Pick<LabTask, 'engine' | 'references' | 'gradin
   readonly allLabs: readonly LabInfo[];
   readonly options: GradeOptions;
   readonly submission: Submission;
+  readonly identity: Identity;
 }
 
 class SubmissionGrader {
@@ -199,7 +201,10 @@ class SubmissionGrader {
       const { sources, folder, spelled, missing = '' } = locateEntry(lab, read.sources);
       if (sources === undefined) {
         const work = misplacedWork(lab, read.sources, this.#task.allLabs);
-        return work === undefined ? unscored(lab, 'missing', missing) : forReview(lab, 'missing', work);
+        const { identity, grading } = this.#task;
+        const extension = runningExtension(identity.entries, plan.late ?? grading.late, Date.now());
+        const doubt = work ?? (extension && `${missing} ${extension}`);
+        return doubt === undefined ? unscored(lab, 'missing', missing) : forReview(lab, 'missing', doubt);
       }
       if (spelled !== undefined) this.notes.push(`Used ${show(spelled)} as ${lab.entry}.`);
       if (folder !== undefined) this.notes.push(`${lab.entry} was found in ${show(folder)}.`);

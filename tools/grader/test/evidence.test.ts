@@ -120,6 +120,25 @@ describe('a student without a submission', () => {
     expect(await scores(roster, [])).toMatchObject({ '3': naming('may still be running'), '5': 0, '6': 0 });
   });
 
+  test('gets no 0 for a clone without work while an extension is running', async () => {
+    vi.useFakeTimers({ toFake: ['Date'], now: Date.parse('2026-10-04T12:00:00Z') });
+    const files = ['1/toy.ts', '2/README.md', '3/README.md'];
+    const late = { due: '2026-10-01T23:59:00+02:00' };
+    const found = await scores('id,extension\n1,5\n2,5\n3,1\n', files, { late });
+    expect(found).toEqual({ '1': 15, '2': naming('has an extension until'), '3': 0 });
+  });
+
+  test('gets no 0 if a file spells out the umlauts in their name', async () => {
+    const found = await scores(`${ROSTER}1005,Jürgen Müller\n`, ['1001/toy.ts', 'JuergenMueller.rar']);
+    expect(found).toMatchObject({ '1003': 0, '1005': naming('JuergenMueller.rar') });
+  });
+
+  test("gets 0 although classmates with the same name can't be told apart, and others work in groups", async () => {
+    const roster = 'id,name,group\n1,Ann Archer,Owls\n2,Li Wei,\n3,Li Wei,\n4,Dee Diaz,\n';
+    const found = await scores(roster, ['Owls/toy.ts', 'Wei Li/toy.ts']);
+    expect(found).toMatchObject({ '1': 15, '2': naming("may be this student's work"), '4': 0 });
+  });
+
   test.each(['Li Wei/toy.ts', 'wei_li_toy.ts', 'Li Wei_77_assignsubmission_file/toy.ts'])(
     'gets no 0 if a classmate has the same name: %s',
     async (file) => {

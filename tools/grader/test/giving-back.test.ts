@@ -41,8 +41,21 @@ describe('a grading of two labs', () => {
     return (await toy.grade({ labs: [TOY, KV], gradesAll: true, config })).results;
   }
 
-  test("gives a column one lab's points if its title and its points name that lab", async () => {
-    expect(imported(await grade(), 'Lab 2 KV', 20)).toEqual({ '1': 20, '2': 20 });
+  test.each(['Lab 2 KV', 'PA2kv', 'K/V store'])(
+    'gives "%s" the lab that it names and fits',
+    async (title) => {
+      expect(imported(await grade(), title, 20)).toEqual({ '1': 20, '2': 20 });
+    },
+  );
+
+  test('asks if another column names a lab, or the file name of a Moodle worksheet does', async () => {
+    const results = await grade();
+    const book = 'Student,ID,Section,Toy (6),Storage (7)\nPoints Possible,,,100,100\nAnn,1,A,,\n';
+    const canvas = { roster: toy.write('book.csv', book), column: 'Storage' };
+    expect(() => text('canvas', results, canvas)).toThrow('--lab toy or --lab kv');
+    const sheet = 'Identifier,Full name,Grade,Maximum Grade\nParticipant 1,Ann,,100\n';
+    const moodle = { roster: toy.write('Grades-CS1-Lab 2 KV--17.csv', sheet) };
+    expect(() => text('moodle', results, moodle)).toThrow('--lab kv, or the total');
   });
 
   test.each([
@@ -74,6 +87,20 @@ describe('a grading of two labs', () => {
     const pointsIn = (lab: string): number =>
       Number((parse(text('csv', results, { labs: [lab] }), { bom: true }) as string[][])[1]?.[4]);
     expect(['toy', 'kv'].map(pointsIn)).toEqual(expected);
+  });
+
+  test.each([
+    ['no lab', '09'],
+    ['only the other lab', '02'],
+  ])("does not guess a lab's penalty if an earlier release marked %s as late", async (_, day) => {
+    toy.write('roster.csv', 'id,handed in\n1,2026-10-03 10:00\n2,\n');
+    const config = { late: due('01'), labs: { kv: { late: due(day) } }, roster: { file: 'roster.csv' } };
+    const results = await grade(config);
+    const submissions = results.submissions.map((row) => ({
+      ...row,
+      labs: row.labs.map(({ late, ...lab }) => (lab.lab === 'kv' && late ? { ...lab, late } : lab)),
+    }));
+    expect(imported({ ...results, submissions }, 'Toy', 15)).toEqual({ '2': 0 });
   });
 
   test('does not split an override of the total, and refuses an unknown lab', async () => {

@@ -3,7 +3,7 @@ import type { RosterEntry } from '../config/roster.ts';
 import { deadlineOf, type LatePolicy } from '../points/late.ts';
 import { parseExtension } from '../points/moments.ts';
 import { DAY_MS } from '../points/zones.ts';
-import { squeeze, withoutZeros, wordsOf } from './names.ts';
+import { squeeze, tokensOf, withoutZeros, wordsOf } from './names.ts';
 
 /*
  * A student without a submission gets 0 only if nothing suggests that they handed something in, or still may. The
@@ -69,10 +69,10 @@ export function mentions(
   { keys, name = '', group = '' }: RosterEntry,
   isTyped: boolean,
 ): boolean {
-  const words = wordsOf(text).flatMap((word) => word.match(/\d+|\D+/g) ?? []);
+  const words = tokensOf(text);
   const line = ` ${words.map(withoutZeros).join(' ')} `;
   const contains = (key: string): boolean => {
-    const parts = wordsOf(key).flatMap((word) => word.match(/\d+|\D+/g) ?? []);
+    const parts = tokensOf(key);
     const phrase = ` ${parts.map(withoutZeros).join(' ')} `;
     // A short number counts only at the start of a name. Elsewhere it is probably part of "lab 2".
     return parts.join('').length > 2
@@ -81,9 +81,11 @@ export function mentions(
   };
   const logins = [...keys].map((key) => key.replace(/@.*/, ''));
   if ([...logins, ...group.split(/[,;]/)].some(contains)) return true;
-  const own = wordsOf(name);
   const squeezed = squeeze(text);
-  const isSpelledOut = own.every((word) => words.includes(word));
-  const isRunTogether = [own, own.toReversed()].some((order) => squeezed.includes(order.join('')));
-  return own.length > 0 && (isSpelledOut || isRunTogether || (isTyped && own.some(contains)));
+  // Müller is often typed as Mueller.
+  return [name, name.normalize('NFD').replaceAll('\u0308', 'e')].map(wordsOf).some((own) => {
+    const isSpelledOut = own.every((word) => words.includes(word));
+    const isRunTogether = [own, own.toReversed()].some((order) => squeezed.includes(order.join('')));
+    return own.length > 0 && (isSpelledOut || isRunTogether || (isTyped && own.some(contains)));
+  });
 }

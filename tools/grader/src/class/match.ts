@@ -80,7 +80,7 @@ export function matchClass(submissions: readonly Submission[], roster: Roster): 
   });
   const isNamed = (file: string): boolean => absent.some(({ evidence }) => evidence?.includes(show(file)));
   const unclaimed = work.filter((file) => !claimed.has(file) && !isNamed(file));
-  const doubt = roster.length === 0 ? undefined : doubtOf(identities, groups);
+  const doubt = roster.length === 0 ? undefined : doubtOf(identities, groups, missing);
   return {
     identities,
     absent: [...absent, ...rowsFor(unclaimed)],
@@ -153,7 +153,11 @@ function evidenceFor(entry: RosterEntry, clues: readonly Clue[], missing: Roster
 }
 
 /** Explains why the matching is too unreliable to give absent students 0. */
-function doubtOf(identities: ReadonlyMap<Submission, Identity>, known: Groups): string | undefined {
+function doubtOf(
+  identities: ReadonlyMap<Submission, Identity>,
+  known: Groups,
+  missing: Roster,
+): string | undefined {
   const all = [...identities];
   const namesOfSome = (some: typeof all): string =>
     `${some
@@ -172,8 +176,13 @@ function doubtOf(identities: ReadonlyMap<Submission, Identity>, known: Groups): 
     ([submission, { entries }]) =>
       known.membersOf(submission).length === 0 && isOfUnknownGroup(submission, entries),
   );
+  // Work under a student's full name is no group's. That student is held back for review anyway.
+  const isOfStudent = (submission: Submission): boolean => {
+    const title = sortedWords(submission.students[0]?.name ?? submission.name);
+    return missing.some(({ name }) => name !== undefined && sortedWords(name) === title);
+  };
   const unlisted = [
-    ...(isGroupWork ? unknown : []),
+    ...(isGroupWork ? unknown.filter(([submission]) => !isOfStudent(submission)) : []),
     ...groups.filter(([, { entries }]) => entries[0]?.group !== undefined),
   ];
   if (unlisted.length > 0)
@@ -186,6 +195,10 @@ function doubtOf(identities: ReadonlyMap<Submission, Identity>, known: Groups): 
     `Some Canvas submissions come from groups (${namesOfSome(groups)}), but no list names their members. ` +
     'Export the group set from Canvas and add it to grading.yaml as `groups` under `roster`.'
   );
+}
+
+function sortedWords(name: string): string {
+  return wordsOf(name).sort().join(' ');
 }
 
 /** Canvas labels group work with the group's name and one member's id. */

@@ -4,6 +4,11 @@ export function wordsOf(name: string): string[] {
   return plainName.split(/[^\p{L}\p{N}]+/u).filter((word) => word !== '');
 }
 
+/** Like {@link wordsOf}, but also separates numbers from letters. */
+export function tokensOf(name: string): string[] {
+  return wordsOf(name).flatMap((word) => word.match(/\d+|\D+/g) ?? []);
+}
+
 /** Spells a name as platforms do in file names: without spaces, accents or punctuation. */
 export function squeeze(name: string): string {
   return wordsOf(name).join('');

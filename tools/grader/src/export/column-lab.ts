@@ -1,4 +1,4 @@
-import { wordsOf } from '../class/names.ts';
+import { squeeze, tokensOf } from '../class/names.ts';
 import { BadGrading } from '../config/bad-grading.ts';
 import { sum } from '../points/credit.ts';
 import type { Results } from '../results.ts';
@@ -7,6 +7,7 @@ type Lab = Results['labs'][number];
 
 /** A gradebook column that is to receive points. */
 export interface Column {
+  /** The assignment's name. */
   readonly title: string;
   /** Its points possible, or 0 if the gradebook doesn't say. */
   readonly possible: number;
@@ -14,10 +15,11 @@ export interface Column {
   readonly others: readonly string[];
 }
 
-/** True if the title contains the lab's id or title as whole words. */
+/** True if the title contains the lab's id or title as whole words, as in `Lab2Raft` or `Map-Reduce`. */
 export function namesLab(column: string, { id, title }: Lab): boolean {
-  const line = ` ${wordsOf(column).join(' ')} `;
-  return [id, title].some((name) => line.includes(` ${wordsOf(name).join(' ')} `));
+  const words = tokensOf(column);
+  const phrases = words.flatMap((_, from) => words.map((__, to) => words.slice(from, to + 1).join('')));
+  return [id, title].some((name) => phrases.includes(squeeze(name)));
 }
 
 /**
@@ -33,7 +35,8 @@ export function labOfColumn({ labs }: Results, { title, possible, others }: Colu
   if (only?.possible === possible && more.length === 0) return only;
   const isTotal = Math.abs(sum(labs.map((lab) => lab.possible)) - possible) < 0.005;
   const isLikeOneLab =
-    labs.some((lab) => lab.possible === possible) || others.some((one) => isSibling(one, title));
+    labs.some((lab) => lab.possible === possible) ||
+    others.some((one) => isSibling(one, title) || labs.some((lab) => namesLab(one, lab)));
   if (only === undefined && (isTotal || !isLikeOneLab)) return undefined;
   const choices = (only === undefined ? labs : named).map(({ id }) => `--lab ${id}`).join(' or ');
   throw new BadGrading(

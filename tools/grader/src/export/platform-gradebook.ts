@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import { stringify } from 'csv-stringify/sync';
 import { evidenceInList } from '../class/evidence.ts';
 import { findInRoster, readRoster, type Roster } from '../config/roster.ts';
@@ -63,13 +64,14 @@ export function fillCanvasGradebook(input: ExportInput): Exported {
     !/read only/i.test(above[0]?.[header] ?? '');
   const assignments = headers.filter(isWork);
   const column = list.column(assignments);
+  const others = assignments.filter((header) => header !== column);
   const possible = above[0]?.[column]?.trim() ?? '';
   const most = possible === '' ? 0 : parseAmount(possible);
   if (most === undefined)
     throw new BadGrading(
       `${list.file} has "${possible}" as the points possible of ${column}. That isn't a number.`,
     );
-  const { rows, ...filled } = list.filled(column, assignments, () => most);
+  const { rows, ...filled } = list.filled(column, { title: column, others }, () => most);
   const cells = (row: Readonly<Record<string, string>>): string[] =>
     [...students, column].map((header) => row[header] ?? '');
   const lines = [[...students, column], ...above.map(cells), ...rows.map(cells)];
@@ -89,7 +91,9 @@ export function fillMoodleWorksheet(input: ExportInput): Exported {
     );
   const column = list.column(possible);
   const [mostColumn = ''] = named(MAXIMUM);
-  const { rows, ...filled } = list.filled(column, [], (row) => list.amount(row, mostColumn));
+  // Every worksheet's column is called "Grade". Moodle puts the assignment's name into the file name.
+  const assignment = { title: `${column} (${basename(list.file)})`, others: [] };
+  const { rows, ...filled } = list.filled(column, assignment, (row) => list.amount(row, mostColumn));
   const lines = [list.table.titles, ...rows.map((row) => headers.map((header) => row[header] ?? ''))];
   return { ...filled, content: stringify(lines) };
 }
@@ -201,24 +205,20 @@ class ClassList {
   /**
    * Puts the points into a column, and returns the rows that got points.
    *
-   * @param assignments the titles of all columns that take points.
    * @param possibleIn the column's points possible for a student.
    */
-  filled(column: string, assignments: readonly string[], possibleIn: (row: Row) => number): Filled {
+  filled(column: string, assignment: Omit<Column, 'possible'>, possibleIn: (row: Row) => number): Filled {
     const entries = new Map(this.#roster.flatMap((entry) => entry.rows.map((row) => [row, entry])));
     const [first = 0] = entries.keys();
     const { results, notes } = this.#resultsFor({
-      title: column,
+      ...assignment,
       possible: possibleIn(this.table.rows[first] ?? {}),
-      others: assignments.filter((title) => title !== column),
     });
     const { byRow, unknown } = this.#match(results);
     // Otherwise everyone would get 0 for work that is listed under another name.
-    if (
-      [...byRow.values()].every(
-        (row) => isAbsent(row) || row.labs.every(({ status }) => status === 'not-graded'),
-      )
-    )
+    const hasNoWork = (row: SubmissionResult): boolean =>
+      isAbsent(row) || row.labs.every(({ status, hash }) => status === 'not-graded' && hash === undefined);
+    if ([...byRow.values()].every(hasNoWork))
       throw new BadGrading(
         `No submission belongs to a student in ${this.file}, so there is nothing to export. Check that it's ` +
           'the gradebook of this class.',

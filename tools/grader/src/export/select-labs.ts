@@ -1,7 +1,7 @@
 import { BadGrading } from '../config/bad-grading.ts';
 import { roundPoints, sum } from '../points/credit.ts';
 import { hasScore } from '../points/settle.ts';
-import type { Results, SubmissionResult } from '../results.ts';
+import type { LabResult, Results, SubmissionResult } from '../results.ts';
 
 /** The value of `--lab` that asks for the total. */
 const ALL = 'all';
@@ -13,26 +13,46 @@ export function selectLabs(results: Results, ids: readonly string[]): Results {
   if (unknown !== undefined)
     throw new BadGrading(`The results have no lab "${unknown}". They have ${known.join(', ')}.`);
   if (ids.includes(ALL) || known.every((id) => ids.includes(id))) return results;
+  const hasOneDate = hasOneDueDate(results);
   return {
     ...results,
     labs: results.labs.filter(({ id }) => ids.includes(id)),
-    submissions: results.submissions.map((row) => narrow(row, ids)),
+    submissions: results.submissions.map((row) => narrow(row, ids, hasOneDate)),
   };
 }
 
-function narrow({ late, override, ...row }: SubmissionResult, ids: readonly string[]): SubmissionResult {
+/**
+ * True if all labs share the late policy. Earlier releases recorded a lab's lateness only if it had its own due date.
+ * In their results, a second due date may show only as a daily penalty that varies or isn't a round number.
+ */
+function hasOneDueDate({ submissions }: Results): boolean {
+  if (submissions.some(({ labs }) => labs.some(({ late }) => late !== undefined))) return false;
+  const percents = submissions.flatMap(({ late }) =>
+    late === undefined || late.charged === 0 || late.factor === 0
+      ? []
+      : [(((1 - late.factor) * 100) / late.charged).toFixed(6)],
+  );
+  return percents.every((percent) => percent === percents[0] && percent.endsWith('0000'));
+}
+
+function narrow(whole: SubmissionResult, ids: readonly string[], hasOneDate: boolean): SubmissionResult {
+  const { late, override, ...row } = whole;
   const labs = row.labs.filter(({ lab }) => ids.includes(lab));
   const possible = roundPoints(sum(labs.map((lab) => lab.possible)));
-  if (override !== undefined) {
-    const reason = "An override sets the total of all labs. Override each lab's points instead.";
+  const withheld = (reason: string): SubmissionResult => {
     const open = labs.map((lab) => ({ ...lab, status: 'not-graded', needsReview: true, reason }) as const);
     return { ...row, status: 'not-graded', points: 0, possible, labs: open };
-  }
-  const hasOwnDates = row.labs.some((lab) => lab.late !== undefined);
-  const parts = labs.map((lab) => ({ points: lab.points, late: hasOwnDates ? lab.late : late }));
-  const before = roundPoints(sum(parts.map(({ points }) => points)));
-  const points = roundPoints(sum(parts.map((part) => part.points * (part.late?.factor ?? 1))));
-  const [worst] = parts.flatMap((part) => part.late ?? []).sort((a, b) => b.days - a.days);
+  };
+  if (override !== undefined)
+    return withheld("An override sets the total of all labs. Override each lab's points instead.");
+  const lateOf = (lab: LabResult): LabResult['late'] => (hasOneDate ? late : lab.late);
+  const earnedIn = (some: readonly LabResult[]): number =>
+    roundPoints(sum(some.map((lab) => lab.points * (lateOf(lab)?.factor ?? 1))));
+  if (Math.abs(earnedIn(row.labs) - row.points) > 0.005)
+    return withheld("An earlier version didn't record which lab was late. Grade the class again.");
+  const before = roundPoints(sum(labs.map((lab) => lab.points)));
+  const points = earnedIn(labs);
+  const [worst] = labs.flatMap((lab) => lateOf(lab) ?? []).sort((a, b) => b.days - a.days);
   return {
     ...row,
     status: labs.every(hasScore) ? 'graded' : 'not-graded',
