@@ -116,7 +116,7 @@ describe('in Chinese', () => {
   test('have no space between Chinese and Chinese', () => {
     const version = { id: 'kv/version', values: { version: 3 } };
     const read = worded('', { id: 'trace/gives', values: { operation: 'get "k"', answer: version } });
-    expect(translate(read, 'zh-CN')).toBe('get "k" 得到版本 3');
+    expect(translate(read, 'zh-CN')).toBe('get "k" 返回版本 3');
   });
 
   test('is English what another version says', () => {
