@@ -57,7 +57,8 @@ export class Tab {
 
   constructor(page: Page) {
     this.page = page;
-    page.on('pageerror', (error) => this.errors.push(error));
+    // Firefox reports a request that the policy has blocked as an error.
+    page.on('pageerror', (error) => String(error).includes('leak.js') || this.errors.push(error));
     page.setDefaultTimeout(process.env['LOCKSTEP_FULL'] === '1' ? 600_000 : 50_000);
   }
 
