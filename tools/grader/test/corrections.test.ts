@@ -144,6 +144,7 @@ describe('a correction for one of two labs', () => {
     await grade(['mail/kv.ts'], next);
     expect(entries(await grade())).toEqual(['toy2', undefined]);
     expect(entries(await grade(undefined, next))).toEqual([undefined, 'kv2']);
+    expect((await grade(undefined, both)).notes).toMatch(/The correction "\w+\.ts" for \w+ wasn't used/);
   });
 
   test('still counts after the student hands in new code for the other lab', async () => {

@@ -64,12 +64,14 @@ export function matchClass(submissions: readonly Submission[], roster: Roster): 
   const missing = roster.filter((entry) => !present.has(entry));
   const taken = new Set(submissions.map(({ name }) => name));
   const clues = cluesIn(identities, roster);
+  const named = new Set<string>();
   const absent = missing.map((entry): Absent => {
     const isOwn = (file: string): boolean =>
       owners.get(file) === undefined
         ? !claimed.has(file) && mentions(stemOf(file), entry, UNREADABLE_WORK.test(file))
         : owners.get(file) === entry;
     const files = strays.filter(isOwn);
+    for (const file of files) named.add(file);
     const evidence = files.length > 0 ? unreadable(files) : evidenceFor(entry, clues, missing);
     return {
       name: taken.has(entry.id) ? `${entry.id} (${entry.name ?? 'absent'})` : entry.id,
@@ -78,8 +80,7 @@ export function matchClass(submissions: readonly Submission[], roster: Roster): 
       ...(files.length > 0 ? { isUnreadable: true } : {}),
     };
   });
-  const isNamed = (file: string): boolean => absent.some(({ evidence }) => evidence?.includes(show(file)));
-  const unclaimed = work.filter((file) => !claimed.has(file) && !isNamed(file));
+  const unclaimed = work.filter((file) => !claimed.has(file) && !named.has(file));
   const doubt = roster.length === 0 ? undefined : doubtOf(identities, groups, missing);
   return {
     identities,

@@ -220,11 +220,12 @@ export class Replacements {
       record.replaces ?? Object.fromEntries(Object.entries(hashes).filter(([id]) => labs.includes(id)));
     // Without code to compare, only the file times can hint at a newer submission.
     const isComparable = record.replaces !== undefined && Object.keys(hashes).length > 0;
-    const storedAt = modifiedAt(join(this.#folder, record.folder, RECORD));
+    const storedAt = this.#storedAt(record);
     const hints =
       isComparable || pathsIn(own.handin, sources).every((path) => modifiedAt(path) <= storedAt)
         ? []
         : [`The submission in the class folder is newer than ${show(file)}. Check which should count.`];
+    hints.push(...this.#passedOver(record));
     const changed = this.#labs.filter(({ id }) => hashes[id] !== undefined && hashes[id] !== replaces[id]);
     if (sources === undefined || changed.length === 0)
       return { ...corrected, notes: [noteOn(record), ...hints] };
@@ -237,6 +238,23 @@ export class Replacements {
     const stored = await this.#stored(engine, record);
     const merged = stored === undefined ? sources : this.#withUntouchedLabs(sources, stored, replaces);
     return { ...own, sources: merged, notes: [...(own.notes ?? []), note, ...hints] };
+  }
+
+  /** Describes the student's other corrections that the applied one doesn't supersede. */
+  #passedOver(applied: Replacement): string[] {
+    const matters = (other: Replacement, id: string): boolean =>
+      other.labs.includes(id) &&
+      (!applied.labs.includes(id) || this.#storedAt(other) > this.#storedAt(applied));
+    return this.#all
+      .filter((other) => other.name === applied.name && this.#labs.some(({ id }) => matters(other, id)))
+      .map(
+        ({ file, labs }) =>
+          `The correction ${show(file)} for ${labs.join(', ')} wasn't used. To use it, grade it again with --student.`,
+      );
+  }
+
+  #storedAt({ folder }: Replacement): number {
+    return modifiedAt(join(this.#folder, folder, RECORD));
   }
 
   /** Adds the corrected code of each lab that the newer submission didn't change. */
