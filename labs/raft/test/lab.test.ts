@@ -81,8 +81,8 @@ describe('the default export of raft.ts', () => {
     const raft = { start: factory, status: factory, snapshot: factory };
     expect(lackingMethod(raft)).toBeUndefined();
     expect(String(lackingMethod({ ...raft, snapshot: undefined }))).toContain('no method snapshot()');
-    expect(String(lackingMethod(null))).toContain('gave null');
-    expect(String(lackingMethod(undefined))).toContain('gave undefined');
+    expect(String(lackingMethod(null))).toContain('returned null');
+    expect(String(lackingMethod(undefined))).toContain('returned undefined');
   });
 });
 
@@ -318,9 +318,9 @@ describe('reports', () => {
     const follower = { node: 'n2', term: 3, atMs: 900, hasLed: false };
     const leader = { node: 'n1', term: 3, atMs: 812.34, hasLed: true };
     expect(String(describeNextTerm([follower, leader]))).toMatch(
-      /^At 812.3 ms, n1 began term 3 though it led/,
+      /^At 812.3 ms, n1 started term 3 while it was leader/,
     );
-    expect(String(describeNextTerm([follower]))).toMatch(/^At 900.0 ms, n2 began term 3: heartbeats/);
+    expect(String(describeNextTerm([follower]))).toMatch(/^At 900.0 ms, n2 started term 3\. Heartbeats/);
   });
 });
 

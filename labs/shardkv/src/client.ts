@@ -7,6 +7,7 @@ import { RecordedAdministrator } from './recorded-administrator.ts';
 import { RecordedShardClerk } from './recorded-shard-clerk.ts';
 import { STORE_SCOPE } from './scopes.ts';
 import type { ShardSeen } from './seen.ts';
+import { keysOf, type Answer } from './unanswered.ts';
 
 /** One boot of a client or administrator machine. It records every operation. */
 export class Client extends ClientMachine {
@@ -16,6 +17,9 @@ export class Client extends ClientMachine {
   readonly #scope: Host;
   readonly #recorder: Recorder<TransactionsInput, TransactionsOutput>;
   #made = 0;
+  /** For each key, the last operation on it that returned on this machine. */
+  readonly lastReturned = new Map<string, Answer>();
+  readonly #keys = new Map<string, readonly string[]>();
 
   /** @param controllers the controller servers that this machine uses by default. */
   constructor(
@@ -30,7 +34,10 @@ export class Client extends ClientMachine {
     this.#scope = context.host.scope(STORE_SCOPE);
     this.#recorder = new Recorder(
       `${context.host.id}.${context.boot}`,
-      (seen) => context.observe(seen),
+      (seen) => {
+        this.#remember(seen);
+        context.observe(seen);
+      },
       (input, output) => transactions.describe?.(input, output) ?? input.op,
       context.show,
     );
@@ -58,6 +65,14 @@ export class Client extends ClientMachine {
     const administrator = this.#implementation.administrator(this.#scope, [...controllers]);
     const observe = (seen: ShardSeen): void => this.#context.observe(seen);
     return new RecordedAdministrator(administrator, this.#name(), controllers[0] ?? '', observe);
+  }
+
+  #remember(seen: ShardSeen): void {
+    if (seen.kind === 'called') this.#keys.set(seen.id, keysOf(seen.input));
+    if (seen.kind !== 'returned') return;
+    const answer = { node: this.#scope.id, atMs: this.now, text: seen.text ?? '' };
+    for (const key of this.#keys.get(seen.id) ?? []) this.lastReturned.set(key, answer);
+    this.#keys.delete(seen.id);
   }
 
   #name(): string {

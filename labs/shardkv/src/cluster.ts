@@ -13,7 +13,7 @@ import type { RecordedAdministrator } from './recorded-administrator.ts';
 import { topologyOf } from './settings.ts';
 import type { Group, Topology } from './settings.ts';
 import type { ShardSettings } from './settings.ts';
-import { unanswered } from './unanswered.ts';
+import { unanswered, type Answer } from './unanswered.ts';
 import { broken, say } from './words.ts';
 
 /** A piece of work for a client machine. */
@@ -118,8 +118,16 @@ export class Cluster {
       unanswered(
         textOf(why),
         machines.flatMap(({ open }) => open),
+        (key) => this.#answersFor(key),
       ),
     );
+  }
+
+  #answersFor(key: string): Answer[] {
+    return this.clients.flatMap((client) => {
+      const driver = this.world.driver(client);
+      return driver?.role === 'client' ? (driver.lastReturned.get(key) ?? []) : [];
+    });
   }
 
   /** Runs one task, with the time limit of an ordinary operation. */

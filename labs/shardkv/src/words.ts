@@ -8,7 +8,8 @@ const ENGLISH = {
   'answers need a majority/cut off':
     '{leader} answered while it was cut off from the other controller servers',
   'all in reach': '{what}, while all the servers they need were reachable',
-  unanswered: '{why}. One of them is {operation} on {shards, }',
+  unanswered: '{why}. One of them is {operation} on {shards, }{before}',
+  'last answer': '. The last answer for the same keys went to {client} at {at} ms: {answer}',
   shard: 'shard {shard}',
   told: 'gets an answer ({what})',
   // Answers that the contract forbids.

@@ -41,6 +41,8 @@ it('names an operation that has no answer, and the shards that it depends on', (
     'all is well. One of them is transact(k3 k6) on shard 8, shard 11',
   );
   expect(unanswered(why, [])).toBe(why);
+  const answers = [9, 5].map((atMs) => ({ node: 'c2', atMs, text: `refused at ${atMs}` }));
+  expect(String(unanswered(why, [get], () => answers))).toMatch(/went to c2 at 9.0 ms: refused at 9$/);
 });
 
 describe('the next configuration', () => {

@@ -11,7 +11,7 @@ test.each(DEMOS.filter(({ name }) => isFull || QUICK.includes(name)))(
   async ({ name, title }) => {
     const { status, out } = await lockstep(['demo', name], { cwd: makeFolder() });
     expect(out).toContain(title);
-    expect(out).toMatch(/All of it, as a page: \S+\.html/);
+    expect(out).toMatch(/The whole run, as a page: \S+\.html/);
     expect(status).toBe(0);
   },
 );

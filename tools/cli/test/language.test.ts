@@ -110,7 +110,7 @@ describe('in Chinese', () => {
     });
     // As a file has it.
     const read = worded(message, JSON.parse(JSON.stringify(phrase)) as Phrase);
-    expect(translate(read, 'zh-CN')).toMatch(/^n1 在索引 3 处应用 "a".*n4.*2107\.7 ms.*重启/);
+    expect(translate(read, 'zh-CN')).toMatch(/^n1 在索引 3 应用了 "a".*n4.*2107\.7 ms.*重启/);
   });
 
   test('have no space between Chinese and Chinese', () => {

@@ -27,9 +27,7 @@ describe('lockstep test --with', () => {
     const cwd = withIdleRaft('lanes');
     const { status, out } = await lockstep([...on(TEST), '--seed', '1'], { cwd });
     expect(out).toContain(`✗ ${TEST}`);
-    expect(out).toContain(
-      `With the reference raft and the same seeds, these tests pass: ${TEST}.`,
-    );
+    expect(out).toContain(`With the reference raft and the same seeds, these tests pass: ${TEST}.`);
     expect(out).toContain('test raft --impl mine');
     expect(status).toBe(1);
   });
@@ -38,7 +36,7 @@ describe('lockstep test --with', () => {
     const cwd = withIdleRaft('reads-at-home');
     const { status, out } = await lockstep([...on('kv/B/minority'), '--seed', '1'], { cwd });
     expect(out).toContain('✗ kv/B/minority');
-    expect(out).not.toContain('Probably below');
+    expect(out).not.toContain('probably in a lower layer');
     expect(status).toBe(1);
   });
 });

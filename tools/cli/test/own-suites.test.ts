@@ -116,14 +116,14 @@ labs:
       { id: 'raft/A/initial-election', status: 'pass' },
       { id: 'raft/H/one', status: 'suite-fault', possible: 0, note: expect.stringContaining('(a.ts:8)') },
     ]);
-    expect(said).toContain('the suite is at fault');
+    expect(said).toContain('because of a problem in the suite');
   });
 
   test('cost their own points when they do not, and tell students no more than that', async () => {
     const patient = (code: string): string =>
       code.replace('{ min: 500, max: 1000 }', '{ min: 8000, max: 9000 }');
     const { tests, exported } = await gradeWith(`cluster.claimants()[0].trim();`, patient);
-    const message = expect.stringMatching(/^the test threw an error, .* 'trim'\) \(a\.ts:8\)$/) as string;
+    const message = expect.stringMatching(/^the test threw an error .* 'trim'\) \(a\.ts:8\)$/) as string;
     expect(tests[1]).toMatchObject({ status: 'fail', possible: 1, failure: { message } });
     expect(exported).toContain('the test comes to its end');
     expect(exported).not.toContain('trim');

@@ -136,7 +136,7 @@ describe('shrinking that is interrupted', () => {
     expect(err).toContain('Ctrl-C stops early and keeps the smallest run so far.');
     expect(out).toContain(`✗ ${PERSIST}, seed `);
     expect(out).toMatch(/Shrunk: .* before; .* now \(\d+ runs\)\./);
-    expect(out).toMatch(/Smaller: .* replay failure\.shrunk\.json --shrink/);
+    expect(out).toMatch(/Shrink it: .* replay failure\.shrunk\.json --shrink/);
     expect(err).toContain('lockstep: interrupted; the smallest run so far is in failure.shrunk.json');
     expect(status).toBe(130);
     const { seed } = JSON.parse(readFileSync(join(cwd, 'failure.shrunk.json'), 'utf8')) as { seed: string };

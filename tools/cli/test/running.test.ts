@@ -215,7 +215,7 @@ describe('a test that fails', () => {
     expect(out).toMatch(/ms +n1 +n2 +n3/);
     expect(out).toContain('n1: is it on?');
     expect(out).toContain(`replay ${FILE}`);
-    expect(out).toMatch(/Smaller: .*replay \.lockstep\/failures\/raft-A-initial-election-1\.json --shrink/);
+    expect(out).toMatch(/Shrink it: .*replay \.lockstep\/failures\/raft-A-initial-election-1\.json --shrink/);
     expect(out).not.toContain('Showing the first');
     expect(out).toContain('About the test:');
     expect(out + err).not.toContain(ESCAPE);

@@ -53,9 +53,9 @@ describe('lockstep test with several labs', () => {
   });
 
   test.each([
-    [['--impl', 'work'], 'there is no work/raft'],
-    [['--patch', 'bug.json'], '--patch is for one lab at a time'],
-    [['--watch'], '--watch is for one lab at a time'],
+    [['--impl', 'work'], "work/raft doesn't exist"],
+    [['--patch', 'bug.json'], '--patch works with only one lab at a time'],
+    [['--watch'], '--watch works with only one lab at a time'],
     [['--with', 'raft=paxos'], 'Raft has no lower layer'],
     [['--part', 'E'], 'MapReduce has no part "E"'],
     [['--test', 'election'], 'MapReduce has no test "election"'],

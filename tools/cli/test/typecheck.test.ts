@@ -79,7 +79,7 @@ describe('the type check of a submission', () => {
 
   test('advises nobody to install what would not help', async () => {
     expect(await errorsOf({ 'raft.ts': 'export default process.env;' })).toEqual([
-      "raft.ts:1:16: Cannot find name 'process': there is none here.",
+      "raft.ts:1:16: Cannot find name 'process': it isn’t available here.",
     ]);
   });
 });

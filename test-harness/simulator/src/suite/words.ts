@@ -59,7 +59,8 @@ const ENGLISH = {
   'exactly once/it': 'it',
   'exactly once/twice': [
     '"{key}", read by {client} {span}, contains {token} twice: {append} took effect more than once. The ',
-    'servers applied a retry without recognizing it as a duplicate.',
+    'servers applied a retry without recognizing it as a duplicate. Duplicate detection must survive a new ',
+    'leader, a snapshot and a shard move.',
   ],
   'exactly once/order': [
     '"{key}", read by {client} {span}, contains {token} after {other}, although {later} started only after {earlier} ',

@@ -20,7 +20,7 @@ export async function writeFailure(
   writeWhole(join(folder, path), toJson(failure));
   const report = relative(dirname(path), REPORT);
   const file = basename(path);
-  const commands = [{ name: 'The same run again', command: `npx lockstep replay ${file} --impl FOLDER` }];
+  const commands = [{ name: 'Replay it', command: `npx lockstep replay ${file} --impl FOLDER` }];
   const links = [
     { text: 'Back to the report', href: report },
     { text: 'The failure file', href: encodeURI(file) },

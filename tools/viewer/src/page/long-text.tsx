@@ -1,12 +1,13 @@
 import type { VNode } from 'preact';
 import { indented } from './indented.ts';
 
-/** A text with more characters than this doesn't fit on a line of a node's card. */
-const ONE_LINE = 20;
+/** Longer texts get cut off in a node's card. Data has less room, because it's next to a long name. */
+const ONE_LINE = { words: 32, data: 20 };
 
 /** A value on one line. If it's long, or has a summary, a click expands it. */
 export function LongText({ text, summary }: { readonly text: string; readonly summary?: string }): VNode {
-  if (summary === undefined && text.length <= ONE_LINE) return <>{text}</>;
+  const room = /^[[{]/.test(text) ? ONE_LINE.data : ONE_LINE.words;
+  if (summary === undefined && text.length <= room) return <>{text}</>;
   return (
     <details class="long">
       <summary>{summary ?? text}</summary>

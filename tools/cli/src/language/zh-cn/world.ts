@@ -45,8 +45,10 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'exactly once/append': '{client} 对{what}的追加（{span}）',
   'exactly once/some append': '一次追加',
   'exactly once/it': '它',
-  'exactly once/twice':
+  'exactly once/twice': [
     '{client}（{span}）读到的 "{key}" 里有两个 {token}：{append}生效了不止一次。服务器没有认出重试是重复请求，又执行了一次。',
+    '更换领导者、恢复快照和迁移分片之后，去重仍须有效。',
+  ],
   'exactly once/order':
     '{client}（{span}）读到的 "{key}" 里，{token} 在 {other} 之后，但{later}在{earlier}返回之后才调用',
   'exactly once/lacking': '{client}（{span}）读到的 "{key}" 缺少 {token}，但在读取开始之前，{append}已经返回',
