@@ -1,8 +1,12 @@
 import type { TraceEvent } from './event.ts';
 import { shortenOldValues, type StateChange } from './states.ts';
 
-/** The maximum number of changes. If there are more, we leave out the disk contents first. */
+/** The maximum number of changes. If there are more, disks and applied entries are kept only for the last event. */
 const MAX_CHANGES = 4_000;
+
+/** The values that change too often in a long run, and how many of them the last event keeps. */
+const BULKY = /^(disk|applied)\//;
+const MAX_BULKY = 1_000;
 
 /** How many characters of long values a failure file keeps. A class's results hold thousands of these files. */
 const LONG_VALUES = 100_000;
@@ -18,10 +22,16 @@ export function condensedStates(
   events: readonly Pick<TraceEvent, 'sequence' | 'atUs'>[],
 ): StateChange[] {
   const all = condense(states, events, PASSING);
+  const isBulky = ([, , , name]: StateChange): boolean => BULKY.test(name);
   const kept =
     all.length <= MAX_CHANGES
       ? all
-      : condense(states, events, /^(timers|writing|disk|applied)\//).slice(-MAX_CHANGES);
+      : [
+          ...all.filter((change) => !isBulky(change)),
+          ...condense(all.filter(isBulky), events.slice(-1), PASSING)
+            .filter(([, , , , value]) => value !== null)
+            .slice(-MAX_BULKY),
+        ].slice(-MAX_CHANGES);
   shortenOldValues(kept, LONG_VALUES);
   return kept;
 }

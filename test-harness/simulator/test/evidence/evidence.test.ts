@@ -5,6 +5,7 @@ import { disk } from '../../src/faults/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
 import { inspector } from '../../src/services/index.ts';
 import type { RunResult, ScriptWorld, Violation } from '../../src/suite/index.ts';
+import { condensedStates } from '../../src/trace/condensed-states.ts';
 import { detailOf } from '../../src/trace/detail.ts';
 import { shortenOldValues, type StateChange } from '../../src/trace/states.ts';
 import { toyRun, type ToyNode, type ToyProgram } from '../world/toy.ts';
@@ -214,6 +215,12 @@ describe('values for the page', () => {
     const changes = [1, 2, 3].map((i): StateChange => [i, i, 'n1', 'disk/k', 'x'.repeat(1_000)]);
     shortenOldValues(changes, 2_000);
     expect(changes.map((change) => change[4]?.length)).toEqual([200, 1_000, 1_000]);
+  });
+
+  it('include the disk at the failure, even if the run wrote too much to keep it all', () => {
+    const changes = Array.from({ length: 5_000 }, (_, i): StateChange => [i, i, 'n1', 'disk/k', `${i}`]);
+    const events = changes.map(([sequence, atUs]) => ({ sequence, atUs }));
+    expect(condensedStates(changes, events)).toEqual([[4_999, 4_999, 'n1', 'disk/k', '4999']]);
   });
 
   it('follow inspect(), and show its error if it throws', () => {

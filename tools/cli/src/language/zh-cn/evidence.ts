@@ -22,7 +22,7 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   deleted: '它在 {at}{trigger} 删除了 "{key}"',
   'on a request': ' 处理 {from} 发来的 {method} 时',
   'on a reply': ' 处理 {from} 对 {method} 的响应时',
-  'on an operation': ' 执行 {operation} 时',
+  'on an operation': ' 执行“{operation}”时',
   calls: '{from} 到 {to} 之间的调用：{parts；}。',
   messages: '{from} 到 {to} 之间的消息：{parts；}。',
   bytes: '{from} 到 {to} 之间发送的字节数：{parts；}。',
