@@ -31,7 +31,8 @@ const { values: options } = parseArgs({
   },
 });
 const rounds = Number(options.rounds);
-if (!Number.isInteger(rounds) || rounds < 1) throw new RangeError('--rounds takes a whole number from 1 on');
+if (!Number.isInteger(rounds) || rounds < 1)
+  throw new RangeError('--rounds must be a whole number, 1 or more');
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
 let outputs = 0;
 
@@ -50,7 +51,7 @@ function besideOther(other: string): Pair[] {
   });
   return [
     {
-      title: `one seed of all five labs in one command, over one for each in ${other}`,
+      title: `one seed of all five labs in one command, compared with five commands in ${other}`,
       ours: () => lockstep(REPO_ROOT, 'test', ...LABS, '--seeds', '1'),
       theirs: () => LABS.map((lab) => lockstep(other, 'test', lab, '--seeds', '1')).join(' && '),
     },

@@ -25,7 +25,7 @@ let sum = 0;
 for (const lab of labs) {
   const cost = (await runReference(all, lab)).processorMs / 1000;
   sum += cost;
-  print(`${lab.id}: ${cost.toFixed(1)} s of processor time a seed`);
+  print(`${lab.id}: ${cost.toFixed(1)} s of CPU time per seed`);
 }
 const hours = (Number(options.students) * Number(options.seeds) * sum) / 3600;
 print(`${options.students} students, ${options.seeds} seeds: ${hours.toFixed(0)} hours of a core,`);

@@ -18,7 +18,9 @@ interface Graph {
 }
 
 /** Their tests read, pack or copy the whole repository, or start its program. */
-const TAKE_ALL = ['bench', 'checks', 'editions', 'nx-plugin', 'viewer'].map((name) => `tools/${name}`);
+const TAKE_ALL = ['bench', 'checks', 'editions', 'nx-plugin', 'site', 'viewer'].map(
+  (name) => `tools/${name}`,
+);
 
 let graph: Graph;
 let sources: Sources;
@@ -90,9 +92,15 @@ test('the input `labs`, which older generated labs use alone, covers the harness
 
 test('a document concerns the checks of documents, and only the tests that read it', () => {
   const checks = ['.:documents', '.:format', '.:translations'];
-  expect(changed('docs/architecture.md')).toEqual([...checks, 'tools/checks:test']);
-  expect(changed('libs/raft/README.md')).toEqual([...checks, 'tools/checks:test']);
-  expect(changed('docs/grading.md')).toEqual([...checks, 'tools/checks:test', 'tools/grader:test']);
+  const readers = ['tools/checks:test', 'tools/site:test'];
+  expect(changed('docs/architecture.md')).toEqual([...checks, ...readers]);
+  expect(changed('libs/raft/README.md')).toEqual([...checks, ...readers]);
+  expect(changed('docs/grading.md')).toEqual([
+    ...checks,
+    'tools/checks:test',
+    'tools/grader:test',
+    'tools/site:test',
+  ]);
 });
 
 test('all code is linted and compiled, and a new dependency or compiler option concerns every test', () => {

@@ -20,7 +20,7 @@ export const RUNNER = violations('runner', {
   'endless/loop': "this code never returns: it's stuck in a loop {place}",
   'endless/somewhere': 'this code never returns',
   'endless/death': 'this code crashed the process',
-  'missing name': 'there is no `{name}` here: a node has the language, and what its host gives',
+  'missing name': "`{name}` doesn't exist here: a node can use only standard JavaScript and its Host",
 });
 
 export const { broken, say } = RUNNER;

@@ -134,7 +134,7 @@ function takeFile(
   }
   if (!collector.wants(path)) return collector.ignore(path);
   if (stats.nlink > 1 && !isOwn) {
-    throw new Refusal('refused-file', `${show(path)} is a hard link to a second name; hand in a copy.`);
+    throw new Refusal('refused-file', `${show(path)} is a hard link; hand in a copy.`);
   }
   if (collector.open(path, stats.size)) collector.take(path, readOnce(absolute, stats, path));
 }

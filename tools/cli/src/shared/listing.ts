@@ -99,7 +99,7 @@ export function showWindow(
   if (lines.length < 2) {
     const last = formatMs((trace.at(-1)?.atUs ?? 0) / 1000);
     const end = said(io, `; the last event of the run is at ${last}.`);
-    const what = events.length === 0 ? ', nothing happens' : ', nothing happens that is worth a row';
+    const what = events.length === 0 ? ', nothing happens' : ', only minor events happen';
     io.out(`  ${stretch}${said(io, what)}${end}`);
     return;
   }

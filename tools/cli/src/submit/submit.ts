@@ -34,7 +34,8 @@ export async function submit(
   const files = submittedFiles(sources.files);
   writeArchive(target, archiveOf(sources.files));
   for (const [name, reason] of sources.unread) io.out(said(io, `Left out: ${visibleText(name)} ${reason}.`));
-  io.out(`The grader will accept ${lab.entry} and the files it imports.`);
+  const accepted = said(io, `The grader will accept ${lab.entry} and the files it imports.`);
+  io.out(`${io.colors.green('✓')} ${accepted}`);
   io.out(said(io, `Hand in ${shortPath(target)}: ${files.map(([path]) => visibleText(path)).join(', ')}`));
   const place = join(path, within);
   const own = shellWord(shortPath(existsSync(join(place, lab.entry)) ? place : target));
@@ -56,6 +57,6 @@ function writeArchive(target: string, archive: Uint8Array): void {
   try {
     writeFileSync(target, archive);
   } catch (error) {
-    throw new UsageError(`${shortPath(target)} cannot be written: ${(error as Error).message}`);
+    throw new UsageError(`Can't write ${shortPath(target)}: ${(error as Error).message}`);
   }
 }

@@ -4,6 +4,7 @@ import {
   ChildKeeper,
   dependencyFolder,
   PERMISSION_FLAG,
+  readFlags,
   readSubmission,
   WaitingChildren,
   type LabInfo,
@@ -74,7 +75,7 @@ async function check(
   signal: AbortSignal | undefined,
 ): Promise<TypeCheckError[] | undefined> {
   const script = await bundleOf(TYPES_PROGRAM);
-  const readable = [script, `${realpathSync(compiler)}/*`].map((path) => `--allow-fs-read=${path}`);
+  const readable = readFlags([script, join(realpathSync(compiler), '*')]);
   // A check ends before optimization pays off, so --no-opt saves a third of the time.
   const speed = ['--no-opt', `--max-old-space-size=${HEAP_MB}`];
   const keeper = new ChildKeeper(undefined, waiting);

@@ -1,7 +1,7 @@
 import type { Translation } from '@lockstep/linearizability';
 import type { RUNNER as ENGLISH } from '../../../../../test-harness/runner/src/run/words.ts';
 
-/** The sentences about runs whose process did not live to tell, or did not end. */
+/** The sentences for runs that hung, or whose process died before it could report. */
 export const RUNNER: Translation<typeof ENGLISH> = {
   'yields control/silent': '进程不再有任何动静',
   'yields control/node': '{node} 的代码在 {limit} s 真实时间内没有交还控制权',

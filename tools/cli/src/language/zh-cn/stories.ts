@@ -1,4 +1,4 @@
-/** The words of demonstrations in Chinese, by their names: what is going on, and what to take home. */
+/** The story and the lesson of each demo, keyed by the demo's name. */
 export const STORIES: Readonly<Record<string, { readonly story: string; readonly moral: string }>> = {
   'stale-read': {
     story:

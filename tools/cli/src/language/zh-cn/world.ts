@@ -1,7 +1,7 @@
 import type { Translation } from '@lockstep/linearizability';
 import type { WORLD as ENGLISH } from '../../../../../test-harness/simulator/src/suite/words.ts';
 
-/** The harness's sentences about a run, whatever the lab. */
+/** The harness's sentences about a run, shared by all labs. */
 export const WORLD: Translation<typeof ENGLISH> = {
   text: '{text}',
   'failed at': '{at}：{what}',
