@@ -41,7 +41,7 @@ describe('lockstep mutants', () => {
   test('refuses to go on from a file that no hunt has written', async () => {
     const cwd = makeFolder();
     const missing = await lockstep(['mutants', 'raft', '--again', 'none.json'], { cwd });
-    expect([missing.status, missing.err]).toEqual([2, expect.stringContaining('none.json cannot be read')]);
+    expect([missing.status, missing.err]).toEqual([2, expect.stringContaining("can't read none.json")]);
     writeFileSync(join(cwd, 'other.json'), '{"version":"lockstep-bugs/2"}');
     const other = await lockstep(['mutants', 'raft', '--again', 'other.json'], { cwd });
     expect([other.status, other.err]).toEqual([2, expect.stringContaining('lockstep mutants --json')]);

@@ -266,7 +266,7 @@ describe('lockstep new', () => {
     expect(fresh.out).toContain('Added to work: raft.ts');
     expect(fresh.out).toContain('test raft --impl work --part 0 --watch');
     const added = await lockstep(['new', 'raft', 'mine'], { cwd });
-    expect(added.out).toMatch(/Left as they were: .*raft\.ts/);
+    expect(added.out).toMatch(/Kept existing files: .*raft\.ts/);
     expect(readFileSync(join(cwd, 'mine/raft.ts'), 'utf8')).toBe(idleRaft());
   });
 });
