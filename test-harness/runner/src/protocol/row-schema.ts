@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { contradictsSchema, phraseSchema } from '@lockstep/simulator/failure';
 import { MAX_NAME, MAX_TEXT } from '@lockstep/simulator/trace';
-import { TRACE_KINDS } from '@lockstep/simulator/trace';
+import { TRACE_KINDS, withMessageText } from '@lockstep/simulator/trace';
 import { MAX_PLACES } from '../compartment/inserted-text.ts';
 import type { RunResult } from '@lockstep/simulator/suite';
 import type { ChildMessage } from './wire.ts';
@@ -47,7 +47,7 @@ const traceEventSchema = z.strictObject({
   contradicts: contradictsSchema.exactOptional(),
 });
 
-const traceSchema = z.array(traceEventSchema);
+const traceSchema = z.array(traceEventSchema).transform((events) => events.map(withMessageText));
 const phrasesSchema = z.array(z.tuple([text, phraseSchema]).readonly());
 
 const stateSchema = z.union([

@@ -24,5 +24,5 @@ export { messageShape } from './legacy.ts';
 export { roleOf } from './roles.ts';
 export type { Role } from './roles.ts';
 export type { Rpc } from './rpc.ts';
-export { readMessage } from './message-event.ts';
+export { readMessage, withMessageText, withoutMessageText } from './message-event.ts';
 export type { MessagePart } from './message-event.ts';

@@ -45,6 +45,19 @@ export function describeMessage(
   return { text: `${String(said)} ${arrow}`, phrase: { id: said.id, values: said.values } };
 }
 
+/** Blanks a message event's text, which its phrase determines. This halves the size of a trace in transit. */
+export function withoutMessageText(event: TraceEvent): TraceEvent {
+  return event.message === undefined || event.phrase === undefined ? event : { ...event, text: '' };
+}
+
+/** Reverses {@link withoutMessageText}. */
+export function withMessageText(event: TraceEvent): TraceEvent {
+  const ends = event.text === '' ? endsOf(event.message ?? '') : undefined;
+  const rpc = rpcOf(event.phrase);
+  if (ends === undefined || rpc === undefined) return event;
+  return { ...event, text: cut(describeMessage(event.kind, rpc, ends).text) };
+}
+
 /** Names a message without its body: `requestVote` or `requestVote reply`. */
 export function sayShape({ method, isReply }: Rpc): string | Sentence {
   return isReply ? say('reply', { method, content: '' }) : method;

@@ -14,7 +14,10 @@ export class Recorder {
   #events: TraceEvent[] = [];
   #sequence = 0;
 
-  /** Adds an event and returns its sequence number. Later events use that number as their `parent`. */
+  /**
+   * Adds an event and returns its sequence number. Later events use that number as their `parent`. If the event has a
+   * `phrase`, the caller must already have cut it.
+   */
   add(
     event: Pick<TraceEvent, 'atUs' | 'kind' | 'phrase' | 'property' | 'contradicts'> & {
       readonly node?: NodeId | undefined;
@@ -25,7 +28,7 @@ export class Recorder {
   ): number {
     const sequence = ++this.#sequence;
     const { text, property, contradicts } = event;
-    const phrase = event.phrase ?? (typeof text === 'string' ? undefined : text);
+    const phrase = event.phrase ?? (typeof text === 'string' ? undefined : cutPhrase(text));
     this.#events.push({
       sequence,
       atUs: event.atUs,
@@ -34,7 +37,7 @@ export class Recorder {
       ...(event.parent === 0 ? {} : { parent: event.parent }),
       ...(event.message === undefined ? {} : { message: event.message }),
       text: cut(String(text)),
-      ...(phrase === undefined ? {} : { phrase: cutPhrase(phrase) }),
+      ...(phrase === undefined ? {} : { phrase }),
       ...(property === undefined ? {} : { property }),
       ...(contradicts === undefined ? {} : { contradicts }),
     });

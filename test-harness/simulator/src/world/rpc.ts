@@ -194,6 +194,7 @@ abstract class Message extends NodeWork {
   link = '';
   /** What the sender knew. */
   past: Past | undefined = undefined;
+  private rpc: Rpc | undefined = undefined;
 
   constructor(
     node: SimNode,
@@ -272,7 +273,9 @@ abstract class Message extends NodeWork {
   record({ recorder, nowUs, cause }: World, kind: 'send' | 'deliver' | 'lost', loss?: Loss): number {
     if (recorder === undefined) return 0;
     const ends = { from: this.from.id, to: this.node.id };
-    const rpc = loss === undefined ? this.describe() : { ...this.describe(), loss };
+    // The send and the delivery share one preview, which saves time and memory.
+    this.rpc ??= this.describe();
+    const rpc = loss === undefined ? this.rpc : { ...this.rpc, loss };
     const node = kind === 'deliver' ? ends.to : ends.from;
     const said = describeMessage(kind, rpc, ends);
     return recorder.add({ atUs: nowUs, kind, node, parent: cause, message: this.link, ...said });
@@ -429,7 +432,7 @@ class Reply extends Message {
   describe(): Rpc {
     const head = { method: this.call.name, isReply: true };
     if (this.#error === undefined) return { ...head, body: preview(this.content) };
-    return { ...head, error: this.#error.code, body: this.#error.message };
+    return { ...head, error: this.#error.code, body: cut(this.#error.message) };
   }
 
   override duplicate(): Message {

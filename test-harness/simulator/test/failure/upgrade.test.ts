@@ -3,7 +3,7 @@ import { sentences, type Phrase } from '@lockstep/linearizability';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseFailure, phraseSchema, SHARED_DEVICE_SITES, type Failure } from '../../src/failure/index.ts';
-import { cutPhrase, readMessage } from '../../src/trace/index.ts';
+import { cutPhrase, readMessage, withMessageText, withoutMessageText } from '../../src/trace/index.ts';
 import { upgradeEvent } from '../../src/trace/legacy.ts';
 import { describeMessage } from '../../src/trace/message-event.ts';
 import type { Rpc } from '../../src/trace/rpc.ts';
@@ -56,6 +56,14 @@ test('a message is read from its phrase, whatever its text says', () => {
   const { phrase } = describeMessage('send', rpc, { from: 'n1', to: 'n2' });
   const event = { sequence: 1, atUs: 0, kind: 'send', message: 'n1>n2#1', text: 'reworded', phrase } as const;
   expect(readMessage(event)).toMatchObject({ ...rpc, from: 'n1', to: 'n2' });
+});
+
+test("a message's text can be dropped and made again from its phrase", () => {
+  for (const event of parseFailure(TEXT).trace?.events ?? []) {
+    const small = withoutMessageText(event);
+    expect(small.text).toBe(event.message === undefined ? event.text : '');
+    expect(withMessageText(small)).toEqual(event);
+  }
 });
 
 describe('a phrase that we write', () => {
