@@ -1,11 +1,16 @@
 import { createHash } from 'node:crypto';
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
-import { readdir, realpath, stat } from 'node:fs/promises';
+import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { entryFile, REPO_ROOT } from '@lockstep/test-harness/programs';
+import {
+  bundlerVersion,
+  cachedBuild,
+  entryFile,
+  REPO_ROOT,
+  type Built,
+} from '@lockstep/test-harness/programs';
 import { JobRefused, reasonOf, type InputFile } from './job-spec.ts';
 import { plainLine } from './app-setup.ts';
-import { keptApp, type Made } from './kept-app.ts';
 import { CONTROL } from './workspace.ts';
 
 /** A bundled application. */
@@ -33,7 +38,9 @@ export async function buildApp(nameOrFile: string): Promise<BuiltApp> {
     );
   }
   try {
-    const kept = await keptApp(file, () => bundleApp(file));
+    // The bundle contains paths relative to the current folder.
+    const key = digestOf([bundlerVersion(), process.cwd(), file].join('\n')).slice(0, 16);
+    const kept = await readFile(await cachedBuild(`mr-app-${key}`, () => bundleApp(file)), 'utf8');
     const start = kept.indexOf('\n');
     const [hash, code] = [kept.slice(0, start), kept.slice(start + 1)];
     const name = isFile ? 'file' : nameOrFile;
@@ -50,7 +57,7 @@ export async function buildApp(nameOrFile: string): Promise<BuiltApp> {
 const SOURCE_MAP = /^\/\/# sourceMappingURL=.*\n?$/m;
 
 /** Returns the bundle after a first line with its hash, so that both are cached together. */
-async function bundleApp(file: string): Promise<Made> {
+async function bundleApp(file: string): Promise<Built> {
   const { build, transform } = await import('esbuild');
   const { outputFiles, metafile } = await build({
     bundle: true,
@@ -67,7 +74,8 @@ async function bundleApp(file: string): Promise<Made> {
   });
   const code = outputFiles[0]?.text ?? '';
   const bare = await transform(code, { minifyWhitespace: true, legalComments: 'none' });
-  return { code: `${digestOf(bare.code)}\n${code}`, inputs: Object.keys(metafile.inputs) };
+  const inputs = Object.keys(metafile.inputs).map((input) => resolve(input));
+  return { code: `${digestOf(bare.code)}\n${code}`, inputs };
 }
 
 /** Returns the SHA-256 of a text. */

@@ -1,17 +1,16 @@
-import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
-import * as z from 'zod';
 import { applyBug, parseBug, PatchError } from '../submission/patch.ts';
 import { bundleOwnSources, bundleSources, type BundleOptions } from './bundle.ts';
 import { ingestFolder, readSubmission } from '../submission/ingest.ts';
 import { Refusal, digestSources, type Sources } from '../submission/sources.ts';
-import { replaceFile } from './kept-output.mjs';
+import { digest } from './kept-output.mjs';
 import { bundleOf } from './program-cache.ts';
 import type { BuildOutcome, Bundle } from './build-request.ts';
 import type { LabInfo } from '../lab-info.ts';
 import { BUILD_PROGRAM } from './programs.ts';
-import { cacheFolderHere, IS_CHECKOUT, PREBUILT_FOLDER } from '../repo.ts';
+import { keepNote, readNote } from '../cache.ts';
+import { IS_CHECKOUT, PREBUILT_FOLDER } from '../repo.ts';
 
 /** See {@link buildFolder}. */
 export interface BuildFolderOptions {
@@ -53,7 +52,7 @@ export async function buildReference(
   return refusable(async () => {
     const { folder, entry } = splitReference(lab.reference);
     if (patchFile === undefined && options.debug !== true && !IS_CHECKOUT) {
-      const prebuilt = readBundle(prebuiltReference(lab, PREBUILT_FOLDER));
+      const prebuilt = readPrebuilt(prebuiltReference(lab, PREBUILT_FOLDER));
       if (prebuilt !== undefined) return { ok: true, bundle: { ...prebuilt, isReference: true } };
     }
     const sources = withLibraries(ingestFolder(folder, { isOwn: true }), lab.libraries);
@@ -111,8 +110,6 @@ function withLibraries(sources: Sources, libraries: LabInfo['libraries']): Sourc
   return { ...sources, files, libraries: { entries, roots } };
 }
 
-const bundleSchema = z.object({ name: z.string(), hash: z.string(), js: z.string(), map: z.string() });
-
 /** Bundles a reference, using the cache unless the sources or the build program have changed. */
 async function bundleReference(
   sources: Sources,
@@ -128,13 +125,12 @@ async function bundleReference(
     JSON.stringify(options),
     basename(program),
   ];
-  const key = createHash('sha256').update(parts.join('\n')).digest('hex').slice(0, 16);
-  const file = join(cacheFolderHere(), `reference-${key}.json`);
-  const known = readBundle(file);
+  const note = `reference-${digest(parts.join('\n')).slice(0, 16)}`;
+  const known = readNote(note, (data) => data as Bundle);
   if (known !== undefined) return { ok: true, bundle: { ...known, isReference: true } };
   const outcome = await bundleSources(sources, entry, options);
   if (!outcome.ok) return outcome;
-  replaceFile(file, JSON.stringify(outcome.bundle));
+  keepNote(note, outcome.bundle);
   return { ok: true, bundle: { ...outcome.bundle, isReference: true } };
 }
 
@@ -143,14 +139,14 @@ export function prebuiltReference(lab: Pick<LabInfo, 'reference'>, programs: str
   return join(programs, `reference-${basename(dirname(splitReference(lab.reference).folder))}.json`);
 }
 
-/** Reports whether this edition has the lab's reference. A students' edition lacks those that students must write. */
+/** Reports whether this package has the lab's reference. A students' package lacks those that students must write. */
 export function hasReference(lab: Pick<LabInfo, 'reference'>): boolean {
   return existsSync(lab.reference) || existsSync(prebuiltReference(lab, PREBUILT_FOLDER));
 }
 
-function readBundle(file: string): Bundle | undefined {
+function readPrebuilt(file: string): Bundle | undefined {
   try {
-    return bundleSchema.parse(JSON.parse(readFileSync(file, 'utf8')));
+    return JSON.parse(readFileSync(file, 'utf8')) as Bundle;
   } catch {
     return undefined;
   }

@@ -33,17 +33,32 @@ export interface Program {
 export async function bundleOf(program: Program): Promise<string> {
   // The key covers everything besides the sources that affects the output.
   const key = digest(JSON.stringify([program, bundlerVersion()])).slice(0, 16);
-  const indexName = `${program.name}-${key}.json`;
-  const prebuilt = IS_CHECKOUT ? undefined : readIndex(join(PREBUILT_FOLDER, indexName));
+  const name = `${program.name}-${key}`;
+  const prebuilt = IS_CHECKOUT ? undefined : readIndex(join(PREBUILT_FOLDER, `${name}.json`));
   if (prebuilt !== undefined) return join(PREBUILT_FOLDER, prebuilt.output);
+  return cachedBuild(name, () => build(program));
+}
+
+/** A bundle and the paths of its source files. */
+export interface Built {
+  readonly code: string;
+  readonly inputs: readonly string[];
+}
+
+/**
+ * Returns the path of a cached bundle, and calls `make` first if one of its sources has changed.
+ *
+ * @param name must cover everything besides the sources that affects the bundle.
+ */
+export async function cachedBuild(name: string, make: () => Promise<Built>): Promise<string> {
   const folder = cacheFolderHere();
-  const indexFile = join(folder, indexName);
+  const indexFile = join(folder, `${name}.json`);
   const known = keptOutput(REPO_ROOT, indexFile);
   if (known !== undefined) return known;
   mkdirSync(folder, { recursive: true });
   const began = Date.now();
-  const { code, inputs } = await build(program);
-  const output = `${program.name}-${key}-${digest(code).slice(0, 16)}.cjs`;
+  const { code, inputs } = await make();
+  const output = `${name}-${digest(code).slice(0, 16)}.cjs`;
   const path = join(folder, output);
   if (!existsSync(path)) replaceFile(path, code);
   keepOutput(REPO_ROOT, indexFile, { inputs, output, began });
@@ -61,7 +76,7 @@ export function bundlerVersion(): string {
   return version;
 }
 
-async function build(program: Program): Promise<{ code: string; inputs: string[] }> {
+async function build(program: Program): Promise<Built> {
   const esbuild = await import('esbuild');
   const result = await esbuild.build(optionsFor(program)).catch((error: unknown): never => {
     throw new Error(whyFailed(error));

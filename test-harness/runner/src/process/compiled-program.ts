@@ -1,7 +1,6 @@
-import { createHash } from 'node:crypto';
-import { accessSync, constants, existsSync, readFileSync, rmSync } from 'node:fs';
+import { accessSync, constants, existsSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { replaceFile } from '../bundle/kept-output.mjs';
+import { readCached, writeCached } from '../cache.ts';
 import { cacheFolderHere, REPO_ROOT } from '../repo.ts';
 import type { ChildOptions } from './child-process.ts';
 
@@ -12,14 +11,12 @@ import type { ChildOptions } from './child-process.ts';
 
 const STARTER = join(REPO_ROOT, 'test-harness/runner/src/process/start-program.cjs');
 
-/** The length of the digest at the start of a cache file. */
-const DIGEST_BYTES = 32;
-
 /** Returns the script and arguments that start a program with its code cache. */
 export function startCompiled(program: string): Required<Pick<ChildOptions, 'script' | 'args' | 'reads'>> {
   if (!existsSync(STARTER)) return { script: program, args: [], reads: [] };
   const compiled = fileFor(program);
-  const files = isWhole(compiled) || isGone(compiled) ? [program, compiled] : [program];
+  // V8 checks that the cache is from its own version, but not whether it's damaged.
+  const files = readCached(compiled) !== undefined || isGone(compiled) ? [program, compiled] : [program];
   return { script: STARTER, args: files, reads: files };
 }
 
@@ -36,22 +33,7 @@ export function lacksCompiled(program: string, { script }: ChildOptions): boolea
 
 /** Saves compiled code that a child sent as Base64. */
 export function keepCompiled(program: string, data: string): void {
-  try {
-    const compiled = Buffer.from(data, 'base64');
-    replaceFile(fileFor(program), Buffer.concat([digestOf(compiled), compiled]));
-  } catch {
-    // The next child will just compile the program again.
-  }
-}
-
-/** V8 checks that the cache is from its own version, but not whether it's corrupted. */
-function isWhole(file: string): boolean {
-  try {
-    const kept = readFileSync(file);
-    return digestOf(kept.subarray(DIGEST_BYTES)).equals(kept.subarray(0, DIGEST_BYTES));
-  } catch {
-    return false;
-  }
+  writeCached(fileFor(program), Buffer.from(data, 'base64'));
 }
 
 /** Deletes an unusable cache file, so that a new one can be saved. */
@@ -62,10 +44,6 @@ function isGone(file: string): boolean {
   } catch {
     return false;
   }
-}
-
-function digestOf(bytes: Uint8Array): Buffer {
-  return createHash('sha256').update(bytes).digest();
 }
 
 /** Each Node version has its own cache file. The program's name already includes a content hash. */

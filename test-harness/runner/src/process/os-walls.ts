@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
+import { keepNote, readNote } from '../cache.ts';
 import { cacheFolderHere, REPO_ROOT } from '../repo.ts';
-import { areKnownToWork, forgetWalls, rememberWalls } from './known-walls.ts';
 import { RESERVED_MB } from './node-version.ts';
 
 /*
@@ -46,6 +46,12 @@ export const STACK_MB = 8;
 
 const NOBODY = '65534';
 const PROBE_MS = 5000;
+
+/**
+ * The cache entry for the layers that worked last time, since testing them means starting Node. If they stop working,
+ * children fail to start and the layers are tested again. So a stale entry can never turn a layer off.
+ */
+export const WORKING_WALLS = 'walls';
 
 let mode: 'auto' | 'off' = 'auto';
 let available: readonly OsWall[] | undefined;
@@ -120,7 +126,7 @@ function otherUser(): string[] {
 /** Tests the sandbox layers again before the next start. Called when a child failed to start. */
 export function recheckSandbox(): void {
   available = undefined;
-  forgetWalls();
+  keepNote(WORKING_WALLS, null);
 }
 
 function probe(): readonly OsWall[] {
@@ -129,15 +135,27 @@ function probe(): readonly OsWall[] {
   const forRoot = process.getuid?.() === 0 ? existing(['other-user', 'no-network']) : [];
   // Usually every installed layer works, so try them all at once first. That starts Node only once.
   const all = [...limits, ...(bubblewrap === undefined ? forRoot : [bubblewrap])];
-  if (all.length === 0 || areKnownToWork(all)) return all;
+  const state = machineState(all);
+  if (all.length === 0 || (state !== undefined && readNote(WORKING_WALLS, String) === state)) return all;
   if (works(all)) {
-    rememberWalls(all);
+    keepNote(WORKING_WALLS, state ?? null);
     return all;
   }
   const walls = limits.filter((wall) => works([wall]));
   if (bubblewrap !== undefined && works([...walls, bubblewrap])) return [...walls, bubblewrap];
   for (const wall of forRoot) if (works([...walls, wall])) walls.push(wall);
   return walls;
+}
+
+/** Describes everything that decides whether the layers work. Returns `undefined` if the system doesn't expose it. */
+function machineState(walls: readonly OsWall[]): string | undefined {
+  try {
+    const boot = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
+    const namespaces = ['mnt', 'net', 'pid', 'user'].map((name) => readlinkSync(`/proc/self/ns/${name}`));
+    return JSON.stringify([boot, namespaces, process.getuid?.(), process.execPath, process.version, walls]);
+  } catch {
+    return undefined;
+  }
 }
 
 /** The program that provides each layer. */

@@ -7,8 +7,9 @@ const { Script } = require('node:vm');
 const [program, compiled] = process.argv.slice(2);
 let cachedData;
 try {
-  // Skip the digest, which the parent has checked.
-  cachedData = readFileSync(compiled).subarray(32);
+  // Skip the line with the digest, which the parent has checked.
+  const bytes = readFileSync(compiled);
+  cachedData = bytes.subarray(bytes.indexOf('\n') + 1);
 } catch {
   // There is no cache on the first start.
 }

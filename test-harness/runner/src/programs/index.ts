@@ -1,7 +1,7 @@
 /** Builds and caches Lockstep's own programs, without loading the code that runs suites. */
 export { entryFile } from '../bundle/entry-file.ts';
 export { replaceFile } from '../bundle/kept-output.mjs';
-export { bundleOf, bundlerVersion } from '../bundle/program-cache.ts';
-export type { Program } from '../bundle/program-cache.ts';
-export { keepNote, readNote } from '../notes.ts';
+export { bundleOf, bundlerVersion, cachedBuild } from '../bundle/program-cache.ts';
+export type { Built, Program } from '../bundle/program-cache.ts';
+export { keepNote, readNote } from '../cache.ts';
 export { cacheFolderHere, REPO_ROOT } from '../repo.ts';

@@ -1,9 +1,9 @@
-import { createHash, randomBytes } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { randomBytes } from 'node:crypto';
+import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { childOptions } from './child-options.ts';
-import { replaceFile } from '../bundle/kept-output.mjs';
 import { bundleOf } from '../bundle/program-cache.ts';
+import { keepNote, readNote } from '../cache.ts';
 import { ChildKeeper } from '../process/child-keeper.ts';
 import type { LabDescription } from '../protocol/lab-description.ts';
 import type { LabInfo } from '../lab-info.ts';
@@ -56,7 +56,8 @@ export async function withSuites(lab: LabInfo, suites: readonly string[]): Promi
 export async function labIn(folder: string, suites: readonly string[] = []): Promise<LabInfo> {
   const id = basename(folder);
   const script = await bundleOf(labProgram(id, folder, suites));
-  const description = readCached(script) ?? (await ask(script, id, suites));
+  const description =
+    readNote(noteOf(script), (data) => data as LabDescription) ?? (await ask(script, id, suites));
   if (description.id !== id) {
     throw new Error(
       `the lab.ts in the folder ${id} has the id "${description.id}", but the id must match the folder's ` +
@@ -76,27 +77,8 @@ export async function labIn(folder: string, suites: readonly string[] = []): Pro
 }
 
 /** The bundle's name includes a content hash, so its cached description never goes stale. */
-function cacheFile(script: string): string {
-  return script.replace(/\.cjs$/, '.lab.json');
-}
-
-/** A cached description has already passed the slow schema check. A digest shows that it hasn't changed since. */
-function readCached(script: string): LabDescription | undefined {
-  try {
-    const [digest, text = ''] = readFileSync(cacheFile(script), 'utf8').split('\n');
-    return digest === digestOf(text) ? (JSON.parse(text) as LabDescription) : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-function keep(script: string, description: LabDescription): void {
-  const text = JSON.stringify(description);
-  replaceFile(cacheFile(script), `${digestOf(text)}\n${text}`);
-}
-
-function digestOf(text: string): string {
-  return createHash('sha256').update(text).digest('hex');
+function noteOf(script: string): string {
+  return script.replace(/\.cjs$/, '.lab');
 }
 
 async function ask(script: string, id: string, suites: readonly string[]): Promise<LabDescription> {
@@ -119,6 +101,6 @@ async function ask(script: string, id: string, suites: readonly string[]): Promi
     const why = lab === undefined ? end.errorText.slice(0, 2000) : firstIssue(parsed.error);
     throw new Error(suites.length > 0 ? why : `the lab.ts of ${id} isn't a valid lab: ${why}`);
   }
-  keep(script, parsed.data);
+  keepNote(noteOf(script), parsed.data);
   return parsed.data;
 }

@@ -45,7 +45,7 @@ describe('what the engine has compiled of a run child', () => {
     const second = await hash();
     const kept = readFileSync(file);
     const damaged = Buffer.from(kept);
-    damaged.fill(0xff, kept.length / 2, kept.length / 2 + 5000);
+    damaged.fill(0xff, 50_000, 55_000);
     writeFileSync(file, damaged);
     expect([second, await hash()]).toEqual([first, first]);
     // It was made anew.

@@ -1,0 +1,55 @@
+import { mkdirSync, readFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { digest, replaceFile } from './bundle/kept-output.mjs';
+import { cacheFolderHere } from './repo.ts';
+
+/*
+ * Caches values that are slow to compute. A cache file has one line with the SHA-256 of the rest, so a damaged file
+ * counts as missing. Its name must cover everything that the value depends on. For bundles, which depend on source
+ * files, see `cachedBuild`.
+ */
+
+/** Returns the content of a cache file, or `undefined` if it's missing or damaged. */
+export function readCached(file: string): Buffer | undefined {
+  try {
+    const bytes = readFileSync(file);
+    const end = bytes.indexOf('\n');
+    const content = bytes.subarray(end + 1);
+    return bytes.toString('latin1', 0, end) === digest(content) ? content : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Writes a cache file. Does nothing if the folder isn't writable. */
+export function writeCached(file: string, content: Uint8Array): void {
+  try {
+    mkdirSync(dirname(file), { recursive: true });
+    replaceFile(file, Buffer.concat([Buffer.from(`${digest(content)}\n`), content]));
+  } catch {
+    // The value will be computed again next time.
+  }
+}
+
+/**
+ * Reads a cached JSON value. Returns `undefined` if it's missing or `read` throws.
+ *
+ * @param name the file's path without `.json`, absolute or relative to the cache folder.
+ */
+export function readNote<Note>(name: string, read: (data: unknown) => Note): Note | undefined {
+  const content = readCached(fileOf(name));
+  try {
+    return content && read(JSON.parse(content.toString()));
+  } catch {
+    return undefined;
+  }
+}
+
+/** Caches a JSON value for {@link readNote}. */
+export function keepNote(name: string, value: unknown): void {
+  writeCached(fileOf(name), Buffer.from(JSON.stringify(value)));
+}
+
+function fileOf(name: string): string {
+  return resolve(cacheFolderHere(), `${name}.json`);
+}
