@@ -79,10 +79,10 @@ export default {
     },
     {
       name: 'circle',
-      comment: 'These files import each other. Move what they share into a third file.',
+      comment: 'These files import each other at run time. Move what they share into a third file.',
       severity: 'error',
       from: {},
-      to: { circular: true },
+      to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } },
     },
     {
       name: 'simulated',

@@ -159,7 +159,9 @@ beforeAll(async () => {
   write('labs/raft/test/helper.ts', '');
   for (const [index, [folder, text]] of IMPORTS.entries()) write(`${folder}/import${index}.ts`, text);
   write('libs/rsm/src/one.ts', "import type { Two } from './two.ts';");
-  write('libs/rsm/src/two.ts', "import type { One } from './one.ts';");
+  write('libs/rsm/src/two.ts', "import { one } from './one.ts';");
+  write('libs/rsm/src/ping.ts', "import { pong } from './pong.ts';");
+  write('libs/rsm/src/pong.ts', "import { ping } from './ping.ts';");
   write('libs/rsm/src/__x__/a.ts', '');
   for (const [index, [, folder, breaks, keeps]] of LINTED.entries()) {
     const header =
@@ -195,9 +197,11 @@ describe('imports are judged by where they lead', () => {
   );
 });
 
-test('types that two files take from each other are a circle', () => {
-  const rules = ['one', 'two'].flatMap((name) => [...(cruised.get(`libs/rsm/src/${name}.ts`) ?? [])]);
-  expect(rules).toContain('circle');
+test('files may import each other only if one side imports nothing but types', () => {
+  const rulesOf = (...names: string[]): string[] =>
+    names.flatMap((name) => [...(cruised.get(`libs/rsm/src/${name}.ts`) ?? [])]);
+  expect(rulesOf('ping', 'pong')).toContain('circle');
+  expect(rulesOf('one', 'two')).not.toContain('circle');
 });
 
 test('folder names are kebab-case', () => {

@@ -7,8 +7,9 @@ import { crossing } from './crossing.ts';
 import { makeDraw } from './draw.ts';
 import { MAX_NODES } from './network.ts';
 import { NodeWork } from './node.ts';
-import type { Incarnation, SimWorld } from './node.ts';
+import type { Incarnation } from './node.ts';
 import { CODE, Scheduled } from './world.ts';
+import type { World } from './world.ts';
 
 /** The first device's source number for breaking ties. Nodes, links and the script have lower numbers. */
 const FIRST_DEVICE = 70_000;
@@ -35,7 +36,7 @@ function named(devices: Readonly<Record<string, Device>>): Named[] {
 
 /** Starts the devices and gives each one access to the world. */
 export function startDevices(
-  world: SimWorld,
+  world: World,
   devices: Readonly<Record<string, Device>>,
   { observe, show }: Pick<DeviceWorld, 'show'> & { readonly observe: (seen: Observation) => void },
 ): void {
@@ -202,7 +203,7 @@ class DeviceEvent extends Scheduled {
     this.#body = body;
   }
 
-  fire(world: SimWorld): void {
+  fire(world: World): void {
     world.begin(CODE.device, this.#source, this.#hash, this.parent);
     this.#body();
     world.drain();
@@ -221,7 +222,7 @@ class DeviceAnswer extends NodeWork {
     this.#settle = settle;
   }
 
-  override fire(world: SimWorld): void {
+  override fire(world: World): void {
     // Mark the call as finished first, so its own answer doesn't count as an overlap.
     this.#arrived();
     super.fire(world);

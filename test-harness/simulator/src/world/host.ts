@@ -18,13 +18,14 @@ import { copyPlain, copyValue, lastCopy } from './copy.ts';
 import { crossing, guardAll } from './crossing.ts';
 import type { Deadlines } from './deadlines.ts';
 import { NodeWork } from './node.ts';
-import type { Incarnation, ScopeState, SimNode, SimWorld } from './node.ts';
+import type { Incarnation, ScopeState, SimNode } from './node.ts';
 import { kindOf } from './kind-of.ts';
 import { Call, sendRequest } from './rpc.ts';
 import { isCodeFree } from './code-free.ts';
 import type { IsProxy } from './engine.ts';
 import { describeRefusal } from './thrown.ts';
 import { CODE } from './world.ts';
+import type { World } from './world.ts';
 
 /** What a simulated Host is built from. */
 interface Parts {
@@ -210,7 +211,7 @@ function makeClock(incarnation: Incarnation): Clock {
   };
 }
 
-function startTimer(world: SimWorld, incarnation: Incarnation, ms: number, run: () => void): Timer {
+function startTimer(world: World, incarnation: Incarnation, ms: number, run: () => void): Timer {
   const { node } = incarnation;
   const dueUs = dueAt(world, node, world.nowUs + node.clock.trueUs(ms));
   const work = new TimerWork(incarnation, run, ms);
@@ -226,7 +227,7 @@ function startTimer(world: SimWorld, incarnation: Incarnation, ms: number, run: 
 }
 
 /** Returns when the node's new timer fires. A what-if override can move it. */
-function dueAt({ whatIf, nowUs }: SimWorld, { id, account }: SimNode, dueUs: number): number {
+function dueAt({ whatIf, nowUs }: World, { id, account }: SimNode, dueUs: number): number {
   return whatIf === undefined ? dueUs : whatIf.timerDueUs(id, account.timers, dueUs, nowUs);
 }
 
@@ -265,7 +266,7 @@ class TimerWork extends NodeWork {
     if (this.#run !== undefined && this.#owner.alive) this.node.arrive(this);
   }
 
-  execute(world: SimWorld): void {
+  execute(world: World): void {
     const run = this.#run;
     if (run === undefined) return;
     this.cancel();

@@ -1,6 +1,5 @@
 import type { CallContext, NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
-import type { DiskModel } from '../faults/disk-model.ts';
 import type { Implementation } from '../suite/run.ts';
 import type { BootContext, Lab } from '../suite/types.ts';
 import { ViolationError } from '../suite/verdict.ts';
@@ -8,13 +7,11 @@ import { broken } from '../suite/words.ts';
 import type { TraceHash } from '../trace/hash.ts';
 import { say } from '../trace/words.ts';
 import { Account } from './accounts.ts';
+import type { SimDisk } from './disk.ts';
 import { NodeClock } from './node-clock.ts';
 import { describeThrown } from './thrown.ts';
 import { CODE, Scheduled } from './world.ts';
 import type { CrashTime, Failure, World } from './world.ts';
-
-/** A world of simulated nodes. */
-export type SimWorld = World<SimNode>;
 
 /** How long a node takes to handle an event, in µs. */
 export const EVENT_COST_US = 5;
@@ -103,21 +100,6 @@ export interface WritesAtCrash {
   readonly lost: readonly string[];
 }
 
-/** A node's disk; see `SimDisk`. */
-export interface NodeDisk {
-  /** Switches to another model. */
-  use(model: DiskModel): void;
-  write(incarnation: Incarnation, scope: string, batch: Readonly<Record<string, unknown>>): Promise<void>;
-  read(incarnation: Incarnation, scope: string, name: string): Promise<unknown>;
-  entries(incarnation: Incarnation, scope: string, prefix: string): Promise<unknown>;
-  usedBytes(scope?: string, exactly?: boolean): number;
-  /** Whether a write is pending. */
-  readonly isWriting: boolean;
-  /** The names in the pending writes, with the digits removed. */
-  readonly writing: string;
-  crash(): WritesAtCrash;
-}
-
 /** The service and the counters of one scope in one boot. */
 export interface ScopeState {
   service: object | undefined;
@@ -141,7 +123,7 @@ export interface Waiter {
  */
 export class Incarnation {
   readonly node: SimNode;
-  readonly world: SimWorld;
+  readonly world: World;
   readonly boot: number;
   readonly lab: Lab;
   readonly implementation: Implementation;
@@ -251,11 +233,11 @@ export class Incarnation {
 
 /** A machine. Its disk and counters survive crashes. It runs at most one incarnation at a time. */
 export class SimNode {
-  readonly world: SimWorld;
+  readonly world: World;
   readonly index: number;
   readonly id: NodeId;
   readonly role: string;
-  readonly disk: NodeDisk;
+  readonly disk: SimDisk;
   /** The context that handlers get when this node calls them. */
   readonly callContext: CallContext;
   readonly clock = new NodeClock();
@@ -279,13 +261,7 @@ export class SimNode {
   #inbox: NodeWork[] = [];
   #inboxHead = 0;
 
-  constructor(
-    world: SimWorld,
-    index: number,
-    id: NodeId,
-    role: string,
-    makeDisk: (node: SimNode) => NodeDisk,
-  ) {
+  constructor(world: World, index: number, id: NodeId, role: string, makeDisk: (node: SimNode) => SimDisk) {
     this.world = world;
     this.index = index;
     this.id = id;

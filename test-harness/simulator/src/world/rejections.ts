@@ -2,11 +2,12 @@ import { say } from '../evidence/words.ts';
 import type { StateChange } from '../trace/states.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { RejectionListener } from './engine.ts';
+import type { Incarnation } from './node.ts';
 import { boundedViolation } from '../suite/verdict.ts';
 import type { Violation } from '../suite/verdict.ts';
 import { describeThrown } from './thrown.ts';
 import { describeViolation, Scheduled } from './world.ts';
-import type { Failure, Running, World } from './world.ts';
+import type { Failure, World } from './world.ts';
 
 /** How long a rejection may stay unhandled before it counts as a crash, in virtual ms. */
 export const UNHANDLED_GRACE_MS = 5_000;
@@ -22,7 +23,7 @@ interface Place {
 
 /** A rejection that nothing has handled so far. */
 interface Uncaught {
-  readonly incarnation: Running;
+  readonly incarnation: Incarnation;
   readonly reason: unknown;
   readonly atMs: number;
   /** True once its node has survived the grace period without handling it. */
@@ -74,7 +75,7 @@ export class LateCrash {
  * process. The crash gets the time of the rejection.
  */
 export class Rejections implements RejectionListener {
-  readonly #open = new Map<Promise<unknown>, Running>();
+  readonly #open = new Map<Promise<unknown>, Incarnation>();
   /** Only kept when the run should explain its failure. */
   readonly #uncaught = new Map<Promise<unknown>, Uncaught>();
   #world: World | undefined;

@@ -12,12 +12,13 @@ import type { DiskModel } from '../faults/disk-model.ts';
 import { makeDraw } from './draw.ts';
 import { HappenedBefore } from './happened-before.ts';
 import { NodeWork } from './node.ts';
-import type { Incarnation, SimNode, SimWorld, Waiter } from './node.ts';
+import type { Incarnation, SimNode, Waiter } from './node.ts';
 import { showNetwork } from './show-network.ts';
 import { deriveNonce } from './streams.ts';
 import type { Cuts } from './cuts.ts';
 import { EventWaits, Waits } from './waits.ts';
 import { CODE, Scheduled } from './world.ts';
+import type { World } from './world.ts';
 
 /** The script's source number for breaking ties. */
 const SCRIPT = 65_535;
@@ -37,11 +38,11 @@ export interface ScriptOptions {
 
 /** Schedules the script's events and handles its errors. */
 export class ScriptScheduler {
-  readonly #world: SimWorld;
+  readonly #world: World;
   readonly #isCutShort: boolean;
 
   /** @param isCutShort whether parts of the script were cut. If so, its errors don't fail the run. */
-  constructor(world: SimWorld, isCutShort: boolean) {
+  constructor(world: World, isCutShort: boolean) {
     this.#world = world;
     this.#isCutShort = isCutShort;
   }
@@ -77,7 +78,7 @@ class ScriptStep extends Scheduled {
     this.#resume = resume;
   }
 
-  fire(world: SimWorld): void {
+  fire(world: World): void {
     world.begin(CODE.script, SCRIPT, 0, this.parent);
     this.#resume();
     world.drain();
@@ -112,7 +113,7 @@ class Control extends NodeWork implements Waiter {
     incarnation.waiters.add(this);
   }
 
-  execute(world: SimWorld, incarnation: Incarnation): void {
+  execute(world: World, incarnation: Incarnation): void {
     if (world.recorder !== undefined) world.cause = world.trace('control', this.node.id, this.#name);
     const result = this.#body(incarnation.driver);
     const { value } = copyValue(result, `the result of ${this.#name}`);
@@ -132,7 +133,7 @@ class Control extends NodeWork implements Waiter {
 
 /** Makes the object through which a test's script controls the world. */
 export function makeScriptWorld(
-  world: SimWorld,
+  world: World,
   scheduler: ScriptScheduler,
   options: ScriptOptions,
 ): ScriptWorld {
@@ -179,7 +180,7 @@ export function makeScriptWorld(
 }
 
 /** Marks a situation as reached. It ignores situations that the test doesn't declare. */
-export function reach(world: SimWorld, situations: ReadonlySet<string>, situation: string): void {
+export function reach(world: World, situations: ReadonlySet<string>, situation: string): void {
   if (!situations.has(situation) || world.reached.has(situation)) return;
   world.reached.add(situation);
   world.trace('note', undefined, say('reached', { situation: textOf(situation) }));
@@ -204,7 +205,7 @@ type NodeControl = Pick<
   | 'diskBytes'
 >;
 
-function makeNodeControl(world: SimWorld, scheduler: ScriptScheduler, options: ScriptOptions): NodeControl {
+function makeNodeControl(world: World, scheduler: ScriptScheduler, options: ScriptOptions): NodeControl {
   const later = (ms: number, act: () => void): void =>
     scheduler.schedule(world.nowUs + Math.round(ms * 1000), act);
   return {
@@ -236,7 +237,7 @@ type NodeFaults = Pick<
   'crash' | 'crashAfterEffects' | 'restart' | 'pause' | 'resume' | 'slow' | 'bendClock' | 'useDisk'
 >;
 
-function makeNodeFaults(world: SimWorld, options: ScriptOptions): NodeFaults {
+function makeNodeFaults(world: World, options: ScriptOptions): NodeFaults {
   const fault = (node: SimNode, text: Sentence): void => world.fault(node, text);
   return {
     crash: (id) => world.node(id).crash(),
@@ -283,7 +284,7 @@ function makeNodeFaults(world: SimWorld, options: ScriptOptions): NodeFaults {
 }
 
 function countersOf(
-  world: SimWorld,
+  world: World,
   id: NodeId | undefined,
   scope: string | undefined,
 ): ReturnType<ScriptWorld['counters']> {
@@ -293,7 +294,7 @@ function countersOf(
 }
 
 function invoke<R>(
-  world: SimWorld,
+  world: World,
   scheduler: ScriptScheduler,
   node: SimNode,
   name: string,
@@ -312,7 +313,7 @@ function invoke<R>(
   });
 }
 
-function makeNetworkControl(world: SimWorld, cuts: Cuts): NetworkControl {
+function makeNetworkControl(world: World, cuts: Cuts): NetworkControl {
   const { network } = world;
   const index = (id: NodeId): number => world.node(id).index;
   const fault = (text: Sentence): void => world.fault(undefined, text);

@@ -1,8 +1,8 @@
 import { say } from '../trace/words.ts';
-import type { SimWorld } from './node.ts';
+import type { World } from './world.ts';
 
 /** Records which nodes each node is cut off from. */
-export function showNetwork({ states, network, nodes }: SimWorld): void {
+export function showNetwork({ states, network, nodes }: World): void {
   if (states === undefined) return;
   for (const node of nodes) {
     const others = nodes.filter((other) => other !== node);

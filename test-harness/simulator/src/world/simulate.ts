@@ -32,7 +32,6 @@ import type { Engine } from './engine.ts';
 import { makeDraw } from './draw.ts';
 import { makeHost, previewOf } from './host.ts';
 import { Incarnation, NodeWork, SimNode } from './node.ts';
-import type { SimWorld } from './node.ts';
 import { Network } from './network.ts';
 import { Novelty } from './novelty.ts';
 import { mayHideCrash, toVerdict, withException } from './outcome.ts';
@@ -88,7 +87,7 @@ class Simulation {
   /** With `explore`: the choices that produced the plan. */
   readonly #drawn: readonly Choice[] = [];
   readonly #servers: readonly NodeId[];
-  #world: SimWorld | undefined;
+  #world: World | undefined;
   readonly #rejections = new Rejections();
   #judges: readonly Judge[] = [];
   /** Whether the script has finished without a violation. */
@@ -174,7 +173,7 @@ class Simulation {
     };
   }
 
-  #resultOf(world: SimWorld): RunResult {
+  #resultOf(world: World): RunResult {
     if (world.defect !== undefined) throw world.defect;
     const lastViolation = this.#lastViolation(world);
     if (lastViolation !== undefined) world.judge(lastViolation);
@@ -196,8 +195,8 @@ class Simulation {
     };
   }
 
-  #build(): SimWorld {
-    const world = new World<SimNode>({
+  #build(): World {
+    const world = new World({
       chooser: this.#chooser,
       engine: this.#engine,
       recorder: this.#options.record === true ? new Recorder() : undefined,
@@ -234,7 +233,7 @@ class Simulation {
     return { ...limits, events: Math.min(limits.events, this.#options.maxEvents ?? Infinity) };
   }
 
-  #startScript(world: SimWorld, deadlines: Deadlines): void {
+  #startScript(world: World, deadlines: Deadlines): void {
     const devices = this.#test.devices?.() ?? {};
     const cuts = new Cuts(this.#chooser);
     const boot = (node: SimNode): void => {
@@ -295,7 +294,7 @@ class Simulation {
    * Runs the judges' final checks after the script has finished. The watchdog is off, so a slow judge doesn't count
    * as a hang in the code under test.
    */
-  #lastViolation(world: SimWorld): Violation | undefined {
+  #lastViolation(world: World): Violation | undefined {
     if (!this.#isScriptDone || world.ending?.violation !== undefined) return undefined;
     const moment: Moment = { node: undefined, boot: 0, atMs: world.nowUs / 1000, sequence: world.sequence };
     for (const judge of this.#judges) {
@@ -308,7 +307,7 @@ class Simulation {
   }
 
   #bootContext(
-    world: SimWorld,
+    world: World,
     incarnation: Incarnation,
     deadlines: Deadlines,
     deps: Record<string, unknown>,
@@ -345,7 +344,7 @@ class Simulation {
   }
 
   /** @param incarnation the boot that made the observation, or `undefined` for a device. */
-  #observe(world: SimWorld, incarnation: Incarnation | undefined, seen: Observation): void {
+  #observe(world: World, incarnation: Incarnation | undefined, seen: Observation): void {
     if (incarnation?.alive === false) return;
     const copied = copyValue(seen, 'the observation');
     const copy = copied.value as Observation;
@@ -359,7 +358,7 @@ class Simulation {
   }
 
   /** Passes an observation to the advisory judges only. It must not affect the verdict or the trace hash. */
-  #peek(world: SimWorld, incarnation: Incarnation, seen: Observation): void {
+  #peek(world: World, incarnation: Incarnation, seen: Observation): void {
     if (this.#result !== undefined) return;
     const copy = copyValue(seen, 'the inspection').value as Observation;
     const moment = momentAt(world, incarnation);
@@ -368,7 +367,7 @@ class Simulation {
     }
   }
 
-  #applyJudgment(world: SimWorld, judge: Judge, broken: Violation | undefined): void {
+  #applyJudgment(world: World, judge: Judge, broken: Violation | undefined): void {
     if (broken === undefined) return;
     if (judge.advisory !== true) return world.fail(broken);
     if (this.#explanation !== undefined) return;
@@ -380,7 +379,7 @@ class Simulation {
   }
 }
 
-function momentAt(world: SimWorld, incarnation: Incarnation | undefined): Moment {
+function momentAt(world: World, incarnation: Incarnation | undefined): Moment {
   return {
     node: incarnation?.node.id,
     boot: incarnation?.boot ?? 0,
@@ -408,7 +407,7 @@ class Boot extends NodeWork {
     return this.node.boots;
   }
 
-  execute(world: SimWorld, incarnation: Incarnation): void {
+  execute(world: World, incarnation: Incarnation): void {
     const { node } = this;
     if (world.recorder !== undefined)
       world.cause = world.trace(
@@ -449,7 +448,7 @@ function findTest(lab: Lab, id: string): Test<unknown> {
 
 /** Records a state without running any code of the implementation. */
 function showState(
-  { states, isProxy }: SimWorld,
+  { states, isProxy }: World,
   node: NodeId,
   name: string,
   value: unknown,
@@ -460,7 +459,7 @@ function showState(
 }
 
 function recordingOf(
-  { recorder, states }: SimWorld,
+  { recorder, states }: World,
   lab: Lab,
 ): Pick<RunResult, 'trace' | 'states' | 'phrases' | 'hints'> {
   if (recorder === undefined || states === undefined) return {};
@@ -469,7 +468,7 @@ function recordingOf(
   return { trace, states: [...states.changesSince(trace)], phrases: recorder.phrases.entries(), hints };
 }
 
-function explorationOf(world: SimWorld, drawn: readonly Choice[]): Exploration {
+function explorationOf(world: World, drawn: readonly Choice[]): Exploration {
   return {
     effects: Object.fromEntries(world.nodes.map((node) => [node.id, node.effects])),
     orderHash: world.nodes.map((node) => node.orderHash?.hex ?? '').join(''),
@@ -478,7 +477,7 @@ function explorationOf(world: SimWorld, drawn: readonly Choice[]): Exploration {
   };
 }
 
-function makeTotals(world: SimWorld): RunResult['counters'] {
+function makeTotals(world: World): RunResult['counters'] {
   // The total includes the events of the script and the devices.
   return { ...Account.sum(world.nodes.map(({ account }) => account)), events: world.sequence };
 }

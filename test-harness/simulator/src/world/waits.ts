@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { AwaitedEvent, MetEvent } from '../suite/types.ts';
+import type { NodeWork } from './node.ts';
 
 /** What a script waits for: the n-th event of some kind, within a time limit. */
 type Asked<Kind> = Omit<AwaitedEvent, 'kind'> & { readonly kind: Kind };
@@ -52,16 +53,6 @@ export class Waits<Kind, Met> {
 /** The two kinds of overlap: an event arrives during a step, or a step starts its next write. */
 export type Overlap = 'arrival' | 'next write';
 
-/** An event on its way to a node; see `NodeWork`. */
-interface Arriving {
-  readonly kind: string;
-  readonly node: { readonly id: NodeId };
-  readonly from: { readonly id: NodeId } | undefined;
-  duplicate(): Arriving | undefined;
-  noteHeld(): void;
-  deliver(): void;
-}
-
 /** Waits for events by kind. Kinds are numbered in the order in which they first occur in the run. */
 export class EventWaits extends Waits<number, MetEvent> {
   readonly #kinds = new Map<string, number>();
@@ -70,7 +61,7 @@ export class EventWaits extends Waits<number, MetEvent> {
    * Called when an event reaches its node. If a script is waiting for the event, the result says whether to hold it
    * back, and has a function that wakes the script.
    */
-  meet(work: Arriving): { readonly isHeld: boolean; readonly notify: () => void } | undefined {
+  meet(work: NodeWork): { readonly isHeld: boolean; readonly notify: () => void } | undefined {
     const kind = this.#kinds.get(work.kind) ?? this.#kinds.size;
     this.#kinds.set(work.kind, kind);
     const { node, from } = work;

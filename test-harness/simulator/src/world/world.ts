@@ -19,30 +19,12 @@ import { Crossings } from './crossing.ts';
 import type { Drain, Engine, IsProxy } from './engine.ts';
 import type { HappenedBefore } from './happened-before.ts';
 import type { Network } from './network.ts';
+import type { Incarnation, SimNode } from './node.ts';
 import type { Novelty } from './novelty.ts';
 import type { EventWaits, Overlap, Waits } from './waits.ts';
 
-/** What the world needs to know about a node. `SimNode` implements it. */
-export interface Member {
-  readonly id: NodeId;
-  /** The node's position among all nodes, from 0. */
-  readonly index: number;
-}
-
 /** When a node's code crashed. Each value has its own `no crash` sentence. */
 export type CrashTime = 'running' | 'starting' | 'loading' | 'rejected' | 'rejected at its start';
-
-/** The boot whose event is running. */
-export interface Running {
-  readonly node: Member;
-  readonly alive: boolean;
-  /** The event in which its code was loaded and started. */
-  readonly bootSequence: number;
-  /** Returns the violation for an uncaught `error`. */
-  crashOf(error: unknown, when: CrashTime): Failure;
-  /** Fails the run because the boot's code threw. */
-  failed(error: unknown, when?: CrashTime): void;
-}
 
 /** A scheduled event. `parent` is the trace event that caused it. */
 export abstract class Scheduled {
@@ -116,7 +98,7 @@ export const DEFAULT_LIMITS: WorldLimits = {
  * Optional fields are initialized to `undefined` so that all worlds have the same hidden class. Every event reads
  * them.
  */
-export class World<Node extends Member = Member> {
+export class World {
   /** Virtual time in µs. */
   nowUs = 0;
   /** How many events have run. This is also the current event's position in the total order. */
@@ -127,7 +109,7 @@ export class World<Node extends Member = Member> {
   /** A bug in the suite or the harness. If it is set, the run has no verdict. */
   defect: Error | undefined = undefined;
   /** The boot whose event is running, or `undefined` for events of the script and the world. */
-  running: Running | undefined = undefined;
+  running: Incarnation | undefined = undefined;
   /** The situations that the run has reached. */
   readonly reached = new Set<string>();
   readonly faults = new Map<string, number>();
@@ -144,7 +126,7 @@ export class World<Node extends Member = Member> {
   eventWaits: EventWaits | undefined = undefined;
   /** Counts the calls from code under test into the simulator. */
   readonly crossings = new Crossings();
-  readonly nodes: Node[] = [];
+  readonly nodes: SimNode[] = [];
   readonly chooser: Chooser;
   readonly drain: Drain;
   /** See `Engine`. */
@@ -160,7 +142,7 @@ export class World<Node extends Member = Member> {
   /** See `RunOptions`. */
   readonly onNodeLook: (() => void) | undefined;
   readonly #heap = new EventHeap<Scheduled>();
-  readonly #byId = new Map<NodeId, Node>();
+  readonly #byId = new Map<NodeId, SimNode>();
   #network: Network | undefined;
 
   constructor(options: {
@@ -199,17 +181,17 @@ export class World<Node extends Member = Member> {
     this.#network = network;
   }
 
-  addNode(node: Node): void {
+  addNode(node: SimNode): void {
     this.nodes.push(node);
     this.#byId.set(node.id, node);
   }
 
-  find(id: NodeId): Node | undefined {
+  find(id: NodeId): SimNode | undefined {
     return this.#byId.get(id);
   }
 
   /** Returns the node with this id. For an unknown id it throws an error that lists the nodes. */
-  node(id: NodeId): Node {
+  node(id: NodeId): SimNode {
     const node = this.#byId.get(id);
     if (node === undefined) {
       throw new RangeError(`there is no node "${id}"; the nodes are ${[...this.#byId.keys()].join(', ')}`);
@@ -310,7 +292,7 @@ export class World<Node extends Member = Member> {
   }
 
   /** Hashes and records a fault that the script injects. The fault becomes the cause of what follows. */
-  fault(node: Member | undefined, text: Sentence): void {
+  fault(node: SimNode | undefined, text: Sentence): void {
     this.hash.add(node?.index ?? -1, CODE.fault, copyValue(text, 'the fault').hash);
     if (this.recorder !== undefined) this.cause = this.trace('fault', node?.id, text);
   }
