@@ -11,7 +11,7 @@ const hashesIn = (file: string): (string | undefined)[] =>
 const FEW = ['--test', 'slow', '--seeds', '1'];
 
 describe('lockstep test with several labs', () => {
-  test('runs the suites one after the other, each as for one lab alone, with a report for each', async () => {
+  test('shows the suites in order, each as for one lab alone, with a report for each', async () => {
     const cwd = makeFolder();
     const files = ['--json', 'r.json', '--junit', 'r.xml'];
     const { status, out } = await lockstep(['test', 'raft', 'mapreduce', ...FEW, ...files], { cwd });

@@ -9,7 +9,7 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
   program
     .command('test')
     .description("Run a lab's tests on an implementation, and explain any failures.")
-    .argument('<labs...>', 'the lab, e.g. raft; several labs run one after another')
+    .argument('<labs...>', 'the lab, e.g. raft; you can name several')
     .option(
       '--impl <folder>',
       'the implementation to test (default: the reference); for several labs, a folder with one subfolder ' +
@@ -54,14 +54,13 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
     .option('--watch', 'run again whenever your code changes')
     .action(async (given: readonly string[], options: TestOptions) => {
       const { startEarly } = await import('@lockstep/test-harness/early');
-      // A single test may be a single run, which needs only one child process.
-      const isOne = options.test !== undefined && options.watch !== true;
-      const children = isOne ? 1 : (options.jobs ?? defaultJobs());
-      // Children that are kept between changes or labs stay warm.
       const labs = [...new Set(given)];
       const [lab = ''] = labs;
       const areSeveral = given.length > 1;
+      // Children that are kept between changes or labs stay warm.
       const isKept = options.watch === true || areSeveral;
+      // A single test may be a single run, which needs only one child process.
+      const children = options.test !== undefined && !isKept ? 1 : (options.jobs ?? defaultJobs());
       const early = startEarly(labs, options.suite ?? [], children, isKept ? undefined : 1);
       try {
         if (areSeveral) {

@@ -7,16 +7,29 @@ import { engine } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { formatPoints, outOf, renderTable } from '../shared/table.ts';
+import { LabQueue, runTogether } from './run-together.ts';
 import { chooseSeeds, sameSeedsAgain } from './seeds.ts';
 import type { SuiteReport } from './suite-report.ts';
-import { choiceOf, GRADER_HAS_MORE, testOnce, withOwnWork, type TestOptions } from './test.ts';
+import {
+  choiceOf,
+  GRADER_HAS_MORE,
+  prepareSuite,
+  testOnce,
+  withOwnWork,
+  type SuiteRun,
+  type TestOptions,
+} from './test.ts';
 
 /** Options that only make sense for one lab. */
 const FOR_ONE = ['patch', 'suite', 'watch'] as const;
 
+/** A lab whose runs are queued, or whose code doesn't build. */
+type Step =
+  | { readonly lab: LabInfo; readonly suite: SuiteRun; readonly queue: LabQueue }
+  | { readonly lab: LabInfo; readonly error: BrokenWork };
+
 /**
- * Runs the suites of several labs in turn, in the same child processes. The first lab warms up the shared code, which
- * then runs twice as fast.
+ * Runs the suites of several labs in the same child processes, and prints their results in order.
  *
  * @param early child processes that are already started; the caller closes them.
  */
@@ -36,21 +49,32 @@ export async function testSeveral(
   const range = chooseSeeds(options);
   const keepers = await early;
   return interruptible(async (signal) => {
-    const reports = new Map<LabInfo, SuiteReport>();
-    let worst: number = EXIT.ok;
+    const steps: Step[] = [];
     for (const [lab, ownOptions] of own) {
-      if (lab !== together[0]) io.out('');
       try {
-        const once = await testOnce(io, labs, lab, { ...ownOptions, keepers, together }, range, signal);
-        reports.set(lab, once.report);
-        worst = Math.max(worst, once.status);
+        const suite = await prepareSuite(labs, lab, ownOptions, range, together);
+        steps.push({ lab, suite, queue: new LabQueue(engine, suite, signal, options.bail === true) });
       } catch (error) {
         // If one lab's code doesn't build, still test the others.
         if (!(error instanceof BrokenWork)) throw error;
-        io.err(`lockstep: ${lab.id}: ${said(io, error.message)}`);
-        worst = Math.max(worst, EXIT.usage);
+        steps.push({ lab, error });
       }
-      if (signal.aborted || (options.bail === true && worst !== EXIT.ok)) break;
+    }
+    const queues = steps.flatMap((step) => ('queue' in step ? step.queue : []));
+    const running = runTogether(queues, keepers);
+    const reports = new Map<LabInfo, SuiteReport>();
+    let worst: number = EXIT.ok;
+    try {
+      for (const step of steps) {
+        if (step !== steps[0]) io.out('');
+        const { status, report } = await showStep(io, step, signal);
+        if (report !== undefined) reports.set(step.lab, report);
+        worst = Math.max(worst, status);
+        if (signal.aborted || (options.bail === true && worst !== EXIT.ok)) break;
+      }
+    } finally {
+      for (const queue of queues) queue.stop();
+      await running;
     }
     io.out('');
     showAll(io, together, reports);
@@ -58,6 +82,16 @@ export async function testSeveral(
     if (options.seed === undefined) io.out(said(io, GRADER_HAS_MORE));
     return worst;
   });
+}
+
+async function showStep(
+  io: Io,
+  step: Step,
+  signal: AbortSignal,
+): Promise<{ status: number; report?: SuiteReport }> {
+  if ('suite' in step) return testOnce(io, step.suite, (onRow) => step.queue.outcome(onRow), signal);
+  io.err(`lockstep: ${step.lab.id}: ${said(io, step.error.message)}`);
+  return { status: EXIT.usage };
 }
 
 /** Returns the options that apply to one of the labs. */

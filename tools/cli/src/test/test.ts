@@ -2,7 +2,7 @@ import { workFolder } from '@lockstep/grader/class/entry';
 import { toJson, writeWhole } from '@lockstep/grader/files';
 import { recordFailures } from '@lockstep/grader/runs/artefacts';
 import { jobBase, type Loaded } from '@lockstep/grader/runs/implementation';
-import { runMany, type RunsOutcome } from '@lockstep/grader/runs/run-many';
+import { runMany } from '@lockstep/grader/runs/run-many';
 import {
   discoverLabs,
   type ChildKeeper,
@@ -40,6 +40,7 @@ import { showFurther } from './further-failures.ts';
 import { inHandoutOrder, readHandout } from './handout-order.ts';
 import { toJUnit } from './junit.ts';
 import { earlierException, pickFailure, shortestFailures, type Shown } from './pick-failure.ts';
+import type { LabOutcome, LabRuns } from './run-together.ts';
 import { makeReport, type SuiteReport } from './suite-report.ts';
 import { chooseSeeds, sameSeedsAgain, seedsOf, type SeedOptions, type SeedRange } from './seeds.ts';
 import { seedsText, showSuite, summaryLine } from './suite-table.ts';
@@ -59,13 +60,18 @@ export interface TestOptions extends ImplementationOptions, SeedOptions {
   readonly watch?: true;
 }
 
-/** The options of one run of a suite. */
-export interface OnceOptions extends TestOptions {
-  /** Child processes that are already running, and may be reused afterwards. */
-  readonly keepers: readonly ChildKeeper[];
-  /** All labs of this command, including this one, if there are several. */
-  readonly together?: readonly LabInfo[];
+/** One run of a lab's suite, ready to start. */
+export interface SuiteRun extends LabRuns {
+  readonly lab: LabInfo;
+  readonly options: TestOptions;
+  readonly loaded: Loaded;
+  readonly tests: readonly TestInfo[];
+  readonly range: SeedRange;
+  readonly seeds: readonly string[];
 }
+
+/** Resolves when a suite's runs are done, and calls `onRow` with each row. */
+export type AwaitRuns = (onRow: (row: Row) => void) => Promise<LabOutcome>;
 
 /** The outcome of one run of a suite. */
 export interface OnceOutcome {
@@ -91,8 +97,18 @@ export async function test(
   // Draw the seeds once, so that --watch tests every change with the same runs.
   const range = chooseSeeds(options);
   const keepers = await early;
-  const once = async (signal: AbortSignal): Promise<number> =>
-    (await testOnce(io, labs, lab, { ...options, keepers }, range, signal)).status;
+  const once = async (signal: AbortSignal): Promise<number> => {
+    const suite = await prepareSuite(labs, lab, options, range);
+    const settings = {
+      parallel: options.jobs ?? defaultJobs(),
+      bail: options.bail === true,
+      keepers,
+      signal,
+    };
+    const awaitRuns: AwaitRuns = (onRow) =>
+      runMany(engine, suite.base, suite.requests, { ...settings, costs: readCosts(lab.id), onRow });
+    return (await testOnce(io, suite, awaitRuns, signal)).status;
+  };
   if (options.watch !== true) return interruptible(once);
   if (options.impl === undefined) throw new UsageError('--watch needs --impl, the folder to watch.');
   const watched = [options.impl, ...layerFolders(labs, lab, options), ...(options.suite ?? [])];
@@ -120,22 +136,39 @@ export function choiceOf({ part, test: pattern }: TestOptions): TestChoice {
   return { ...(part === undefined ? {} : { part }), ...(pattern === undefined ? {} : { pattern }) };
 }
 
-/** Runs a lab's suite once, and prints the results. */
-export async function testOnce(
-  io: Io,
+/**
+ * Builds the code and chooses the runs.
+ *
+ * @param together all labs of this command, including this one, if there are several.
+ */
+export async function prepareSuite(
   labs: readonly LabInfo[],
   lab: LabInfo,
-  options: OnceOptions,
+  options: TestOptions,
   range: SeedRange,
-  signal: AbortSignal,
-): Promise<OnceOutcome> {
+  together?: readonly LabInfo[],
+): Promise<SuiteRun> {
   const choice = choiceOf(options);
   const implementation = await loadImplementation(labs, labFor(lab, choice), options);
   const loaded = { ...implementation, lab: withNamedTests(implementation.lab, choice) };
   const tests = chooseTests(loaded.lab, choice);
   const seeds = options.seed === undefined ? seedsOf(range) : [options.seed];
+  const requests = seeds.flatMap((seed) => tests.map(({ id }) => ({ test: id, seed })));
+  const tellPlaces = options.reached === true;
+  const base = { ...jobBase(loaded), tellPlaces, ...(together === undefined ? {} : { together }) };
+  return { lab, options, loaded, tests, range, seeds, base, requests };
+}
+
+/** Waits for a suite's runs, and prints the results. */
+export async function testOnce(
+  io: Io,
+  suite: SuiteRun,
+  awaitRuns: AwaitRuns,
+  signal: AbortSignal,
+): Promise<OnceOutcome> {
+  const { lab, options, loaded, tests, range, seeds, base } = suite;
   const checking = options.impl === undefined ? [] : typeErrors(options.impl, lab, signal);
-  const outcome = await runSuite(io, loaded, tests, seeds, options, signal);
+  const outcome = await withProgress(io, suite, awaitRuns);
   if (outcome.internalError !== undefined && !signal.aborted) {
     await checking;
     throw faultOf(outcome.internalError, outcome.defects);
@@ -162,8 +195,8 @@ export async function testOnce(
   showFailures(io, failures, pickFailure(inHandoutOrder(tests, readHandout(lab)), failures));
   if (unwritten !== undefined) showUnwritten(io, unwritten);
   if (options.reached === true) showUnexecuted(io, loaded.bundle, outcome.rows);
-  showEnd(io, lab, report, options);
-  if (range.isDrawn && options.together === undefined) io.out(said(io, sameSeedsAgain(range)));
+  showEnd(io, suite, report);
+  if (range.isDrawn && base.together === undefined) io.out(said(io, sameSeedsAgain(range)));
   if (below !== undefined) showBlamedLayer(io, below);
   showTypeErrors(io, options, await checking);
   if (signal.aborted) {
@@ -190,31 +223,17 @@ function showUnwritten(io: Io, { part, later }: Unwritten): void {
   );
 }
 
-async function runSuite(
+async function withProgress(
   io: Io,
-  loaded: Loaded,
-  tests: readonly TestInfo[],
-  seeds: readonly string[],
-  options: OnceOptions,
-  signal: AbortSignal,
-): Promise<RunsOutcome> {
-  const requests = seeds.flatMap((seed) => tests.map(({ id }) => ({ test: id, seed })));
+  { loaded, tests, seeds, requests }: SuiteRun,
+  awaitRuns: AwaitRuns,
+): Promise<LabOutcome> {
   const [{ id: lab }, { name }] = [loaded.lab, loaded.bundle];
   const progress = new Progress(io, `${said(io, `${lab} on `)}${name}`);
   progress.line(said(io, `${lab} on ${name}: ${count(tests.length, 'test')} with ${seedsText(seeds)}`));
   progress.planned(requests.length);
   try {
-    const { together } = options;
-    const tellPlaces = options.reached === true;
-    const base = { ...jobBase(loaded), tellPlaces, ...(together === undefined ? {} : { together }) };
-    const outcome = await runMany(engine, base, requests, {
-      parallel: options.jobs ?? defaultJobs(),
-      signal,
-      bail: options.bail === true,
-      onRow: ({ test: id }) => progress.tick(id),
-      costs: readCosts(loaded.lab.id),
-      keepers: options.keepers,
-    });
+    const outcome = await awaitRuns(({ test: id }) => progress.tick(id));
     keepCosts(loaded.lab.id, outcome.rows);
     return outcome;
   } finally {
@@ -304,14 +323,14 @@ function showFailures(
   showFurther(io, others);
 }
 
-function showEnd(io: Io, lab: LabInfo, report: SuiteReport, options: OnceOptions): void {
+function showEnd(io: Io, { lab, options, base }: SuiteRun, report: SuiteReport): void {
   io.out('');
   for (const note of notesOf(report)) io.out(said(io, note));
   const line = said(io, summaryLine(report));
   const isPass = report.tests.every(({ status }) => status === 'pass');
   io.out(io.colors.bold(isPass ? io.colors.green(line) : line));
   // Another suite follows.
-  if (options.together !== undefined) return;
+  if (base.together !== undefined) return;
   const areFirstSteps = report.tests.every(({ part }) => part === FIRST_STEPS);
   if (!areFirstSteps && options.seed === undefined) io.out(said(io, GRADER_HAS_MORE));
   if (isPass) showNext(io, lab, report, options);

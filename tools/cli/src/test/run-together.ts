@@ -1,0 +1,107 @@
+import type { Engine } from '@lockstep/grader/runs/engine';
+import { runMany, type RunRequest, type RunsOutcome } from '@lockstep/grader/runs/run-many';
+import type { ChildKeeper, Job, Row } from '@lockstep/test-harness/runner';
+
+/** The runs of one lab, and the code to make them with. */
+export interface LabRuns {
+  readonly base: Omit<Job, 'runs'>;
+  readonly requests: readonly RunRequest[];
+}
+
+/** The outcome of a lab's runs. */
+export type LabOutcome = Pick<RunsOutcome, 'rows' | 'defects' | 'internalError'>;
+
+/**
+ * Makes the runs of several labs, with one child process for each keeper. Half of the children begin with the first
+ * lab and half with the last, and they work towards each other. V8 then optimizes each lab's code in fewer children,
+ * and no child waits at the end of a lab.
+ *
+ * The batches shrink with the remaining work, so the children finish together (guided self-scheduling).
+ */
+export async function runTogether(
+  queues: readonly LabQueue[],
+  keepers: readonly ChildKeeper[],
+): Promise<void> {
+  const work = async (keeper: ChildKeeper, index: number): Promise<void> => {
+    for (;;) {
+      const next = queues.filter(({ left }) => left > 0).at(index % 2 === 0 ? 0 : -1);
+      if (next === undefined) return;
+      const left = queues.reduce((sum, queue) => sum + queue.left, 0);
+      await next.runBatch(Math.ceil(left / (2 * keepers.length)), keeper);
+    }
+  };
+  await Promise.all(keepers.map(work));
+}
+
+/** Hands out the runs of one lab in batches, and collects their rows. */
+export class LabQueue {
+  readonly #engine: Engine;
+  readonly #base: LabRuns['base'];
+  readonly #waiting: RunRequest[];
+  readonly #bail: boolean;
+  readonly #stopped = new AbortController();
+  readonly #signal: AbortSignal;
+  readonly #batches: Promise<RunsOutcome>[] = [];
+  readonly #rows: Row[] = [];
+  #onRow: ((row: Row) => void) | undefined;
+  /** Resolves when no run needs a child any more. */
+  readonly #handedOut: Promise<void>;
+  #noteHandedOut: () => void = () => undefined;
+
+  /** @param bail stop as soon as a run fails. */
+  constructor(engine: Engine, { base, requests }: LabRuns, signal: AbortSignal, bail: boolean) {
+    this.#engine = engine;
+    this.#base = base;
+    this.#waiting = [...requests];
+    this.#bail = bail;
+    this.#signal = AbortSignal.any([signal, this.#stopped.signal]);
+    this.#handedOut = new Promise((resolve) => (this.#noteHandedOut = resolve));
+    this.#signal.addEventListener('abort', this.#noteHandedOut);
+  }
+
+  /** The number of runs that still need a child. */
+  get left(): number {
+    return this.#signal.aborted ? 0 : this.#waiting.length;
+  }
+
+  /** Makes the next `size` runs in the keeper's child. */
+  async runBatch(size: number, keeper: ChildKeeper): Promise<void> {
+    // Each batch needs seconds to give up on code that kills its child. So such code gets only one more batch.
+    const killsChildren = this.#rows.some(({ traceHash }) => traceHash === '');
+    const requests = this.#waiting.splice(0, killsChildren ? Infinity : size);
+    const onRow = (row: Row): void => this.#take(row);
+    const batch = runMany(this.#engine, this.#base, requests, {
+      signal: this.#signal,
+      keepers: [keeper],
+      onRow,
+    });
+    this.#batches.push(batch);
+    if (this.left === 0) this.#noteHandedOut();
+    if ((await batch).internalError !== undefined) this.stop();
+  }
+
+  /** Aborts the current runs and drops the others. */
+  stop(): void {
+    this.#stopped.abort();
+  }
+
+  /** Resolves when the runs are done. It calls `onRow` with every row, including those that came before the call. */
+  async outcome(onRow: (row: Row) => void): Promise<LabOutcome> {
+    for (const row of this.#rows) onRow(row);
+    this.#onRow = onRow;
+    if (this.left > 0) await this.#handedOut;
+    const batches = await Promise.all(this.#batches);
+    const { internalError } = batches.find((batch) => batch.internalError !== undefined) ?? {};
+    return {
+      rows: batches.flatMap(({ rows }) => rows),
+      defects: batches.flatMap(({ defects }) => defects),
+      ...(internalError === undefined ? {} : { internalError }),
+    };
+  }
+
+  #take(row: Row): void {
+    this.#rows.push(row);
+    this.#onRow?.(row);
+    if (this.#bail && row.verdict.status === 'fail') this.stop();
+  }
+}
