@@ -108,7 +108,7 @@ describe('a course', { timeout: PATIENCE_MS }, () => {
     const one = ['--part', 'A', '--seeds', '1'];
     expect((await lockstep(course, 'test', 'raft', ...one)).output).toContain('not implemented');
     copyExample('raft/async-loops', join(course, 'work/raft'));
-    copyExample('kv/journal', join(course, 'work/kv'));
+    copyExample('kv/lanes', join(course, 'work/kv'));
     const mine = await lockstep(course, 'test', 'raft', ...one);
     expect(mine.output).toContain('Next: npx lockstep test raft --impl work/raft --part B --watch');
     expect(mine.output).not.toContain('That tested the reference');
