@@ -26,7 +26,7 @@ async function run(
 ) {
   const keepers = Array.from({ length: children }, () => new ChildKeeper());
   const batches: { keeper: ChildKeeper | undefined; tests: string[] }[] = [];
-  const runJob: Engine['runJob'] = async ({ runs }, onRow, { signal, keeper } = {}) => {
+  const runJob: Engine['runJob'] = async ({ runs }, onRow, { signal, keeper }) => {
     batches.push({ keeper, tests: idsOf(runs) });
     for (const asked of runs) {
       await later();
