@@ -3,6 +3,7 @@ import { Budget } from '../limit.ts';
 import { plainText } from '../search/states.ts';
 import { isContradiction } from '../search/search.ts';
 import { judge } from '../judge.ts';
+import { minimize } from './minimize.ts';
 
 /** The relaxed check succeeds more often than the exact one, so it gets more steps. */
 const STEPS_FOR_FREE = 10;
@@ -68,7 +69,7 @@ class Minimizer<State, Input, Output> {
     const kept = new Set(indexes);
     const relaxed = relax(this.#model, this.#operations, kept);
     if (this.#spent > this.#steps * STEPS_IN_ALL) {
-      this.#isMinimal = false;
+      if (isThorough) this.#isMinimal = false;
       return false;
     }
     const decision = this.#model.decide?.(relaxed, this.#steps);
@@ -97,25 +98,15 @@ class Minimizer<State, Input, Output> {
     return [...inputs.values()];
   }
 
-  /**
-   * Leaves out halves, then quarters, and finally single operations. Observers go first, because writes are more
-   * informative. Within each kind, older operations go first.
-   */
+  /** Leaves out observers first, because writes are more informative. Within each kind, older operations go first. */
   run(start: readonly number[]): Core {
     const order = start.toSorted((a, b) => this.#callOf(a) - this.#callOf(b));
-    let kept = [
+    const all = [
       ...order.filter((index) => this.#isObserver(index)),
       ...order.filter((index) => !this.#isObserver(index)),
     ];
-    for (let size = Math.ceil(kept.length / 2); ; size = Math.ceil(size / 2)) {
-      this.#isMinimal = true;
-      for (let place = 0; place < kept.length;) {
-        const rest = kept.toSpliced(place, size);
-        if (rest.length > 0 && this.contradicts(rest, size <= 1)) kept = rest;
-        else place += size;
-      }
-      if (size <= 1) return { indexes: kept, isMinimal: this.#isMinimal };
-    }
+    const indexes = minimize(all, (rest, size) => rest.length > 0 && this.contradicts(rest, size <= 1));
+    return { indexes, isMinimal: this.#isMinimal };
   }
 
   #callOf(index: number): number {

@@ -3,6 +3,7 @@ import { isObserver, type Model, type Operation } from '../model.ts';
 import { plainText } from '../search/states.ts';
 import { isContradiction } from '../search/search.ts';
 import { returnOrder } from './prefix.ts';
+import { minimize } from './minimize.ts';
 
 /** Give up after this many rounds, or at this many operations. */
 const MAX_ROUNDS = 40;
@@ -79,18 +80,12 @@ class Growth<State, Input, Output> {
   }
 
   /** Finds a minimal set of free inputs without which the kept operations can't be explained. */
-  #needed(free: readonly unknown[]): unknown[] {
-    let needed = [...free];
-    for (let size = Math.ceil(needed.length / 2); ; size = Math.ceil(size / 2)) {
-      if (this.#isSpent) return needed;
-      for (let place = 0; place < needed.length && !this.#isSpent;) {
-        const rest = needed.toSpliced(place, size);
-        const others = new Set(rest);
-        if (this.#contradicts(free.filter((kind) => !others.has(kind)))) needed = rest;
-        else place += size;
-      }
-      if (size <= 1) return needed;
-    }
+  #needed(free: readonly unknown[]): readonly unknown[] {
+    return minimize(free, (rest) => {
+      if (this.#isSpent) return false;
+      const others = new Set(rest);
+      return this.#contradicts(free.filter((kind) => !others.has(kind)));
+    });
   }
 
   get #isSpent(): boolean {
