@@ -1,4 +1,5 @@
 // Text helpers. They are separate so that a command can print a line without loading the simulator.
+export { junitXml, type JUnitCase } from './junit.ts';
 export {
   displayWidth,
   fit,

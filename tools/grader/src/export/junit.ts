@@ -1,4 +1,4 @@
-import { markup } from '@lockstep/test-harness/text';
+import { junitXml, type JUnitCase } from '@lockstep/test-harness/text';
 import type { SubmissionResult } from '../results.ts';
 import { outcomeOf } from './ctrf.ts';
 import type { ExportInput } from './export-input.ts';
@@ -10,25 +10,23 @@ export function toJUnit({ results }: ExportInput): string {
     const tests = reportedTests(results, row);
     const count = (outcome: string): number =>
       tests.filter((test) => outcomeOf(test, row) === outcome).length;
-    const counts = [
-      `tests="${tests.length}"`,
-      `failures="${count('failed')}"`,
-      `errors="${count('other')}"`,
-      `skipped="${count('skipped')}"`,
-    ].join(' ');
-    const cases = tests.map((test) => caseOf(row, test)).join('\n');
-    return `  <testsuite name="${markup(row.name)}" ${counts}>\n${cases}\n  </testsuite>`;
+    const counts = {
+      tests: tests.length,
+      failures: count('failed'),
+      errors: count('other'),
+      skipped: count('skipped'),
+    };
+    return { attributes: { name: row.name, ...counts }, cases: tests.map((test) => caseOf(row, test)) };
   });
-  return `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites>\n${suites.join('\n')}\n</testsuites>\n`;
+  return junitXml(suites);
 }
 
-function caseOf(row: SubmissionResult, test: ReportedTest): string {
-  const head = `    <testcase classname="${markup(test.id)}" name="${markup(test.title)}"`;
-  const text = markup(explain(row, test));
+function caseOf(row: SubmissionResult, test: ReportedTest): JUnitCase {
+  const attributes = { classname: test.id, name: test.title };
   const outcome = outcomeOf(test, row);
-  if (outcome === 'passed') return `${head}/>`;
-  if (outcome === 'skipped') return `${head}>\n      <skipped message="${text}"/>\n    </testcase>`;
-  const { property = 'not run' } = test.result?.failure ?? {};
-  const tag = outcome === 'other' ? 'error' : 'failure';
-  return `${head}>\n      <${tag} message="${markup(property)}">${text}</${tag}>\n    </testcase>`;
+  if (outcome === 'passed') return { attributes };
+  const text = explain(row, test);
+  if (outcome === 'skipped') return { attributes, outcome: ['skipped', { message: text }] };
+  const message = test.result?.failure?.property ?? 'not run';
+  return { attributes, outcome: [outcome === 'other' ? 'error' : 'failure', { message }, text] };
 }
