@@ -1,51 +1,61 @@
-/** The data of a lab's definition, as the parent process sees it. */
-export interface LabInfo {
-  readonly id: string;
-  readonly title: string;
-  /** Absolute path of the lab's folder. */
+import * as z from 'zod';
+import { MAX_NAME, MAX_TEXT } from '@lockstep/simulator/trace';
+
+const count = z.number().min(0).max(Number.MAX_SAFE_INTEGER);
+const text = z.string().max(MAX_TEXT);
+const name = z.string().max(MAX_NAME);
+const names = z.array(name).readonly();
+const situation = z.union([z.literal('always'), z.strictObject({ atLeast: count, of: count })]);
+
+const test = z
+  .strictObject({
+    id: name,
+    title: text,
+    about: text,
+    points: count,
+    servers: count,
+    general: z.literal(true).exactOptional(),
+    replacedBy: z.string().exactOptional(),
+    course: names,
+    situations: z.record(name, situation).readonly(),
+    avoidable: names.exactOptional(),
+  })
+  .readonly();
+const tests = z.array(test).readonly();
+
+const part = z.strictObject({ id: name, title: text, tests }).readonly();
+
+/** Validates the description of a lab that a child sends. `Lab` documents the fields. */
+export const labDescriptionSchema = z
+  .strictObject({
+    id: name,
+    title: text,
+    entry: name,
+    contract: name,
+    reference: text,
+    libraries: z.record(name, text).readonly(),
+    layers: names,
+    parts: z.array(part).readonly(),
+    /** Tests that newer ones have replaced. They're in no part; see `Test.replacedBy`. */
+    replaced: tests.exactOptional(),
+    place: count.exactOptional(),
+    firstSteps: part.exactOptional(),
+    costs: z.array(z.array(text).readonly()).readonly().exactOptional(),
+    scenarios: tests,
+    searched: tests.exactOptional(),
+  })
+  .readonly();
+
+/** A lab's definition as data. Paths are relative to the lab's folder. */
+export type LabDescription = z.infer<typeof labDescriptionSchema>;
+
+/** A lab as the parent process sees it. `folder`, `reference` and the paths in `libraries` are absolute. */
+export interface LabInfo extends LabDescription {
   readonly folder: string;
-  readonly entry: string;
-  readonly contract: string;
-  /** Absolute path of the reference's entry file. */
-  readonly reference: string;
-  /** The libraries that the reference imports: the absolute path of each entry file, keyed by import name. */
-  readonly libraries: Readonly<Record<string, string>>;
-  readonly layers: readonly string[];
-  readonly parts: readonly PartInfo[];
-  /** Tests that newer ones have replaced. They're in no part; see `Test.replacedBy`. */
-  readonly replaced?: readonly TestInfo[];
-  /** See `Lab.costs`. */
-  readonly costs?: readonly (readonly string[])[];
-  /** See `Lab.place`. */
-  readonly place?: number;
-  /** See `Lab.firstSteps`. */
-  readonly firstSteps?: PartInfo;
-  /** Tests designed for exploration; see `Lab.scenarios`. */
-  readonly scenarios: readonly TestInfo[];
-  /** See `Lab.searched`. */
-  readonly searched?: readonly TestInfo[];
 }
 
-/** See `Part`. */
-export interface PartInfo {
-  readonly id: string;
-  readonly title: string;
-  readonly tests: readonly TestInfo[];
-}
+/** The data fields of a `Part`. */
+export type PartInfo = z.infer<typeof part>;
 
 /** The data fields of a `Test`. */
-export interface TestInfo {
-  readonly id: string;
-  readonly title: string;
-  readonly about: string;
-  readonly points: number;
-  readonly servers: number;
-  /** See `Test.general`. */
-  readonly general?: true;
-  /** See `Test.replacedBy`. */
-  readonly replacedBy?: string;
-  readonly course: readonly string[];
-  readonly situations: Readonly<Record<string, 'always' | { readonly atLeast: number; readonly of: number }>>;
-  /** See `Test.avoidable`. */
-  readonly avoidable?: readonly string[];
-}
+export type TestInfo = z.infer<typeof test>;

@@ -1,8 +1,5 @@
 import { avoidableSituations, type Lab, type Part, type Test } from '@lockstep/simulator/suite';
-import type { LabInfo, PartInfo, TestInfo } from '../lab-info.ts';
-
-/** A lab's definition as data. Paths are relative to the lab's folder. */
-export type LabDescription = Omit<LabInfo, 'folder'>;
+import type { LabDescription, PartInfo, TestInfo } from '../lab-info.ts';
 
 /** Extracts the data from a lab's definition. */
 export function describeLab(lab: Lab): LabDescription {

@@ -133,45 +133,6 @@ const childMessageSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('end') }),
 ]);
 
-const situationSchema = z.union([z.literal('always'), z.strictObject({ atLeast: count, of: count })]);
-
-const testInfoSchema = z.strictObject({
-  id: name,
-  title: text,
-  about: text,
-  points: count,
-  servers: count,
-  general: z.literal(true).exactOptional(),
-  replacedBy: z.string().exactOptional(),
-  course: z.array(name),
-  situations: z.record(name, situationSchema),
-  avoidable: z.array(name).exactOptional(),
-});
-
-const partInfoSchema = z.strictObject({
-  id: name,
-  title: text,
-  tests: z.array(testInfoSchema),
-});
-
-/** The schema of a `LabDescription`. */
-export const labDescriptionSchema = z.strictObject({
-  id: name,
-  title: text,
-  entry: name,
-  contract: name,
-  reference: text,
-  libraries: z.record(name, text),
-  layers: z.array(name),
-  parts: z.array(partInfoSchema),
-  replaced: z.array(testInfoSchema).exactOptional(),
-  place: count.exactOptional(),
-  firstSteps: partInfoSchema.exactOptional(),
-  costs: z.array(z.array(text)).exactOptional(),
-  scenarios: z.array(testInfoSchema),
-  searched: z.array(testInfoSchema).exactOptional(),
-});
-
 const lineSchema = z.looseObject({ token: z.string() });
 
 /**

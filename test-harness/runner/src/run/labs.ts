@@ -5,17 +5,16 @@ import { childOptions } from './child-options.ts';
 import { bundleOf } from '../bundle/program-cache.ts';
 import { keepNote, readNote } from '../cache.ts';
 import { ChildKeeper } from '../process/child-keeper.ts';
-import type { LabDescription } from '../protocol/lab-description.ts';
-import type { LabInfo } from '../lab-info.ts';
+import { labDescriptionSchema, type LabDescription, type LabInfo } from '../lab-info.ts';
 import { labProgram } from '../bundle/programs.ts';
 import { IS_CHECKOUT, REPO_ROOT } from '../repo.ts';
-import { firstIssue, labDescriptionSchema, parseChildLine } from '../protocol/row-schema.ts';
+import { firstIssue, parseChildLine } from '../protocol/row-schema.ts';
 
 const DESCRIBE_WALL_MS = 20_000;
 
 /**
  * Finds all labs, in the order of the course. Every folder `labs/<id>` with a `lab.ts` is a lab; there is no list. A
- * students' package may hold parts of other labs for its suites. Those have no handout, and are skipped.
+ * students' edition may hold parts of other labs for its suites. Those have no handout, and are skipped.
  *
  * @param wanted finds only this lab and its lower layers, or nothing if there is no such lab.
  */
