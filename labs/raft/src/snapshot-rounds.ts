@@ -10,7 +10,7 @@ const ROUNDS = 30;
  */
 const ENTRIES_MIN = 5;
 const ENTRIES_MAX = 14;
-/** The 2021 edition of the course sent this many in every round. */
+/** The 2021 course sent this many in every round. */
 const ENTRIES_2021 = 11;
 /**
  * In the last round, the absent server misses more entries than the others are allowed to keep. That forces a
@@ -34,7 +34,7 @@ export interface Round {
   readonly isCertain: boolean;
 }
 
-/** Draws the rounds. One seed in five gets the uniform rounds of the course's 2021 edition. */
+/** Draws the rounds. One seed in five gets the uniform rounds of the 2021 course. */
 export function drawRounds(draw: Draw): Round[] {
   const isEven = draw.chance(0.2);
   return Array.from({ length: ROUNDS }, (_, i) => {

@@ -32,7 +32,7 @@ export async function benchSuite(labs: readonly LabInfo[], all: readonly LabInfo
 
 /**
  * The seconds that the original course's tests take for the same parts, mostly waiting. Measured on two public Go
- * solutions (2021 and 2023 editions) on a two-core machine.
+ * solutions (from 2021 and 2023) on a two-core machine.
  */
 const COURSE_SECONDS: Readonly<Record<string, readonly [low: number, high: number]>> = {
   'raft/A': [12.8, 13.1],

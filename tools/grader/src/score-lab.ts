@@ -7,7 +7,7 @@ import type { Credit } from './points/credit.ts';
 import type { TestScore } from './points/score.ts';
 import type { Engine } from './runs/engine.ts';
 import type { Loaded, ReferenceShelf } from './runs/implementation.ts';
-import { CURRENT_EDITION } from './stored-runs/released-editions.ts';
+import { CURRENT_RELEASE } from './stored-runs/releases.ts';
 
 /** Options for {@link scoreLab}. */
 export interface ScoringOptions {
@@ -85,7 +85,7 @@ function planOf({ lab, suites }: Loaded, options: ScoringOptions): LabPlan {
     suites,
     layers: 'reference',
     hidden: new Set(tests.map(({ id }) => id).filter((id) => isAdded(id))),
-    edition: CURRENT_EDITION,
+    edition: CURRENT_RELEASE,
     laterTests: [],
     suitesOf,
     seedsOf,

@@ -109,7 +109,7 @@ export type Script = (run: {
 export class ScriptedEngine implements Engine {
   readonly jobs: Job[] = [];
   /** Stands for the version of the suite. */
-  identity = 'first edition';
+  identity = 'first release';
   readonly #labs: readonly LabInfo[];
   readonly #script: Script;
 

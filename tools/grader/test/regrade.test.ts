@@ -68,7 +68,7 @@ describe('a regrade', () => {
   test('runs everything after the suite or the secret has changed', async () => {
     await grade();
     const engine = new ScriptedEngine([TOY], script);
-    engine.identity = 'second edition';
+    engine.identity = 'second release';
     await grade({}, { engine });
     expect(engine.runs).toHaveLength(12);
     toy.write('secret.txt', 'another secret of the course');

@@ -2,7 +2,7 @@ import { discoverLabs, type LabInfo } from '@lockstep/test-harness/runner';
 import { describe, expect, test } from 'vitest';
 import { planLab, type PlanInput } from '../src/config/plan.ts';
 import { compareWithExpected, EXPECTED_VERSION, testsOf, type Expected } from '../src/index.ts';
-import { RELEASED_EDITIONS } from '../src/stored-runs/released-editions.ts';
+import { RELEASES } from '../src/stored-runs/releases.ts';
 import { makeLab, makeTest, rowOf, ToyClass } from './helpers.ts';
 
 const GENERAL = 'raft/E/worlds';
@@ -15,8 +15,8 @@ const raft: LabInfo = {
   replaced: [{ ...makeTest(OLD, 1), replacedBy: GENERAL }],
 };
 
-function pointsOf(config: PlanInput['config'], edition?: number, lab = raft): Record<string, number> {
-  const plan = planLab({ lab, whole: lab, suites: [], testsBySuite: new Map(), config, seeds: 10, edition });
+function pointsOf(config: PlanInput['config'], release?: number, lab = raft): Record<string, number> {
+  const plan = planLab({ lab, whole: lab, suites: [], testsBySuite: new Map(), config, seeds: 10, release });
   return Object.fromEntries(testsOf(plan.lab).map(({ id, points }) => [id, points]));
 }
 
@@ -78,9 +78,9 @@ test('every lab is worth 100 points, also for older classes and with replaced te
       expect(Object.keys(points)).toEqual(expect.arrayContaining(named));
       expect(total(points), named.join()).toBeCloseTo(100);
     }
-    const released = RELEASED_EDITIONS[2]?.[lab.id]?.tests;
+    const released = RELEASES[2]?.[lab.id]?.tests;
     if (released === undefined) continue;
     expect(Object.keys(pointsOf({}, 3, lab)).sort()).toEqual(released.toSorted());
-    for (const edition of [2, 3]) expect(total(pointsOf({}, edition, lab)), lab.id).toBeCloseTo(100);
+    for (const release of [2, 3]) expect(total(pointsOf({}, release, lab)), lab.id).toBeCloseTo(100);
   }
 });

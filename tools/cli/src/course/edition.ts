@@ -7,7 +7,7 @@ import { create } from 'tar';
 import { importedLabs } from '../shared/imported-labs.ts';
 import { tarballManifest, type Manifest } from '../shared/manifest.ts';
 
-/** The labs in the students' package. */
+/** The labs in the students' edition. */
 export interface Edition {
   /** The labs that students write. The package contains no part of their references. */
   readonly own: readonly LabInfo[];
@@ -48,7 +48,7 @@ export function isInEdition(path: string, { own, below }: Edition, shared: reado
   return !isMapReduce || below.some(({ id }) => id === 'mapreduce');
 }
 
-/** Writes the students' package as a tarball into a folder. Returns the file name, which includes a content hash. */
+/** Writes the students' edition as a tarball into a folder. Returns the file name, which includes a content hash. */
 export async function packEdition(root: string, edition: Edition, target: string): Promise<string> {
   const stage = mkdtempSync(join(tmpdir(), 'lockstep-course-'));
   try {

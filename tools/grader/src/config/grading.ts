@@ -97,7 +97,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
       seeds,
       secret,
       namedTests,
-      edition: editionOf(lab.id, before),
+      release: releaseOf(lab.id, before),
     });
     plans.push(earlier === undefined ? plan : hardestFirst(plan, earlier));
   }
@@ -175,7 +175,7 @@ function noteOnLeftOut({ lab, hidden }: LabPlan): string[] {
 }
 
 /** The release that first graded this lab for the class. */
-function editionOf(lab: string, before: ResultsHeader | undefined): number | undefined {
+function releaseOf(lab: string, before: ResultsHeader | undefined): number | undefined {
   const then = before?.labs.find(({ id }) => id === lab);
   return then === undefined ? undefined : (then.edition ?? 1);
 }

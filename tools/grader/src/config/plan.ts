@@ -1,7 +1,7 @@
 import type { LabInfo, PartInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { latePolicy, type LatePolicy } from '../points/late.ts';
 import { graderSeed, secretSeed } from '../runs/seeds.ts';
-import { CURRENT_EDITION, RELEASED_EDITIONS } from '../stored-runs/released-editions.ts';
+import { CURRENT_RELEASE, RELEASES } from '../stored-runs/releases.ts';
 import { reclaimPoints, replacedTestsMatching, restoreTests } from './replaced-tests.ts';
 import { testsOf } from '../runs/implementation.ts';
 import type { LabConfig } from './schema.ts';
@@ -23,7 +23,7 @@ export interface LabPlan {
   readonly safetyCeiling?: number;
   /** The ids of the tests that students don't have. */
   readonly hidden: ReadonlySet<string>;
-  /** The release whose tests the class is graded on. */
+  /** The release whose tests the class is graded on. The name comes from the field in results.json. */
   readonly edition: number;
   /** Tests added after the class was first graded. They count only if the teacher lists them. */
   readonly laterTests: readonly string[];
@@ -48,7 +48,7 @@ export interface PlanInput {
   readonly testsBySuite: ReadonlyMap<string, ReadonlySet<string>>;
   readonly config: LabConfig;
   /** The release whose tests the class is graded on. Default: the current one. */
-  readonly edition?: number | undefined;
+  readonly release?: number | undefined;
   /** Test ids that other files name: overrides and expected scores. */
   readonly namedTests?: readonly string[];
   /** The default number of seeds per test. */
@@ -58,14 +58,14 @@ export interface PlanInput {
 
 /** Plans the grading of a lab. Throws {@link BadGrading} if the configuration names an unknown test or part. */
 export function planLab(input: PlanInput): LabPlan {
-  const { suites, testsBySuite, config, seeds, secret, edition = CURRENT_EDITION } = input;
+  const { suites, testsBySuite, config, seeds, secret, release = CURRENT_RELEASE } = input;
   const patterns = config.tests ?? ['*'];
-  const knownThen = RELEASED_EDITIONS[edition - 1]?.[input.lab.id]?.tests;
+  const knownThen = RELEASES[release - 1]?.[input.lab.id]?.tests;
   const isListed = (id: string): boolean => patterns.some((pattern) => fitsPattern(id, pattern));
   const kept = (input.lab.replaced ?? []).filter(
     ({ id }) => patterns.includes(id) || knownThen?.includes(id) === true,
   );
-  const restored = namedReplacedTests(input, edition).filter(
+  const restored = namedReplacedTests(input, release).filter(
     (test) => !kept.includes(test) && isListed(test.id),
   );
   const withOldTests = (one: LabInfo): LabInfo =>
@@ -95,7 +95,7 @@ export function planLab(input: PlanInput): LabPlan {
     ...(safetyCeiling === 100 ? {} : { safetyCeiling }),
     ...(search === undefined ? {} : { search: { ...search, test: weighted ?? search.test } }),
     hidden: new Set(all.map(({ id }) => id).filter((id) => !known.has(id))),
-    edition,
+    edition: release,
     laterTests: later,
     restoredTests,
     suitesOf: (test) => suites.filter((file) => testsBySuite.get(file)?.has(test) === true),
@@ -105,14 +105,14 @@ export function planLab(input: PlanInput): LabPlan {
 }
 
 /** Up to this release, a pattern that matched any current test left the replaced tests out. */
-const LAST_EDITION_WITH_NARROW_PATTERNS = 3;
+const LAST_RELEASE_WITH_NARROW_PATTERNS = 3;
 
 /** The replaced tests that the configuration, the overrides or the expected scores name. */
-function namedReplacedTests({ lab, config, namedTests = [] }: PlanInput, edition: number): TestInfo[] {
+function namedReplacedTests({ lab, config, namedTests = [] }: PlanInput, release: number): TestInfo[] {
   const matchesCurrent = (pattern: string): boolean =>
     testsOf(lab).some(({ id }) => fitsPattern(id, pattern));
   const byPattern = patternsOf(config)
-    .filter((pattern) => edition > LAST_EDITION_WITH_NARROW_PATTERNS || !matchesCurrent(pattern))
+    .filter((pattern) => release > LAST_RELEASE_WITH_NARROW_PATTERNS || !matchesCurrent(pattern))
     .flatMap((pattern) => replacedTestsMatching(lab, (id) => fitsPattern(id, pattern)));
   const ids = new Set(namedTests.map((id) => id.toLowerCase()));
   return (lab.replaced ?? []).filter((test) => byPattern.includes(test) || ids.has(test.id.toLowerCase()));

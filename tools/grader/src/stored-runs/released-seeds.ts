@@ -1,6 +1,6 @@
 import type { LabPlan } from '../config/plan.ts';
 import type { LabResult, Results } from '../results.ts';
-import { RELEASED_EDITIONS } from './released-editions.ts';
+import { RELEASES } from './releases.ts';
 import { Shelf } from './shelf.ts';
 
 /** Submissions to look at. One usually decides. */
@@ -27,7 +27,7 @@ export function hasOtherSeeds(
 
 /** For each test with stored runs: whether one of them has the plan's first seed. */
 function firstSeedsFound(folder: string, { lab, hash = '', tests }: LabResult, plan: LabPlan): boolean[] {
-  return RELEASED_EDITIONS.flatMap((release) => {
+  return RELEASES.flatMap((release) => {
     const identity = release[lab]?.runs?.identity;
     if (identity === undefined) return [];
     const below = plan.lab.layers.map((id) => [id, release[id]?.runs?.reference ?? ''] as const);

@@ -2,7 +2,7 @@ import type { Job, Row, Searched } from '@lockstep/test-harness/runner';
 import { searchOf } from '../config/search-plan.ts';
 import type { Engine, EngineOutcome } from '../runs/engine.ts';
 import { isCorrected } from './corrected-verdicts.ts';
-import { RELEASED_EDITIONS, type ReleasedEdition } from './released-editions.ts';
+import { RELEASES, type Release } from './releases.ts';
 import { digest, Shelf } from './shelf.ts';
 import { StoredBuilds } from './stored-builds.ts';
 
@@ -22,7 +22,7 @@ export interface StoredRunsOptions {
   /** Don't store new runs. */
   readonly isReadOnly?: boolean;
   /** The releases whose stored runs are accepted. */
-  readonly released?: readonly ReleasedEdition[];
+  readonly released?: readonly Release[];
   /** Called for each run that had to be executed. */
   readonly onMade?: () => void;
 }
@@ -178,7 +178,7 @@ class StoredRuns {
     const implementation = job.implementation.hash;
     const identity = await this.#engine.runIdentity(job.lab, suites);
     const current = { lab, identity, implementation, below: belowOf(job) };
-    const { released = RELEASED_EDITIONS } = this.#options;
+    const { released = RELEASES } = this.#options;
     const isReference = await this.#isReference(job);
     // Newest first: if several releases made a run, the class's current points come from the last one.
     const earlier = released.toReversed().flatMap((labs) => {

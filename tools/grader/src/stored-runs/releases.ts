@@ -17,7 +17,7 @@ export interface ReleasedLab {
 }
 
 /** The labs of a released version. */
-export type ReleasedEdition = Readonly<Record<string, ReleasedLab>>;
+export type Release = Readonly<Record<string, ReleasedLab>>;
 
 /** Space-separated test names, by part. */
 type TestNames = Readonly<Record<string, string>>;
@@ -29,7 +29,7 @@ interface LabChanges extends Pick<ReleasedLab, 'runs'> {
   readonly replaced?: TestNames;
 }
 
-type Release = Readonly<Record<string, LabChanges>>;
+type ReleaseChanges = Readonly<Record<string, LabChanges>>;
 
 /** The first tests of Paxos and Zab. */
 const LOG_TESTS = {
@@ -48,7 +48,7 @@ const LOG_TESTS = {
     'rpc-bytes costs write-costs catching-up busy-costs',
 };
 
-const RELEASES: readonly Release[] = [
+const CHANGES: readonly ReleaseChanges[] = [
   // de04aba
   {
     kv: {
@@ -304,10 +304,10 @@ const RELEASES: readonly Release[] = [
 ];
 
 /** All released versions, oldest first. */
-export const RELEASED_EDITIONS: readonly ReleasedEdition[] = RELEASES.map((release, number) =>
+export const RELEASES: readonly Release[] = CHANGES.map((release, number) =>
   Object.fromEntries(
     Object.entries(release).map(([lab, { runs }]) => {
-      const changes = RELEASES.slice(0, number + 1).flatMap((one) => one[lab] ?? []);
+      const changes = CHANGES.slice(0, number + 1).flatMap((one) => one[lab] ?? []);
       const gone = changes.flatMap(({ replaced = {} }) => idsOf(lab, replaced));
       const tests = changes.flatMap(({ added }) => idsOf(lab, added)).filter((id) => !gone.includes(id));
       return [lab, { ...(runs === undefined ? {} : { runs }), tests }];
@@ -316,7 +316,7 @@ export const RELEASED_EDITIONS: readonly ReleasedEdition[] = RELEASES.map((relea
 );
 
 /** The number that this version will have when it is released. */
-export const CURRENT_EDITION = RELEASED_EDITIONS.length + 1;
+export const CURRENT_RELEASE = RELEASES.length + 1;
 
 function idsOf(lab: string, parts: TestNames): string[] {
   return Object.entries(parts).flatMap(([part, names]) =>
