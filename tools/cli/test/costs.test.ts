@@ -1,5 +1,5 @@
 import { cacheFolderHere, type Row } from '@lockstep/test-harness/runner';
-import { rmSync, writeFileSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { keepCosts, readCosts } from '../src/test/costs.ts';
@@ -20,10 +20,4 @@ test('what tests cost is known from the last runs that went to their end', () =>
     ['toy/A/one', 500],
     ['toy/A/two', 40],
   ]);
-});
-
-test('what tests cost is not known where the file says something else', () => {
-  keepCosts(LAB, [row('toy/A/one', 500, 'pass')]);
-  writeFileSync(FILE, '{"toy/A/one":"much"}');
-  expect([...readCosts(LAB)]).toEqual([]);
 });

@@ -23,10 +23,14 @@ describe('the package for the students of a course', () => {
     'dist/programs/log-1d8531b14b8da52a.json',
     'libs/raft/src/rules.ts',
     'labs/raft/bugs/votes-twice.json',
+    'labs/raft/mutants.json',
+    'labs/paxos/lab.ts',
   ])('has no solution: not %s', (path) => expect(isInEdition(path, { own, below: [] })).toBe(false));
 
   test.each([
     'labs/raft/suite/part-a.ts',
+    'labs/raft/starter/raft.ts',
+    'tools/cli/bin/lockstep.mjs',
     'dist/programs/run-kv-3a22f1b185108d3a.json',
     'dist/programs/cli/main.mjs',
     'libs/api/src/host.ts',
@@ -39,6 +43,18 @@ describe('the package for the students of a course', () => {
   ])('has %s once MapReduce was given out', (path) =>
     expect(isInEdition(path, { own, below: given })).toBe(true),
   );
+
+  test('has only the compiled reference of a lab that is over', () => {
+    const paths = [
+      'dist/programs/reference-raft.json',
+      'libs/raft/src/index.ts',
+      'labs/raft/bugs/votes-twice.json',
+      'labs/raft/mutants.json',
+      'dist/programs/log-1d8531b14b8da52a.json',
+    ];
+    const course = { own: own.slice(1), below: own.slice(0, 1) };
+    expect(paths.filter((path) => isInEdition(path, course))).toEqual(paths.slice(0, 1));
+  });
 
   test('says why it runs no jobs before', () => {
     expect(() => demandJobs(makeFolder())).toThrow('needs the reference MapReduce');

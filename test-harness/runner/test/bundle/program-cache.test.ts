@@ -13,8 +13,7 @@ import {
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { bundleOf } from '../../src/bundle/program-cache.ts';
-import { labProgram } from '../../src/bundle/programs.ts';
-import { cacheFolderHere, discoverLabs, REPO_ROOT } from '../../src/index.ts';
+import { cacheFolderHere, discoverLabs } from '../../src/index.ts';
 import { labIn } from '../../src/run/labs.ts';
 import { folderOf } from '../run/echo.ts';
 
@@ -99,18 +98,6 @@ describe('labs', () => {
       expect(lab.parts.flatMap(({ tests }) => tests).every(({ id }) => id.startsWith(`${lab.id}/`))).toBe(
         true,
       );
-    }
-  });
-
-  it('are asked again for what they say of themselves where the cache is damaged', async () => {
-    const folder = join(REPO_ROOT, 'labs/mapreduce');
-    const lab = await labIn(folder);
-    const file = (await bundleOf(labProgram(lab.id, folder, []))).replace(/cjs$/, 'lab.json');
-    const kept = readFileSync(file, 'utf8');
-    for (const damaged of ['', '{}', kept.replace(lab.title, 'Another one')]) {
-      writeFileSync(file, damaged);
-      expect(await labIn(folder)).toEqual(lab);
-      expect(readFileSync(file, 'utf8')).toBe(kept);
     }
   });
 

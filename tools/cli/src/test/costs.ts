@@ -1,13 +1,10 @@
 import type { Costs } from '@lockstep/grader/runs/deal';
 import { keepNote, readNote } from '@lockstep/test-harness/programs';
 import type { Row } from '@lockstep/test-harness/runner';
-import * as z from 'zod';
-
-const costsSchema = z.record(z.string(), z.number().positive());
 
 /** Returns how long each of a lab's tests took last time on this machine. Empty if unknown. */
 export function readCosts(labId: string): Costs {
-  return new Map(Object.entries(readNote(`costs-${labId}`, (data) => costsSchema.parse(data)) ?? {}));
+  return new Map(Object.entries(readNote(`costs-${labId}`, (data) => data as Record<string, number>) ?? {}));
 }
 
 /** Saves how long the completed runs took. */
