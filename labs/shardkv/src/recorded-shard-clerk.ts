@@ -31,9 +31,7 @@ function readOutcome(answer: unknown, reads: number): TransactionOutcome {
     typeof answer === 'object' && answer !== null ? answer : {}
   ) as Partial<TransactionOutcome>;
   if (typeof hasCommitted !== 'boolean' || !Array.isArray(entries) || entries.length !== reads) {
-    throw refused(
-      'transact() must return whether it committed, and an entry for each key that it read',
-    );
+    throw refused('transact() must return whether it committed, and an entry for each key that it read');
   }
   return { hasCommitted, entries: entries.map((entry) => readEntry(entry, 'transact')) };
 }

@@ -109,7 +109,8 @@ async function requirePersistence(
 /** Reads the settings from INFO and CONFIG. A hosted Redis may hide them. */
 async function settingsOf(redis: Redis): Promise<Readonly<Record<string, string | undefined>>> {
   const report = await redis.info();
-  const infoField = (field: string): string | undefined => new RegExp(`^${field}:(\\S+)`, 'm').exec(report)?.[1];
+  const infoField = (field: string): string | undefined =>
+    new RegExp(`^${field}:(\\S+)`, 'm').exec(report)?.[1];
   const log = infoField('aof_enabled');
   const settings: Record<string, string | undefined> = {
     'maxmemory-policy': infoField('maxmemory_policy'),

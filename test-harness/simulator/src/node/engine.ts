@@ -31,8 +31,7 @@ function makeDrain(): Drain {
     .then(() => steps++)
     .then(() => steps++);
   drain();
-  if (steps !== 2)
-    throw new Error('microtasks do not drain here: run the simulation from a macrotask');
+  if (steps !== 2) throw new Error('microtasks do not drain here: run the simulation from a macrotask');
   return drain;
 }
 

@@ -128,7 +128,9 @@ describe('a timeline', () => {
       ).join('\n');
     };
     const story = 'linearizability: get(x) = 3 by client c1 (90.2 to 100.0 ms) returns';
-    expect(told(story, [90, 99.96])).toMatch(/99\.00 .*\n.*get\(x\) gives 3\n.*in 850 ms not shown.*\n.*950\.00/);
+    expect(told(story, [90, 99.96])).toMatch(
+      /99\.00 .*\n.*get\(x\) gives 3\n.*in 850 ms not shown.*\n.*950\.00/,
+    );
     expect(told(story, [90, 99.96], 'n2')).toContain('899.00');
     expect(told('linearizability: no order explains it', [])).toContain('899.00');
   });
