@@ -29,8 +29,6 @@ export interface LoadOptions {
 /** The bundle as a function that takes a node's globals and returns the entry file's exports. */
 type Evaluate = (globalObject: object | undefined, ...own: readonly unknown[]) => unknown;
 
-const GLOBAL_THIS = 'globalThis';
-
 /**
  * SES puts a scope object between the code and its global object. By default that object inherits `toString` and
  * similar methods, so code could assign to them like variables, and all nodes would see the values. If we pass module
@@ -60,10 +58,10 @@ export function makeImplementation(bundle: Bundle, options: LoadOptions): Implem
   // Frozen globals are bound once as constants. Other globals are looked up through a proxy, which is much slower.
   Object.freeze(compartment.globalThis);
   const makeGlobalThis = globalThisMaker(compartment.globalThis);
-  const mentioned = mentionedOf(globals.ownNames, bundle.js);
-  // Code that all nodes share gets the shared `Math`, whose `random` throws.
-  const isOneForAll = options.isOneForAll === true && mentioned.every((name) => name === 'Math');
-  const ownNames = isOneForAll ? [] : mentioned;
+  // Code that mentions `globalThis` can reach all globals.
+  const seesAll = bundle.js.includes('globalThis');
+  const ownNames = seesAll ? globals.ownNames : neededOf(globals.ownNames, bundle.js, intrinsics.Math);
+  const isOneForAll = options.isOneForAll === true && ownNames.length === 0;
   const names = ['globalThis', ...ownNames, ...Object.keys(inserted)];
   let evaluate: Evaluate | undefined;
   let forAll: Readonly<Record<string, unknown>> | undefined;
@@ -77,7 +75,7 @@ export function makeImplementation(bundle: Bundle, options: LoadOptions): Implem
         EVALUATION,
       ) as Evaluate;
       const own = globals.own(host, ownNames);
-      const globalObject = bundle.js.includes(GLOBAL_THIS) ? makeGlobalThis(ownNames, own) : undefined;
+      const globalObject = seesAll ? makeGlobalThis(ownNames, own) : undefined;
       const exports = evaluate(globalObject, ...own, ...Object.values(inserted));
       options.onLoaded?.();
       const read = readExports(exports);
@@ -93,12 +91,15 @@ export function makeImplementation(bundle: Bundle, options: LoadOptions): Implem
 }
 
 /**
- * Returns the per-node globals that the code mentions, since each boot needs only those. Code that mentions
- * `globalThis` can reach all of them.
+ * Returns the per-node globals that the code needs, since each boot makes only those. A node's `Math` differs from
+ * the shared one only in `random`, and V8 inlines only the shared one's functions. So `Math.max` and the like don't
+ * count.
  */
-function mentionedOf(names: readonly OwnGlobal[], text: string): readonly OwnGlobal[] {
-  if (text.includes(GLOBAL_THIS)) return names;
-  return names.filter((name) => new RegExp(`\\b${name}\\b`).test(text));
+function neededOf(names: readonly OwnGlobal[], text: string, sharedMath: object): readonly OwnGlobal[] {
+  const rest = text.replace(/\bMath\.([\w$\\]+)/g, (use, member: string) =>
+    member !== 'random' && Object.hasOwn(sharedMath, member) ? '' : use,
+  );
+  return names.filter((name) => new RegExp(`\\b${name}\\b`).test(rest));
 }
 
 /**

@@ -64,6 +64,14 @@ describe("a submission's globals", () => {
     expect(logsOf(one, 'n2')[0]).not.toBe(first);
   });
 
+  it.each(['Math["ran" + "dom"]()', '(Math.valueOf() as Math).random()', '(({ random }) => random())(Math)'])(
+    'draw from the randomness of the node through %s',
+    async (draw) => {
+      const [drawn] = await logsOfBody(`console.log(Math.abs(${draw}));`);
+      expect(drawn).toMatch(/^0\.\d+$/);
+    },
+  );
+
   it('write into the timeline', async () => {
     const logs = await logsOfBody(`
       console.log('plain', { a: 1 });
