@@ -33,9 +33,11 @@ function copy(value: unknown, depth: number): Value {
 
 function copyObject(value: object, depth: number): Value {
   if (Array.isArray(value)) return copyArray(value, depth + 1);
-  if (value instanceof Uint8Array) return new Uint8Array(value);
   const prototype: unknown = Object.getPrototypeOf(value);
-  if (prototype !== Object.prototype && prototype !== null) throw REFUSED;
+  if (prototype !== Object.prototype && prototype !== null) {
+    if (value instanceof Uint8Array) return new Uint8Array(value);
+    throw REFUSED;
+  }
   const source = value as Record<string, unknown>;
   const result: Record<string, Value> = {};
   // The prototype is Object.prototype or null, so the loop sees no inherited keys.
@@ -57,6 +59,7 @@ function copyArray(items: readonly unknown[], depth: number): Value {
   // Most arrays are short, and pushing to an empty array allocates room for 17 items.
   if (items.length === 1) return [copy(items[0], depth)];
   if (items.length === 2) return [copy(items[0], depth), copy(items[1], depth)];
+  if (items.length === 3) return [copy(items[0], depth), copy(items[1], depth), copy(items[2], depth)];
   const result: Value[] = [];
   for (let i = 0; i < items.length; i++) result.push(copy(items[i], depth));
   return result;

@@ -43,9 +43,9 @@ function measureObject(value: object, depth: number): number {
     for (let i = 0; i < value.length; i++) size += measure(value[i], depth + 1);
     return size;
   }
-  if (value instanceof Uint8Array) return 1 + varintSize(value.length) + value.length;
   const prototype: unknown = Object.getPrototypeOf(value);
-  if (prototype !== Object.prototype && prototype !== null) return NaN;
+  if (prototype !== Object.prototype && prototype !== null)
+    return value instanceof Uint8Array ? 1 + varintSize(value.length) + value.length : NaN;
   const source = value as Record<string, unknown>;
   let size = 0;
   let count = 0;

@@ -137,12 +137,15 @@ function addLength(n: number): void {
   mixIn(n);
 }
 
+/** V8 has many kinds of strings. Code that sees them all would look this method up again for each character. */
+const { charCodeAt } = String.prototype;
+
 function addText(text: string): void {
   const length = text.length;
   let size = length;
   let h = hash;
   for (let i = 0; i < length; i++) {
-    const unit = text.charCodeAt(i);
+    const unit = charCodeAt.call(text, i);
     h = Math.imul(h ^ unit, 0x01000193);
     if (unit >= 0x80) size += extraBytes(text, i, unit);
   }
