@@ -21,7 +21,7 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
   function checkEntry(index: number, term: number, command: Command, moment: Moment): Violation | undefined {
     const { node = '' } = moment;
     const first = terms.at(index);
-    if (first === undefined) return undefined;
+    if (first === undefined || (first.command === command && first.term === term)) return undefined;
     const entries = { command: show(command), index, other: first.node, before: show(first.command) };
     const values = { node, ...entries, since: rounded(first.atMs) };
     const events = { events: [first] };
@@ -30,7 +30,6 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
       const both = { ...values, term, first: first.term, restarted, cause: terms.blameOldTerm(first) };
       return broken('state machine safety/different', both, terms.factsOfLoss(first, node));
     }
-    if (first.term === term) return undefined;
     return broken('state machine safety/term', { ...values, term, first: first.term }, events);
   }
 

@@ -27,9 +27,8 @@ export function validity(world: Pick<WorldView, 'servers'>): Judge<RaftSeen> {
   function check(seen: RaftSeen & { kind: 'applied' }, { node = '', atMs }: Moment): Violation | undefined {
     const { command, index, term } = seen;
     const proposal = proposals.get(command);
-    const entry = { node, command: show(command), index };
-    if (proposal === undefined) return broken('validity/invented', entry);
-    const values = { ...entry, other: proposal.node };
+    if (proposal === undefined) return broken('validity/invented', { node, command: show(command), index });
+    const values = { node, command: show(command), index, other: proposal.node };
     const events = { events: [proposal] };
     const { answer } = proposal;
     if (answer === 'not the leader') return broken('validity/refused', values, events);

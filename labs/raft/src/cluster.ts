@@ -30,7 +30,8 @@ export class Cluster {
 
   constructor(world: ScriptWorld<Driver>) {
     this.#world = world;
-    this.servers = world.servers;
+    // The world's array is frozen, which makes `filter` slow.
+    this.servers = [...world.servers];
   }
 
   /** The simulated world, for anything that has no helper here. */

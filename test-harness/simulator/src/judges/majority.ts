@@ -78,7 +78,8 @@ class MajorityWatch {
   constructor(world: MajorityWorld) {
     this.#world = world;
     this.#causality = world.causality();
-    this.#servers = world.servers;
+    // The world's array is frozen, which makes `filter` slow.
+    this.#servers = [...world.servers];
   }
 
   observe(event: MajorityEvent, node: NodeId): Violation | undefined {
