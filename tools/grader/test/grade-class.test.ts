@@ -139,6 +139,21 @@ describe('grading a class', () => {
     expect(engine.jobs.filter(({ record }) => record === true)).toHaveLength(1);
   });
 
+  test('records all failures of a submission in one child, and never shares it with another', async () => {
+    for (const name of ['ann', 'bob']) handIn(name, 'toy.ts');
+    const lab = makeLab(Array.from({ length: 9 }, (_, i) => makeTest(`toy/A/test-${i}`, 1)));
+    const engine = new ScriptedEngine([lab], () => 'fail');
+    const { runJob } = engine;
+    const users = new Map<unknown, string[]>();
+    engine.runJob = (job, onRow, options) => {
+      const { keeper } = options;
+      if (job.record === true) users.set(keeper, [...(users.get(keeper) ?? []), job.implementation.name]);
+      return runJob(job, onRow, options);
+    };
+    await toy.grade({ labs: [lab], engine });
+    expect([...users.values()].map(String).sort()).toEqual(['ann,ann,ann', 'bob,bob,bob']);
+  });
+
   test('draws more seeds for a rare situation, and checks the reference before it blames the student', async () => {
     handIn('ann', 'toy.ts');
     const { results } = await grade(({ name }) => (name === 'reference' ? { reached: ['split'] } : 'pass'));

@@ -1,5 +1,5 @@
-import { canBeRetraced } from '@lockstep/test-harness/runner';
-import type { AskedRun, Job, Row, TestInfo } from '@lockstep/test-harness/runner';
+import { canBeRetraced, ChildKeeper } from '@lockstep/test-harness/runner';
+import type { AskedRun, Job, Row, RunJobOptions, TestInfo } from '@lockstep/test-harness/runner';
 import {
   makeFailure,
   SHARED_DEVICE_SITES,
@@ -12,7 +12,7 @@ import { keyOf } from './run-many.ts';
 import { failureContext, jobBase, type Loaded } from './implementation.ts';
 import { isOfRelease } from '../stored-runs/stored-runs.ts';
 
-/** How many runs one child process records. Recordings are large, and starting a child is cheap. */
+/** How many runs one job records. Recordings are large, and a job holds all of its recordings until it ends. */
 const BATCH = 4;
 
 /** The wall-time limit for recording runs that kill their process, in ms. Each needs a new process and may hang. */
@@ -82,29 +82,43 @@ export async function recordFailures(
     const again = retraced.find((one) => keyOf(one) === keyOf(row) && canBeRetraced(one));
     add(again === undefined ? row : withRecording(row, again), row);
   }
-  for (let i = 0; i < repeatable.length; i += BATCH) {
-    const batch = repeatable.slice(i, i + BATCH);
-    const recorded = await record(engine, loaded, batch, signal);
-    for (const row of batch) {
-      const again = recorded.find(({ test, seed }) => test === row.test && seed === row.seed);
-      if (again === undefined || again.traceHash === row.traceHash || again.traceHash === '') {
-        add(again ?? row, row);
-        continue;
-      }
-      const asReleased = { ...row, overrides: { ...row.overrides, ...SHARED_DEVICE_SITES } };
-      if (isOfRelease(row)) {
-        // The first releases drew device delays differently. If the run still differs, it counts but has no file.
-        const [old] = await record(engine, loaded, [asReleased], signal);
-        if (old?.traceHash === row.traceHash) add(old, asReleased);
-        continue;
-      }
-      const [unseen] = await record(engine, loaded, [row], signal, { inspect: false });
-      if (unseen?.traceHash !== row.traceHash)
-        return { failures, defect: await describeDifference(engine, loaded, row, again, signal) };
-      add(changedByLooks(unseen), row);
+  for await (const [row, again] of recordEach(engine, loaded, repeatable, signal)) {
+    if (again === undefined || again.traceHash === row.traceHash || again.traceHash === '') {
+      add(again ?? row, row);
+      continue;
     }
+    const asReleased = { ...row, overrides: { ...row.overrides, ...SHARED_DEVICE_SITES } };
+    if (isOfRelease(row)) {
+      // The first releases drew device delays differently. If the run still differs, it counts but has no file.
+      const [old] = await record(engine, loaded, [asReleased], { signal });
+      if (old?.traceHash === row.traceHash) add(old, asReleased);
+      continue;
+    }
+    const [unseen] = await record(engine, loaded, [row], { signal }, { inspect: false });
+    if (unseen?.traceHash !== row.traceHash)
+      return { failures, defect: await describeDifference(engine, loaded, row, again, signal) };
+    add(changedByLooks(unseen), row);
   }
   return { failures };
+}
+
+/** Yields each run with its recording. All runs share one child, since most take less time than starting one. */
+async function* recordEach(
+  engine: Engine,
+  loaded: Loaded,
+  rows: readonly FailingRow[],
+  signal: AbortSignal | undefined,
+): AsyncGenerator<[row: FailingRow, recorded: Row | undefined]> {
+  const keeper = new ChildKeeper();
+  try {
+    for (let i = 0; i < rows.length; i += BATCH) {
+      const batch = rows.slice(i, i + BATCH);
+      const recorded = await record(engine, loaded, batch, { signal, keeper });
+      for (const row of batch) yield [row, recorded.find((one) => keyOf(one) === keyOf(row))];
+    }
+  } finally {
+    await keeper.close();
+  }
 }
 
 /** Repeats runs that killed their process, with recording on, until the time limit. */
@@ -115,11 +129,17 @@ function retrace(
   signal: AbortSignal | undefined,
 ): Promise<Row[]> {
   if (runs.length === 0) return Promise.resolve([]);
-  return record(engine, loaded, runs, signal, {
-    areLost: true,
-    tellLoops: true,
-    limits: { lostMs: RETRACE_MS },
-  });
+  return record(
+    engine,
+    loaded,
+    runs,
+    { signal },
+    {
+      areLost: true,
+      tellLoops: true,
+      limits: { lostMs: RETRACE_MS },
+    },
+  );
 }
 
 /** Adds what the repetition revealed to a lost run: its events, and the loop it hung in. */
@@ -137,7 +157,7 @@ async function record(
   engine: Engine,
   loaded: Loaded,
   runs: readonly AskedRun[],
-  signal: AbortSignal | undefined,
+  options: RunJobOptions,
   settings: Pick<Job, 'areLost' | 'inspect' | 'limits' | 'tellLoops'> = {},
 ): Promise<Row[]> {
   const rows: Row[] = [];
@@ -146,7 +166,7 @@ async function record(
   );
   // Calling `inspect()` takes time and doesn't affect verdicts, so only recorded runs do it.
   const job = { ...jobBase(loaded), inspect: true, ...settings, runs: requests, record: true };
-  await engine.runJob(job, (row) => rows.push(row), { signal });
+  await engine.runJob(job, (row) => rows.push(row), options);
   return rows;
 }
 
@@ -167,7 +187,7 @@ async function describeDifference(
   again: Row,
   signal: AbortSignal | undefined,
 ): Promise<string> {
-  const [third] = await record(engine, loaded, [row], signal);
+  const [third] = await record(engine, loaded, [row], { signal });
   const start = `${row.test} with seed ${row.seed} gave two different runs of the same code`;
   const hashes = `trace hashes ${row.traceHash} and ${again.traceHash}`;
   const event = firstDifference(again.trace ?? [], third?.trace ?? []);
