@@ -22,8 +22,7 @@ export function logMatching(): Judge<RaftSeen> {
   const logs = new Map<NodeId, Map<number, number>>();
 
   return advisory('log matching', (seen, node) => {
-    const terms = termsAfter(logs.get(node), seen);
-    logs.set(node, terms);
+    const terms = updateTerms(logs, node, seen);
     for (const { index, term, command } of seen.entries) {
       const previous = terms.get(index - 1) ?? 0;
       const key = `${index}/${term}`;
@@ -51,8 +50,7 @@ export function logCompleteness(): Judge<RaftSeen> {
   >();
 
   return advisory('leader completeness', (seen, node) => {
-    const terms = termsAfter(logs.get(node), seen);
-    logs.set(node, terms);
+    const terms = updateTerms(logs, node, seen);
     const role = `${seen.role} ${seen.currentTerm}`;
     const isNewLeader = seen.role === 'leader' && roles.get(node) !== role;
     roles.set(node, role);
@@ -101,12 +99,18 @@ export function ownState(): Judge<RaftSeen> {
   });
 }
 
-/** Returns a log's terms by index, after applying the changes in `seen`. */
-function termsAfter(before: ReadonlyMap<number, number> | undefined, seen: Inspected): Map<number, number> {
-  const terms = new Map([[seen.lastIncludedIndex, seen.lastIncludedTerm]]);
-  for (const [index, term] of before ?? []) {
-    if (index > seen.lastIncludedIndex && index <= seen.lastIndex) terms.set(index, term);
+/** Applies the changes in `seen` to a node's log, and returns that log's terms by index. */
+function updateTerms(
+  logs: Map<NodeId, Map<number, number>>,
+  node: NodeId,
+  seen: Inspected,
+): ReadonlyMap<number, number> {
+  const terms = logs.get(node) ?? new Map<number, number>();
+  logs.set(node, terms);
+  for (const index of terms.keys()) {
+    if (!(index > seen.lastIncludedIndex && index <= seen.lastIndex)) terms.delete(index);
   }
+  terms.set(seen.lastIncludedIndex, seen.lastIncludedTerm);
   for (const { index, term } of seen.entries) terms.set(index, term);
   return terms;
 }

@@ -162,11 +162,14 @@ export class Driver {
       const entry = entryAt(index);
       if (entry !== undefined) log.push({ index, term: entry.term, command: asCommand(entry.command) });
     }
-    const known = new Map(this.#entries.map((entry) => [entry.index, entry]));
+    const known = this.#entries;
     this.#entries = log;
+    // Both logs are sorted by index.
+    let next = 0;
     const changed = log.findIndex(({ index, term, command }) => {
-      const old = known.get(index);
-      return old?.term !== term || old.command !== command;
+      while ((known[next]?.index ?? index) < index) next++;
+      const old = known[next];
+      return old?.index !== index || old.term !== term || old.command !== command;
     });
     return changed < 0 ? [] : log.slice(changed);
   }

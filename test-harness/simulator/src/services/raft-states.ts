@@ -10,6 +10,20 @@ const MAX_ENTRIES = 400;
 /** How many applied entries a page shows: the last ones. */
 const MAX_APPLIED = 50;
 
+/** A log entry as a page shows it. */
+interface ShownEntry {
+  readonly term: number;
+  readonly command: unknown;
+  readonly description: string;
+  readonly sentence: Sentence;
+}
+
+/** The part of a log that is currently shown, starting at index `first`. */
+interface ShownLog {
+  readonly first: number;
+  readonly entries: readonly (ShownEntry | undefined)[];
+}
+
 /**
  * Records a server's Raft state for the failure page, from `inspect()` if it exists and otherwise from `status()`.
  */
@@ -18,8 +32,7 @@ export class RaftStates {
   readonly #describe: (command: unknown) => string;
   #known = '';
   #leaseReads = 0;
-  /** The log entries that are currently shown, by index. */
-  #log = new Map<number, Sentence>();
+  #log: ShownLog = { first: 0, entries: [] };
 
   /** @param describe returns a short description of a command. */
   constructor(show: NonNullable<BootContext['show']>, describe: (command: unknown) => string = preview) {
@@ -100,18 +113,21 @@ export class RaftStates {
     this.#show('raft/leader', leaderHint);
   }
 
+  /** This runs after most events, so it uses arrays and plain loops. */
   #showLog(inside: RaftInspection, isBoot: boolean): void {
-    const log = new Map<number, Sentence>();
-    const first = Math.max(inside.lastIncludedIndex, inside.lastIndex - MAX_ENTRIES) + 1;
-    for (let index = first; index <= inside.lastIndex; index++) {
+    const { lastIncludedIndex, lastIndex } = inside;
+    const old = this.#log;
+    const first = Math.max(lastIncludedIndex, lastIndex - MAX_ENTRIES) + 1;
+    const entries: (ShownEntry | undefined)[] = [];
+    for (let index = first; index <= lastIndex; index++) {
       const entry = inside.entry(index);
-      if (entry !== undefined)
-        log.set(index, say('entry', { command: this.#describe(entry.command), term: entry.term }));
+      entries.push(entry === undefined ? undefined : this.#entryOf(entry, entryAt(old, index)));
     }
+    const log = { first, entries };
     let isCut = false;
-    for (const index of this.#log.keys()) {
-      if (log.has(index)) continue;
-      const isFirst: boolean = !isCut && index > inside.lastIndex;
+    for (let index = old.first; index < old.first + old.entries.length; index++) {
+      if (entryAt(old, index) === undefined || entryAt(log, index) !== undefined) continue;
+      const isFirst: boolean = !isCut && index > lastIndex;
       isCut ||= isFirst;
       this.#show(
         `log/${index}`,
@@ -119,15 +135,30 @@ export class RaftStates {
         isFirst ? say('cuts its log off', { index: index - 1 }) : undefined,
       );
     }
-    for (const [index, entry] of log) {
-      const before = this.#log.get(index);
-      if (String(before) === String(entry)) continue;
+    for (let index = first; index <= lastIndex; index++) {
+      const before = entryAt(old, index)?.sentence;
+      const entry = entryAt(log, index)?.sentence;
+      if (entry === undefined || entry === before) continue;
       const news =
         before === undefined ? say('stores', { entry, index }) : say('replaces', { before, index, entry });
       this.#show(`log/${index}`, entry, isBoot ? undefined : news);
     }
     this.#log = log;
   }
+
+  /** Returns `before` if the entry still looks the same, as nearly all do. */
+  #entryOf({ term, command }: Pick<ShownEntry, 'term' | 'command'>, before?: ShownEntry): ShownEntry {
+    const isSameTerm = before?.term === term;
+    // An object may have changed in place, so only strings can be compared directly.
+    if (isSameTerm && typeof command === 'string' && command === before.command) return before;
+    const description = this.#describe(command);
+    if (isSameTerm && description === before.description) return before;
+    return { term, command, description, sentence: say('entry', { command: description, term }) };
+  }
+}
+
+function entryAt({ first, entries }: ShownLog, index: number): ShownEntry | undefined {
+  return index >= first ? entries[index - first] : undefined;
 }
 
 function newsOfRole({ role, currentTerm: term }: RaftInspection): Sentence | undefined {
