@@ -62,7 +62,7 @@ export interface Limits {
   /**
    * The wall-time limit for one slice of the simulation, in ms. A run that exceeds it is retried alone with ten times
    * the limit before it counts as a hang. If a busy machine gave it too little CPU time, it's retried with a hundred
-   * times the limit.
+   * times the limit. A recorded run gets ten times the limit from the start.
    */
   readonly sliceMs: number;
   /** The run child's heap size in MiB. */

@@ -90,8 +90,11 @@ class JobDriver {
       for (const run of this.#openRuns()) this.#skipIfPointless(run);
       const open = this.#openRuns();
       if (open.length === 0 || this.#isOver) return this.outcome();
-      const result = await this.#attempt(open, this.#sliceMs);
-      if (result.hang !== undefined) await this.#judgeHang(result.hang);
+      // Recording is slow enough to exceed the usual limit, so it starts with the limit of a retry.
+      const isPatient = this.#job.record === true && !this.#losses.areConfirmed;
+      const result = await this.#attempt(open, this.#sliceMs * (isPatient ? RETRY_FACTOR : 1));
+      if (result.hang !== undefined && isPatient) await this.#judgeAlone(result.hang.run, result);
+      else if (result.hang !== undefined) await this.#judgeHang(result.hang);
       else if (result.openRun !== undefined) await this.#judgeExit(result.openRun, result);
       else if (!result.isComplete && !result.hasBegun) this.#infrastructureFailures++;
       if (this.#infrastructureFailures >= MAX_INFRASTRUCTURE_FAILURES) {
@@ -174,10 +177,12 @@ class JobDriver {
    * Retries a run in its own child with ten times the limit. If it hangs again and got its full CPU time, it's lost.
    * Otherwise it gets one more try with a still higher limit. That result is final, since the code may just be
    * waiting.
+   *
+   * @param made an attempt that already had ten times the limit.
    */
-  async #judgeAlone(run: number): Promise<void> {
+  async #judgeAlone(run: number, made?: Attempt): Promise<void> {
     let limitMs = this.#sliceMs * RETRY_FACTOR;
-    let result = await this.#attempt([run], limitMs);
+    let result = made ?? (await this.#attempt([run], limitMs));
     if (result.hang !== undefined && !isProven(result.hang, this.#sliceMs)) {
       limitMs *= result.hang.isFilling === true ? MEMORY_RETRY_FACTOR : RETRY_FACTOR;
       result = await this.#attempt([run], limitMs);

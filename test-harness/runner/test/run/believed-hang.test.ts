@@ -13,21 +13,24 @@ afterAll(() => {
   vi.resetModules();
 });
 
-it('a hang is believed at the first limit after hangs in three tests', async () => {
-  const job = await jobFor(
-    'export default (host: any) => { host.clock.after(5, () => { for (;;); }); return {}; };',
-    {
-      limits: { sliceMs: 30 },
-      record: false,
-      runs: ['echo/A/boot', 'echo/A/single', 'echo/B/long', 'echo/B/more'].map((test) => ({
-        test,
-        seed: '1',
-      })),
-    },
-  );
-  const { rows } = await runJob(job, () => undefined);
-  const limits = rows.map(
-    ({ verdict }) => verdict.status === 'fail' && /running for (.*) s of/.exec(verdict.message)?.[1],
-  );
-  expect(limits).toEqual(['0.3', '0.3', '0.3', '0.03']);
-});
+it.each([false, true])(
+  'a hang is believed at the first limit after hangs in three tests (recorded: %s)',
+  async (record) => {
+    const job = await jobFor(
+      'export default (host: any) => { host.clock.after(5, () => { for (;;); }); return {}; };',
+      {
+        limits: { sliceMs: 30 },
+        record,
+        runs: ['echo/A/boot', 'echo/A/single', 'echo/B/long', 'echo/B/more'].map((test) => ({
+          test,
+          seed: '1',
+        })),
+      },
+    );
+    const { rows } = await runJob(job, () => undefined);
+    const limits = rows.map(
+      ({ verdict }) => verdict.status === 'fail' && /running for (.*) s of/.exec(verdict.message)?.[1],
+    );
+    expect(limits).toEqual(['0.3', '0.3', '0.3', '0.03']);
+  },
+);

@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
-import { describe, expect, it } from 'vitest';
-import { runJob } from '../../src/index.ts';
+import { describe, expect, it, vi } from 'vitest';
+import { ChildKeeper, runJob } from '../../src/index.ts';
 import type { JobOutcome, Row } from '../../src/index.ts';
 import { withSuites } from '../../src/run/labs.ts';
 import { echoLab, FIXTURES, folderOf, jobFor, logsOf, runOne } from './echo.ts';
@@ -174,6 +174,15 @@ describe('a run that takes its child down', () => {
       atUs: 5000,
       text: expect.stringMatching(/^yields control: /) as string,
     });
+  });
+
+  it('gets the limit of a retry from the start when it is recorded', async () => {
+    const job = await jobFor(sometimes(''), { limits: { sliceMs: 700 }, record: true, runs: runs(A, '1') });
+    const keeper = new ChildKeeper(1);
+    const ask = vi.spyOn(keeper, 'ask');
+    await runJob(job, () => undefined, { keeper });
+    const requests = ask.mock.calls.map(([, { input }]): unknown => JSON.parse(input()));
+    expect(requests).toMatchObject([{ sliceMs: 7000 }]);
   });
 
   it('hangs while it is loaded', async () => {
