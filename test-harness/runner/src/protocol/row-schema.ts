@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { contradictsSchema, phraseSchema } from '@lockstep/simulator/failure';
+import { contradictsSchema, phraseSchema, quickPhraseSchema } from '@lockstep/simulator/failure';
 import { MAX_NAME, MAX_TEXT } from '@lockstep/simulator/trace';
 import { TRACE_KINDS, withMessageText } from '@lockstep/simulator/trace';
 import { MAX_PLACES } from '../compartment/inserted-text.ts';
@@ -42,13 +42,13 @@ const traceEventSchema = z.strictObject({
   parent: count.exactOptional(),
   message: name.exactOptional(),
   text: text,
-  phrase: phraseSchema.exactOptional(),
+  phrase: quickPhraseSchema.exactOptional(),
   property: text.exactOptional(),
   contradicts: contradictsSchema.exactOptional(),
 });
 
 const traceSchema = z.array(traceEventSchema).transform((events) => events.map(withMessageText));
-const phrasesSchema = z.array(z.tuple([text, phraseSchema]).readonly());
+const phrasesSchema = z.array(z.tuple([text, quickPhraseSchema]).readonly());
 
 const stateSchema = z.union([
   z.tuple([count, count, name, name, text.nullable()]).readonly(),

@@ -18,6 +18,15 @@ export function phraseSchemaOf(depth: number): z.ZodType<Phrase> {
 /** Validates a phrase from a file or another process. */
 export const phraseSchema = phraseSchemaOf(MAX_DEPTH);
 
+/** Accepts the same phrases as {@link phraseSchema}, but doesn't copy them or say what is wrong. */
+export const quickPhraseSchema = z.custom<Phrase>(
+  (value) =>
+    isPhrase(value) &&
+    value.id.length <= MAX_NAME &&
+    !Array.isArray(value.values) &&
+    isValue(value, MAX_DEPTH),
+);
+
 /** Validates the list of events that a violation contradicts. */
 export const contradictsSchema = z
   .array(

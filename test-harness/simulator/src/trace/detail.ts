@@ -13,22 +13,28 @@ const MAX_DEPTH = 12;
 
 /** Formats a value with its nested data, in at most `characters`. The work is bounded too, however large the value. */
 export function detailOf(value: unknown, characters = MAX_DETAIL): string {
-  let text = '';
+  // A recording keeps many of these texts. Built with `+=`, each would stay in memory as a tree of its pieces.
+  const pieces: string[] = [];
+  let length = 0;
+  const add = (piece: string): void => {
+    pieces.push(piece);
+    length += piece.length;
+  };
   const list = <T>(open: string, items: Iterable<T>, write: (item: T) => void, close: string): void => {
-    text += open;
+    add(open);
     let separator = '';
     for (const item of items) {
-      if (text.length > characters) break;
-      text += separator;
+      if (length > characters) break;
+      add(separator);
       separator = ', ';
       write(item);
     }
-    text += close;
+    add(close);
   };
   const write = (one: unknown, depth: number): void => {
     const inner = (item: unknown): void => write(item, depth + 1);
     const member = ([key, item]: readonly [unknown, unknown]): void => {
-      text += `${typeof key === 'string' ? cut(key, MAX_STRING) : simple(key)}: `;
+      add(`${typeof key === 'string' ? cut(key, MAX_STRING) : simple(key)}: `);
       inner(item);
     };
     if (
@@ -38,13 +44,13 @@ export function detailOf(value: unknown, characters = MAX_DETAIL): string {
       one instanceof Omitted ||
       depth > MAX_DEPTH
     )
-      text += simple(one);
+      add(simple(one));
     else if (Array.isArray(one)) list('[', shortened(one), inner, ']');
     else if (one instanceof Set) list('[', one, inner, ']');
     else list('{', one instanceof Map ? one : Object.entries(one), member, '}');
   };
   write(value, 0);
-  return cut(text, characters);
+  return cut(pieces.join(''), characters);
 }
 
 /** Stands for the middle of a long array. */

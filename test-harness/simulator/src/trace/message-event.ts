@@ -24,13 +24,27 @@ export function readMessage(event: TraceEvent): MessagePart | undefined {
   if (event.message === undefined) return undefined;
   const known = parts.get(event);
   if (known !== undefined) return known;
-  const ends = endsOf(event.message);
-  const rpc = rpcOf(event.phrase ?? upgradeEvent(event).phrase);
-  if (ends === undefined || rpc === undefined) return undefined;
-  const why = rpc.loss === undefined ? undefined : String(sayLoss(rpc.loss, ends.to));
-  const part = { ...rpc, ...ends, content: String(sayRpc(rpc)), why };
-  parts.set(event, part);
+  const part = partOf(event.message, event.phrase ?? upgradeEvent(event).phrase);
+  if (part !== undefined) parts.set(event, part);
   return part;
+}
+
+function partOf(message: string, phrase: Phrase | undefined): MessagePart | undefined {
+  const [ends, rpc] = [endsOf(message), rpcOf(phrase)];
+  if (ends === undefined || rpc === undefined) return undefined;
+  const { from, to } = ends;
+  const { method, isReply, body, error, loss } = rpc;
+  const why = loss === undefined ? undefined : String(sayLoss(loss, to));
+  const part = { method, isReply, body, from, to, content: String(sayRpc(rpc)), why };
+  // Spreading is slow, and most messages have no optional field.
+  return error === undefined && loss === undefined ? part : { ...rpc, ...part };
+}
+
+function textOf(
+  kind: TraceEvent['kind'],
+  { content, from, to, why = '' }: Omit<MessagePart, keyof Rpc>,
+): string {
+  return `${content} ${kind === 'send' ? `→ ${to}` : kind === 'deliver' ? `← ${from}` : `✗ ${to}: ${why}`}`;
 }
 
 /** Returns the `text` and `phrase` of a message event. */
@@ -40,9 +54,9 @@ export function describeMessage(
   { from, to }: Pick<MessagePart, 'from' | 'to'>,
 ): { readonly text: string; readonly phrase: Phrase } {
   const said = sayRpc(rpc);
-  const loss = rpc.loss === undefined ? '' : String(sayLoss(rpc.loss, to));
-  const arrow = kind === 'send' ? `→ ${to}` : kind === 'deliver' ? `← ${from}` : `✗ ${to}: ${loss}`;
-  return { text: `${String(said)} ${arrow}`, phrase: { id: said.id, values: said.values } };
+  const why = rpc.loss === undefined ? undefined : String(sayLoss(rpc.loss, to));
+  const text = textOf(kind, { content: String(said), from, to, why });
+  return { text, phrase: { id: said.id, values: said.values } };
 }
 
 /** Blanks a message event's text, which its phrase determines. This halves the size of a trace in transit. */
@@ -52,10 +66,11 @@ export function withoutMessageText(event: TraceEvent): TraceEvent {
 
 /** Reverses {@link withoutMessageText}. */
 export function withMessageText(event: TraceEvent): TraceEvent {
-  const ends = event.text === '' ? endsOf(event.message ?? '') : undefined;
-  const rpc = rpcOf(event.phrase);
-  if (ends === undefined || rpc === undefined) return event;
-  return { ...event, text: cut(describeMessage(event.kind, rpc, ends).text) };
+  const part = event.text === '' ? partOf(event.message ?? '', event.phrase) : undefined;
+  if (part === undefined) return event;
+  const whole = { ...event, text: cut(textOf(event.kind, part)) };
+  parts.set(whole, part);
+  return whole;
 }
 
 /** Names a message without its body: `requestVote` or `requestVote reply`. */

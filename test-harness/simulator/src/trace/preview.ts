@@ -1,5 +1,5 @@
 /** The default length of a preview. */
-const MAX_PREVIEW = 160;
+export const MAX_PREVIEW = 160;
 
 /**
  * Summarizes a value in one line: `{term: 3, entries: [2 items], leaderCommit: 7}`. Pass only our own copies, never

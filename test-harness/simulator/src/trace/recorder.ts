@@ -27,20 +27,25 @@ export class Recorder {
     },
   ): number {
     const sequence = ++this.#sequence;
-    const { text, property, contradicts } = event;
-    const phrase = event.phrase ?? (typeof text === 'string' ? undefined : cutPhrase(text));
-    this.#events.push({
-      sequence,
-      atUs: event.atUs,
-      kind: event.kind,
-      ...(event.node === undefined ? {} : { node: event.node }),
-      ...(event.parent === 0 ? {} : { parent: event.parent }),
-      ...(event.message === undefined ? {} : { message: event.message }),
-      text: cut(String(text)),
-      ...(phrase === undefined ? {} : { phrase }),
-      ...(property === undefined ? {} : { property }),
-      ...(contradicts === undefined ? {} : { contradicts }),
-    });
+    const { atUs, kind, node, parent, message, text: said, property, contradicts } = event;
+    const phrase = event.phrase ?? (typeof said === 'string' ? undefined : cutPhrase(said));
+    const text = cut(String(said));
+    // Most events are messages, and spreading their optional fields would be slow.
+    if (message !== undefined && node !== undefined && parent !== 0 && phrase !== undefined)
+      this.#events.push({ sequence, atUs, kind, node, parent, message, text, phrase });
+    else
+      this.#events.push({
+        sequence,
+        atUs,
+        kind,
+        ...(node === undefined ? {} : { node }),
+        ...(parent === 0 ? {} : { parent }),
+        ...(message === undefined ? {} : { message }),
+        text,
+        ...(phrase === undefined ? {} : { phrase }),
+        ...(property === undefined ? {} : { property }),
+        ...(contradicts === undefined ? {} : { contradicts }),
+      });
     if (this.#events.length > 2 * CAPACITY) this.#events = this.#events.slice(-CAPACITY);
     return sequence;
   }

@@ -23,7 +23,7 @@ export interface Rpc {
 
 /** Turns a message into a sentence. {@link rpcOf} reverses this. */
 export function sayRpc({ method, isReply, body, error, loss }: Rpc): Sentence {
-  const values = { method, body, ...(loss === undefined ? {} : { loss }) };
+  const values = loss === undefined ? { method, body } : { method, body, loss };
   if (error !== undefined) return say('error reply', { ...values, error });
   if (body === '') return say(isReply ? 'bare reply' : 'bare request', values);
   return say(isReply ? 'value reply' : 'request', values);

@@ -3,7 +3,7 @@ import { Sentence } from '@lockstep/linearizability';
 import { cut } from './bounded.ts';
 import { detailOf, MAX_DETAIL } from './detail.ts';
 import type { TraceEvent } from './event.ts';
-import { preview } from './preview.ts';
+import { MAX_PREVIEW, preview } from './preview.ts';
 import type { Recorder } from './recorder.ts';
 import { say } from './words.ts';
 
@@ -83,7 +83,8 @@ export class StateRecorder {
   /** The node starts to handle a message with this content. */
   received(node: NodeId, content: unknown): void {
     const detail = detailOf(content);
-    this.#setText(node, RECEIVED, detail === preview(content) ? undefined : detail);
+    const isInTrace = detail.length <= MAX_PREVIEW && detail === preview(content);
+    this.#setText(node, RECEIVED, isInTrace ? undefined : detail);
   }
 
   #kept(text: string | Sentence, characters = MAX_VALUE): string {

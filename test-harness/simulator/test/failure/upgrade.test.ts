@@ -2,7 +2,13 @@ import { readFileSync } from 'node:fs';
 import { sentences, type Phrase } from '@lockstep/linearizability';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { parseFailure, phraseSchema, SHARED_DEVICE_SITES, type Failure } from '../../src/failure/index.ts';
+import {
+  parseFailure,
+  phraseSchema,
+  quickPhraseSchema,
+  SHARED_DEVICE_SITES,
+  type Failure,
+} from '../../src/failure/index.ts';
 import { cutPhrase, readMessage, withMessageText, withoutMessageText } from '../../src/trace/index.ts';
 import { upgradeEvent } from '../../src/trace/legacy.ts';
 import { describeMessage } from '../../src/trace/message-event.ts';
@@ -64,6 +70,29 @@ test("a message's text can be dropped and made again from its phrase", () => {
     expect(small.text).toBe(event.message === undefined ? event.text : '');
     expect(withMessageText(small)).toEqual(event);
   }
+});
+
+test('the quick check of phrases agrees with the schema', () => {
+  const nested = (depth: number): Phrase => ({
+    id: 'a',
+    values: depth === 1 ? {} : { inner: nested(depth - 1) },
+  });
+  const values = [{}, { a: 1, b: ['x'] }, { a: null }, { a: {} }, { a: 'x'.repeat(8001) }, [], null, 'x'];
+  const phrases = [
+    ...values.map((own) => ({ id: 'a', values: own })),
+    ...[200, 201].map((length) => ({ id: 'x'.repeat(length), values: {} })),
+    ...[11, 12, 13].map(nested),
+    { id: 'a', values: {}, more: 1 },
+    { id: 1, values: {} },
+    { id: 'a' },
+    'a',
+    [],
+    null,
+  ];
+  const accepted = (schema: typeof phraseSchema): unknown[] =>
+    phrases.filter((one) => schema.safeParse(one).success);
+  expect(accepted(quickPhraseSchema)).toEqual(accepted(phraseSchema));
+  expect(accepted(quickPhraseSchema)).toHaveLength(5);
 });
 
 describe('a phrase that we write', () => {
