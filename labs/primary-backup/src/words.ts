@@ -31,8 +31,10 @@ const ENGLISH = {
   'no packet twice/again': '{node} sent packet {number} a second time',
   'no packet twice/late':
     '{node} sent packet {number} again, although it had gone out {age} ms before {node} went live',
-  'no packet lost/never seen':
-    'the guest sent packet {number} ({packet}), but no server ever put it on the network',
+  'no packet lost/never seen': [
+    'the guest sent packet {number} ({packet}), but no server ever put it on the network. A primary must retry a send ',
+    'that fails, and its successor must send every packet that may not have gone out.',
+  ],
   'output rule/too early': [
     '{node} sent packet {number} before {backup} had acknowledged the log up to that packet (the Output ',
     'Rule, §2.2)',

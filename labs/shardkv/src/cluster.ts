@@ -13,7 +13,7 @@ import type { RecordedAdministrator } from './recorded-administrator.ts';
 import { topologyOf } from './settings.ts';
 import type { Group, Topology } from './settings.ts';
 import type { ShardSettings } from './settings.ts';
-import { unanswered, type Answer } from './unanswered.ts';
+import { neededValue, unanswered, type Answer } from './unanswered.ts';
 import { broken, say } from './words.ts';
 
 /** A piece of work for a client machine. */
@@ -114,12 +114,20 @@ export class Cluster {
   }
 
   ended(tasks: readonly Begun[], why: string | Sentence, withinMs: number = N.SETTLE_MS): Promise<void> {
-    return this.#tasks.ended(tasks, withinMs, (machines) =>
-      unanswered(
-        textOf(why),
-        machines.flatMap(({ open }) => open),
-        (key) => this.#answersFor(key),
-      ),
+    return this.#tasks.ended(
+      tasks,
+      withinMs,
+      (machines) =>
+        unanswered(
+          textOf(why),
+          machines.flatMap(({ open }) => open),
+          (key) => this.#answersFor(key),
+        ),
+      (machines) =>
+        neededValue(
+          machines.flatMap(({ open }) => open),
+          (key) => this.#answersFor(key),
+        ),
     );
   }
 

@@ -44,3 +44,12 @@ export function unanswered(
         : say('last answer', { client: answer.node, at: answer.atMs.toFixed(1), answer: answer.text }),
   });
 }
+
+/** Returns a token that is stored under the keys of the operation that {@link unanswered} names. */
+export function neededValue(
+  open: readonly TransactionsInput[],
+  answersFor: (key: string) => readonly Answer[],
+): string | undefined {
+  const answers = open.slice(-1).flatMap(keysOf).flatMap(answersFor);
+  return answers.map(({ text }) => /<\w+>/.exec(String(text))?.[0]).findLast((token) => token !== undefined);
+}

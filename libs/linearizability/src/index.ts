@@ -12,6 +12,7 @@ export { showSpan, spanOf } from './explain/names.ts';
 export type { Clock } from './explain/names.ts';
 export { explainShortfall } from './explain/shortfall.ts';
 export { explainSkew } from './explain/skew.ts';
+export { findSuspects, type Suspects } from './explain/suspects.ts';
 export { explainSurplus, findSurplus } from './explain/surplus.ts';
 export { findLongestPrefix } from './explain/longest-prefix.ts';
 export type { LongestPrefix } from './explain/longest-prefix.ts';

@@ -103,6 +103,8 @@ export interface Versions {
   readonly writes: readonly string[];
   /** The versions in its response, whether it read or created them. */
   readonly seen: readonly (readonly [key: string, version: number])[];
+  /** The value that it writes to each key. */
+  readonly values?: ReadonlyMap<string, string>;
 }
 
 /** A model with unknown types, for example in a table of all models. */

@@ -43,8 +43,8 @@ const ENGLISH = {
   'changes under way': ' Concurrent writes: {operations, }.',
   // Fewer versions than writes.
   shortfall: [
-    '{witness} shows {key} at version {version}, but {writes} had returned before it started. The last one was ',
-    '{last}.',
+    'An operation saw {key} at version {version}, but {writes} had returned before it started. ',
+    'The operation was {witness}. The last write was {last}.',
   ],
   // Versions of two keys that never existed together.
   skew: [

@@ -3,6 +3,7 @@ import {
   explainShortfall,
   explainSkew,
   findSurplus,
+  findSuspects,
   store,
   transactions,
   type Operation,
@@ -29,12 +30,34 @@ const get = (value: string, version: number, call: number, ret: number): Stored 
 });
 const msAt = (moment: number): number => moment;
 
+describe('the suspects', () => {
+  test('of a stale read are the last write', () => {
+    const history = [put('a', 0, 1), put('b', 2, 3), get('a', 1, 5, 6)];
+    expect(findSuspects(store, history)).toEqual({ kind: 'shortfall', witness: history[2], values: ['b'] });
+  });
+
+  test('of an extra version are the writes and the rejected writes', () => {
+    const input = { op: 'put-if', key: 'k', value: 'b', version: 1 } as const;
+    const history = [
+      put('a', 0, 1),
+      { client: 'c1', call: 2, ret: 3, input, output: false } as const,
+      get('b', 2, 5, 6),
+    ];
+    expect(findSuspects(store, history)).toMatchObject({
+      kind: 'surplus',
+      values: ['a'],
+      rejected: [{ value: 'b', ret: 3 }],
+    });
+  });
+});
+
 describe('fewer versions than there were writes', () => {
   test('prove that an operation is out of date', () => {
     const writes = [put('a', 0, 1), put('b', 2, 3), put('c', 4, 9)];
     expect(String(explainShortfall(store, [...writes, get('a', 1, 5, 6), get('', 0, 7, 8)], { msAt }))).toBe(
-      'get(k) = "a" at version 1 by client c2 (5.0 to 6.0 ms) shows k at version 1, but 2 writes to it had ' +
-        'returned before it started. The last one was put(k, "b") by client c1 (2.0 to 3.0 ms).',
+      'An operation saw k at version 1, but 2 writes to it had returned before it started. The operation was ' +
+        'get(k) = "a" at version 1 by client c2 (5.0 to 6.0 ms). The last write was ' +
+        'put(k, "b") by client c1 (2.0 to 3.0 ms).',
     );
     expect(explainShortfall(store, [...writes, get('b', 2, 5, 6)])).toBeUndefined();
   });

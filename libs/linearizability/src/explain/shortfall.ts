@@ -6,7 +6,7 @@ import { Names } from './names.ts';
 import { returnOrder } from './prefix.ts';
 
 /** An operation that saw an older version of a key than had already been written when it started. */
-interface Shortfall<Input, Output> {
+export interface Shortfall<Input, Output> {
   readonly key: string;
   readonly version: number;
   readonly witness: Operation<Input, Output>;
@@ -34,7 +34,7 @@ export function explainShortfall<State, Input, Output>(
 }
 
 /** Finds the shortfall whose witness returned first. */
-function firstShortfall<State, Input, Output>(
+export function firstShortfall<State, Input, Output>(
   { versions }: Model<State, Input, Output>,
   operations: readonly Operation<Input, Output>[],
 ): Shortfall<Input, Output> | undefined {

@@ -6,10 +6,10 @@ import { listed, Names } from './names.ts';
 import { returnOrder } from './prefix.ts';
 
 /** The maximum number of writes that a sentence lists. */
-const MAX_NAMED = 3;
+export const MAX_NAMED = 3;
 
 /** An operation that saw a higher version of a key than the writes can explain. */
-interface Surplus<Input, Output> {
+export interface Surplus<Input, Output> {
   readonly key: string;
   readonly version: number;
   readonly witness: Operation<Input, Output>;
@@ -59,7 +59,7 @@ export function explainSurplus<State, Input, Output>(
 }
 
 /** Finds the surplus whose witness returned first. */
-function firstSurplus<State, Input, Output>(
+export function firstSurplus<State, Input, Output>(
   { versions }: Model<State, Input, Output>,
   operations: readonly Operation<Input, Output>[],
 ): Surplus<Input, Output> | undefined {

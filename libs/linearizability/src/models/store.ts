@@ -21,10 +21,15 @@ function step(state: Versioned, input: StoreInput, output: StoreOutput | undefin
   return { value: input.op === 'append' ? state.value + input.value : input.value, version };
 }
 
-function versions({ op, key }: StoreInput, output: StoreOutput | undefined): Versions {
+function versions(input: StoreInput, output: StoreOutput | undefined): Versions {
+  const { op, key } = input;
   const version = typeof output === 'object' ? output.version : output;
   const isWrite = op !== 'get' && output !== false;
-  return { writes: isWrite ? [key] : [], seen: typeof version === 'number' ? [[key, version]] : [] };
+  return {
+    writes: isWrite ? [key] : [],
+    seen: typeof version === 'number' ? [[key, version]] : [],
+    values: new Map(input.op === 'get' ? [] : [[key, input.value]]),
+  };
 }
 
 function describe(input: StoreInput, output: StoreOutput | undefined): string | Sentence {

@@ -71,6 +71,7 @@ function versions(input: TransactionsInput, output: TransactionsOutput | undefin
     seen: isTransacted(output)
       ? input.reads.map((key, place) => [key, output.entries[place]?.version ?? 0] as const)
       : [],
+    values: new Map(input.writes.map(({ key, value }) => [key, value])),
   };
 }
 

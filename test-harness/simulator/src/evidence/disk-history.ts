@@ -67,7 +67,7 @@ export class DiskHistory {
     const drops = moves.filter(({ isDrop }) => isDrop);
     const [first, last] = [drops[0], drops.at(-1)];
     if (first === undefined || last === undefined)
-      return findingOf([say('only stored', { value, nodes })], []);
+      return findingOf([say(nodes.length === 1 ? 'only stored' : 'stored', { value, nodes })], []);
     const dropped = { node: first.write.node, value, write: describe(first) };
     if (nodes.length > 0)
       return findingOf([say('first dropped', dropped), say('still stored', { value, nodes })], [first]);
@@ -104,6 +104,31 @@ export class DiskHistory {
       [...parts, say(own === undefined ? 'stored late' : 'stored again', values)],
       [drop, back],
     );
+  }
+
+  /** True if a node submitted a write with this text at this time. */
+  wroteAt(node: NodeId, atMs: number, text: string): boolean {
+    return this.#durable.some(
+      (write) => write.node === node && write.atMs === atMs && contains(write.entries, text),
+    );
+  }
+
+  /** Returns a key that held the text on a node's disk just before a time, and the write that put it there. */
+  copyOn(
+    node: NodeId,
+    atMs: number,
+    text: string,
+  ): { readonly key: string; readonly write: Write } | undefined {
+    const copies = new Map<string, Write>();
+    for (const write of this.#durable) {
+      if (write.node !== node || write.atMs >= atMs) continue;
+      for (const [key, value] of write.entries) {
+        if (value === undefined || !contains([key, value], text)) copies.delete(key);
+        else if (!copies.has(key)) copies.set(key, write);
+      }
+    }
+    const [first] = copies;
+    return first === undefined ? undefined : { key: first[0], write: first[1] };
   }
 
   #hasRoom(bytes: number): boolean {

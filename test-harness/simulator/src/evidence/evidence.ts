@@ -1,8 +1,11 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Lead } from '../suite/verdict.ts';
+import { CallHistory, type CallHeader } from './call-history.ts';
 import { DiskHistory, type Finding, type Write } from './disk-history.ts';
 import { bytesOf, describeDisk, kindOfKey } from './footprint.ts';
+import { explainMissing, explainRejected, explainRepeated, explainUnseen } from './requests.ts';
+import { describeStall } from './stall.ts';
 import { Traffic, type Item } from './traffic.ts';
 import { say } from './words.ts';
 
@@ -20,6 +23,8 @@ export class Evidence {
   readonly #world: Position;
   readonly #traffic = new Traffic();
   readonly #history = new DiskHistory();
+  readonly #calls = new CallHistory();
+  readonly #boots: { readonly node: NodeId; readonly atMs: number }[] = [];
   readonly #disks = new Map<NodeId, Map<string, unknown>>();
   /** The disk sizes that the test has read most recently, and when. */
   #sizes = { atUs: -1, bytes: new Map<NodeId, number>() };
@@ -35,8 +40,25 @@ export class Evidence {
     this.#traffic.add(message);
   }
 
+  /** A node sends a request. `call` identifies it later. */
+  called(call: object, header: CallHeader, content: unknown): void {
+    this.#calls.sent(call, header, content, this.#nowMs);
+  }
+
+  /** A node sends a reply. */
+  answered(call: object, content: unknown): void {
+    this.#calls.answered(call, content, this.#nowMs);
+  }
+
+  /** A node boots. */
+  booted(node: NodeId): void {
+    this.#boots.push({ node, atMs: this.#nowMs });
+  }
+
   /** A node starts to handle a message. */
-  received(method: string, from: NodeId, isRequest: boolean): void {
+  received(call: { readonly name: string }, from: NodeId, isRequest: boolean): void {
+    this.#calls.arrived(call, isRequest, this.#nowMs);
+    const method = call.name;
     this.#noteTrigger(say(isRequest ? 'on a request' : 'on a reply', { method, from }));
   }
 
@@ -82,12 +104,23 @@ export class Evidence {
     this.#sizes.bytes.set(node, Math.max(bytes, this.#sizes.bytes.get(node) ?? 0));
   }
 
-  /** Returns what the evidence says about a lead, or `undefined` if it says nothing. */
-  follow(lead: Lead): Finding | undefined {
-    if (lead.kind === 'lost') return this.#history.explainLost(lead.text, lead.name ?? lead.text);
-    if (lead.kind !== 'amount') return this.#history.explainStale(lead.text, lead.name ?? lead.text);
-    const sentence = this.#breakDown(lead);
-    return sentence === undefined ? undefined : { sentence, events: [] };
+  /** Returns what the evidence says about a lead, or `undefined`. `node` is where the violation showed. */
+  follow(lead: Lead, node?: NodeId): Finding | undefined {
+    const records = { calls: this.#calls, disks: this.#history, boots: this.#boots };
+    switch (lead.kind) {
+      case 'lost':
+        return explainMissing(records, lead.text, lead.name ?? lead.text, node);
+      case 'stale':
+        return this.#history.explainStale(lead.text, lead.name ?? lead.text);
+      case 'unseen':
+        return explainUnseen(records, lead.text, lead.read);
+      case 'repeated':
+        return explainRejected(records, lead.rejected ?? []) ?? explainRepeated(records, lead.texts);
+      case 'stall':
+        return withoutEvents(describeStall(records, lead, this.#nowMs));
+      case 'amount':
+        return withoutEvents(this.#breakDown(lead));
+    }
   }
 
   get #nowMs(): number {
@@ -115,4 +148,8 @@ export class Evidence {
     const [node] = sizes.sort(([, a], [, b]) => b - a)[0] ?? [];
     return node === undefined ? undefined : describeDisk(node, this.#disks.get(node) ?? new Map());
   }
+}
+
+function withoutEvents(sentence: Sentence | undefined): Finding | undefined {
+  return sentence === undefined ? undefined : { sentence, events: [] };
 }

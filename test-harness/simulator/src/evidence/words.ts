@@ -12,6 +12,7 @@ export const EVIDENCE = sentences('evidence', {
   'only copy dropped': '{node} dropped the only copy of {value}: {write}.',
   'last dropped': '{node} dropped the last copy: {write}.',
   'still stored': '{value} is still on disk on {nodes, }.',
+  stored: '{value} is on disk on {nodes, }, and no server has dropped it.',
   'only stored': '{value} is on disk on {nodes, }, and never reached another disk.',
   'stored again': '{node} dropped {value} at {dropped}, then stored it again: {write}.',
   'stored late': '{node} stored {value} after {other} had dropped it at {dropped}: {write}.',
@@ -23,6 +24,40 @@ export const EVIDENCE = sentences('evidence', {
   'on a request': ', while handling {method} from {from}',
   'on a reply': ', while handling the reply to {method} from {from}',
   'on an operation': ', during {operation}',
+  'has it': '{node} itself has it, in "{key}".',
+  'got it in a reply':
+    '{node} received it at {at}, in the reply to {method} from {from}, and did not use it.',
+  'got it in a request': '{node} received it at {at}, in {method} from {from}, but has not stored it.',
+  'rejected in doubt':
+    '{client} reported {value} as rejected at {reported}, but not in response to a reply. {node} stored it at {at}.',
+  // A request that took effect twice.
+  'arrived again':
+    '{method} from {from} carried {value} to {first} at {firstAt}, and again to {node} at {at}.',
+  'arrived once': 'Only one request with {value} arrived, at {node}, so the servers themselves repeated it.',
+  'knew it': 'By then, {node} had the first copy on disk in "{key}".',
+  'restarted between': '{node} had restarted at {at}, so check what it restores about earlier requests.',
+  'received between': 'It got that copy at {at}{trigger}, so check that duplicate detection travels with it.',
+  // A read that missed a value.
+  'read with it':
+    '{node} answered the read at {at}. It had stored {value} in "{key}" at {since}, but the answer omits it.',
+  'read without it': '{node} answered the read at {at}, and did not have {value} on disk.',
+  'read alone': 'It received no reply from another server between the request and its answer.',
+  exchange: '{from} sent {method} {request} to {to}{outcome}',
+  'between write and read': 'Between the write and the read: {parts; }.',
+  // The calls during a wait that timed out.
+  'no calls':
+    'No request was sent between {from} and {to}, so look for a loop that ended or a promise that never settled.',
+  'repeated calls': 'While the test waited ({from} to {to}): {parts; }.',
+  'calls answered': '{from, } sent {count} × {method} to {to, }, and the reply was {reply}',
+  'calls unanswered': '{from, } sent {count} × {method} to {to, }, and the handler never replied',
+  'calls lost': '{from, } sent {count} × {method} to {to, } that never arrived',
+  'not retried':
+    'At {at}, {method} {request} from {from} to {to} was lost, and {from} never sent it to {to} again.',
+  carried: 'Servers last passed on {value} at {at}, in {method} from {from} to {to}{outcome}.',
+  'restarted after': '{node} then restarted at {at}.',
+  'with the reply': ', and the reply was {reply}',
+  'without a reply': ', and the handler never replied',
+  'but lost': ', but that request never arrived',
   // What an amount consists of.
   calls: 'Calls between {from} and {to}: {parts; }.',
   messages: 'Messages between {from} and {to}: {parts; }.',

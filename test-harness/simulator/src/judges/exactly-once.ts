@@ -142,7 +142,8 @@ function misplaced(
     if (found.has(token)) {
       const named = append === undefined ? say('exactly once/some append', {}) : nameOf(append);
       const own = append === undefined ? [] : momentsOf(append);
-      return broken('exactly once/twice', { ...read, token, append: named }, { events: [...events, ...own] });
+      const facts = { events: [...events, ...own], lead: { kind: 'repeated', texts: [token] } } as const;
+      return broken('exactly once/twice', { ...read, token, append: named }, facts);
     }
     found.add(token);
     if (append === undefined) continue;
@@ -168,7 +169,7 @@ function lacking(
   const append = returned.find(({ token }) => !found.has(token));
   if (append === undefined) return undefined;
   const values = { ...read, token: append.token, append: nameOf(append) };
-  const lead = { kind: 'lost', text: append.token } as const;
+  const lead = { kind: 'unseen', text: append.token, read: events.at(-1) ?? { atMs: 0 } } as const;
   return broken('exactly once/lacking', values, { events: [...events, ...momentsOf(append)], lead });
 }
 

@@ -5,10 +5,11 @@ import {
   explainSkew,
   explainSurplus,
   findLongestPrefix,
+  findSuspects,
 } from '@lockstep/linearizability';
-import type { Clock, Model, Operation, Sentence } from '@lockstep/linearizability';
+import type { Clock, Model, Operation, Sentence, Suspects } from '@lockstep/linearizability';
 import type { Judge, Observation } from '../suite/types.ts';
-import type { Occurrence, Violation } from '../suite/verdict.ts';
+import type { Lead, Occurrence, Violation } from '../suite/verdict.ts';
 import { broken, say } from '../suite/words.ts';
 import type { HistoryEvent } from './history.ts';
 
@@ -88,5 +89,26 @@ function judge<State, Input, Output>(
     inGeneral() ??
     say('linearizability/no order', {});
   const values = { count: history.length, key: verdict.partition, why };
-  return broken('linearizability/broken', values, { events: [...events] });
+  const lead = leadOf(findSuspects(model, history), moments);
+  return broken('linearizability/broken', values, {
+    events: [...events],
+    ...(lead === undefined ? {} : { lead }),
+  });
+}
+
+/** Only a token can be followed through messages and disks. Other values, such as "100", occur in many places. */
+function leadOf<Input, Output>(
+  suspects: Suspects<Input, Output> | undefined,
+  moments: readonly Occurrence[],
+): Lead | undefined {
+  if (suspects === undefined) return undefined;
+  const isToken = (value: string): boolean => /^<[^<>]+>$/.test(value);
+  const texts = suspects.values.filter(isToken);
+  const rejected = (suspects.rejected ?? []).flatMap(({ value, ret }) =>
+    isToken(value) ? [{ text: value, atMs: moments[ret - 1]?.atMs ?? 0 }] : [],
+  );
+  if (suspects.kind === 'surplus') return { kind: 'repeated', texts, rejected };
+  const [text] = texts;
+  const read = moments[(suspects.witness.ret ?? 0) - 1];
+  return read === undefined || text === undefined ? undefined : { kind: 'unseen', text, read };
 }

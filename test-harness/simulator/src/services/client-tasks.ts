@@ -41,11 +41,13 @@ export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
    * Waits until each task has finished or its machine has crashed.
    *
    * @param why the reason why the tasks should have finished. A function can add details about the waiting machines.
+   * @param needs returns a value that these machines are waiting for, so that the report can say where it went.
    */
   async ended(
     tasks: readonly Begun<Machine>[],
     withinMs: number,
     why: string | Sentence | ((waiting: readonly Machine[]) => string | Sentence),
+    needs: (waiting: readonly Machine[]) => string | undefined = () => undefined,
   ): Promise<void> {
     const from = this.#world.now;
     await this.#world.until(() => tasks.every((task) => this.isOver(task)), {
@@ -57,7 +59,14 @@ export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
         const waited = Math.round(this.#world.now - from);
         const machines = [...new Set(waiting.map(({ driver }) => driver))];
         const said = textOf(typeof why === 'function' ? why(machines) : why);
-        return broken('progress/no answer', { waited, clients, why: said }, { kind: 'liveness' });
+        const text = needs(machines);
+        const lead = {
+          kind: 'stall',
+          sinceMs: from,
+          waiting: clients,
+          ...(text === undefined ? {} : { text }),
+        } as const;
+        return broken('progress/no answer', { waited, clients, why: said }, { kind: 'liveness', lead });
       },
     });
   }

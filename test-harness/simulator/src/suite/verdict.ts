@@ -36,6 +36,29 @@ export type Lead =
       readonly name?: string;
     }
   | {
+      /** A client's read missed a value that had been written. */
+      readonly kind: 'unseen';
+      readonly text: string;
+      /** Where and when the read returned. */
+      readonly read: Occurrence;
+    }
+  | {
+      /** One of these values, which are in the order of their writes, took effect twice. */
+      readonly kind: 'repeated';
+      readonly texts: readonly string[];
+      /** Writes that were reported as rejected, and when. One of them may have taken effect instead. */
+      readonly rejected?: readonly { readonly text: string; readonly atMs: number }[];
+    }
+  | {
+      /** A wait has timed out. `until` adds this lead to a violation that has none. */
+      readonly kind: 'stall';
+      readonly sinceMs: number;
+      /** The nodes that the test was waiting for, if it knows them. */
+      readonly waiting?: readonly NodeId[];
+      /** A value that they need, such as the last one written to their key. */
+      readonly text?: string;
+    }
+  | {
       readonly kind: 'amount';
       readonly unit: Unit;
       /** The result of the test's latest measurement. Without it, the whole run counts. */

@@ -134,6 +134,13 @@ function transmit(
     name: call.name,
     bytes,
   });
+  if (message.isRequest)
+    world.evidence?.called(
+      call,
+      { from: from.id, to: to.id, scope: call.scope, method: call.name },
+      message.content,
+    );
+  else world.evidence?.answered(call, message.content);
   checkBudget(world, from);
   world.hash.add(from.index * MAX_NODES + to.index, CODE.send, message.hash ^ bytes);
   resetFate(fate, draw);
@@ -265,7 +272,7 @@ abstract class Message extends NodeWork {
   traceDelivery(world: World): void {
     if (world.recorder === undefined) return;
     world.cause = this.record(world, 'deliver');
-    world.evidence?.received(this.call.name, this.from.id, this.isRequest);
+    world.evidence?.received(this.call, this.from.id, this.isRequest);
     world.states?.received(this.node.id, this.content);
   }
 

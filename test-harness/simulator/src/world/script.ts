@@ -160,10 +160,11 @@ export function makeScriptWorld(
     sleep: (ms) => sleep(options.cuts.pauseMs(ms)),
     until: async (condition, { withinMs, everyMs = 10, violation }) => {
       const deadline = world.nowUs + withinMs * 1000;
+      const lead = { kind: 'stall', sinceMs: world.nowUs / 1000 } as const;
       for (;;) {
         const result = condition();
         if (result !== undefined && result !== false) return result;
-        if (world.nowUs >= deadline) throw new ViolationError(violation());
+        if (world.nowUs >= deadline) throw new ViolationError({ lead, ...violation() });
         await sleep(Math.min(everyMs, Math.max(0.001, (deadline - world.nowUs) / 1000)));
       }
     },

@@ -240,6 +240,7 @@ class Simulation {
       if (cuts.skipsNode(node.index)) return;
       node.boots++;
       world.states?.boot(node.id);
+      world.evidence?.booted(node.id);
       const incarnation = new Incarnation(node, this.#lab, this.#options.implementation);
       node.incarnation = incarnation;
       node.freeAtUs = world.nowUs;

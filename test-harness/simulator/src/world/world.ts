@@ -252,7 +252,7 @@ export class World {
   fail(seen: Failure): void {
     if (this.ending !== undefined) return;
     const violation = boundedViolation(seen);
-    const finding = seen.lead === undefined ? undefined : this.evidence?.follow(seen.lead);
+    const finding = seen.lead === undefined ? undefined : this.evidence?.follow(seen.lead, seen.node);
     this.ending = { violation, ...(finding === undefined ? {} : { finding: finding.sentence }) };
     const { node } = violation;
     const us = (ms: number): number => Math.round(ms * 1000);

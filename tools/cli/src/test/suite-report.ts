@@ -14,14 +14,14 @@ const implementation = z.strictObject({ name: z.string(), hash: z.string() });
 const run = z.strictObject({
   seed: z.string(),
   verdict: z.union([z.strictObject({ status: z.literal('pass') }), failureVerdictSchema]),
-  void: z.boolean().describe('Passed, but without a situation that each run must have.'),
+  void: z.boolean().describe('True if the run passed but missed a situation that every run must reach.'),
   traceHash: z
     .string()
-    .describe('64-bit hash over all events, in hex; empty when the run took its process down.'),
+    .describe('A 64-bit hash of all events, in hex. Empty if the run crashed its process.'),
   simulatedMs: z.number(),
-  reached: z.array(z.string()).describe('Situations that the run came to.'),
-  counters: z.record(z.string(), z.number()).describe('What all nodes together did.'),
-  faults: z.record(z.string(), z.number()).describe('Faults that happened, by name.'),
+  reached: z.array(z.string()).describe('The situations that the run reached.'),
+  counters: z.record(z.string(), z.number()).describe('Counters, summed over all nodes.'),
+  faults: z.record(z.string(), z.number()).describe('How often each kind of fault occurred.'),
   bounds: z
     .array(
       z.strictObject({
@@ -31,7 +31,7 @@ const run = z.strictObject({
         atMost: z.number().exactOptional(),
       }),
     )
-    .describe('Measured values with their bounds.'),
+    .describe('Each measured value and its bounds.'),
 });
 
 const testReport = z.strictObject({
@@ -42,22 +42,19 @@ const testReport = z.strictObject({
   earned: z
     .number()
     .exactOptional()
-    .describe('The points of a general test that failed and still earns some. Otherwise `status` decides.'),
+    .describe('The points for a general test that failed but still earns some. If absent, `status` decides.'),
   note: z
     .string()
     .exactOptional()
     .describe('Why the test earns points despite a failure or a missed situation.'),
   status: z.enum(['pass', 'fail', 'void', 'not-run']),
-  passed: z.int().describe('Runs that passed and were not void.'),
-  missing: z.array(z.string()).describe('Situations that a void run lacked.'),
+  passed: z.int().describe('The number of runs that passed and were not void.'),
+  missing: z.array(z.string()).describe('The required situations that void runs missed.'),
   rare: z
     .array(z.strictObject({ name: z.string(), reached: z.int(), atLeast: z.int(), of: z.int() }))
-    .describe('Situations that the grader wants to see in more runs than had them here.'),
-  failure: z
-    .string()
-    .exactOptional()
-    .describe('The failure file of the failing seed with the fewest events.'),
-  runs: z.array(run).describe('In the order of the seeds.'),
+    .describe('Situations that these runs reached less often than the grader requires.'),
+  failure: z.string().exactOptional().describe('The failure file for the shortest failing run.'),
+  runs: z.array(run).describe('The runs, in seed order.'),
 });
 
 /** The results of a suite for one implementation, as `lockstep test --json` writes them. */

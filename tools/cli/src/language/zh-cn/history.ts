@@ -35,7 +35,8 @@ export const HISTORY: Translation<typeof ENGLISH> = {
   'without order': '最迟到 {operation}返回时，已经没有可行的顺序。{changes}',
   'last change': '在它开始之前最后返回的修改是 {operation}。',
   'changes under way': '在它运行期间进行的修改：{operations、}。',
-  shortfall: '{witness}表明 {key} 在版本 {version}，而在它开始之前已有{writes}返回。最后一次是 {last}。',
+  shortfall:
+    '有个操作看到的 {key} 还是版本 {version}，但它开始之前已有{writes}返回。这个操作是 {witness}。最后一次写是 {last}。',
   skew: '{witness}看到的 {one} 和 {other} 从未同时存在：{next} 在 {write} 开始之前已经返回，而它只看到了后一次写入。',
   surplus: '{witness}表明 {key} 到了版本 {version}，但到那时为止已调用的只有{writes}：{excess}',
   'surplus, or refused':

@@ -28,7 +28,8 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'bounded lag/ahead': '{node} 领先备节点 {ahead} 条指令，上限是 {limit}',
   'no packet twice/again': '{node} 第二次发送了数据包 {number}',
   'no packet twice/late': '{node} 重发了数据包 {number}，而它在 {node} 上线前 {age} ms 就已发出',
-  'no packet lost/never seen': '客户程序发送了数据包 {number}（{packet}），但没有服务器把它发到网络上',
+  'no packet lost/never seen':
+    '客户程序发送了数据包 {number}（{packet}），但没有服务器把它发到网络上。发送失败时主节点必须重试；凡是可能还没发出去的包，接替者都必须补发。',
   'output rule/too early':
     '{backup} 还没确认数据包 {number} 之前的日志，{node} 就发出了这个包（输出规则，§2.2）',
   'output rule/written too early':

@@ -1,0 +1,70 @@
+import type { NodeId } from '@lockstep/api';
+import { cut } from '../trace/bounded.ts';
+import { detailOf } from '../trace/detail.ts';
+
+/** Who calls whom. */
+export interface CallHeader {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly scope: string;
+  readonly method: string;
+}
+
+/** What happened to a call. Times are virtual, in ms. */
+export interface Exchange extends CallHeader {
+  readonly sentMs: number;
+  /** The beginning of the request, as text. */
+  readonly request: string;
+  /** When the request reached the callee. The network may deliver it more than once. */
+  readonly arrivalsMs: number[];
+  /** The callee's first reply. */
+  reply?: { readonly text: string; readonly sentMs: number };
+  /** When a reply first reached the caller. */
+  returnedMs?: number;
+}
+
+/** How much of a message is kept for searching. */
+const KEPT_CHARACTERS = 600;
+
+/** How much of a message a sentence quotes. */
+const QUOTED_CHARACTERS = 120;
+
+/** The most calls that are kept. Beyond the limit, the older half is dropped. */
+const MAX_CALLS = 100_000;
+
+/** Remembers the calls of a run. It keeps messages as text, because the receiver may change the originals. */
+export class CallHistory {
+  #exchanges: Exchange[] = [];
+  readonly #byCall = new WeakMap<object, Exchange>();
+
+  /** The calls in the order in which they were sent. */
+  get exchanges(): readonly Exchange[] {
+    return this.#exchanges;
+  }
+
+  /** Records a request. `call` identifies it in {@link arrived} and {@link answered}. */
+  sent(call: object, header: CallHeader, content: unknown, sentMs: number): void {
+    const exchange = { ...header, sentMs, request: detailOf(content, KEPT_CHARACTERS), arrivalsMs: [] };
+    if (this.#exchanges.push(exchange) > MAX_CALLS) this.#exchanges = this.#exchanges.slice(MAX_CALLS / 2);
+    this.#byCall.set(call, exchange);
+  }
+
+  /** Records that a request or a reply has been delivered. */
+  arrived(call: object, isRequest: boolean, atMs: number): void {
+    const exchange = this.#byCall.get(call);
+    if (exchange === undefined) return;
+    if (isRequest) exchange.arrivalsMs.push(atMs);
+    else exchange.returnedMs ??= atMs;
+  }
+
+  /** Records that the callee has sent a reply. */
+  answered(call: object, content: unknown, sentMs: number): void {
+    const exchange = this.#byCall.get(call);
+    if (exchange !== undefined) exchange.reply ??= { text: detailOf(content, KEPT_CHARACTERS), sentMs };
+  }
+}
+
+/** Shortens a message for a sentence. */
+export function quote(text: string): string {
+  return cut(text, QUOTED_CHARACTERS);
+}

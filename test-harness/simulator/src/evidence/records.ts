@@ -1,0 +1,10 @@
+import type { NodeId } from '@lockstep/api';
+import type { CallHistory } from './call-history.ts';
+import type { DiskHistory } from './disk-history.ts';
+
+/** What the harness has seen of a run. */
+export interface Records {
+  readonly calls: CallHistory;
+  readonly disks: DiskHistory;
+  readonly boots: readonly { readonly node: NodeId; readonly atMs: number }[];
+}

@@ -1,0 +1,165 @@
+import type { NodeId } from '@lockstep/api';
+import type { Occurrence } from '../suite/verdict.ts';
+import { formatMs } from '../text/index.ts';
+import type { CallHistory, Exchange } from './call-history.ts';
+import type { Finding } from './disk-history.ts';
+import type { Records } from './records.ts';
+import { describeKinds } from './stall.ts';
+import { say } from './words.ts';
+
+interface Arrival extends Exchange {
+  readonly atMs: number;
+}
+
+/** Only the latest candidates are searched, because each search reads all disk writes. */
+const MAX_CANDIDATES = 8;
+
+/** Says where a lost value was on the disks, and whether it ever reached the node that is missing it. */
+export function explainMissing(
+  { calls, disks }: Records,
+  text: string,
+  value: string,
+  node: NodeId | undefined,
+): Finding | undefined {
+  const finding = disks.explainLost(text, value);
+  // If a write or a crash lost the value, that is the cause.
+  if (finding === undefined || finding.events.length > 0 || node === undefined) return finding;
+  const quoted = JSON.stringify(text);
+  const copy = disks.copyOn(node, Infinity, text);
+  const request = calls.exchanges.findLast(
+    (one) => one.to === node && one.arrivalsMs.length > 0 && one.request.includes(quoted),
+  );
+  const poll = calls.exchanges.findLast(
+    (one) => one.from === node && one.returnedMs !== undefined && one.reply?.text.includes(quoted) === true,
+  );
+  const parts = [finding.sentence];
+  if (copy !== undefined) parts.push(say('has it', { node, key: copy.key }));
+  if (poll?.returnedMs !== undefined)
+    parts.push(
+      say('got it in a reply', { node, at: formatMs(poll.returnedMs), method: poll.method, from: poll.to }),
+    );
+  else if (copy === undefined && request !== undefined) {
+    const {
+      from,
+      method,
+      arrivalsMs: [atMs = 0],
+    } = request;
+    parts.push(say('got it in a request', { node, at: formatMs(atMs), method, from }));
+  }
+  return { sentence: say('sentences', { parts }), events: [] };
+}
+
+/** Finds a write that a server stored, and that its client reported as rejected without a reply to go by. */
+export function explainRejected(
+  { calls, disks }: Records,
+  rejected: readonly { readonly text: string; readonly atMs: number }[],
+): Finding | undefined {
+  for (const { text: value, atMs: reportedMs } of rejected) {
+    const arrivals = arrivalsOf(calls, value);
+    if (arrivals.some(({ returnedMs }) => returnedMs === reportedMs)) continue;
+    const stored = arrivals.findLast(({ to, atMs }) => disks.wroteAt(to, atMs, value));
+    if (stored === undefined) continue;
+    const { from: client, to: node, atMs } = stored;
+    const times = { reported: formatMs(reportedMs), at: formatMs(atMs) };
+    const events = [
+      { node: client, atMs: reportedMs },
+      { node, atMs },
+    ];
+    return { sentence: say('rejected in doubt', { client, value, node, ...times }), events };
+  }
+  return undefined;
+}
+
+/** Says which server answered a read that missed a value, and where the value was. */
+export function explainUnseen(
+  { calls, disks }: Records,
+  text: string,
+  read: Occurrence,
+): Finding | undefined {
+  const whereabouts = disks.explainLost(text, text);
+  const call = calls.exchanges.findLast(
+    ({ from, returnedMs }) => from === read.node && returnedMs === read.atMs,
+  );
+  if (call?.reply === undefined) return whereabouts;
+  const {
+    to: node,
+    arrivalsMs: [arrivedMs = 0],
+    reply: { sentMs },
+  } = call;
+  const copy = disks.copyOn(node, sentMs, text);
+  const values = { node, at: formatMs(sentMs), value: text };
+  const parts = [
+    copy === undefined
+      ? say('read without it', values)
+      : say('read with it', { ...values, key: copy.key, since: formatMs(copy.write.atMs) }),
+  ];
+  const own = calls.exchanges.filter(({ from }) => from === node);
+  // A single server has nobody to ask.
+  if (own.length > 0 && !own.some(({ returnedMs = -1 }) => returnedMs >= arrivedMs && returnedMs <= sentMs))
+    parts.push(say('read alone', {}));
+  // Hand-overs and transactions show as calls in the client's scope from nodes that also serve it.
+  const inScope = calls.exchanges.filter(({ scope }) => scope === call.scope);
+  const servers = new Set(inScope.map(({ to }) => to));
+  const writtenMs = inScope.find(({ request }) => request.includes(text))?.sentMs ?? Infinity;
+  const between = describeKinds(
+    inScope.filter((one) => servers.has(one.from) && one.sentMs >= writtenMs && one.sentMs <= sentMs),
+  );
+  if (between.length > 0) parts.push(say('between write and read', { parts: between }));
+  if (copy !== undefined || whereabouts === undefined)
+    return { sentence: say('sentences', { parts }), events: [] };
+  return {
+    sentence: say('sentences', { parts: [...parts, whereabouts.sentence] }),
+    events: whereabouts.events,
+  };
+}
+
+/** Says where a write arrived a second time, and what had happened to that server since the first copy. */
+export function explainRepeated(records: Records, texts: readonly string[]): Finding | undefined {
+  const candidates = texts.slice(-MAX_CANDIDATES).map((text) => {
+    const arrivals = arrivalsOf(records.calls, text);
+    // A server that only redirects the client writes nothing.
+    return {
+      text,
+      arrivals,
+      stored: arrivals.filter(({ to, atMs }) => records.disks.wroteAt(to, atMs, text)),
+    };
+  });
+  const found =
+    candidates.findLast(({ stored }) => stored.length > 1) ??
+    (texts.length === 1 ? candidates[0] : undefined);
+  if (found === undefined) return undefined;
+  const { text, arrivals, stored } = found;
+  const [first, again] = [stored[0] ?? arrivals[0], stored.length > 1 ? stored.at(-1) : arrivals.at(-1)];
+  if (first === undefined || again === undefined) return undefined;
+  if (first !== again) return describeRetry(records, text, first, again);
+  return arrivals.length === 1
+    ? { sentence: say('arrived once', { value: text, node: first.to }), events: [] }
+    : undefined;
+}
+
+/** Returns each arrival of a request with this text from the node that sent the text first, in order. */
+function arrivalsOf({ exchanges }: CallHistory, text: string): Arrival[] {
+  const carriers = exchanges.filter(({ request }) => request.includes(text));
+  return carriers
+    .filter(({ from }) => from === carriers[0]?.from)
+    .flatMap((exchange) => exchange.arrivalsMs.map((atMs) => ({ ...exchange, atMs })))
+    .sort((a, b) => a.atMs - b.atMs);
+}
+
+function describeRetry({ disks, boots }: Records, value: string, first: Arrival, again: Arrival): Finding {
+  const { from, to: node, method, atMs } = again;
+  const times = { firstAt: formatMs(first.atMs), at: formatMs(atMs) };
+  const parts = [say('arrived again', { method, from, value, first: first.to, node, ...times })];
+  const copy = disks.copyOn(node, atMs, value);
+  const boot = boots.findLast((one) => one.node === node && one.atMs > first.atMs && one.atMs <= atMs);
+  if (copy !== undefined) parts.push(say('knew it', { node, key: copy.key }));
+  if (boot !== undefined) parts.push(say('restarted between', { node, at: formatMs(boot.atMs) }));
+  else if (copy !== undefined && node !== first.to)
+    parts.push(say('received between', { at: formatMs(copy.write.atMs), trigger: copy.write.trigger }));
+  const events = [
+    { node: first.to, atMs: first.atMs },
+    { node, atMs },
+    ...(boot === undefined ? [] : [boot]),
+  ];
+  return { sentence: say('sentences', { parts }), events };
+}

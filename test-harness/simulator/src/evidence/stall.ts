@@ -1,0 +1,155 @@
+import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/linearizability';
+import type { Lead } from '../suite/verdict.ts';
+import { formatMs } from '../text/index.ts';
+import { quote, type Exchange } from './call-history.ts';
+import { groupBy, NAMED_PARTS } from './footprint.ts';
+import type { Records } from './records.ts';
+import { say } from './words.ts';
+
+/** A call that is younger than this may still be in flight. */
+const IN_FLIGHT_MS = 500;
+
+/** How often a call must end the same way to count as a loop. */
+const MIN_REPEATS = 3;
+
+/** Replies that say nothing, as when a poll finds no news. */
+const EMPTY = new Set(['undefined', 'null', '[]', '{}']);
+
+/**
+ * Describes the calls during a wait that timed out: those that kept ending the same way, and a lost one that was never
+ * retried. Only the scopes that the waiting nodes use count, which hides the heartbeats of a lower layer.
+ */
+export function describeStall(
+  { calls: { exchanges: all }, boots }: Records,
+  { sinceMs, waiting = [], text }: Lead & { readonly kind: 'stall' },
+  nowMs: number,
+): Sentence | undefined {
+  const scopes = new Set(all.filter(({ from }) => waiting.includes(from)).map(({ scope }) => scope));
+  const relevant = all.filter(({ scope }) => scopes.size === 0 || scopes.has(scope));
+  const during = relevant.filter(({ sentMs }) => sentMs >= sinceMs);
+  const span = { from: formatMs(sinceMs), to: formatMs(nowMs) };
+  const settled = during.filter(({ sentMs, reply }) => reply !== undefined || sentMs <= nowMs - IN_FLIGHT_MS);
+  const loops = loopsOf(settled, waiting, (sinceMs + nowMs) / 2).flatMap((loop) => describeLoop(loop) ?? []);
+  const isSilent = relevant.length > 0 && during.length === 0 && nowMs - sinceMs >= IN_FLIGHT_MS;
+  const parts = [
+    isSilent ? say('no calls', span) : undefined,
+    loops.length > 0 ? say('repeated calls', { ...span, parts: loops }) : undefined,
+    (text === undefined ? undefined : describeTransfer(relevant, text, boots)) ??
+      describeAbandoned(during, nowMs),
+  ].filter((part) => part !== undefined);
+  return parts.length === 0 ? undefined : say('sentences', { parts });
+}
+
+/** Groups the calls that ended the same way. The waiting nodes' calls come first. */
+function loopsOf(
+  exchanges: readonly Exchange[],
+  waiting: readonly NodeId[],
+  halfwayMs: number,
+): Exchange[][] {
+  const isWaiting = ({ from }: Exchange): boolean => waiting.includes(from);
+  const nodes = [...new Set(exchanges.flatMap(({ from, to }) => [from, to]))];
+  const keyOf = (one: Exchange): string => [isWaiting(one), one.method, outcomeOf(one)].join(' ');
+  // A stuck handler says most about the cause. A redirect, which names a node, and a lost request say least.
+  const rankOf = ([first]: readonly Exchange[]): number => {
+    const text = first?.reply?.text;
+    if (text === undefined) return isUnanswered(first) ? 3 : 0;
+    return nodes.some((node) => text.includes(`"${node}"`)) ? 1 : 2;
+  };
+  const loops = groupBy(exchanges, keyOf)
+    .filter((loop) => !EMPTY.has(loop[0]?.reply?.text ?? '') && persists(loop, halfwayMs))
+    .sort((a, b) => rankOf(b) - rankOf(a) || b.length - a.length);
+  const own = loops.filter((loop) => loop.some(isWaiting)).slice(0, 2);
+  const others = loops.filter((loop) => !loop.some(isWaiting) && (own.length === 0 || rankOf(loop) > 1));
+  return [...own, ...others.slice(0, NAMED_PARTS)];
+}
+
+/** Returns a key that is equal for calls that ended the same way, apart from numbers and node names. */
+function outcomeOf(exchange: Exchange): string {
+  const { reply } = exchange;
+  return reply === undefined ? String(isUnanswered(exchange)) : quote(reply.text.replace(/\w*\d\w*/g, '#'));
+}
+
+/** Gives an example of each of the last few kinds of calls. Polls that found no news don't count. */
+export function describeKinds(exchanges: readonly Exchange[]): Sentence[] {
+  const telling = exchanges.filter(({ reply }) => !EMPTY.has(reply?.text ?? ''));
+  const kinds = groupBy(telling, (one) => `${one.method} ${outcomeOf(one)}`);
+  return kinds
+    .slice(-NAMED_PARTS)
+    .flatMap((kind) => kind.slice(0, 1))
+    .map((one) =>
+      say('exchange', {
+        from: one.from,
+        to: one.to,
+        method: one.method,
+        request: quote(one.request),
+        outcome: describeOutcome(one),
+      }),
+    );
+}
+
+function describeOutcome(exchange: Exchange): Sentence {
+  const { reply } = exchange;
+  if (reply !== undefined) return say('with the reply', { reply: quote(reply.text) });
+  return say(isUnanswered(exchange) ? 'without a reply' : 'but lost', {});
+}
+
+/** True for a loop that still ran in the second half of the wait, and for a call that a handler sat on. */
+function persists(loop: readonly Exchange[], halfwayMs: number): boolean {
+  const last = loop.at(-1);
+  return isUnanswered(last) || (loop.length >= MIN_REPEATS && (last?.sentMs ?? 0) >= halfwayMs);
+}
+
+function isUnanswered(exchange: Exchange | undefined): boolean {
+  return exchange !== undefined && exchange.reply === undefined && exchange.arrivalsMs.length > 0;
+}
+
+function describeLoop(loop: readonly Exchange[]): Sentence | undefined {
+  const last = loop.at(-1);
+  if (last === undefined) return undefined;
+  const nodes = (end: 'from' | 'to'): NodeId[] => [...new Set(loop.map((one) => one[end]))].sort();
+  const values = { count: loop.length, from: nodes('from'), to: nodes('to'), method: last.method };
+  if (last.reply !== undefined) return say('calls answered', { ...values, reply: quote(last.reply.text) });
+  return say(isUnanswered(last) ? 'calls unanswered' : 'calls lost', values);
+}
+
+/** Describes the last request in which a node other than its writer passed on a value. */
+function describeTransfer(
+  exchanges: readonly Exchange[],
+  value: string,
+  boots: Records['boots'],
+): Sentence | undefined {
+  const carriers = exchanges.filter(({ request }) => request.includes(value));
+  const last = carriers.findLast(({ from }) => from !== carriers[0]?.from);
+  if (last === undefined) return undefined;
+  const { from, to, method, sentMs } = last;
+  const outcome = describeOutcome(last);
+  const carried = say('carried', { value, from, to, method, at: formatMs(sentMs), outcome });
+  // The node that should pass it on next may have forgotten to.
+  const holder = last.arrivalsMs.length === 0 ? from : to;
+  const boot = boots.find(({ node, atMs }) => node === holder && atMs > sentMs);
+  return boot === undefined
+    ? carried
+    : say('sentences', {
+        parts: [carried, say('restarted after', { node: holder, at: formatMs(boot.atMs) })],
+      });
+}
+
+/** Describes the latest request that reached nobody and was its caller's last call of that method to that node. */
+function describeAbandoned(exchanges: readonly Exchange[], nowMs: number): Sentence | undefined {
+  const contentOf = ({ method, request }: Exchange): string => `${method} ${request}`;
+  const delivered = new Set(exchanges.filter(({ arrivalsMs }) => arrivalsMs.length > 0).map(contentOf));
+  const [last] = groupBy(exchanges, ({ from, to, method }) => `${from} ${to} ${method}`)
+    .flatMap((link) => (link.length < MIN_REPEATS ? link.slice(-1) : []))
+    .filter((one) => !delivered.has(contentOf(one)) && one.sentMs <= nowMs - IN_FLIGHT_MS)
+    .sort((a, b) => b.sentMs - a.sentMs);
+  if (last === undefined) return undefined;
+  const { from, to, method, request, sentMs } = last;
+  return say('not retried', {
+    from,
+    to,
+    method,
+    request: quote(request),
+    at: formatMs(sentMs),
+  });
+}

@@ -1,0 +1,197 @@
+import { describe, expect, it } from 'vitest';
+import { Evidence } from '../../src/evidence/evidence.ts';
+import type { Lead } from '../../src/suite/verdict.ts';
+
+/** Feeds the evidence by hand. Every step takes one virtual millisecond. */
+class Run {
+  readonly #world = { nowUs: 0, sequence: 0 };
+  readonly #evidence = new Evidence(this.#world);
+
+  get now(): number {
+    return this.#world.nowUs / 1000;
+  }
+
+  wait(ms = 1): this {
+    this.#world.nowUs += ms * 1000;
+    this.#world.sequence++;
+    return this;
+  }
+
+  /** Makes a call such as `c1 n1 kv.put`. The callee writes `stores`, and answers if there is a `reply`. */
+  call(header: string, request: unknown, fate: Fate = {}): this {
+    const [from = '', to = '', method = ''] = header.split(' ');
+    const call = { name: method };
+    this.wait().#evidence.called(call, { from, to, method, scope: method.split('.')[0] ?? '' }, request);
+    if (fate.isLost === true) return this;
+    this.#evidence.received(call, from, true);
+    if (fate.stores !== undefined) this.#write(to, fate.stores, request);
+    if (!('reply' in fate)) return this;
+    this.#evidence.answered(call, fate.reply);
+    this.#evidence.received(call, to, false);
+    return this;
+  }
+
+  write(node: string, key: string, value: unknown): this {
+    this.wait().#write(node, key, value);
+    return this;
+  }
+
+  boot(node: string): this {
+    this.wait().#evidence.booted(node);
+    return this;
+  }
+
+  explain(lead: Lead, node?: string): string | undefined {
+    return this.#evidence.follow(lead, node)?.sentence.toString();
+  }
+
+  #write(node: string, key: string, value: unknown): void {
+    this.#evidence.kept(this.#evidence.submitted(node, '', [[key, value]], 1), 1);
+  }
+}
+
+interface Fate {
+  readonly isLost?: boolean;
+  readonly stores?: string;
+  readonly reply?: unknown;
+}
+
+const V = '<v7>';
+
+describe('a wait that timed out', () => {
+  const STALL = { kind: 'stall', sinceMs: 0, waiting: ['c1'] } as const;
+
+  it('names the replies that kept coming, and leaves out heartbeats and empty polls', () => {
+    const run = new Run();
+    for (let round = 0; round < 3; round++) {
+      run.call('c1 n2 kv.put', V, { reply: { leader: 'n1' } }).call('c1 n1 kv.put', V, { reply: 'locked' });
+      run.call('n1 n2 raft.append', [], { reply: true }).call('n1 n2 kv.poll', 1, { reply: [] });
+    }
+    expect(run.explain(STALL)).toBe(
+      'While the test waited (0.0 ms to 12.0 ms): c1 sent 3 × kv.put to n1, and the reply was "locked"; ' +
+        'c1 sent 3 × kv.put to n2, and the reply was {leader: "n1"}.',
+    );
+  });
+
+  it('names a handler that never replied, unless the call is recent', () => {
+    const run = new Run().call('c1 n1 kv.put', V);
+    expect(run.explain(STALL)).toBeUndefined();
+    expect(run.wait(600).explain(STALL)).toContain('c1 sent 1 × kv.put to n1, and the handler never replied');
+  });
+
+  it('names requests that keep getting lost', () => {
+    const run = new Run();
+    for (let round = 0; round < 3; round++) run.call('c1 n1 kv.put', V, { isLost: true }).wait(600);
+    expect(run.explain(STALL)).toMatch(/: c1 sent 3 × kv.put to n1 that never arrived\.$/);
+  });
+
+  it('names a lost request only if nobody retried it', () => {
+    const run = new Run().call('c1 n1 kv.put', V, { isLost: true }).wait(600);
+    expect(run.explain(STALL)).toBe(
+      'At 1.0 ms, kv.put "<v7>" from c1 to n1 was lost, and c1 never sent it to n1 again.',
+    );
+    expect(run.call('c1 n2 kv.put', V, { reply: 1 }).explain(STALL)).toBeUndefined();
+  });
+
+  it('says so if all nodes fell silent', () => {
+    const run = new Run().call('c1 n1 kv.put', V, { reply: 1 }).wait(999);
+    expect(run.explain({ ...STALL, sinceMs: 100 })).toMatch(
+      /^No request was sent between 100.0 ms and 1000.0 ms/,
+    );
+  });
+
+  it.each([
+    [{ isLost: true }, 'but that request never arrived. n1 then restarted at 3.0 ms.'],
+    [{ reply: 'ok' }, 'and the reply was "ok". n2 then restarted at 4.0 ms.'],
+    [{}, 'and the handler never replied. n2 then restarted at 4.0 ms.'],
+  ])('follows the value that a client needs to its last transfer: %o', (fate, end) => {
+    const run = new Run().call('c1 n1 kv.put', V, { reply: 1 }).call('n1 n2 kv.move', [V], fate);
+    expect(
+      run
+        .boot('n1')
+        .boot('n2')
+        .explain({ ...STALL, text: V }),
+    ).toBe(`Servers last passed on <v7> at 2.0 ms, in kv.move from n1 to n2, ${end}`);
+  });
+});
+
+describe('a write that took effect twice', () => {
+  const REPEATED = { kind: 'repeated', texts: [V] } as const;
+
+  it('is traced to a restart between the two requests', () => {
+    const run = new Run().call('c1 n1 kv.put', V, { stores: 'snapshot' }).boot('n1');
+    expect(run.call('c1 n1 kv.put', V, { stores: 'log/9' }).explain(REPEATED)).toBe(
+      'kv.put from c1 carried <v7> to n1 at 1.0 ms, and again to n1 at 3.0 ms. By then, n1 had the first copy on ' +
+        'disk in "snapshot". n1 had restarted at 2.0 ms, so check what it restores about earlier requests.',
+    );
+  });
+
+  it('is traced to the message that brought the first copy to another server', () => {
+    const run = new Run().call('c1 n1 kv.put', V, { stores: 'k' }).call('n1 n2 kv.move', V, { stores: 'k' });
+    expect(run.call('c1 n2 kv.put', V, { stores: 'l' }).explain(REPEATED)).toContain(
+      'It got that copy at 2.0 ms, while handling kv.move from n1, so check',
+    );
+  });
+
+  it('is blamed on the servers if only one request arrived', () => {
+    expect(new Run().call('c1 n1 kv.put', V).explain(REPEATED)).toBe(
+      'Only one request with <v7> arrived, at n1, so the servers themselves repeated it.',
+    );
+  });
+
+  it('may be a write that the client reported as rejected without a reply', () => {
+    const run = new Run().call('c1 n1 kv.put', V, { stores: 'k', reply: false });
+    const lead = (atMs: number): Lead => ({ kind: 'repeated', texts: [], rejected: [{ text: V, atMs }] });
+    expect(run.explain(lead(1))).toBeUndefined();
+    expect(run.explain(lead(0.5))).toBe(
+      'c1 reported <v7> as rejected at 0.5 ms, but not in response to a reply. n1 stored it at 1.0 ms.',
+    );
+  });
+});
+
+describe('a read that missed a write', () => {
+  const explain = (run: Run, server: string): string | undefined =>
+    run
+      .call(`c2 ${server} kv.get`, 'k', { reply: '' })
+      .explain({ kind: 'unseen', text: V, read: { node: 'c2', atMs: run.now } });
+
+  it('names a server that answered without the value and without asking the others', () => {
+    const run = new Run()
+      .call('n2 n1 raft.append', [], { reply: true })
+      .call('c1 n1 kv.put', V, { stores: 'k' });
+    expect(explain(run, 'n2')).toBe(
+      'n2 answered the read at 3.0 ms, and did not have <v7> on disk. It received no reply from another server ' +
+        'between the request and its answer. <v7> is on disk on n1, and never reached another disk.',
+    );
+  });
+
+  it('names a server that had the value, and the calls between servers since the write', () => {
+    const run = new Run().call('c1 n2 kv.put', V, { stores: 'k' }).call('n2 n1 kv.abort', 4, { reply: 'ok' });
+    expect(explain(run.write('n1', 'log/1', V), 'n1')).toBe(
+      'n1 answered the read at 4.0 ms. It had stored <v7> in "log/1" at 3.0 ms, but the answer omits it. ' +
+        'Between the write and the read: n2 sent kv.abort 4 to n1, and the reply was "ok".',
+    );
+  });
+});
+
+describe('a node that is missing a value', () => {
+  const LOST = { kind: 'lost', text: V } as const;
+  const stored = (): Run => new Run().write('n1', 'k', V).write('n2', 'k', V);
+
+  it('may have it on its own disk', () => {
+    expect(stored().explain(LOST, 'n2')).toBe(
+      '<v7> is on disk on n1, n2, and no server has dropped it. n2 itself has it, in "k".',
+    );
+  });
+
+  it('may have ignored it in a request or a reply', () => {
+    expect(stored().call('n1 n3 raft.append', [V]).explain(LOST, 'n3')).toContain(
+      'n3 received it at 3.0 ms, in raft.append from n1, but has not stored it.',
+    );
+    expect(
+      stored()
+        .call('n3 n1 raft.prepare', 5, { reply: [V] })
+        .explain(LOST, 'n3'),
+    ).toContain('n3 received it at 3.0 ms, in the reply to raft.prepare from n1, and did not use it.');
+  });
+});
