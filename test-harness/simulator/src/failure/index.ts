@@ -12,6 +12,14 @@ export {
 } from './failure-file.ts';
 export type { Failure, FailureContext } from './failure-file.ts';
 export { contradictsSchema, phraseSchema, quickPhraseSchema } from './phrase-schema.ts';
-export { causesOf, failedAt, firstBroken, handlersThrew, threwSentence, toldBy } from './told.ts';
+export {
+  causesOf,
+  failedAt,
+  describeExplanation,
+  firstBroken,
+  handlersThrew,
+  threwSentence,
+  toldBy,
+} from './told.ts';
 export type { Told } from './told.ts';
 export { SHARED_DEVICE_SITES } from '../world/chooser.ts';

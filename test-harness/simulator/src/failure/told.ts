@@ -33,6 +33,15 @@ export function firstBroken(explanation: NonNullable<Failure['verdict']['explana
   });
 }
 
+/** Describes a failure's explanation: an earlier broken invariant, or the cause that the harness found. */
+export function describeExplanation(
+  failure: { readonly property: string; readonly atMs?: number | undefined },
+  explanation: NonNullable<Failure['verdict']['explanation']>,
+): Sentence {
+  const isFinding = explanation.property === failure.property && explanation.atMs === failure.atMs;
+  return isFinding ? textOf(worded(explanation.message, explanation.phrase)) : firstBroken(explanation);
+}
+
 /** Sentences about the cause of a failure: those to read before the violation, and those to read after it. */
 export function causesOf({ verdict, threw }: Pick<Failure, 'verdict' | 'threw'>): {
   readonly before: readonly Sentence[];

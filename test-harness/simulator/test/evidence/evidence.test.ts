@@ -1,6 +1,6 @@
 import type { Host } from '@lockstep/api';
 import { describe, expect, it } from 'vitest';
-import { causesOf } from '../../src/failure/index.ts';
+import { causesOf, describeExplanation } from '../../src/failure/index.ts';
 import { disk } from '../../src/faults/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
 import { inspector } from '../../src/services/index.ts';
@@ -56,6 +56,14 @@ async function explain(script: (world: World) => Promise<void>, program = store)
 }
 
 const LOST = { kind: 'lost', text: '<v7>' } as const;
+
+it('labels an explanation as earlier only if it is another violation', () => {
+  const found = { kind: 'liveness', property: 'progress', message: 'c1 kept retrying.', atMs: 9 } as const;
+  expect(String(describeExplanation({ property: 'progress', atMs: 9 }, found))).toBe('c1 kept retrying.');
+  expect(String(describeExplanation({ property: 'durability', atMs: 12 }, found))).toMatch(
+    /^First, at 9.0 ms/,
+  );
+});
 
 describe('a lost value', () => {
   it('is traced to the write that dropped it first, and to the last copy', async () => {

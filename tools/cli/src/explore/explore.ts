@@ -48,9 +48,7 @@ function chooseScenarios(lab: LabInfo, names: readonly string[] | undefined): re
   const short = (id: string): string => id.split('/').at(-1) ?? id;
   if (lab.scenarios.length === 0) {
     const search = `${ownCommand()} explore ${lab.id} --minutes 5`;
-    throw new UsageError(
-      `${lab.title} has no scenarios to explore. To search random runs instead: ${search}`,
-    );
+    throw new UsageError(`${lab.id} has no scenarios to explore. To search random runs instead: ${search}`);
   }
   return (names ?? lab.scenarios.map(({ id }) => id)).map((name) => {
     const found = lab.scenarios.find(({ id }) => id === name || short(id) === name);

@@ -102,7 +102,11 @@ function explainShown(result: TestResult): string {
     ...(failure === undefined ? [] : [`${failure.property}: ${failure.message}`]),
     ...(failure?.explanation === undefined
       ? []
-      : [`First: ${failure.explanation.property}: ${failure.explanation.message}`]),
+      : [
+          failure.explanation.property === failure.property
+            ? failure.explanation.message
+            : `First: ${failure.explanation.property}: ${failure.explanation.message}`,
+        ]),
     ...(failure === undefined || isSearch(result.id) ? [] : [`${passed} of ${runs + skipped} seeds passed.`]),
     ...(failure?.stack === undefined ? [] : [failure.stack]),
     ...(note === undefined ? [] : [note]),

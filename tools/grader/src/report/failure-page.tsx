@@ -1,6 +1,6 @@
 import { formatMs } from '@lockstep/test-harness/text';
 import {
-  firstBroken,
+  describeExplanation,
   headline,
   renderTimeline,
   timelineLegend,
@@ -35,7 +35,9 @@ export function renderFailurePage(
       <div class="failure">
         <h4>{headline(verdict)}</h4>
         <p>{visibleText(verdict.message)}</p>
-        {verdict.explanation !== undefined && <p>{visibleText(String(firstBroken(verdict.explanation)))}</p>}
+        {verdict.explanation !== undefined && (
+          <p>{visibleText(String(describeExplanation(verdict, verdict.explanation)))}</p>
+        )}
       </div>
       {verdict.stack !== undefined && <pre>{visibleLines(verdict.stack)}</pre>}
       <p>

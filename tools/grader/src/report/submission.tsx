@@ -1,5 +1,5 @@
 import { formatMs } from '@lockstep/test-harness/text';
-import { firstBroken, headline, visibleText, worded } from '@lockstep/test-harness/trace';
+import { describeExplanation, headline, visibleText, worded } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import { isSearch } from '../config/search-plan.ts';
 import { describeCappedPoints, describeCeiling } from '../points/ceiling.ts';
@@ -160,7 +160,7 @@ function FailureGroup({ tests }: { readonly tests: readonly TestResult[] }): VNo
       </h4>
       <p>{visibleText(say(worded(failure.message, failure.phrase)))}</p>
       {failure.explanation !== undefined && (
-        <p class="soft">{visibleText(say(firstBroken(failure.explanation)))}</p>
+        <p class="soft">{visibleText(say(describeExplanation(failure, failure.explanation)))}</p>
       )}
       <p class="soft">{say(`Seen in ${first.id}${where}${when}${seed}.`)}</p>
       {failure.artefact !== undefined && (
