@@ -12,6 +12,8 @@ import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { historyOf } from './history.ts';
 import { median, timed, type Cost } from './measure.ts';
 
+/** Both versions grade the other one's examples, so that they get the same class. */
+const CLASS = 'examples/submissions/raft';
 const LABS = ['mapreduce', 'primary-backup', 'raft', 'kv', 'shardkv'];
 const COMMAND = 'tools/cli/bin/lockstep.mjs';
 const COUNT_WORDS =
@@ -36,6 +38,11 @@ if (!Number.isInteger(rounds) || rounds < 1)
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
 let outputs = 0;
 
+/** Returns an unused path, so that a command can't reuse the work of an earlier round. */
+function newOutput(): string {
+  return join(folder, `out-${outputs++}`);
+}
+
 function lockstep(root: string, ...args: readonly string[]): string {
   return [process.execPath, join(root, COMMAND), ...args].map((part) => `'${part}'`).join(' ');
 }
@@ -56,14 +63,24 @@ function besideOther(other: string): Pair[] {
       theirs: () => LABS.map((lab) => lockstep(other, 'test', lab, '--seeds', '1')).join(' && '),
     },
     ...LABS.map((lab) => both(`one seed of ${lab}, over ${other}`, 'test', lab, '--seeds', '1')),
+    gradeClass(other),
     both(`a history of 100,000 operations, over ${other}`, 'check', history),
   ];
+}
+
+function gradeClass(other: string): Pair {
+  const grade = (root: string): string =>
+    lockstep(root, 'grade', join(other, CLASS), '--lab', 'raft', '--seeds', '5', '--out', newOutput());
+  return {
+    title: `the class of Raft examples with five seeds, over ${other}`,
+    ours: () => grade(REPO_ROOT),
+    theirs: () => grade(other),
+  };
 }
 
 async function wordCount(): Promise<Pair> {
   const input = join(folder, 'text');
   await generateText({ seed: '1', files: 8, bytes: 30_000_000, words: 20_000, folder: input });
-  const out = (): string => join(folder, `out-${outputs++}`);
   return {
     title: 'word count of 30 MB with two workers, over awk and sort',
     ours: () =>
@@ -74,7 +91,7 @@ async function wordCount(): Promise<Pair> {
         'word-count',
         input,
         '--out',
-        out(),
+        newOutput(),
         '--reduce',
         '4',
         '--workers',
