@@ -1,4 +1,4 @@
-import type { Row, RunDefect, TestInfo } from '@lockstep/test-harness/runner';
+import { ChildKeeper, type Row, type RunDefect, type TestInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { isShown, type Grading } from './config/grading.ts';
 import type { LabPlan } from './config/plan.ts';
@@ -42,7 +42,7 @@ export interface LabScores {
 
 /**
  * With `untilDecided`, seeds run in rounds. The first round has one seed, and each later one has this many times the
- * seeds run so far. Every round costs a process start.
+ * seeds run so far.
  */
 const ROUND = 3;
 
@@ -77,6 +77,8 @@ class Scoring {
   readonly #tests: readonly Progress[];
   /** Wall time of all runs so far, in ms. `limits.wallMs` applies to this total, not to each job. */
   #spentMs = 0;
+  /** All rounds share one child, because a new one is slow until V8 has optimized its code. */
+  readonly #keeper = new ChildKeeper();
 
   constructor(task: LabTask) {
     this.#task = task;
@@ -97,10 +99,14 @@ class Scoring {
       for (const progress of this.#tests)
         if (i < plan.seedsOf(progress.test.id)) wanted.push(this.#draw(progress));
     }
-    while (wanted.length > 0) {
-      onPlanned(wanted.length);
-      await this.#make(wanted);
-      wanted = await this.#assessAll();
+    try {
+      while (wanted.length > 0) {
+        onPlanned(wanted.length);
+        await this.#make(wanted);
+        wanted = await this.#assessAll();
+      }
+    } finally {
+      await this.#keeper.close();
     }
     return this.#finish();
   }
@@ -142,7 +148,8 @@ class Scoring {
     const { engine, loaded, plan, grading, signal, parallel, onRun } = this.#task;
     const earlier = this.#tests.flatMap(({ runs }) => runs);
     const base = { ...jobBase(loaded), earlier, spentMs: this.#spentMs, limits: grading.limits };
-    const outcome = await runMany(engine, base, requests, { signal, parallel, onRow: onRun });
+    const keepers = [this.#keeper];
+    const outcome = await runMany(engine, base, requests, { signal, parallel, keepers, onRow: onRun });
     // If one of the teacher's tests throws, only that test's points are affected.
     const areAdded = outcome.defects.every(({ test }) => plan.hidden.has(test));
     refuseFault(signal, outcome.isOfRuns === true && areAdded ? undefined : outcome.internalError);

@@ -162,6 +162,22 @@ describe('grading a class', () => {
     expect(results.submissions[0]).toMatchObject({ points: 11, possible: 16 });
   });
 
+  test("runs all of a submission's rounds in one child, which nobody else uses", async () => {
+    for (const name of ['ann', 'bob']) handIn(name, 'toy.ts');
+    const engine = new ScriptedEngine([LAB], () => 'pass');
+    const { runJob } = engine;
+    const users = new Map<unknown, Set<string>>();
+    engine.runJob = (job, onRow, options) => {
+      users.set(options.keeper, new Set(users.get(options.keeper)).add(job.implementation.name));
+      return runJob(job, onRow, options);
+    };
+    await toy.grade({ labs: [LAB], engine });
+    expect(engine.jobs.filter(({ implementation }) => implementation.name === 'ann').length).toBeGreaterThan(
+      1,
+    );
+    expect([...users.values()].map((names) => [...names].join()).sort()).toEqual(['ann', 'bob', 'reference']);
+  });
+
   test('limits the total time of all rounds', async () => {
     handIn('ann', 'toy.ts');
     const { engine } = await grade(({ name }) => (name === 'reference' ? { reached: ['split'] } : 'pass'));

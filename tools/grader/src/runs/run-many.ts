@@ -32,7 +32,7 @@ export interface RunManyOptions {
   readonly onRow?: ((row: Row) => void) | undefined;
   /** Stop as soon as a run fails. */
   readonly bail?: boolean;
-  /** Reusable child processes, one for each parallel job. Use them only for the user's own code. */
+  /** Reusable child processes, one for each parallel job. Never share one between submissions. */
   readonly keepers?: readonly ChildKeeper[];
   /** Earlier costs of the tests, used to balance the work. */
   readonly costs?: Costs;
