@@ -15,6 +15,7 @@ import {
 import { lockFolder, type FolderLock } from './output/folder-lock.ts';
 import { hasWork, lostRows, mergeRows } from './output/merge-rows.ts';
 import { testsOf } from './runs/implementation.ts';
+import { withSpareCores } from './runs/spare-cores.ts';
 import type { ResultsFolder } from './output/results-folder.ts';
 import { isClass, Regrade } from './regrade.ts';
 import type { Results, SubmissionResult } from './results.ts';
@@ -27,6 +28,8 @@ export interface FolderOptions extends Pick<
 > {
   /** Grade only these students, given by name, id or email. Default: all. */
   readonly students?: readonly string[];
+  /** The number of cores on this machine that runs may use. Those without a submission help the others. Default: 0. */
+  readonly cores?: number;
   /** Discard the stored runs. */
   readonly isFresh?: boolean;
   /** Called with each new row as soon as it is ready. */
@@ -91,12 +94,13 @@ async function update(
   const warning = regrade.warning();
   if (warning !== undefined) options.onSetAside?.(warning);
   if (options.isFresh === true) rmSync(folder.runs, { recursive: true, force: true });
-  const { jobs, watchJobs, walls, progress, signal } = options;
-  const stored = withStoredRuns(engine, folder.runs, {
+  const { jobs, cores = 0, watchJobs, walls, progress, signal } = options;
+  const soFar = new SoFar(grading, folder, options);
+  const helped = withSpareCores(engine, () => cores - soFar.left);
+  const stored = withStoredRuns(helped, folder.runs, {
     suitesOf: (lab, test) => grading.plans.find((one) => one.lab.id === lab)?.suitesOf(test),
     onMade: () => progress?.made?.(),
   });
-  const soFar = new SoFar(grading, folder, options);
   const replacement = await regrade.replacement(engine);
   const graded = await gradeClass(stored, labs, replacement?.graded ?? regrade.submissions, grading, {
     jobs,
@@ -174,6 +178,11 @@ class SoFar {
         onResult?.(short);
       },
     };
+  }
+
+  /** How many submissions are still to be graded. */
+  get left(): number {
+    return this.#all - this.#rows.length;
   }
 
   has({ name }: SubmissionResult): boolean {

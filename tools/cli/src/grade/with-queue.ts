@@ -5,7 +5,10 @@ import { engine } from '../shared/harness.ts';
 import { defaultJobs } from '../shared/options.ts';
 
 /** The engine that executes the runs, and how many submissions it takes at once. */
-export type RunsWhere = readonly [engine: Engine, pace: Pick<FolderOptions, 'jobs' | 'watchJobs' | 'walls'>];
+export type RunsWhere = readonly [
+  engine: Engine,
+  pace: Pick<FolderOptions, 'jobs' | 'cores' | 'watchJobs' | 'walls'>,
+];
 
 /** Where to grade: on this machine, or on the workers of a queue. */
 export interface Where {
@@ -20,7 +23,10 @@ export async function withRunsWhere<T>(
   onNote: (sentence: string) => void,
   grade: (...where: RunsWhere) => Promise<T>,
 ): Promise<T> {
-  if (queue === undefined) return grade(engine, { jobs: jobs ?? defaultJobs(), walls: osWalls });
+  if (queue === undefined) {
+    const here = jobs ?? defaultJobs();
+    return grade(engine, { jobs: here, cores: Math.min(here, defaultJobs()), walls: osWalls });
+  }
   // The Redis client is large, so load it only when it's needed.
   const { queuedEngine } = await import('@lockstep/queue');
   const queued = await sayWhatIsWrongWithQueue(() => queuedEngine(engine, { url: queue, labs, onNote }));

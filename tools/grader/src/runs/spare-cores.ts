@@ -1,0 +1,133 @@
+import { ChildKeeper, type Job, type Row, type RunJobOptions } from '@lockstep/test-harness/runner';
+import type { Engine, EngineOutcome } from './engine.ts';
+import { keyOf } from './run-many.ts';
+
+/*
+ * At the end of a class, or with a single submission, some cores have nothing to do. They become helpers, which work
+ * backwards from the end of a job while the job itself goes on as usual. The job stops once the helpers have made all
+ * of its remaining runs. A run is a pure function, so it doesn't matter who made it.
+ *
+ * That isn't true once a run kills its process, because what is skipped then depends on the order of the runs. In that
+ * case the helpers' rows are discarded.
+ */
+
+/** How many runs a helper takes at a time. The job may repeat these when it catches up. */
+const BATCH = 4;
+
+/** A new child is slow at first, so it's only worth starting if the runs that no one has taken need this long. */
+const LEAST_LEFT_MS = 2000;
+
+/** Counts the cores that no submission and no helper is using. */
+interface Cores {
+  readonly spare: () => number;
+  helping: number;
+}
+
+/**
+ * Wraps an engine so that spare cores speed up long jobs. The rows and their order stay the same.
+ *
+ * @param spare returns the number of cores that have no submission to grade.
+ */
+export function withSpareCores(engine: Engine, spare: () => number): Engine {
+  const cores: Cores = { spare, helping: 0 };
+  return {
+    ...engine,
+    runJob: (job, onRow, options) =>
+      canBeShared(job)
+        ? new SharedJob(engine, job, cores).run(onRow, options)
+        : engine.runJob(job, onRow, options),
+  };
+}
+
+function canBeShared({ search, record, untilFailure, earlier = [] }: Job): boolean {
+  return search === undefined && record !== true && untilFailure !== true && !earlier.some(isLost);
+}
+
+function isLost({ traceHash }: Row): boolean {
+  return traceHash === '';
+}
+
+class SharedJob {
+  readonly #engine: Engine;
+  readonly #job: Job;
+  readonly #cores: Cores;
+  /** The helpers' rows, by key. */
+  readonly #ahead = new Map<string, Row>();
+  readonly #helpers: Promise<void>[] = [];
+  readonly #stopJob = new AbortController();
+  readonly #stopHelpers = new AbortController();
+  /** The index of the job's next run. */
+  #next = 0;
+  /** The helpers have taken the runs from this index on. */
+  #taken: number;
+  /** The wall time of the runs before `#next`, in ms. */
+  #spentMs = 0;
+
+  constructor(engine: Engine, job: Job, cores: Cores) {
+    this.#engine = engine;
+    this.#job = job;
+    this.#cores = cores;
+    this.#taken = job.runs.length;
+  }
+
+  async run(onRow: (row: Row) => void, { signal: interrupt, keeper }: RunJobOptions): Promise<EngineOutcome> {
+    const signal = AbortSignal.any([this.#stopJob.signal, ...(interrupt === undefined ? [] : [interrupt])]);
+    const take = (row: Row): void => {
+      onRow(row);
+      this.#advance(row);
+    };
+    try {
+      const outcome = await this.#engine.runJob(this.#job, take, { signal, keeper });
+      if (!this.#stopJob.signal.aborted) return outcome;
+      const rest = this.#job.runs.slice(this.#next).flatMap((run) => this.#ahead.get(keyOf(run)) ?? []);
+      for (const row of rest) onRow(row);
+      return { ...outcome, rows: [...outcome.rows, ...rest] };
+    } finally {
+      this.#stopHelpers.abort();
+      await Promise.all(this.#helpers);
+    }
+  }
+
+  #advance(row: Row): void {
+    const { runs } = this.#job;
+    // A run in which the test throws has no row, so this may move on by more than one.
+    while (this.#next < runs.length) {
+      const run = runs[this.#next++];
+      if (run?.test === row.test && run.seed === row.seed) break;
+    }
+    this.#spentMs += row.wallMs;
+    this.#review(row);
+    const leftMs = (this.#spentMs / this.#next) * (this.#taken - this.#next);
+    const isWanted = leftMs >= LEAST_LEFT_MS && !this.#stopHelpers.signal.aborted;
+    if (isWanted && this.#cores.spare() > this.#cores.helping) this.#helpers.push(this.#help());
+  }
+
+  /** Stops the helpers if this row is of a lost run, and the job if the helpers have made the rest. */
+  #review(row: Row): void {
+    if (isLost(row)) this.#stopHelpers.abort();
+    if (this.#stopHelpers.signal.aborted || this.#next < this.#taken) return;
+    const rest = this.#job.runs.slice(this.#next);
+    if (rest.length > 0 && rest.every((run) => this.#ahead.has(keyOf(run)))) this.#stopJob.abort();
+  }
+
+  async #help(): Promise<void> {
+    const { signal } = this.#stopHelpers;
+    const keeper = new ChildKeeper();
+    const take = (row: Row): void => {
+      if (!isLost(row)) this.#ahead.set(keyOf(row), row);
+      this.#review(row);
+    };
+    this.#cores.helping++;
+    try {
+      while (!signal.aborted && this.#taken > this.#next + 1) {
+        const end = this.#taken;
+        this.#taken = Math.max(this.#next + 1, end - BATCH);
+        const runs = this.#job.runs.slice(this.#taken, end).reverse();
+        await this.#engine.runJob({ ...this.#job, runs }, take, { signal, keeper });
+      }
+    } finally {
+      await keeper.close();
+      this.#cores.helping--;
+    }
+  }
+}
