@@ -1,6 +1,8 @@
 import type { RunResult } from '../suite/run.ts';
 import { boundedViolation } from '../suite/verdict.ts';
 import type { Verdict, Violation } from '../suite/verdict.ts';
+import type { FatalRejection } from './rejections.ts';
+import { describeViolation } from './world.ts';
 import type { World } from './world.ts';
 
 /**
@@ -26,6 +28,32 @@ export function toVerdict(
       ? undefined
       : { ...boundedViolation({ kind, property, message: String(phrase), phrase }), atMs });
   return { status: 'fail', ...violation, atMs, ...(explanation === undefined ? {} : { explanation }) };
+}
+
+/** Makes a run fail at a rejection that was never handled. Later events can't explain it, so they are cut off. */
+export function endedByRejection(
+  result: RunResult,
+  { failure, atUs, sequence, cause }: FatalRejection,
+): RunResult {
+  const { trace, states = [], verdict } = result;
+  const atMs = atUs / 1000;
+  const explanation = verdict.status === 'fail' ? verdict.explanation : undefined;
+  const earlier = explanation === undefined || explanation.atMs > atMs ? {} : { explanation };
+  const failed: RunResult = { ...result, verdict: { status: 'fail', ...failure, atMs, ...earlier } };
+  if (trace === undefined) return failed;
+  const end = {
+    sequence: sequence + 1,
+    atUs,
+    kind: 'violation',
+    ...(failure.node === undefined ? {} : { node: failure.node }),
+    ...(cause === 0 ? {} : { parent: cause }),
+    ...describeViolation(failure),
+  } as const;
+  return {
+    ...failed,
+    trace: [...trace.filter((event) => event.sequence <= sequence), end],
+    states: states.filter(([at]) => at <= sequence),
+  };
 }
 
 /** Makes an earlier uncaught exception the explanation of a failure. */

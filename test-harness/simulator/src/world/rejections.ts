@@ -1,19 +1,18 @@
 import { say } from '../evidence/words.ts';
-import type { StateChange } from '../trace/states.ts';
-import type { TraceEvent } from '../trace/event.ts';
 import type { RejectionListener } from './engine.ts';
 import type { Incarnation } from './node.ts';
 import { boundedViolation } from '../suite/verdict.ts';
 import type { Violation } from '../suite/verdict.ts';
 import { describeThrown } from './thrown.ts';
-import { describeViolation, Scheduled } from './world.ts';
+import { Scheduled } from './world.ts';
 import type { Failure, World } from './world.ts';
 
 /** How long a rejection may stay unhandled before it counts as a crash, in virtual ms. */
 export const UNHANDLED_GRACE_MS = 5_000;
 
-/** The position of an event in the run. */
-interface Place {
+/** A rejection that crashed its node, and its position in the run. */
+export interface FatalRejection {
+  readonly failure: Failure;
   readonly atUs: number;
   /** The sequence number of the last recorded event, or 0. */
   readonly sequence: number;
@@ -33,42 +32,6 @@ interface Uncaught {
 /** Failed calls and writes. Correct code often handles these a little later. */
 const ROUTINE = /^(RpcError|DiskError)\b/;
 
-/** A crash that we detect only some time after it happened. */
-export class LateCrash {
-  readonly failure: Failure;
-  readonly #place: Place;
-
-  constructor(failure: Failure, place: Place) {
-    this.failure = boundedViolation(failure);
-    this.#place = place;
-  }
-
-  /** Virtual time in ms. */
-  get atMs(): number {
-    return this.#place.atUs / 1000;
-  }
-
-  /** Cuts a trace off at the crash. Later events can't explain it. */
-  endOf(trace: readonly TraceEvent[]): TraceEvent[] {
-    const { atUs, sequence, cause } = this.#place;
-    const { node } = this.failure;
-    const end = {
-      sequence: sequence + 1,
-      atUs,
-      kind: 'violation',
-      ...(node === undefined ? {} : { node }),
-      ...(cause === 0 ? {} : { parent: cause }),
-      ...describeViolation(this.failure),
-    } as const;
-    return [...trace.filter((event) => event.sequence <= sequence), end];
-  }
-
-  /** Returns the state changes up to the crash. */
-  statesOf(states: readonly StateChange[]): StateChange[] {
-    return states.filter(([sequence]) => sequence <= this.#place.sequence);
-  }
-}
-
 /**
  * Tracks unhandled rejections. Code that awaits two promises in turn leaves the second unhandled for a while, and
  * that's fine. A rejection that is still unhandled after the grace period crashes the node, as it would crash a
@@ -80,7 +43,7 @@ export class Rejections implements RejectionListener {
   readonly #uncaught = new Map<Promise<unknown>, Uncaught>();
   #world: World | undefined;
   /** The first rejection that wasn't handled in time. */
-  crash: LateCrash | undefined;
+  crash: FatalRejection | undefined;
 
   watch(world: World): void {
     this.#world = world;
@@ -131,7 +94,7 @@ export class Rejections implements RejectionListener {
     const check = new GraceEnd(() => {
       if (!this.#open.delete(promise) || !incarnation.alive) return;
       uncaught.isOverdue = true;
-      this.crash ??= new LateCrash(incarnation.crashOf(reason, when), place);
+      this.crash ??= { failure: boundedViolation(incarnation.crashOf(reason, when)), ...place };
       world.fail(this.crash.failure);
     });
     world.schedule(world.nowUs + UNHANDLED_GRACE_MS * 1000, incarnation.node.index, check);

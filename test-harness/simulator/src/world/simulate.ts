@@ -34,7 +34,7 @@ import { makeHost, previewOf } from './host.ts';
 import { Incarnation, NodeWork, SimNode } from './node.ts';
 import { Network } from './network.ts';
 import { Novelty } from './novelty.ts';
-import { mayHideCrash, toVerdict, withException } from './outcome.ts';
+import { endedByRejection, mayHideCrash, toVerdict, withException } from './outcome.ts';
 import { Rejections } from './rejections.ts';
 import { makeScriptWorld, reach, ScriptScheduler } from './script.ts';
 import { Cuts, isCutShort } from './cuts.ts';
@@ -159,18 +159,7 @@ class Simulation {
     const { crash } = this.#rejections;
     if (crash === undefined || this.#isVerdictFinal)
       return withException(result, this.#rejections.firstUncaught());
-    const { trace, states = [], verdict } = result;
-    const explanation = verdict.status === 'fail' ? verdict.explanation : undefined;
-    return {
-      ...result,
-      verdict: {
-        status: 'fail',
-        ...crash.failure,
-        atMs: crash.atMs,
-        ...(explanation === undefined || explanation.atMs > crash.atMs ? {} : { explanation }),
-      },
-      ...(trace === undefined ? {} : { trace: crash.endOf(trace), states: crash.statesOf(states) }),
-    };
+    return endedByRejection(result, crash);
   }
 
   #resultOf(world: World): RunResult {
