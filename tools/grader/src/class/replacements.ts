@@ -169,7 +169,7 @@ export class Replacements {
     const path = this.#sourcesOf(record);
     const sources = { ...merged.sources, name: basename(path), root: path };
     const whole = merged.sources === correction ? {} : { sources, handin: { name: sent.name, path } };
-    const notes = [...(sent.notes ?? []), noteOn(record)];
+    const notes = [...(sent.notes ?? []), noteOn(record.folder, record.file)];
     return { submission: { ...sent, ...whole, notes }, keep: () => this.#keep(record, sources) };
   }
 
@@ -228,11 +228,11 @@ export class Replacements {
     hints.push(...this.#passedOver(record));
     const changed = this.#labs.filter(({ id }) => hashes[id] !== undefined && hashes[id] !== replaces[id]);
     if (sources === undefined || changed.length === 0)
-      return { ...corrected, notes: [noteOn(record), ...hints] };
+      return { ...corrected, notes: [noteOn(record.folder, record.file), ...hints] };
     const entries = changed.flatMap(({ id, entry }) => (labs.includes(id) ? [entry] : [])).join(', ');
     const note =
       entries === ''
-        ? noteOn(record)
+        ? noteOn(record.folder, record.file)
         : `The code of ${entries} in the class folder has changed since the correction ${show(file)} was graded, so ` +
           'the newer submission counts. To use the correction instead, grade it again with --student.';
     const stored = await this.#stored(engine, record);
@@ -298,7 +298,7 @@ export class Replacements {
   #replace(own: Omit<Submission, 'handin'>, record: Replacement): Submission {
     const { problem: _, notes: __, ...submission } = own;
     const handin = { name: record.name, path: this.#sourcesOf(record) };
-    return { ...submission, handin, notes: [noteOn(record)] };
+    return { ...submission, handin, notes: [noteOn(record.folder, record.file)] };
   }
 
   /** The folder is named after the correction, because stored runs are looked up by folder name. */
@@ -346,7 +346,9 @@ function modifiedAt(path: string): number {
   return statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 }
 
-function noteOn({ folder, file }: Replacement): string {
+/** The note on a row whose code came from a correction. */
+export function noteOn(name: string, file: string): string {
+  const folder = safeFolderName(name);
   return (
     `${show(file)} was graded in place of the student's submission. To undo this, delete ` +
     `replacements/${folder} from the results folder.`
