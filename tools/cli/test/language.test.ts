@@ -79,8 +79,8 @@ test('a class is graded in Chinese, with the same results, and a student called 
 });
 
 test.each([
-  [['tets'], '没有命令“tets”\n（是不是要用 test？）'],
-  [['test', 'raft', '--seeds', 'x'], '选项“--seeds <n>”的值“x”不对。它必须是从 1 开始的整数。'],
+  [['tets'], '未知命令“tets”\n（是不是要用 test？）'],
+  [['test', 'raft', '--seeds', 'x'], '选项“--seeds <n>”的值“x”无效。必须是正整数。'],
 ])('what is wrong with "%s" is said in Chinese', async (args, complaint) => {
   const { err } = await lockstep([...args, '--lang', 'zh'], { cwd: makeFolder() });
   expect(err).toContain(complaint);
