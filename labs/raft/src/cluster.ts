@@ -378,7 +378,8 @@ export class Cluster {
       awaited: textOf(awaited),
       servers: this.reports(),
     };
-    return broken('waited', values, { kind: 'liveness', property, ...this.#leadToLaggard() });
+    const lead = { kind: 'stall', sinceMs: from } as const;
+    return broken('waited', values, { kind: 'liveness', property, lead, ...this.#leadToLaggard() });
   }
 
   /** If a follower of the current leader is stuck, points to the next entry that it should apply. */

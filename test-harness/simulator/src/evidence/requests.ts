@@ -45,8 +45,19 @@ export function explainMissing(
       arrivalsMs: [atMs = 0],
     } = request;
     parts.push(say('got it in a request', { node, at: formatMs(atMs), method, from }));
-  }
+  } else if (copy === undefined && neverReached(calls, text, node)) parts.push(say('never got it', { node }));
   return { sentence: say('sentences', { parts }), events: [] };
+}
+
+/** True if messages carried a text, and it is certain that none of them reached this node. */
+function neverReached({ exchanges }: CallHistory, text: string, node: NodeId): boolean {
+  const first = exchanges.findIndex(({ request }) => request.includes(text));
+  const received = exchanges.slice(first).flatMap(({ from, to, request, arrivalsMs, reply, returnedMs }) => {
+    if (to === node && arrivalsMs.length > 0) return [request];
+    return from === node && returnedMs !== undefined ? [reply?.text ?? ''] : [];
+  });
+  // The text may be in a part that was cut, or in binary data.
+  return first >= 0 && !received.some((message) => message.includes(text) || /…| bytes/.test(message));
 }
 
 /** Finds a write that a server stored, and that its client reported as rejected without a reply to go by. */
@@ -129,12 +140,12 @@ export function explainRepeated(records: Records, texts: readonly string[]): Fin
     (texts.length === 1 ? candidates[0] : undefined);
   if (found === undefined) return undefined;
   const { text, arrivals, stored } = found;
-  const [first, again] = [stored[0] ?? arrivals[0], stored.length > 1 ? stored.at(-1) : arrivals.at(-1)];
+  // A busy server writes a request later, together with others, so not every write can be matched with an arrival.
+  const telling = stored.length > 1 ? stored : arrivals;
+  const [first, again] = [telling[0], telling.at(-1)];
   if (first === undefined || again === undefined) return undefined;
   if (first !== again) return describeRetry(records, text, first, again);
-  return arrivals.length === 1
-    ? { sentence: say('arrived once', { value: text, node: first.to }), events: [] }
-    : undefined;
+  return { sentence: say('arrived once', { value: text, node: first.to }), events: [] };
 }
 
 /** Returns each arrival of a request with this text from the node that sent the text first, in order. */

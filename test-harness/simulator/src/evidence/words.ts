@@ -25,6 +25,7 @@ export const EVIDENCE = sentences('evidence', {
   'on a reply': ', while handling the reply to {method} from {from}',
   'on an operation': ', during {operation}',
   'has it': '{node} itself has it, in "{key}".',
+  'never got it': 'No request or reply that reached {node} contained it.',
   'got it in a reply':
     '{node} received it at {at}, in the reply to {method} from {from}, and did not use it.',
   'got it in a request': '{node} received it at {at}, in {method} from {from}, but has not stored it.',

@@ -133,6 +133,13 @@ describe('a write that took effect twice', () => {
     );
   });
 
+  it('is traced to both requests even if the first was written later', () => {
+    const run = new Run().call('c1 n1 kv.put', V).write('n1', 'log/1', V);
+    expect(run.call('c1 n1 kv.put', V, { stores: 'log/2' }).explain(REPEATED)).toContain(
+      'at 1.0 ms, and again to n1 at 3.0 ms',
+    );
+  });
+
   it('is blamed on the servers if only one request arrived', () => {
     expect(new Run().call('c1 n1 kv.put', V).explain(REPEATED)).toBe(
       'Only one request with <v7> arrived, at n1, so the servers themselves repeated it.',
@@ -182,6 +189,12 @@ describe('a node that is missing a value', () => {
     expect(stored().explain(LOST, 'n2')).toBe(
       '<v7> is on disk on n1, n2, and no server has dropped it. n2 itself has it, in "k".',
     );
+  });
+
+  it('may never have received it, which is certain only if no message was cut', () => {
+    const run = stored().call('n1 n2 raft.accept', V).call('n3 n1 raft.prepare', 5, { reply: [] });
+    expect(run.explain(LOST, 'n3')).toContain('No request or reply that reached n3 contained it.');
+    expect(run.call('n1 n3 raft.snapshot', 'x'.repeat(999)).explain(LOST, 'n3')).not.toContain('No request');
   });
 
   it('may have ignored it in a request or a reply', () => {

@@ -25,6 +25,7 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'on a reply': ' 处理 {from} 对 {method} 的响应时',
   'on an operation': ' 执行“{operation}”时',
   'has it': '{node} 自己就有，在 "{key}" 里。',
+  'never got it': '{node} 收到的请求和响应里都没有它。',
   'got it in a reply': '{node} 在 {at} 从 {from} 对 {method} 的响应里收到过它，却没有采用。',
   'got it in a request': '{node} 在 {at} 从 {from} 发来的 {method} 里收到过它，却没有存下。',
   'rejected in doubt':
