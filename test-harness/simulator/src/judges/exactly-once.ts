@@ -66,7 +66,7 @@ export function exactlyOnce<Seen extends Observation>(
 
   function check(get: Get, value: string): Violation | undefined {
     const { client, key, call, callMs } = get;
-    const tokens = [...value.matchAll(TOKEN)].map(([token]) => token);
+    const tokens = value.match(TOKEN) ?? [];
     const appended = overwritten.has(key) ? [] : (byKey.get(key) ?? []);
     const returned = appended.filter(({ ret }) => ret < call);
     const read = { key, client, span: spanOf(callMs, nowMs) };
@@ -108,7 +108,8 @@ export function exactlyOnce<Seen extends Observation>(
   return {
     property: 'exactly once',
     observe(seen, moment): Violation | undefined {
-      const events = [read(seen) ?? []].flat();
+      const found = read(seen) ?? [];
+      const events = 'kind' in found ? [found] : found;
       if (events.length === 0) return undefined;
       now++;
       ({ node, atMs: nowMs } = moment);
