@@ -14,6 +14,8 @@ const MAX_APPLIED = 50;
 interface ShownEntry {
   readonly term: number;
   readonly command: unknown;
+  /** Reveals a command that was changed in place, at a fraction of the cost of describing it again. */
+  readonly fields: readonly unknown[] | undefined;
   readonly description: string;
   readonly sentence: Sentence;
 }
@@ -146,19 +148,36 @@ export class RaftStates {
     this.#log = log;
   }
 
-  /** Returns `before` if the entry still looks the same, as nearly all do. */
+  /** Reuses the sentence of `before` if the entry still looks the same, as nearly all do. */
   #entryOf({ term, command }: Pick<ShownEntry, 'term' | 'command'>, before?: ShownEntry): ShownEntry {
     const isSameTerm = before?.term === term;
-    // An object may have changed in place, so only strings can be compared directly.
-    if (isSameTerm && typeof command === 'string' && command === before.command) return before;
+    const fields = fieldsOf(command);
+    if (isSameTerm && command === before.command && areSame(fields, before.fields)) return before;
     const description = this.#describe(command);
-    if (isSameTerm && description === before.description) return before;
-    return { term, command, description, sentence: say('entry', { command: description, term }) };
+    const isSame = isSameTerm && description === before.description;
+    const sentence = isSame ? before.sentence : say('entry', { command: description, term });
+    return { term, command, fields, description, sentence };
   }
 }
 
 function entryAt({ first, entries }: ShownLog, index: number): ShownEntry | undefined {
   return index >= first ? entries[index - first] : undefined;
+}
+
+/** Returns the values that make up a command, or `undefined` unless it's a primitive or a flat object. */
+function fieldsOf(command: unknown): readonly unknown[] | undefined {
+  if (!isObject(command)) return [];
+  if (Object.getPrototypeOf(command) !== Object.prototype) return undefined;
+  const values: unknown[] = Object.values(command);
+  return values.some(isObject) ? undefined : values;
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null;
+}
+
+function areSame(one: ShownEntry['fields'], other: ShownEntry['fields']): boolean {
+  return one !== undefined && one.length === other?.length && one.every((value, i) => value === other[i]);
 }
 
 function newsOfRole({ role, currentTerm: term }: RaftInspection): Sentence | undefined {

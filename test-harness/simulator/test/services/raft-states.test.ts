@@ -1,0 +1,76 @@
+import type { Raft } from '@lockstep/api';
+import { describe, expect, test } from 'vitest';
+import { RaftStates } from '../../src/services/raft-states.ts';
+
+interface Entry {
+  readonly term: number;
+  readonly command: unknown;
+}
+
+/** Returns a function that looks at a follower with this log, and returns the changes to the shown entries. */
+function watcher(): (log: readonly Entry[], lastIncludedIndex?: number) => string[] {
+  let shown: string[] = [];
+  let commitIndex = 0;
+  const states = new RaftStates((name, value, news) => {
+    if (name.startsWith('log/'))
+      shown.push(`${name}: ${String(news ?? (value === undefined ? 'gone' : 'there'))}`);
+  });
+  return (log, lastIncludedIndex = 0) => {
+    const raft: Raft = {
+      start: () => undefined,
+      snapshot: () => undefined,
+      status: () => ({ term: 2, isLeader: false }),
+      inspect: () => ({
+        role: 'follower',
+        currentTerm: 2,
+        votedFor: undefined,
+        commitIndex,
+        lastApplied: 0,
+        lastIncludedIndex,
+        lastIncludedTerm: 0,
+        lastIndex: log.length,
+        entry: (index) => log[index - 1],
+      }),
+    };
+    shown = [];
+    commitIndex++;
+    states.look(raft);
+    return shown;
+  };
+}
+
+describe("a server's log on the page", () => {
+  const [a, b, c] = [
+    { term: 1, command: 'a' },
+    { term: 1, command: 'b' },
+    { term: 2, command: 'b' },
+  ] as const;
+
+  test('changes only where the log changes', () => {
+    const look = watcher();
+    expect(look([a])).toEqual(['log/1: there']);
+    expect(look([a, b])).toEqual(['log/2: stores "b" (term 1) at index 2']);
+    expect(look([a, b])).toEqual([]);
+    expect(look([a, c])).toEqual(['log/2: replaces "b" (term 1) at index 2 with "b" (term 2)']);
+    expect(look([a], 1)).toEqual(['log/1: gone', 'log/2: truncates its log after index 1']);
+  });
+
+  test('takes a copy of a command for the same entry', () => {
+    const look = watcher();
+    look([{ term: 1, command: { key: 1 } }]);
+    expect(look([{ term: 1, command: { key: 1 } }])).toEqual([]);
+  });
+
+  test('shows a command that was changed in place, however deep the change', () => {
+    const [flat, nested, list] = [{ key: 1 }, { inner: { key: 1 } }, [1]];
+    const log = [flat, nested, list].map((command) => ({ term: 1, command }));
+    const look = watcher();
+    look(log);
+    flat.key = nested.inner.key = list[0] = 2;
+    expect(look(log)).toEqual([
+      'log/1: replaces {key: 1} (term 1) at index 1 with {key: 2} (term 1)',
+      'log/2: replaces {inner: {key: 1}} (term 1) at index 2 with {inner: {key: 2}} (term 1)',
+      'log/3: replaces [1] (term 1) at index 3 with [2] (term 1)',
+    ]);
+  });
+});
