@@ -49,6 +49,6 @@ function linesOf(text: string): string[] {
 }
 
 /** Most applications start each line with the key. */
-function keyOf(line: string): string {
+export function keyOf(line: string): string {
   return line.split(' ')[0] ?? '';
 }

@@ -2,7 +2,7 @@ import { outputPath } from '@lockstep/api';
 import type { Judge, Value, Violation } from '@lockstep/test-harness/suite';
 import type { FileChanged, JobPosted, Seen } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
-import { Lacks } from './lacks.ts';
+import { keyOf, Lacks } from './lacks.ts';
 
 /** How many characters of a line are shown, around the first wrong one. */
 const SHOWN = 60;
@@ -78,7 +78,15 @@ function difference(file: { path: string; node: string }, actual: string, expect
     text === '' ? say('nothing', {}) : `"${from > 0 ? '…' : ''}${text.slice(from, from + SHOWN)}"`;
   const found = { given: show(given), line: line + 1, wanted: show(other) };
   const counts = { lines: lines.length - 1, expected: wanted.length - 1 };
-  return broken('output/differs', { ...file, ...found, ...counts });
+  const id = actual !== '' && hasKeysInOrder(lines, wanted) ? 'output/other pairs' : 'output/differs';
+  return broken(id, { ...file, ...found, ...counts });
+}
+
+/** True if the lines have only expected keys, in the expected order. Then partitioning and sorting are not at fault. */
+function hasKeysInOrder(lines: readonly string[], wanted: readonly string[]): boolean {
+  const keys = wanted.map(keyOf);
+  let next = 0;
+  return lines.every((line) => (next = keys.indexOf(keyOf(line), next) + 1) > 0);
 }
 
 /** Strips the tag from lines of the form `key file record tag`, and sorts each key's lines. */

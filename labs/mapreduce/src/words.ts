@@ -35,6 +35,11 @@ const ENGLISH = {
   'output/foreign': "{path} isn't one of the job's outputs",
   'output/differs':
     '{path} has {given} in line {line}, but a sequential run has {wanted} ({lines} lines; {expected} expected)',
+  'output/other pairs': [
+    '{path} has {given} in line {line}, but a sequential run has {wanted} ({lines} lines; {expected} expected). ',
+    'Its keys are in the right file and order, so reduce probably got the wrong pairs. Check that each record is ',
+    'mapped once, and that reduce reads all the output of every map task, including tasks that had to run again.',
+  ],
   'output/misplaced': '{path} has "{given}" in line {line}, but that line belongs in {home}',
   'output/mixed':
     '{path} mixes two executions of map on record {record} of {file}. No sequential run does that.',

@@ -168,6 +168,8 @@ describe('output', () => {
     expect(lacking?.message).toContain('has "a in/0 1" in line 1, but a sequential run has "a in/0 0"');
     const turned = verdict(postedDrawn, file('w1', 'rename', 0, 'b in/0 0 y\na in/0 0 y\na in/0 1 x\n'));
     expect(turned?.message).toContain('has "b in/0 0" in line 1');
+    expect(lacking?.message).toContain('reduce probably got the wrong pairs');
+    expect(turned?.message).not.toContain('wrong pairs');
     const longer = verdict(postedDrawn, file('w1', 'rename', 0, 'a in/0 1 x\na in/0 0 y\nb in/0 0 y\nc'));
     expect(longer?.message).toContain('has "c" in line 4, but a sequential run has nothing');
   });

@@ -193,7 +193,7 @@ function NodeCard({ run, node, held, before, atUs, isActive, isDown, children }:
         <Group key={group} group={group} names={names} held={held} before={before} atUs={atUs} />
       ))}
       {children}
-      {groups.size === 0 && <p class="soft">{say('nothing is known')}</p>}
+      {groups.size === 0 && <p class="soft">{say('No state to show')}</p>}
     </article>
   );
 }

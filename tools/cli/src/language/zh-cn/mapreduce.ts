@@ -29,6 +29,11 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'output/foreign': '{path} 不是这个作业的输出',
   'output/differs':
     '{path} 的第 {line} 行是 {given}，顺序执行写出的是 {wanted}（共 {lines} 行，应为 {expected} 行）',
+  'output/other pairs': [
+    '{path} 的第 {line} 行是 {given}，顺序执行写出的是 {wanted}（共 {lines} 行，应为 {expected} 行）。',
+    '键所在的文件和顺序都对，所以多半是 reduce 收到的键值对不对。请检查每条记录是否只 map 了一次，',
+    '以及 reduce 是否读到了每个 map 任务的全部输出，包括需要重做的任务。',
+  ],
   'output/misplaced': '{path} 的第 {line} 行是 "{given}"，这一行应当在 {home} 里',
   'output/mixed': '{path} 混用了对 {file} 第 {record} 条记录两次执行 map 的结果，顺序执行不会这样。',
   'output/nowhere': '{path} 缺少 "{line}"，其他输出里也没有。作业的 {lines} 行输出共缺 {lacking} 行。{why}',
