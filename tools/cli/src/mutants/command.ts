@@ -1,10 +1,15 @@
 import { Option, type Command } from 'commander';
-import type { Io } from '../shared/io.ts';
+import { said, type Io } from '../shared/io.ts';
 import { collect, GRADER_SEEDS, parseCount, join } from '../shared/options.ts';
 import type { MutantsOptions } from './mutants.ts';
 
 /** Adds `lockstep mutants`. */
 export function addMutants(program: Command, io: Io, settle: (status: number) => void): void {
+  const closing = said(
+    io,
+    "The command exits with 1 if a mutant survives and labs/<lab>/mutants.json doesn't explain it.\n" +
+      "Explained mutants run with the first seed only. Mutants that don't compile aren't counted.",
+  );
   program
     .command('mutants')
     .description('Make small changes to the reference, one at a time, and show which ones the suite misses.')
@@ -23,12 +28,7 @@ export function addMutants(program: Command, io: Io, settle: (status: number) =>
     .option('--general', 'run only the general tests, which target no particular bug')
     .option('--jobs <n>', 'number of parallel processes (default: one per core)', parseCount)
     .option('--json <file>', 'write the outcomes as JSON (lockstep-mutants/1, see docs/results-schema.md)')
-    .addHelpText(
-      'after',
-      `
-The command exits with 1 if a mutant survives and labs/<lab>/mutants.json doesn't explain it.
-Explained mutants run with the first seed only. Mutants that don't compile aren't counted.`,
-    )
+    .addHelpText('after', `\n${closing}`)
     .action(async (lab: string, options: MutantsOptions) => {
       const { mutants } = await import('./mutants.ts');
       settle(await mutants(io, lab, options));

@@ -1,15 +1,15 @@
 import { Option, type Command } from 'commander';
-import type { Io } from '../shared/io.ts';
+import { said, type Io } from '../shared/io.ts';
 import { parseCount, parseTime, WINDOW_ROWS } from '../shared/options.ts';
 import type { ReplayOptions } from './replay.ts';
 
-/** The closing paragraph of `replay --help`. */
-const REPLAY_HELP = `
-Rows are cut to the terminal's width, up to 160 columns. For wider rows, up to 240, put COLUMNS=200
-before the command. Ctrl-C stops --shrink and keeps the smallest run so far.`;
-
 /** Adds `lockstep replay`. */
 export function addReplay(program: Command, io: Io, settle: (status: number) => void): void {
+  const closing = said(
+    io,
+    "Rows are cut to the terminal's width, up to 160 columns. For wider rows, up to 240, put COLUMNS=200\n" +
+      'before the command. Ctrl-C stops --shrink and keeps the smallest run so far.',
+  );
   program
     .command('replay')
     .description('Replay a recorded failure on the current code, and show its timeline.')
@@ -36,7 +36,7 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
       parseTime,
     )
     .option('--to <time>', 'list events up to this virtual time (from 0, unless --from is given)', parseTime)
-    .addHelpText('after', REPLAY_HELP)
+    .addHelpText('after', `\n${closing}`)
     .action(async (file: string, options: ReplayOptions) => {
       const { replay } = await import('./replay.ts');
       settle(await replay(io, file, options));

@@ -1,14 +1,15 @@
 import type { Command } from 'commander';
-import type { Io } from '../shared/io.ts';
+import { said, type Io } from '../shared/io.ts';
 import type { ViewOptions } from './view.ts';
-
-const VIEW_HELP = `
-With a test in the place of the file, e.g. raft/C/figure-8, the page shows its run with --seed, pass or fail.
-With --serve, the page can also change single things of the run (lose a message, delay it, crash a node, let a
-timer fire now) and shows where the runs part. It is served on this machine alone, until Ctrl-C.`;
 
 /** Adds `lockstep view`. */
 export function addView(program: Command, io: Io, settle: (status: number) => void): void {
+  const closing = said(
+    io,
+    'If you pass a test id such as raft/C/figure-8, the page shows its run with --seed, whether it passes or fails.\n' +
+      'With --serve, you can drop or delay a message, crash a node or fire a timer early, and see where the runs\n' +
+      'diverge. The page is served only on this machine, until you press Ctrl-C.',
+  );
   program
     .command('view')
     .description('Replay a failure and show it as a web page that explains what happened and why.')
@@ -18,7 +19,7 @@ export function addView(program: Command, io: Io, settle: (status: number) => vo
     .option('--out <page.html>', 'write the page to this file instead of opening it')
     .option('--serve', 'serve the page, so that you can try "what if" changes in it')
     .option('--recorded', 'run the code as it was when it failed, instead of the current code')
-    .addHelpText('after', VIEW_HELP)
+    .addHelpText('after', `\n${closing}`)
     .action(async (file: string, options: ViewOptions) => {
       const { view } = await import('./view.ts');
       settle(await view(io, file, options));
