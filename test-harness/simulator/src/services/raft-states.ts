@@ -151,8 +151,10 @@ export class RaftStates {
   /** Reuses the sentence of `before` if the entry still looks the same, as nearly all do. */
   #entryOf({ term, command }: Pick<ShownEntry, 'term' | 'command'>, before?: ShownEntry): ShownEntry {
     const isSameTerm = before?.term === term;
+    const isKnown = isSameTerm && command === before.command;
+    if (isKnown && !isObject(command)) return before;
     const fields = fieldsOf(command);
-    if (isSameTerm && command === before.command && areSame(fields, before.fields)) return before;
+    if (isKnown && areSame(fields, before.fields)) return before;
     const description = this.#describe(command);
     const isSame = isSameTerm && description === before.description;
     const sentence = isSame ? before.sentence : say('entry', { command: description, term });
@@ -164,10 +166,9 @@ function entryAt({ first, entries }: ShownLog, index: number): ShownEntry | unde
   return index >= first ? entries[index - first] : undefined;
 }
 
-/** Returns the values that make up a command, or `undefined` unless it's a primitive or a flat object. */
+/** Returns the values that make up a command, or `undefined` unless it's a flat object. */
 function fieldsOf(command: unknown): readonly unknown[] | undefined {
-  if (!isObject(command)) return [];
-  if (Object.getPrototypeOf(command) !== Object.prototype) return undefined;
+  if (!isObject(command) || Object.getPrototypeOf(command) !== Object.prototype) return undefined;
   const values: unknown[] = Object.values(command);
   return values.some(isObject) ? undefined : values;
 }
