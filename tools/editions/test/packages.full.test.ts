@@ -59,6 +59,7 @@ describe('the package, installed in an empty folder', { timeout: PATIENCE_MS }, 
     });
     const hidden = ['--impl', 'class/ann', '--suite', 'hidden/hidden.ts', '--part', 'H', '--seeds', '1'];
     expect((await lockstep(project, 'test', 'raft', ...hidden)).output).toContain('1 of 1 test passed');
+    expect(await lockstep(project, 'site', '--out', 'public', '--labs', 'kv')).toMatchObject({ status: 0 });
     expect(stateOf(join(project, 'node_modules/lockstep'))).toEqual(before);
   });
 

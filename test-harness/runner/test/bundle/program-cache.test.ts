@@ -35,6 +35,12 @@ describe('bundles of our own programs', () => {
     expect(readFileSync(second, 'utf8')).toContain('"second"');
   });
 
+  it('are kept for browsers, too, if a package turns a module off there', async () => {
+    const source = `import './test-harness/runner/src/submission/sources.ts';`;
+    const bundle = await bundleOf({ name: 'test-program', source, isForBrowsers: true });
+    expect(existsSync(bundle.replace(/-\w+\.cjs$/, '.json'))).toBe(true);
+  });
+
   it('are known by what their sources hold, however those look', async () => {
     const folder = folderOf({ 'a.ts': `export const a = 'kept';` });
     const program = { name: 'test-program', source: `import { a } from '${folder}/a.ts'; console.log(a);` };
