@@ -247,6 +247,13 @@ function editing(): void {
     await tab.text('.cm-content', '// kept');
   });
 
+  test('a store on one server needs no Raft, even if the student has written none', async () => {
+    const tab = await open('#/lab/kv');
+    await (await tab.page.waitForSelector('.controls input'))?.click();
+    await tab.upload(...sourcesIn('examples/submissions/kv/lanes'));
+    expect(await tab.run('A')).toContain(' passed, 0 failed');
+  });
+
   test("a store runs on the student's own Raft if they ask for it", async () => {
     const tab = await raftWith('throws-on-start');
     await tab.page.goto(`${site.url}#/lab/kv`);

@@ -44,16 +44,17 @@ const SEEDS = [1, 5, 20, 100];
 /** The page of one lab: the handout or a run, beside the code and its tests. */
 export function LabPage({ lab, anchor }: Props): VNode {
   const { language } = useSite();
-  const { value, error } = useLoaded(() => loadJson<LabContent>(`${language}/${lab.id}.json`), []);
-  return value === undefined ? (
-    <Waiting error={error} />
-  ) : (
-    <Workbench lab={lab} anchor={anchor} content={value} />
-  );
+  const load = (id: string): Promise<LabContent> => loadJson(`${language}/${id}.json`);
+  const { value, error } = useLoaded(() => Promise.all([load(lab.id), ...lab.layers.map(load)]), []);
+  if (value === undefined) return <Waiting error={error} />;
+  return <Workbench lab={lab} anchor={anchor} contents={value} />;
 }
 
-function Workbench({ lab, anchor, content }: Props & { readonly content: LabContent }): VNode {
-  const { handout, parts, starter } = content;
+/** The content of a lab, followed by that of each layer below it. */
+type Contents = readonly [LabContent, ...LabContent[]];
+
+function Workbench({ lab, anchor, contents }: Props & { readonly contents: Contents }): VNode {
+  const [{ handout, parts, starter }, ...below] = contents;
   const work = useWork(lab.id, starter);
   const testing = useTesting(useSite().labs);
   const [choice, setChoice] = useState<Choice>(() => ({
@@ -70,7 +71,7 @@ function Workbench({ lab, anchor, content }: Props & { readonly content: LabCont
     setChoice(chosen);
     toCode();
     const files = work.files();
-    const subject = { lab: lab.id, files, layers: ownLayers(lab, chosen) };
+    const subject = { lab: lab.id, files, layers: ownLayers(lab, below, chosen) };
     const finished = await testing.start(subject, partsOf(parts, chosen), chosen.seeds);
     if (finished === undefined) return;
     const passed = passedParts(finished);
@@ -234,9 +235,9 @@ function nextPart(lab: LabSummary, parts: readonly Part[]): string {
 }
 
 /** The student's work on the labs below, where they chose it or the site has no reference. */
-function ownLayers(lab: LabSummary, { isOnOwn }: Choice): Subject['layers'] {
-  const own = lab.layers.filter((id) => isOnOwn || !hasAsset(referenceAsset(id)));
-  return own.length === 0
-    ? undefined
-    : Object.fromEntries(own.map((id) => [id, VERSIONS.list(id)[0]?.files ?? {}]));
+function ownLayers(lab: LabSummary, below: readonly LabContent[], { isOnOwn }: Choice): Subject['layers'] {
+  const own = lab.layers
+    .map((id, i) => [id, VERSIONS.list(id)[0]?.files ?? below[i]?.starter ?? {}] as const)
+    .filter(([id]) => isOnOwn || !hasAsset(referenceAsset(id)));
+  return own.length === 0 ? undefined : Object.fromEntries(own);
 }
