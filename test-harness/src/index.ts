@@ -1,6 +1,6 @@
 /**
- * The simulated world, the fault models, the suite format and the runner of the labs: one address for both packages,
- * which suites can rely on.
+ * The stable entry point for test suites. It re-exports the simulated world, the fault models, the suite format and
+ * the runner.
  *
  * @packageDocumentation
  */

@@ -1,3 +1,3 @@
 export * from '@lockstep/simulator/services';
-/** The name that {@link Lcg} has in older suites. */
+/** The old name of {@link Lcg}, kept for existing suites. */
 export { Lcg as Lottery } from '@lockstep/simulator/services';

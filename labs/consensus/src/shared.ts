@@ -35,7 +35,7 @@ export function partOf(lab: string, { id, title, tests }: SharedPart): Part<Clus
       const found = 'from' in test ? ofRaft.get(from) : test;
       if (found === undefined) throw new Error(`the Raft lab has no test ${from}`);
       const { course: _, replacedBy: __, ...original } = found;
-      // As in the Raft lab, disks count from part C on.
+      // As in the Raft lab, persistence is required from part C on.
       const isDurable = id >= 'C';
       const settings = { ...original.settings, isDurable };
       const replaced = replacedBy === undefined ? {} : { replacedBy: `${lab}/${replacedBy}` };

@@ -160,6 +160,6 @@ const storms = stormTest({
 /** Part B. */
 export const partB = definePart<Cluster>({
   id: 'B',
-  title: 'Equal in the end',
+  title: 'Replicas converge',
   tests: [difference, away, twice, forgotten, anew, late, storms],
 });

@@ -180,6 +180,6 @@ const storms = stormTest({
 /** Part C. */
 export const partC = definePart<Cluster>({
   id: 'C',
-  title: 'Some servers for each key',
+  title: 'Partitioning and quorums',
   tests: [placement, overlap, passing, whichever, handoff, removed, members, storms, manyKeys],
 });

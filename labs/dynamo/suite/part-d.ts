@@ -98,6 +98,6 @@ const storm = stormTest({
 /** Part D. */
 export const partD = definePart<Cluster>({
   id: 'D',
-  title: 'Data that merges by itself',
+  title: 'Data that merges automatically',
   tests: [counter, set, register, storm],
 });

@@ -346,7 +346,7 @@ async function cause(
 export const searched = [
   stormTest({
     id: 'dynamo/search/storm',
-    title: 'Few keys in a short storm',
+    title: 'A short burst of faults with only a few keys',
     points: 0,
     clients: 3,
     steps: 8,

@@ -58,7 +58,7 @@ const cutInTwo = defineTest<Cluster>({
 
 const lostWrite = defineTest<Cluster>({
   id: 'kv/Z/lost-write',
-  title: 'A write in a minority',
+  title: 'A write on the minority side',
   about:
     'A client is left with the old leader, and writes. That server can store the write, but must discard ' +
     'it when it reconnects to the others.',

@@ -117,7 +117,7 @@ export const locks = [
   nested,
   contention({
     id: 'kv/A/lock-contention',
-    title: 'Ten clients and a lock',
+    title: 'Ten clients compete for a lock',
     about:
       'Ten clients repeatedly acquire the same lock, hold it for 10 ms, and release it. Two clients must ' +
       'never hold it at the same time.',
@@ -127,7 +127,7 @@ export const locks = [
   }),
   contention({
     id: 'kv/A/lock-unreliable',
-    title: 'Ten clients and a lock, unreliable',
+    title: 'Ten clients compete for a lock on an unreliable network',
     about:
       'Ten clients compete for one lock while messages are lost. Two clients must never hold it at the ' +
       'same time.',

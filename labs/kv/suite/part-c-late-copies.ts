@@ -45,7 +45,7 @@ export const lateCopies = defineTest<Cluster>({
       for (const server of rest) cluster.world.bendClock(server, { rate: SLOW });
       cluster.crash(...cluster.servers);
       cluster.restart(...cluster.servers);
-      // Copies go where the originals went.
+      // Each duplicate goes to the same server as its original.
       if (await leadsAgain(cluster, leader)) {
         shown++;
         if (isCompacted) cluster.reached(COMPACTED);

@@ -7,7 +7,7 @@ import { again, readAll } from '../src/load.ts';
 import { ELECTION_MS, LEADER_MS, SETTLE_MS } from '../src/numbers.ts';
 import { reliable } from './networks.ts';
 
-/** Each round has a key of its own. */
+/** Each round uses its own key. */
 const keyOf = (round: number): string => `k${round}`;
 const ROUNDS = 3;
 /** Uses many concurrent operations, so that some clerk asks the right server at the right moment. */

@@ -149,7 +149,7 @@ const crashAnywhere = defineTest<Cluster, AnyPoint>({
       cluster.crash(node, disk);
       await cluster.sleep(20);
       cluster.restart(node);
-      // The last one to boot has missed the end, and learns of it; there is no more work to be interrupted.
+      // Once the job is over, there is no work left to interrupt.
       if (cluster.isOver) break;
     }
     await cluster.succeed(mapMs + reduceMs + SLACK_MS + crashes.length * PER_FAILURE_MS);

@@ -17,7 +17,7 @@ export interface Settings {
   readonly holdsOutputs: boolean;
 }
 
-/** Reads a test's settings. Throws if the test names no guest, or has an unknown setting. */
+/** Reads a test's settings. Throws if the guest is missing or a setting is unknown. */
 export function readSettings(settings: Readonly<Record<string, unknown>>): Settings {
   const {
     guest,
@@ -27,11 +27,11 @@ export function readSettings(settings: Readonly<Record<string, unknown>>): Setti
     holdsOutputs = false,
     ...others
   } = settings;
-  if (typeof guest !== 'string' || !isGuestName(guest)) throw new TypeError('the test names no guest');
-  if (typeof maxLag !== 'number') throw new TypeError('maxLag is a number of instructions');
-  if (!isRecordOfNumbers(clocksOffMs)) throw new TypeError('clocksOffMs has a number for each server');
-  if (!isRecordOfNumbers(words)) throw new TypeError('words has a number for each server');
-  if (typeof holdsOutputs !== 'boolean') throw new TypeError('holdsOutputs is true or false');
+  if (typeof guest !== 'string' || !isGuestName(guest)) throw new TypeError('the guest setting must name a known guest');
+  if (typeof maxLag !== 'number') throw new TypeError('maxLag must be a number of instructions');
+  if (!isRecordOfNumbers(clocksOffMs)) throw new TypeError('clocksOffMs must map servers to numbers');
+  if (!isRecordOfNumbers(words)) throw new TypeError('words must map servers to numbers');
+  if (typeof holdsOutputs !== 'boolean') throw new TypeError('holdsOutputs must be true or false');
   const [unknown] = Object.keys(others);
   if (unknown !== undefined) throw new TypeError(`there is no setting ${unknown}`);
   return { guest, maxLag, clocksOffMs, words, holdsOutputs };

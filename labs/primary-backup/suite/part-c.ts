@@ -133,7 +133,7 @@ const split = defineTest<Cluster>({
 
 const stormy = defineTest<Cluster>({
   id: 'primary-backup/C/storm',
-  title: 'A crash on a bad channel',
+  title: 'A crash while the channel is unreliable',
   about:
     'Clients share keys while messages between the servers are lost, duplicated and reordered. The ' +
     'primary crashes in the middle of this. The history must be linearizable.',

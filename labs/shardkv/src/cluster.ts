@@ -184,7 +184,7 @@ export class Cluster {
     const found: ShardConfiguration[] = [];
     await this.administer('a look at the configuration', async (one) => found.push(await one.query()));
     const [configuration] = found;
-    if (configuration === undefined) throw new Error('the look has ended without a configuration');
+    if (configuration === undefined) throw new Error('the query returned no configuration');
     return configuration;
   }
 

@@ -64,7 +64,7 @@ export const lateCopies = defineTest<Cluster>({
     for (const [round, meanwhile] of [goAndReturn, restart, goAgain].entries()) {
       const refused = shards.map((shard) => keyOf(shard, 2 + round));
       await cluster.run(one, 'appends, and puts that are refused', async (machine) => {
-        // A clerk of its own, who has nothing more to say: nobody is told that these are over.
+        // This clerk sends nothing afterwards, so no server learns that these requests have finished.
         const asksOnce = machine.makeClerk();
         await Promise.all(refused.map((key) => asksOnce.putIf(key, cluster.token(), 2)));
         const clerk = machine.makeClerk();

@@ -53,7 +53,7 @@ const clientCrashes = defineTest<Cluster, readonly { readonly effects: number; r
   id: 'shardkv/E/client-crashes',
   title: 'A client crashes in the middle of a transaction',
   about:
-    'A client crashes for good after a random message of a transaction. The transaction must take effect ' +
+    'A client crashes for good at a random point in a transaction. The transaction must take effect ' +
     'completely or not at all. Other clients must not be blocked.',
   points: 1,
   servers: 3,

@@ -1,12 +1,12 @@
 #!/bin/sh
 # Builds the guests, for the machine and for Linux, into guests/build and src/guests/images.generated.ts.
-# Needs gcc-riscv64-unknown-elf; the results are committed, so nobody else does.
+# Needs gcc-riscv64-unknown-elf. The outputs are committed, so you only need it to change a guest.
 set -eu
 cd "$(dirname "$0")"
 
 cc() { riscv64-unknown-elf-gcc "$@"; }
 flags='-mabi=ilp32 -O2 -std=c17 -Wall -Wextra -Werror -ffreestanding -fno-builtin -nostdlib -Wl,--build-id=none -Wl,-s'
-# No padding of segments to pages in the file; the machine has no page protection to warn of either.
+# Segments aren't padded to pages. The machine has no page protection, so the linker's warning is off.
 guests='echo counter gauge kv disk compute corners'
 gcc_library=$(cc -march=rv32im -mabi=ilp32 -print-libgcc-file-name)
 
@@ -19,7 +19,7 @@ for guest in $guests; do
     [ "$platform" = linux ] || script='-Wl,-T,machine/link.ld -Wl,-n -Wl,--no-warn-rwx-segments'
     cc -march=rv32im_zicsr $flags $script "$platform/start.S" "$platform/platform.c" \
       build/guest.o build/bytes.o "$gcc_library" -o "build/$guest.$platform.elf"
-    # The emulator of Linux programs refuses a file that may not be executed.
+    # The Linux emulator only runs executable files.
     chmod 755 "build/$guest.$platform.elf"
   done
 done
@@ -34,7 +34,7 @@ for outcome in pass fail; do
 done
 rm -f build/*.o
 
-# The guests for the machine as a module, for code that may not read files.
+# Embed the machine's guests in a module, for code that can't read files.
 {
   echo '// Written by guests/build.sh from guests/build. Not for editing.'
   echo

@@ -57,7 +57,7 @@ export async function bundleCommandLine(options = {}) {
 }
 
 async function make(index) {
-  process.stderr.write('lockstep: building the command line (its sources are new)\n');
+  process.stderr.write('lockstep: building the command line (its sources have changed)\n');
   const began = Date.now();
   const { files, inputs } = await bundleCommandLine({
     // The bundle may be stored outside the checkout, and uses this to find it.

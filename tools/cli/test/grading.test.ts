@@ -32,7 +32,7 @@ describe('lockstep grade', () => {
     const cwd = makeFolder(CLASS);
     const args = ['grade', 'class', '--config', 'grading.yaml', '--expect', 'class/expected.json'];
     const { status, out, err } = await lockstep([...args, '--jobs', '1'], { cwd });
-    expect(err).toContain('Every score is as expected.');
+    expect(err).toContain('All scores match the expected ones.');
     expect(status).toBe(0);
     expect(out).toContain('There is no raft.ts, but the submission has "notes.txt".');
     expect(out).toMatch(/raft\.ts:1.*Unexpected/);

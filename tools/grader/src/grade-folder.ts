@@ -40,7 +40,7 @@ export interface FolderOptions extends Pick<
   readonly onWait?: (sentence: string) => void;
 }
 
-/** The state of the folder after a grading. */
+/** The state of the folder after grading. */
 export interface FolderGrade {
   /** The contents of `results.json`. */
   readonly results: Results;

@@ -25,7 +25,7 @@ export function makeApplication(exported: unknown, setup: AppSetup): Application
   const found = app ?? fallback;
   const made: unknown = typeof found === 'function' ? (found as (setup: AppSetup) => unknown)(setup) : found;
   if (isApplication(made)) return forRealFiles(made);
-  throw new AppError('it exports no `app` (or default) with a map and a reduce function');
+  throw new AppError('it must export `app` (or a default) with map and reduce functions');
 }
 
 /** The application yields after this long, so that the worker can send heartbeats. */

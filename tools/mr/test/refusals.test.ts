@@ -45,7 +45,7 @@ describe('a job', () => {
     [
       'no application',
       'export const app = { map() {} };',
-      /exports no `app` \(or default\) with a map and a reduce/,
+      /must export `app` \(or a default\) with map and reduce/,
     ],
     [
       'an import of nothing',

@@ -65,7 +65,7 @@ describe('a lab made by the generator', { timeout: PATIENCE_MS }, () => {
     const taken = await workspace.run('nx', 'g', '@lockstep/nx-plugin:lab', LAB);
     expect([taken.status, taken.stdout + taken.stderr]).toEqual([
       1,
-      expect.stringContaining('exists already'),
+      expect.stringContaining('already exists'),
     ]);
   });
 

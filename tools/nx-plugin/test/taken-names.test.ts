@@ -8,11 +8,11 @@ import { lab } from '../src/generators/lab/lab.ts';
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 
 test.for([
-  ['queue', 'tools/queue exists already'],
-  ['raft', 'labs/raft exists already'],
-  ['runner', 'runner exists already'],
+  ['queue', 'tools/queue already exists'],
+  ['raft', 'labs/raft already exists'],
+  ['runner', 'runner already exists'],
   ['counter', 'Counter is already used'],
-  ['host', 'libs/host exists already'],
+  ['host', 'libs/host already exists'],
   ['client', 'Client is already used'],
   ['promise', 'Promise is already used'],
 ])('a lab cannot be called %s', async ([name, reason]) => {

@@ -45,7 +45,7 @@ interface Header {
 export interface OpenedLog {
   readonly log: LogFile;
   readonly contents: Contents;
-  /** Bytes of a torn tail that were dropped. */
+  /** The number of bytes dropped from a torn tail. */
   readonly droppedBytes: number;
 }
 

@@ -61,7 +61,7 @@ class Minimizer<State, Input, Output> {
   }
 
   /**
-   * True if these operations are a contradiction, whatever the others did. It first tries a relaxed check, in which
+   * True if these operations contradict each other, regardless of the rest. It first tries a relaxed check, in which
    * the others may take effect any number of times and needn't be tracked. With `isThorough`, the exact check
    * follows.
    */

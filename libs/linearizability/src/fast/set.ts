@@ -9,7 +9,7 @@ interface Bound {
 }
 
 /**
- * Decides an element that is never removed. The first addition inserts it at a single moment. That moment must come
+ * Checks an element that is never removed. The first addition inserts it at a single moment. That moment must come
  * after some addition's call and after the call of every `contains` that missed it. It must come before the return of
  * every addition and of every `contains` that found it.
  */

@@ -16,7 +16,7 @@ interface Zone {
 }
 
 /**
- * Decides a history whose chains are known.
+ * Checks a history whose chains are known.
  *
  * Chains can't interleave, so a linearization is an order of whole chains. Within a chain, the order of the states
  * must agree with real time. Between chains, C must precede D if C's first return comes before D's last call.

@@ -63,7 +63,7 @@ export class Losses {
 
   /**
    * Returns the failure to record for a run that should be skipped. Once several runs of a test are lost, its other
-   * seeds aren't worth a process each. Once lost runs have wasted too much time, no run is.
+   * seeds aren't worth a process each. If lost runs have wasted too much time, all remaining runs are skipped.
    */
   skipReason(test: string): RunFailure | undefined {
     const { lostMs = DEFAULT_LOST_MS, lostRuns = DEFAULT_LOST_RUNS, lostTests = Infinity } = this.#limits;

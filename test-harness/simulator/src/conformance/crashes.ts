@@ -79,7 +79,7 @@ async function settledNotes(world: ConformanceWorld, node: string): Promise<unkn
   return notes;
 }
 
-/** The effects of a crash, and their limits. */
+/** Checks what a crash does and doesn't affect. */
 export const CRASHES: readonly ConformanceCheck[] = [
   {
     name: 'after a crash nothing of the old boot happens any more: no timer, no call, no write',

@@ -28,7 +28,7 @@ export interface CrashPoint {
   readonly downMs?: number;
 }
 
-/** Nothing crashes, and every message is prompt. */
+/** Nothing crashes, and no message is delayed. */
 export const CALM: Schedule = { plan: { crashes: [] }, overrides: {} };
 
 /** Returns the overrides for a schedule. Every message that it doesn't mention is prompt. */

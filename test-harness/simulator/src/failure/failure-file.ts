@@ -268,7 +268,7 @@ export function parseFailure(text: string): Failure {
   const version = readVersion(json);
   if (version?.startsWith('lockstep-failure/') !== true) throw new NotAFailureFile('is not a failure file');
   if (version !== FAILURE_VERSION) {
-    throw new NotAFailureFile(`has the version "${version}", and this version reads ${FAILURE_VERSION}`);
+    throw new NotAFailureFile(`has version "${version}", but this release reads ${FAILURE_VERSION}`);
   }
   const result = failureSchema.safeParse(json);
   if (result.success) return upgradeFailure(result.data);

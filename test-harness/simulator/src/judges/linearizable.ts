@@ -68,7 +68,7 @@ function judge<State, Input, Output>(
 ): Violation | undefined {
   const verdict = check(model, all);
   if (verdict.verdict === 'linearizable') return undefined;
-  if (verdict.verdict === 'unknown') throw new Error('the checker gave up, though it had no limit');
+  if (verdict.verdict === 'unknown') throw new Error('the checker gave up even though it had no limit');
   const history = verdict.indexes.flatMap((index) => all[index] ?? []);
   // The explanation looks up the time of every event that it mentions, so collect those events here.
   const events = new Set<Occurrence>();

@@ -180,7 +180,7 @@ export interface Causality {
   bootOf(node: NodeId): Mark;
   /**
    * True if the current event of `node` can depend on something that `witness` did after it could know of the mark.
-   * Each node is a witness of its own marks.
+   * A node counts as a witness for its own marks.
    */
   hasHeard(node: NodeId, witness: NodeId, since: Mark): boolean;
   /** True if the disk of `node` holds a write that started after the node could know of the mark. */

@@ -382,7 +382,7 @@ function foldRow(pattern: readonly Row[], last: Row, times: number, phrases: Phr
   const again = times === 1 ? say('one more', {}) : say('more of them', { count: times });
   const text =
     pattern.length === 1
-      ? // The last of a series is where it has got to.
+      ? // The last row of a series shows the latest state.
         say('the last', { again, row: sayRow(last, phrases) })
       : say('lines above', { count: pattern.length, again });
   return { kind: 'fold', atUs, sequence, text: phrases.add(text), isLandmark: pattern.every(isLandmarkRow) };

@@ -265,7 +265,7 @@ function makeNodeFaults(world: World, options: ScriptOptions): NodeFaults {
       world.node(id).resume();
     },
     slow: (id, factor) => {
-      if (!(factor > 0)) throw new RangeError(`a node can't be ${factor} times as slow`);
+      if (!(factor > 0)) throw new RangeError(`the slowdown factor must be positive, not ${factor}`);
       fault(world.node(id), say('slowed', { factor }));
       world.node(id).slowness = factor;
       world.states?.set(id, 'machine/slowed', factor === 1 ? undefined : say('times', { factor }));

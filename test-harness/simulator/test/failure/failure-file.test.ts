@@ -96,7 +96,7 @@ describe('a failure file', () => {
   test.each([
     ['{', 'is not JSON'],
     ['{"name": "x"}', 'is not a failure file'],
-    ['{"version": "lockstep-failure/9"}', 'this version reads lockstep-failure/1'],
+    ['{"version": "lockstep-failure/9"}', 'this release reads lockstep-failure/1'],
     ['{"version": "lockstep-failure/1"}', 'is damaged at "lab"'],
   ])('%s is refused with a reason', (text, reason) => {
     expect(() => parseFailure(text)).toThrow(reason);

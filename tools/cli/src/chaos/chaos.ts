@@ -137,7 +137,7 @@ class ChaosView {
     if (this.#io.isLive) this.#show('reading all keys again');
   }
 
-  /** How many faults there were of each kind. */
+  /** The number of faults of each kind. */
   get faults(): string {
     return [...this.#faults].map(([fault, count]) => `${count} ${fault}${count === 1 ? '' : 's'}`).join(', ');
   }

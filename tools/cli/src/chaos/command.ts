@@ -18,7 +18,7 @@ export function addChaos(program: Command, io: Io, settle: Settle): void {
     .addOption(new Option('--servers <n>', 'how many servers').default(3).argParser(parseCount))
     .addOption(new Option('--groups <n>', 'number of shardkv groups (default: 2)').argParser(parseCount))
     .option('--impl <folder>', 'your implementation (default: the reference)')
-    .option('--with <layer=folder>', 'the layer below from this folder, e.g. raft=work/raft', collect)
+    .option('--with <layer=folder>', 'use your own code for a lower layer, e.g. raft=work/raft', collect)
     .option('--patch <bug.json>', 'apply this bug to the reference')
     .addOption(
       new Option('--reads <how>', 'how servers handle reads')

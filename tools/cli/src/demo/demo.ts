@@ -69,7 +69,7 @@ async function run(io: Io, chosen: Demo, signal: AbortSignal): Promise<number> {
   if (row === undefined || sound === undefined) return EXIT.interrupted;
   const failure = await failureOf(faulty, row);
   if (failure === undefined || sound.verdict.status !== 'pass')
-    throw new Error(`the demonstration ${chosen.name} does not show what it should`);
+    throw new Error(`the demonstration ${chosen.name} didn't produce the expected result`);
   const [written] = await writeFailures(io, [failure], faulty);
   showStory(io, chosen);
   showPicture(io, chosen, row, failure);

@@ -295,7 +295,7 @@ function settle(
 
 function showDifferences(io: Io, differences: readonly Difference[]): void {
   if (differences.length === 0) {
-    io.err(said(io, 'Every score is as expected.'));
+    io.err(said(io, 'All scores match the expected ones.'));
     return;
   }
   io.err(said(io, 'These scores differ from the expected ones:'));

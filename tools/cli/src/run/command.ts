@@ -17,7 +17,7 @@ export function addRun(program: Command, io: Io, settle: Settle): void {
     .addOption(new Option('--servers <n>', 'number of servers per group (default: 3)').argParser(parseCount))
     .addOption(new Option('--groups <n>', 'number of shardkv groups (default: 2)').argParser(parseCount))
     .option('--impl <folder>', 'your implementation (default: the reference)')
-    .option('--with <layer=folder>', 'the layer below from this folder, e.g. raft=work/raft', collect)
+    .option('--with <layer=folder>', 'use your own code for a lower layer, e.g. raft=work/raft', collect)
     .addOption(new Option('--port <port>', 'the port for clients').default(6379).argParser(parsePort))
     .option(
       '--host <address>',

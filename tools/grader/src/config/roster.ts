@@ -14,7 +14,7 @@ export interface RosterEntry extends Person {
   readonly extraDays?: number;
   /** The student's own due date, exactly as the list has it. */
   readonly extendedTo?: string;
-  /** The group or team that hands in together. */
+  /** The group or team that submits together. */
   readonly group?: string;
   /** The name of the repository that the student works in. */
   readonly repository?: string;

@@ -19,7 +19,7 @@ const MAX_STEPS_BACK = 2_000;
 const TITLES: Readonly<Record<string, string>> = {
   timers: 'Timers',
   disk: 'Durable on disk',
-  writing: 'Being written: lost in a crash',
+  writing: 'Still being written; a crash may lose it',
   operations: 'Waits for',
   log: 'Log',
   inspect: 'From inspect()',

@@ -36,7 +36,7 @@ import { SHARDKV } from './shardkv.ts';
 import { TRACE } from './trace.ts';
 import { WORLD } from './world.ts';
 
-/** The sentences about runs: by the name of each table of sentences, and their ids. */
+/** The sentences about runs, keyed by table name and sentence id. */
 const TABLES = {
   dynamo: DYNAMO,
   evidence: EVIDENCE,
@@ -51,7 +51,7 @@ const TABLES = {
   world: WORLD,
 };
 
-/** The descriptions of tests, by the English text: one that is changed speaks English until it is translated anew. */
+/** Test descriptions, keyed by their English text. A changed one stays in English until it's translated again. */
 const ABOUTS = {
   ...consensusAbouts,
   ...dynamoAbouts,
@@ -76,7 +76,7 @@ export const CHINESE: Translations = {
       ...measures,
       ...texts,
     }),
-    // A property keeps its name, by which documents and files call it.
+    // Keep the English name too, because documents and files refer to the property by it.
     ...Object.entries(properties).map(([name, chinese]): [string, string] => [name, `${chinese}（${name}）`]),
     ...DEMOS.flatMap(({ name, story, moral }): [string, string][] => {
       const chinese = STORIES[name];
@@ -88,7 +88,7 @@ export const CHINESE: Translations = {
     }),
   ]),
   counted: new Map(Object.entries(counted)),
-  // Those that would fit others, too, stand last.
+  // General patterns come last, because they would also match more specific sentences.
   sentences: Object.entries({
     ...commands,
     ...report,

@@ -28,7 +28,7 @@ export async function lab(tree: Tree, options: { readonly name: string }): Promi
 function refuseTaken(tree: Tree, { name, Name }: Names): void {
   const folders = ['labs/', 'libs/', 'tools/', 'test-harness/', ''].map((group) => `${group}${name}`);
   for (const taken of [...folders, `libs/api/src/${name}.ts`]) {
-    if (tree.exists(taken)) throw new Error(`${taken} exists already: choose another name.`);
+    if (tree.exists(taken)) throw new Error(`${taken} already exists. Choose another name.`);
   }
   const code = templateFiles('')
     .filter((path) => path.endsWith('.ts.template'))
