@@ -180,6 +180,6 @@ const storms = stormTest({
 /** Part C. */
 export const partC = definePart<Cluster>({
   id: 'C',
-  title: 'Partitioning and quorums',
+  title: 'Key placement and quorums',
   tests: [placement, overlap, passing, whichever, handoff, removed, members, storms, manyKeys],
 });

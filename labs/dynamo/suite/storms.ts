@@ -356,7 +356,7 @@ export const searched = [
   }),
   stormTest({
     id: 'dynamo/search/quorums',
-    title: 'Quorums in a short storm',
+    title: 'Quorums during a short burst of faults',
     points: 0,
     clients: 3,
     steps: 8,

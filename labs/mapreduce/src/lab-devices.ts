@@ -21,5 +21,5 @@ export function asLabDevices({ shared, local, board }: Readonly<Record<string, D
   if (shared instanceof SharedFiles && local instanceof LocalFiles && board instanceof JobBoard) {
     return { shared, local, board };
   }
-  throw new TypeError('tests of this lab must use the lab's devices');
+  throw new TypeError("tests of this lab must use the lab's devices");
 }

@@ -27,7 +27,8 @@ export function readSettings(settings: Readonly<Record<string, unknown>>): Setti
     holdsOutputs = false,
     ...others
   } = settings;
-  if (typeof guest !== 'string' || !isGuestName(guest)) throw new TypeError('the guest setting must name a known guest');
+  if (typeof guest !== 'string' || !isGuestName(guest))
+    throw new TypeError('the guest setting must name a known guest');
   if (typeof maxLag !== 'number') throw new TypeError('maxLag must be a number of instructions');
   if (!isRecordOfNumbers(clocksOffMs)) throw new TypeError('clocksOffMs must map servers to numbers');
   if (!isRecordOfNumbers(words)) throw new TypeError('words must map servers to numbers');

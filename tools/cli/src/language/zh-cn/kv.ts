@@ -3,9 +3,9 @@ import type { KV as ENGLISH } from '../../../../../labs/kv/src/words.ts';
 
 /** The kv lab's sentences about a run. */
 export const KV: Translation<typeof ENGLISH> = {
-  'answers need a majority/cut off': '{servers 和 } 连不上 5 台服务器中的多数派，却响应了 {client}',
+  'answers need a majority/cut off': '{servers 和 } 连不上 5 台服务器中的多数派，却回复了 {client}',
   'answers need a majority/not asked':
-    '{client} 的读取得到了响应，但 {count} 台服务器中最多只有 {asked} 台参与',
+    '{client} 的读取得到了回复，但 {count} 台服务器中最多只有 {asked} 台参与',
   'leader election/none': '{limit} s 内，{servers、} 中没有一台成为领导者',
   'leader election/neither': '{limit} s 内，{servers 和 } 都没有成为领导者',
   'progress/not saved': '{server} 没有完成状态的保存',
@@ -13,7 +13,7 @@ export const KV: Translation<typeof ENGLISH> = {
   'not remembered': '服务器忘记了最近写入过的 {count} 个 clerk 中的一个',
   'key of another': '锁 {lock} 使用了不属于它的键 {key}',
   'a majority in reach': '{what}，此时多数服务器都能连上',
-  told: '得到响应（{what}）',
+  told: '得到回复（{what}）',
   'its outcome': '{operation}：结果未知',
   'another version': '版本不符',
   version: '版本 {version}',

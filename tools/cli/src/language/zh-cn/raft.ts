@@ -54,7 +54,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '领导者只能靠统计副本数来提交自己任期的条目（图 8，§5.4.2）。',
   ],
   'state machine safety/snapshot of another index':
-    '{node} 把快照当作索引 {index} 的来恢复，但服务是在索引 {made} 生成它的',
+    '{node} 恢复快照时给出的索引是 {index}，但服务是在索引 {made} 生成这个快照的',
   'state machine safety/snapshot too early':
     '{node} 恢复了索引 {index} 的快照，但还没有服务器应用过索引 {missing}',
   'state machine safety/snapshot differs': [
@@ -90,9 +90,9 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'no Raft': '{entry} 的工厂函数返回了 {given}，而不是 Raft 对象',
   'no method': '{entry} 的工厂函数返回的对象没有 {method}() 方法',
   'apply in apply': '索引 {pending} 的 promise 还没完成，就为索引 {index} 调用了 apply',
-  'term of onLeader': '调用 onLeader 时给的是 {term}；领导者的任期是从 1 开始的整数',
+  'term of onLeader': '调用 onLeader 时传入了 {term}；领导者的任期是从 1 开始的整数',
   'foreign snapshot': 'apply 收到的索引 {index} 的快照不是服务生成的：{why}',
-  'no message': '调用 apply 时给的既不是命令，也不是快照',
+  'no message': '传给 apply 的既不是命令，也不是快照',
   'index of apply': '调用 apply 时索引是 {index}；日志的第一个条目索引是 1',
   'term of apply': '调用 apply 时任期是 {term}；任期是从 0 开始的整数',
   'answer of start': 'start() 返回了 {answer}；两者都必须是整数，索引从 1 开始',
@@ -118,7 +118,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'to accept a command': '尚不知道自己已被取代的 {node} 接受命令',
   'to be sent a snapshot': '{node} 收到快照',
   'one to lead': '{nodes、} 之一成为领导者',
-  'to give up': '{node} 在心跳响应带有更新的任期后，不再担任任期 {term} 的领导者',
+  'to give up': '{node} 从心跳的回复中得知更新的任期后，不再担任任期 {term} 的领导者',
   'to lead undisturbed': '{node} 继续担任任期 {term} 的领导者，但 {other} 发起了任期 {later}',
   'a quiet term': '没有故障时一直保持任期 {term} 的领导者',
   'election needs a majority/claims':
@@ -133,7 +133,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   ],
   'leader stability/deposed':
     '{leader} 是任期 {term} 的领导者。没有发生任何故障，两秒后 {successor} 却成了任期 {later} 的领导者。{why}',
-  'leader stability/later term': '{node} 从任期 {term} 进入了任期 {later}，尽管{why}。{servers；}',
+  'leader stability/later term': '尽管{why}，{node} 仍从任期 {term} 进入了任期 {later}。{servers；}',
   'leader began a term':
     '在 {at} ms，身为领导者的 {node} 发起了任期 {term}。领导者不发起选举，只在发现更新的任期时退位。',
   'follower began a term':
@@ -148,5 +148,5 @@ export const RAFT: Translation<typeof ENGLISH> = {
   wins: '赢得任期 {term} 的选举',
   'applies an entry': '在索引 {index} 应用 {command}（任期 {term}）',
   'hands over a snapshot': '生成截至索引 {index} 的快照',
-  restores: '恢复到索引 {index} 为止的快照（任期 {term}）',
+  restores: '恢复截至索引 {index} 的快照（任期 {term}）',
 };

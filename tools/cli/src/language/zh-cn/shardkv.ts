@@ -4,13 +4,13 @@ import type { SHARDKV as ENGLISH } from '../../../../../labs/shardkv/src/words.t
 /** The shardkv lab's sentences about a run. */
 export const SHARDKV: Translation<typeof ENGLISH> = {
   'leader election/none': '{limit} s 内，{servers、} 中没有一台成为领导者',
-  'only the owner serves/others': '分片 {shards、} 此时应当不可用，却有服务器作了响应：{why}',
-  'answers need a majority/cut off': '{leader} 与控制器的其他服务器都已断开，却仍然作了响应',
+  'only the owner serves/others': '分片 {shards、} 此时应当不可用，却有服务器作了回复：{why}',
+  'answers need a majority/cut off': '{leader} 与控制器的其他服务器都已断开，却仍然作了回复',
   'all in reach': '{what}，此时所需的服务器都能连上',
   unanswered: '{why}。其中一个是 {shards、} 上的 {operation}{before}',
-  'last answer': '。这些键的上一个响应在 {at} ms 发给了 {client}：{answer}',
+  'last answer': '。这些键的上一个回复在 {at} ms 发给了 {client}：{answer}',
   shard: '分片 {shard}',
-  told: '得到响应（{what}）',
+  told: '得到回复（{what}）',
   'no number': '{operation}() 返回了 {given}，应为配置编号（从 1 开始的整数）',
   'no configuration': 'query() 必须返回一个配置：编号、{shards} 个分片各自所属的组，以及所有的组',
   'no servers': 'query() 返回的组 {group} 中，服务器不是名称列表',

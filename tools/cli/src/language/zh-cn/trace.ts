@@ -34,7 +34,7 @@ export const TRACE: Translation<typeof ENGLISH> = {
   reply: '{method} 回复{content}',
   'cut off': '网络不通',
   'is down': '{node} 已停机',
-  unavailable: '{method} → {node}：无响应',
+  unavailable: '{method} → {node}：无回复',
   'nothing serves': '本节点尚未提供 {method}',
   'no method': '没有 "{method}" 的处理函数',
   refused: '调用 {method} 被拒绝：{why}',
