@@ -131,11 +131,11 @@ const ENGLISH = {
   'no method': 'the object returned by the factory in {entry} has no method {method}()',
   'apply in apply':
     'apply was called for index {index} while its promise for index {pending} was still pending',
-  'term of onLeader': "onLeader was called with {term}; a leader's term is an integer from 1",
+  'term of onLeader': "onLeader was called with {term}; a leader's term must be a positive integer",
   'foreign snapshot': "apply got a snapshot for index {index} that the service didn't create: {why}",
   'no message': 'apply was called with something that is neither a command nor a snapshot',
   'index of apply': 'apply was called with index {index}; the first entry of a log has index 1',
-  'term of apply': 'apply was called with term {term}; a term is an integer from 0',
+  'term of apply': 'apply was called with term {term}; a term must be a non-negative integer',
   'answer of start': 'start() returned {answer}; both must be integers, and indexes start at 1',
   'answer of status': 'status() returned {answer}; expected an integer and a boolean',
   'answer of status, with a hint':

@@ -109,7 +109,7 @@ async function compare({ title, ours, theirs }: Pair): Promise<void> {
   const ratio = (of: keyof Cost): string =>
     median(counted.map(([own, other]) => own[of] / other[of])).toFixed(2);
   const seconds = median(counted.map(([own]) => own.wall)).toFixed(2);
-  const text = `${ratio('wall')} times its time, ${ratio('cpu')} times its processor time (${seconds} s)`;
+  const text = `${ratio('wall')} times its time, ${ratio('cpu')} times its CPU time (${seconds} s)`;
   process.stdout.write(`${title}: ${text}\n`);
 }
 

@@ -30,4 +30,4 @@ for (let round = 0; round < ROUNDS; round++) {
   ratios.push(containedMs / bareMs);
   print(`trusted ${(bareMs / 1000).toFixed(2)} s, contained ${(containedMs / 1000).toFixed(2)} s`);
 }
-print(`contained takes ${median(ratios).toFixed(2)} times the processor time`);
+print(`contained takes ${median(ratios).toFixed(2)} times the CPU time`);

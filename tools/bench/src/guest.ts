@@ -17,4 +17,4 @@ const hashes = Array.from({ length: 400 }, () => {
   machine.stateHash();
   return (performance.now() - began) * 1000;
 });
-print(`${median(hashes).toFixed(1)} µs for a hash of the state, 10,000 instructions after the last one`);
+print(`${median(hashes).toFixed(1)} µs to hash the state, 10,000 instructions after the previous hash`);

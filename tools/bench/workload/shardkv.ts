@@ -50,7 +50,7 @@ function speed(ended: Ended, from: number, ms: number): number {
 }
 
 const common = {
-  about: 'Measures what groups of servers get done.',
+  about: 'Measures the throughput of server groups.',
   points: 0,
   servers: 3,
   network: reliable,

@@ -26,7 +26,7 @@ export function checkText(root: string, path: string): string[] {
     .flatMap((line, index) => {
       const place = `${name}:${index + 1}  `;
       const mark = UNFINISHED.exec(line)?.[1];
-      const found = mark === undefined ? [] : [`${place}"${mark}" marks unfinished work: finish it.`];
+      const found = mark === undefined ? [] : [`${place}"${mark}" marks unfinished work.`];
       const fence = /^\s*(?:```|~~~)(\w*)/.exec(line);
       if (fence !== null) isFenced = !isFenced;
       if (fence !== null) isShell = isFenced && fence[1] === 'sh';
@@ -34,10 +34,7 @@ export function checkText(root: string, path: string): string[] {
       if (isShell && /(^|\s)#\s/.test(line))
         found.push(`${place}This shell sample has a comment. Move it into the text.`);
       const broken = isFenced ? [] : linkTargets(line).filter((target) => !leadsInside(root, path, target));
-      return [
-        ...found,
-        ...broken.map((target) => `${place}The link to ${target} leads nowhere: correct it.`),
-      ];
+      return [...found, ...broken.map((target) => `${place}The link to ${target} is broken.`)];
     });
 }
 

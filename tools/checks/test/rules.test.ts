@@ -211,11 +211,11 @@ test('folder names are kebab-case', () => {
 
 describe('documents', () => {
   test.each([
-    ['[x](b.md)', 'leads nowhere'],
-    ['[x]: ./b.md "title"', 'leads nowhere'],
-    ['![x](../../outside.png)', 'leads nowhere'],
+    ['[x](b.md)', 'is broken'],
+    ['[x]: ./b.md "title"', 'is broken'],
+    ['![x](../../outside.png)', 'is broken'],
     [`${'FIX'}${'ME'}`, 'unfinished'],
-    ['[x](#what-else) for ever\n# What then?', 'leads nowhere'],
+    ['[x](#what-else) for ever\n# What then?', 'is broken'],
     ['[x](a.md#part) [y](https://x.org/b) `[x](b.md)` Fix me\n# Part', undefined],
     ['```\n[x](b.md)\n```\n[y](#part-a-两台-n--1)\n## Part A: 两台 (`n` + 1)', undefined],
   ])('%s', (text, problem) => {

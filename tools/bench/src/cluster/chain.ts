@@ -80,7 +80,7 @@ async function withCluster(
 async function show(what: string, cluster: RunningLockstep, op: Op, inFlight = IN_FLIGHT): Promise<void> {
   const { perSecond, median, processorUs } = await measure(cluster, op, inFlight, SPAN_MS);
   const rate = `${Math.round(perSecond).toLocaleString('en').padStart(7)} ${op}s/s`;
-  const processor = processorUs === undefined ? '' : `, ${Math.round(processorUs)} µs of processor time each`;
+  const processor = processorUs === undefined ? '' : `, ${Math.round(processorUs)} µs of CPU time each`;
   print(what, `${rate} with ${inFlight} under way, ${median.toFixed(1)} ms${processor}`);
 }
 

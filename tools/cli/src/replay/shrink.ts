@@ -86,7 +86,7 @@ async function writeAndShow(
   const context = contextOf(smaller, await failureContext(engine, loaded));
   const again = row === undefined ? undefined : makeFailure(row, context);
   if (whole === undefined || row === undefined || again === undefined)
-    throw asInternalError('the shrunk run passes when it is repeated');
+    throw asInternalError('the shrunk run passed when it was repeated');
   writeWhole(resolve(target), toJson(again));
   const now = readingSizeOf(row);
   const isReadable = row.trace !== undefined && now.rows <= ROWS;
