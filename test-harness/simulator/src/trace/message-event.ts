@@ -47,13 +47,13 @@ function textOf(
   return `${content} ${kind === 'send' ? `→ ${to}` : kind === 'deliver' ? `← ${from}` : `✗ ${to}: ${why}`}`;
 }
 
-/** Returns the `text` and `phrase` of a message event. */
+/** Returns the `text` and `phrase` of a message event. Events that are given the same `said` share its memory. */
 export function describeMessage(
   kind: TraceEvent['kind'],
   rpc: Rpc,
   { from, to }: Pick<MessagePart, 'from' | 'to'>,
+  said: Sentence = sayRpc(rpc),
 ): { readonly text: string; readonly phrase: Phrase } {
-  const said = sayRpc(rpc);
   const why = rpc.loss === undefined ? undefined : String(sayLoss(rpc.loss, to));
   const text = textOf(kind, { content: String(said), from, to, why });
   return { text, phrase: { id: said.id, values: said.values } };

@@ -7,6 +7,9 @@ import { Phrases } from './phrases.ts';
 /** How many events a recording keeps. It keeps the last ones, because a failure is at the end. */
 const CAPACITY = 200_000;
 
+/** How many older events may pile up before they're dropped. The child's heap has little room to spare. */
+const SLACK = 10_000;
+
 /** Collects a run's trace. */
 export class Recorder {
   /** The phrases of the recorded states. Events carry their own. */
@@ -46,7 +49,7 @@ export class Recorder {
         ...(property === undefined ? {} : { property }),
         ...(contradicts === undefined ? {} : { contradicts }),
       });
-    if (this.#events.length > 2 * CAPACITY) this.#events = this.#events.slice(-CAPACITY);
+    if (this.#events.length > CAPACITY + SLACK) this.#events = this.#events.slice(-CAPACITY);
     return sequence;
   }
 

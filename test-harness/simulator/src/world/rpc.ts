@@ -2,9 +2,10 @@ import { RpcError } from '@lockstep/api';
 import type { RpcErrorCode } from '@lockstep/api';
 import { broken } from '../suite/words.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
+import type { Sentence } from '@lockstep/linearizability';
 import { describeMessage } from '../trace/message-event.ts';
 import { preview } from '../trace/preview.ts';
-import type { Loss, Rpc } from '../trace/rpc.ts';
+import { sayRpc, type Loss, type Rpc } from '../trace/rpc.ts';
 import { say } from '../trace/words.ts';
 import type { Account } from './accounts.ts';
 import { copyPlain, lastCopy } from './copy.ts';
@@ -201,7 +202,7 @@ abstract class Message extends NodeWork {
   link = '';
   /** What the sender knew. */
   past: Past | undefined = undefined;
-  private rpc: Rpc | undefined = undefined;
+  private described: { readonly rpc: Rpc; readonly said: Sentence } | undefined = undefined;
 
   constructor(
     node: SimNode,
@@ -280,12 +281,15 @@ abstract class Message extends NodeWork {
   record({ recorder, nowUs, cause }: World, kind: 'send' | 'deliver' | 'lost', loss?: Loss): number {
     if (recorder === undefined) return 0;
     const ends = { from: this.from.id, to: this.node.id };
-    // The send and the delivery share one preview, which saves time and memory.
-    this.rpc ??= this.describe();
-    const rpc = loss === undefined ? this.rpc : { ...this.rpc, loss };
+    // The send and the delivery share one sentence, which saves time and memory.
+    const rpc = this.described?.rpc ?? this.describe();
+    this.described ??= { rpc, said: sayRpc(rpc) };
     const node = kind === 'deliver' ? ends.to : ends.from;
-    const said = describeMessage(kind, rpc, ends);
-    return recorder.add({ atUs: nowUs, kind, node, parent: cause, message: this.link, ...said });
+    const { text, phrase } =
+      loss === undefined
+        ? describeMessage(kind, rpc, ends, this.described.said)
+        : describeMessage(kind, { ...rpc, loss }, ends);
+    return recorder.add({ atUs: nowUs, kind, node, parent: cause, message: this.link, text, phrase });
   }
 }
 
