@@ -2,6 +2,7 @@ import type { Violation } from '@lockstep/test-harness/suite';
 import type { FileChanged, JobPosted } from '../src/seen.ts';
 import { hashOf } from '../src/sequential.ts';
 import { broken, say } from '../src/words.ts';
+import type { MappedRecords } from './mapped-records.ts';
 
 /**
  * Collects outputs whose only fault is missing lines. Whether those lines are in another output is known only when
@@ -28,9 +29,11 @@ export class Lacks {
   }
 
   /** Reports the lines that are in no output. Call it when the job has ended. */
-  violation(job: JobPosted | undefined): Violation | undefined {
+  violation(job: JobPosted | undefined, mapped: MappedRecords): Violation | undefined {
     const [line = ''] = this.#lines;
     if (this.#first === undefined || job === undefined) return undefined;
+    const unmapped = mapped.blame(job, this.#first);
+    if (unmapped !== undefined) return unmapped;
     const { path, by } = this.#first;
     const all = job.expected.flatMap(linesOf);
     const values = { path, line: line.slice(0, 60), lacking: this.#lines.length, lines: all.length };

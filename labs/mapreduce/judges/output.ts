@@ -3,6 +3,7 @@ import type { Judge, Value, Violation } from '@lockstep/test-harness/suite';
 import type { FileChanged, JobPosted, Seen } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
 import { keyOf, Lacks } from './lacks.ts';
+import { MappedRecords } from './mapped-records.ts';
 
 /** How many characters of a line are shown, around the first wrong one. */
 const SHOWN = 60;
@@ -14,15 +15,19 @@ const SHOWN = 60;
 export function output(): Judge<Seen> {
   let job: JobPosted | undefined;
   const lacks = new Lacks();
+  const mapped = new MappedRecords();
   return {
     property: 'output',
-    finish: () => lacks.violation(job),
+    finish: () => lacks.violation(job, mapped),
     observe(seen) {
       if (seen.kind === 'job-posted') {
         job = seen;
         lacks.clear();
+        mapped.clear();
       }
-      if (seen.kind === 'progressed' && seen.progress.state !== 'running') return lacks.violation(job);
+      if (seen.kind === 'mapping') mapped.add(seen);
+      if (seen.kind === 'progressed' && seen.progress.state !== 'running')
+        return lacks.violation(job, mapped);
       if (seen.kind !== 'file-changed' || seen.how !== 'rename' || job === undefined) return undefined;
       const { path, content = '', by } = seen;
       const task = partOf(path, job);
@@ -37,7 +42,7 @@ export function output(): Judge<Seen> {
       if (elsewhere !== undefined) return elsewhere;
       // The missing lines may turn up in another output, which would be a better clue.
       if (!job.isTagged && lacks.take(seen, expected)) return undefined;
-      return difference({ path, node: by }, actual, expected);
+      return mapped.blame(job, seen) ?? difference({ path, node: by }, actual, expected);
     },
   };
 }

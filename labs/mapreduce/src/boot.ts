@@ -53,7 +53,7 @@ async function startWorker(
     sleep: (ms) => host.clock.sleep(ms),
     recordMs: () => recordMs * speed.pace,
     keyMs: () => keyMs * speed.pace,
-    emitted: (key, value) => held.emitted(key, value),
+    emitted: (key, value, path) => held.emitted(key, value, path),
   });
   const stores = Object.freeze({
     shared: makeStore(deps.shared),

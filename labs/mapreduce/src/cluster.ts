@@ -6,6 +6,7 @@ import type { Violation } from '@lockstep/test-harness/suite';
 import { makeApp } from './apps.ts';
 import { COORDINATOR } from './boot.ts';
 import type { Driver } from './driver.ts';
+import type { Held } from './held-bytes.ts';
 import type { Posting } from './job-board.ts';
 import { asLabDevices } from './lab-devices.ts';
 import type { LabDevices } from './lab-devices.ts';
@@ -143,8 +144,24 @@ export class Cluster {
 
   /** Returns the most intermediate data that a running worker has buffered between two disk writes, in bytes. */
   mostHeldBytes(): number {
-    const drivers = this.workers.map((node) => this.#world.driver(node));
-    return Math.max(0, ...drivers.map((driver) => (driver?.role === 'worker' ? driver.mostHeldBytes : 0)));
+    return this.#fullestWorker()?.bytes ?? 0;
+  }
+
+  /** Checks that no worker has buffered more than four times its memory limit. */
+  boundMemory(memoryBytes: number): void {
+    const held = this.#fullestWorker();
+    this.#world.bound('bytes of intermediate data in memory between two writes', this.mostHeldBytes(), {
+      atMost: 4 * memoryBytes,
+      ...(held === undefined ? {} : { why: say('held', { ...held, memoryBytes }) }),
+    });
+  }
+
+  #fullestWorker(): (Held & { readonly node: NodeId }) | undefined {
+    const peaks = this.workers.flatMap((node) => {
+      const driver = this.#world.driver(node);
+      return driver?.role === 'worker' ? [{ ...driver.mostHeld, node }] : [];
+    });
+    return peaks.sort((a, b) => b.bytes - a.bytes)[0];
   }
 
   get isOver(): boolean {

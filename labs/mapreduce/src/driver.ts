@@ -2,7 +2,7 @@ import type { Coordinator, JobProgress, MapReduceWorker, PhaseProgress } from '@
 import type { BootContext, Sentence } from '@lockstep/test-harness/suite';
 import { inspector } from '@lockstep/test-harness/services';
 import { textOf } from '@lockstep/test-harness/suite';
-import type { HeldBytes } from './held-bytes.ts';
+import type { Held, HeldBytes } from './held-bytes.ts';
 import type { Seen } from './seen.ts';
 import { say } from './words.ts';
 
@@ -92,9 +92,9 @@ export class WorkerDriver {
     this.#inspect = inspector(worker, context.show);
   }
 
-  /** The most intermediate data that the worker has buffered between two disk writes, in bytes. */
-  get mostHeldBytes(): number {
-    return this.#held.most;
+  /** The most intermediate data that the worker has buffered between two disk writes. */
+  get mostHeld(): Held {
+    return this.#held.peak;
   }
 
   /** Multiplies the time that the application takes on this machine. */

@@ -1,18 +1,33 @@
 import type { FileStore, Json } from '@lockstep/api';
 
+/** The pairs that a worker emitted between two writes to its local disk. */
+export interface Held {
+  /** The size of the keys and values. */
+  readonly bytes: number;
+  readonly pairs: number;
+  /** The input that map was reading when it emitted the last pair. */
+  readonly path: string;
+  /** The number of writes before the first pair. */
+  readonly writes: number;
+}
+
 /**
  * Tracks a lower bound on a worker's intermediate data in memory: the bytes emitted since its last write to the local
  * disk. For a buffer that is flushed when full, this is the buffer's peak size.
  */
 export class HeldBytes {
   #sinceWrite = 0;
-  /** The peak, in bytes of keys and values. */
-  most = 0;
+  #pairs = 0;
+  #writes = 0;
+  /** The most that the worker has held. */
+  peak: Held = { bytes: 0, pairs: 0, path: '', writes: 0 };
 
   /** Counts a pair that map has emitted. */
-  emitted(key: string, value: Json): void {
+  emitted(key: string, value: Json, path: string): void {
     this.#sinceWrite += key.length + JSON.stringify(value).length;
-    this.most = Math.max(this.most, this.#sinceWrite);
+    this.#pairs++;
+    if (this.#sinceWrite > this.peak.bytes)
+      this.peak = { bytes: this.#sinceWrite, pairs: this.#pairs, path, writes: this.#writes };
   }
 
   /** Wraps the local store to notice writes. */
@@ -21,6 +36,8 @@ export class HeldBytes {
       const appended = local.append(path, bytes);
       // A rejected write doesn't count as a flush.
       this.#sinceWrite = 0;
+      this.#pairs = 0;
+      this.#writes++;
       return appended;
     };
     return Object.freeze({ ...local, append: Object.freeze(append) });

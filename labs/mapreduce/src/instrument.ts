@@ -8,7 +8,7 @@ export interface Instruments {
   readonly recordMs: () => number;
   readonly keyMs: () => number;
   /** Called for each pair that map emits. */
-  readonly emitted: (key: string, value: Json) => void;
+  readonly emitted: (key: string, value: Json, path: string) => void;
 }
 
 /**
@@ -68,7 +68,7 @@ function watching(context: MapContext, emitted: Instruments['emitted']): MapCont
     path,
     count,
     emit(key, value) {
-      emitted(key, value);
+      emitted(key, value, path);
       emit(key, value);
     },
   };

@@ -40,6 +40,13 @@ const ENGLISH = {
     'Its keys are in the right file and order, so reduce probably got the wrong pairs. Check that each record is ',
     'mapped once, and that reduce reads all the output of every map task, including tasks that had to run again.',
   ],
+  'output/unmapped': [
+    '{path} was committed, but map was never called for "{record}", which is {where} of {file}. Records that ',
+    "weren't mapped: {count}. Check how a split finds its first and last line, and that reduce waits for all ",
+    'map tasks.',
+  ],
+  'last line': 'the last line',
+  'some line': 'line {line}',
   'output/misplaced': '{path} has "{given}" in line {line}, but that line belongs in {home}',
   'output/mixed':
     '{path} mixes two executions of map on record {record} of {file}. No sequential run does that.',
@@ -64,6 +71,10 @@ const ENGLISH = {
   'map calls beyond one for each record/again': [
     '{second} started a map task of {path} at {secondMs} ms, but {first} had already started it at {firstMs} ',
     'ms. {count} records were mapped again, although no worker had failed or was slow (§3.6).',
+  ],
+  held: [
+    'On {node}, map emitted {pairs} pairs, the last from {path}, without a write to deps.local in between (writes ',
+    'before that: {writes}). Write the buffer to disk whenever it reaches deps.memoryBytes, which is {memoryBytes}.',
   ],
   'job failure/unsaid': [
     'The application throws on every attempt, so the job must fail and say why. Its state is "{state}", with ',

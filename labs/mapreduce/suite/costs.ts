@@ -103,10 +103,7 @@ export function checkReport(
 export function checkMemory(cluster: Cluster, { app, inputs, memoryBytes = LARGE_BYTES }: JobOptions): void {
   const longest = Math.max(0, ...inputs.flatMap(recordsOf).map((record) => record.length));
   if (memoryBytes >= LARGE_BYTES || longest > memoryBytes / 4 || !UNMERGED.includes(app)) return;
-  const held = cluster.mostHeldBytes();
-  cluster.world.bound('bytes of intermediate data in memory between two writes', held, {
-    atMost: 4 * memoryBytes,
-  });
+  cluster.boundMemory(memoryBytes);
 }
 
 /** The fault of one machine during a job, and when it happens. */

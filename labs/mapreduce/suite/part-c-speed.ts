@@ -136,9 +136,7 @@ const spills = defineTest<Cluster, Input[]>({
       job: { splitBytes: 100_000, reduceTasks: 3 },
     });
     await cluster.succeed(60_000);
-    cluster.world.bound('bytes of intermediate data in memory between two writes', cluster.mostHeldBytes(), {
-      atMost: 4 * SMALL_MEMORY_BYTES,
-    });
+    cluster.boundMemory(SMALL_MEMORY_BYTES);
     cluster.reached('the job was done');
   },
 });

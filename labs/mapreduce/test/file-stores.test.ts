@@ -60,12 +60,22 @@ describe('a file store', () => {
   it('has emptied no buffer with an append that it refuses', () => {
     const held = new HeldBytes();
     const local = held.watch(kept().store);
-    held.emitted('key', 1);
+    held.emitted('key', 1, 'in/0');
     expect((): unknown => Reflect.apply(local.append, local, ['a', []])).toThrow(TypeError);
-    held.emitted('key', 1);
-    expect(held.most).toBe(8);
+    held.emitted('key', 1, 'in/0');
+    expect(held.peak.bytes).toBe(8);
     void local.append('a', Uint8Array.of(1));
-    held.emitted('key', 1);
-    expect(held.most).toBe(8);
+    held.emitted('key', 1, 'in/0');
+    expect(held.peak.bytes).toBe(8);
+  });
+
+  it('remembers which pairs made up the fullest buffer', () => {
+    const held = new HeldBytes();
+    const local = held.watch(kept().store);
+    held.emitted('key', 1, 'in/0');
+    void local.append('a', Uint8Array.of(1));
+    held.emitted('key', 1, 'in/0');
+    held.emitted('key', 22, 'in/1');
+    expect(held.peak).toEqual({ bytes: 9, pairs: 2, path: 'in/1', writes: 1 });
   });
 });

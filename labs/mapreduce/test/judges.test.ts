@@ -147,6 +147,16 @@ describe('output', () => {
     );
   });
 
+  it('blames a wrong output on a record that map never got', () => {
+    const mapping = (line: string): Row => ['w1', { kind: 'mapping', path: 'in/0', line }];
+    const wrong = file('w1', 'rename', 1, 'b 2\n');
+    expect(verdict(posted, mapping('a b'), wrong)?.message).toContain(
+      'never called for "c", which is the last line of in/0',
+    );
+    expect(verdict(posted, mapping('c'), wrong)?.message).toContain('"a b", which is line 1 of in/0');
+    expect(verdict(posted, mapping('a b'), mapping('c'), wrong)?.message).not.toContain('never called');
+  });
+
   it('shows of long lines where they differ', () => {
     const long = (end: string): string => `${'a '.repeat(50)}${end}\n`;
     const one: Row = ['c', { ...job, expected: [long('1'), ''] }];

@@ -7,7 +7,7 @@ import { RecordedAdministrator } from './recorded-administrator.ts';
 import { RecordedShardClerk } from './recorded-shard-clerk.ts';
 import { STORE_SCOPE } from './scopes.ts';
 import type { ShardSeen } from './seen.ts';
-import { keysOf, type Answer } from './unanswered.ts';
+import { effectOn, keysOf, type Answer } from './unanswered.ts';
 
 /** One boot of a client or administrator machine. It records every operation. */
 export class Client extends ClientMachine {
@@ -17,9 +17,9 @@ export class Client extends ClientMachine {
   readonly #scope: Host;
   readonly #recorder: Recorder<TransactionsInput, TransactionsOutput>;
   #made = 0;
-  /** For each key, the last operation on it that returned on this machine. */
-  readonly lastReturned = new Map<string, Answer>();
-  readonly #keys = new Map<string, readonly string[]>();
+  /** For each key, the last operation of each effect that returned on this machine, oldest first. */
+  readonly lastReturned = new Map<string, readonly Answer[]>();
+  readonly #inputs = new Map<string, TransactionsInput>();
 
   /** @param controllers the controller servers that this machine uses by default. */
   constructor(
@@ -68,11 +68,21 @@ export class Client extends ClientMachine {
   }
 
   #remember(seen: ShardSeen): void {
-    if (seen.kind === 'called') this.#keys.set(seen.id, keysOf(seen.input));
+    if (seen.kind === 'called') this.#inputs.set(seen.id, seen.input);
     if (seen.kind !== 'returned') return;
-    const answer = { node: this.#scope.id, atMs: this.now, text: seen.text ?? '' };
-    for (const key of this.#keys.get(seen.id) ?? []) this.lastReturned.set(key, answer);
-    this.#keys.delete(seen.id);
+    const input = this.#inputs.get(seen.id);
+    if (input === undefined) return;
+    this.#inputs.delete(seen.id);
+    for (const key of keysOf(input)) {
+      const answer = {
+        node: this.#scope.id,
+        atMs: this.now,
+        text: seen.text ?? '',
+        ...effectOn(key, input, seen.output),
+      };
+      const others = this.lastReturned.get(key)?.filter(({ effect }) => effect !== answer.effect) ?? [];
+      this.lastReturned.set(key, [...others, answer]);
+    }
   }
 
   #name(): string {

@@ -1,6 +1,6 @@
 import { shardOf } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
-import type { Sentence, TransactionsInput } from '@lockstep/linearizability';
+import type { Sentence, TransactionsInput, TransactionsOutput } from '@lockstep/linearizability';
 import { say } from './words.ts';
 
 /** An operation that has returned. */
@@ -8,6 +8,8 @@ export interface Answer {
   readonly node: NodeId;
   readonly atMs: number;
   readonly text: string | Sentence;
+  /** What the operation did to the key. `locked` is for a transaction that aborted or only read it. */
+  readonly effect?: 'wrote' | 'locked';
 }
 
 /** Returns the keys that an operation reads or writes. */
@@ -17,12 +19,29 @@ export function keysOf(input: TransactionsInput): string[] {
     : [input.key];
 }
 
+/** Returns the {@link Answer.effect} of an operation on one of its keys. */
+export function effectOn(
+  key: string,
+  input: TransactionsInput,
+  output: TransactionsOutput,
+): Pick<Answer, 'effect'> {
+  if (input.op !== 'transact') return input.op === 'put' || input.op === 'append' ? { effect: 'wrote' } : {};
+  const hasCommitted = typeof output === 'object' && 'hasCommitted' in output && output.hasCommitted;
+  return { effect: hasCommitted && input.writes.some((write) => write.key === key) ? 'wrote' : 'locked' };
+}
+
+/** Returns the latest transaction that locked a key without writing it. A later write proves that the lock is free. */
+function unreleased(answers: readonly Answer[]): Answer[] {
+  const [latest] = answers.filter(({ effect }) => effect !== undefined).sort((a, b) => b.atMs - a.atMs);
+  return latest?.effect === 'locked' ? [latest] : [];
+}
+
 /**
  * Extends `why` with an operation that got no answer, and its shards. It names the latest one, because a script first
- * sends the requests that it expects to block. It also names the last answer for the same keys, because that operation
- * may have left a lock behind.
+ * sends the requests that it expects to block. It also names the last answer for the same keys, and the latest
+ * transaction that didn't write them, because either may have left a lock behind.
  *
- * @param answersFor returns each client's last answer for a key.
+ * @param answersFor returns each client's last answer of each effect for a key.
  */
 export function unanswered(
   why: Sentence,
@@ -34,14 +53,17 @@ export function unanswered(
   const keys = keysOf(last);
   const shards = [...new Set(keys.map(shardOf))].toSorted((a, b) => a - b);
   const [answer] = keys.flatMap(answersFor).sort((a, b) => b.atMs - a.atMs);
+  const [holder] = keys.flatMap((key) => unreleased(answersFor(key))).sort((a, b) => b.atMs - a.atMs);
+  const describe = (id: 'last answer' | 'lock holder', { node, atMs, text }: Answer): Sentence =>
+    say(id, { client: node, at: atMs.toFixed(1), answer: text });
   return say('unanswered', {
     why,
     operation: `${last.op}(${keys.join(' ')})`,
     shards: shards.map((shard) => say('shard', { shard })),
-    before:
-      answer === undefined
-        ? ''
-        : say('last answer', { client: answer.node, at: answer.atMs.toFixed(1), answer: answer.text }),
+    before: [
+      ...(answer === undefined || answer === holder ? [] : [describe('last answer', answer)]),
+      ...(holder === undefined ? [] : [describe('lock holder', holder)]),
+    ],
   });
 }
 

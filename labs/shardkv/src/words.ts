@@ -10,6 +10,10 @@ const ENGLISH = {
   'all in reach': '{what}, while all the servers they need were reachable',
   unanswered: '{why}. One of them is {operation} on {shards, }{before}',
   'last answer': '. The last answer for the same keys went to {client} at {at} ms: {answer}',
+  'lock holder': [
+    '. If a key is locked, the likely holder is this transaction of {client}, which ended at {at} ms without writing ',
+    'it: {answer}. A transaction must also release its locks if it aborts or only reads.',
+  ],
   shard: 'shard {shard}',
   told: 'gets an answer ({what})',
   // Answers that the contract forbids.

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { neededValue, type Answer } from '../src/unanswered.ts';
+import { effectOn, neededValue, unanswered, type Answer } from '../src/unanswered.ts';
+import { say } from '../src/words.ts';
 
 const answersFor = (key: string): Answer[] =>
   key === 'k1' ? [{ node: 'c1', atMs: 1, text: 'append(k1, "<03e1>") made version 1' }] : [];
@@ -11,4 +12,20 @@ test('a waiting client needs the token that its last open key holds', () => {
   ] as const;
   expect(neededValue([two, one], answersFor)).toBe('<03e1>');
   expect(neededValue([one, two], answersFor)).toBeUndefined();
+});
+
+test('a transaction that aborts or only reads may hold the lock until its key is written again', () => {
+  const input = { op: 'transact', reads: [], writes: [{ key: 'k1', value: 'v' }] } as const;
+  const ending = (atMs: number, hasCommitted: boolean): Answer => ({
+    node: 'c2',
+    atMs,
+    text: 'transact(k1)',
+    ...effectOn('k1', input, { hasCommitted, entries: [] }),
+  });
+  const told = (...answers: Answer[]): string =>
+    String(unanswered(say('shard', { shard: 0 }), [{ op: 'get', key: 'k1' }], () => answers));
+  expect(effectOn('k2', input, { hasCommitted: true, entries: [] })).toEqual({ effect: 'locked' });
+  const read = { node: 'c1', atMs: 3, text: 'get(k1)' };
+  expect(told(ending(1, true), ending(2, false), read)).toContain('transaction of c2, which ended at 2.0 ms');
+  expect(told(ending(1, false), ending(2, true), read)).not.toContain('lock');
 });

@@ -6,6 +6,8 @@ import { pickFailure, shortestFailures } from '../src/test/pick-failure.ts';
 import { inHandoutOrder } from '../src/test/handout-order.ts';
 import { firstUnwritten } from '../src/test/unwritten.ts';
 import { showFurther } from '../src/test/further-failures.ts';
+import type { SuiteReport } from '../src/test/suite-report.ts';
+import { showSuite } from '../src/test/suite-table.ts';
 import { quietIo } from './run-cli.ts';
 
 function testOf(id: string): TestInfo {
@@ -235,4 +237,37 @@ describe('the list of further failures', () => {
     expect(own.join('\n')).toContain('…');
     expect(own.join('\n')).toContain('raft-B-three-1.json');
   });
+});
+
+test('the table names the property of the run that is described below it', () => {
+  const id = 'raft/A/one';
+  const shortest = failing(id, '2', 5, { property: 'validity' });
+  const runs = [failing(id, '1', 90), shortest].map((row) => {
+    const { seed, verdict, traceHash } = written(row).failure;
+    return {
+      seed,
+      verdict,
+      traceHash,
+      void: false,
+      simulatedMs: 1,
+      reached: [],
+      counters: {},
+      faults: {},
+      bounds: [],
+    };
+  });
+  const report: SuiteReport = {
+    version: 'lockstep-test/1',
+    lab: 'raft',
+    contract: 'raft/1',
+    nodeMajor: 20,
+    implementation: { name: 'x', hash: '' },
+    layers: {},
+    seeds: ['1', '2'],
+    points: { earned: 0, possible: 1 },
+    tests: [{ id, part: 'A', title: '', points: 1, status: 'fail', passed: 0, missing: [], rare: [], runs }],
+  };
+  const { io, said } = quietIo();
+  showSuite(io, LAB, report, [written(shortest).failure]);
+  expect(said.at(-1)).toMatch(/raft\/A\/one .* validity$/);
 });

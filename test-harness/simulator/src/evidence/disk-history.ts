@@ -76,8 +76,8 @@ export class DiskHistory {
     return findingOf([say('first dropped', dropped), end], [first, last]);
   }
 
-  /** Explains why a value that should be gone still exists. The parameters are those of {@link explainLost}. */
-  explainStale(text: string, value: string): Finding | undefined {
+  /** Explains why a value that should be gone still exists. See {@link explainLost} for `text` and `value`. */
+  explainStale(text: string, value: string, boots: readonly Occurrence[]): Finding | undefined {
     const moves = this.#movesOf(text);
     const holders = holdersAfter(moves);
     const firstDrop = moves.find(({ isDrop }) => isDrop);
@@ -100,10 +100,30 @@ export class DiskHistory {
       dropped: formatMs(drop.write.atMs),
       write: describe(back),
     };
-    return findingOf(
-      [...parts, say(own === undefined ? 'stored late' : 'stored again', values)],
-      [drop, back],
-    );
+    if (own === undefined) return findingOf([...parts, say('stored late', values)], [drop, back]);
+    const marker = this.#describeMarker(own, back, boots);
+    return findingOf([...parts, say('stored again', values), ...marker], [drop, back]);
+  }
+
+  /** Says what became of the record, such as a tombstone, that replaced a value before the value came back. */
+  #describeMarker(drop: Move, back: Move, boots: readonly Occurrence[]): Sentence[] {
+    const {
+      key,
+      write: { node, atMs: backMs },
+    } = back;
+    const entryOf = ({ entries }: Write): Write['entries'][number] | undefined =>
+      entries.findLast(([name]) => name === key);
+    if (drop.key !== key || entryOf(drop.write)?.[1] === undefined) return [];
+    const between = this.#durable.slice(this.#durable.indexOf(drop.write), this.#durable.indexOf(back.write));
+    const last =
+      between.findLast((write) => write.node === node && entryOf(write) !== undefined) ?? drop.write;
+    const content = entryOf(last)?.[1];
+    if (content === undefined) return [say('marker deleted', { key, at: formatMs(last.atMs) })];
+    const kept = say('marker kept', { key, content: detailOf(content, QUOTED_CHARACTERS) });
+    const boot = boots.findLast((one) => one.node === node && one.atMs > last.atMs && one.atMs <= backMs);
+    return boot === undefined
+      ? [kept]
+      : [kept, say('restarted with marker', { node, at: formatMs(boot.atMs) })];
   }
 
   /** True if a node submitted a write with this text at this time. */

@@ -111,7 +111,7 @@ export class Evidence {
       case 'lost':
         return explainMissing(records, lead.text, lead.name ?? lead.text, node);
       case 'stale':
-        return this.#history.explainStale(lead.text, lead.name ?? lead.text);
+        return this.#history.explainStale(lead.text, lead.name ?? lead.text, this.#boots);
       case 'unseen':
         return explainUnseen(records, lead.text, lead.read);
       case 'repeated':

@@ -128,16 +128,50 @@ function describeTransfer(
   // The node that should pass it on next may have forgotten to.
   const holder = last.arrivalsMs.length === 0 ? from : to;
   const boot = boots.find(({ node, atMs }) => node === holder && atMs > sentMs);
-  return boot === undefined
-    ? carried
-    : say('sentences', {
-        parts: [carried, say('restarted after', { node: holder, at: formatMs(boot.atMs) })],
-      });
+  const restart =
+    boot === undefined ? [] : [say('restarted after', { node: holder, at: formatMs(boot.atMs) })];
+  const previous = carriers.findLast((one) => one.from !== from && one.sentMs < sentMs);
+  const outdated = describeOutdated(exchanges, last, previous?.sentMs ?? 0);
+  return say('sentences', { parts: [carried, ...restart, ...outdated] });
+}
+
+/**
+ * Describes a request that was repeated after a value's last transfer, although it was answered before the transfer
+ * before that. Its reply may have been taken for news about the last one. Of several, it picks the one that starts most
+ * like the transfer, because that one is probably about the same data.
+ */
+function describeOutdated(
+  exchanges: readonly Exchange[],
+  transfer: Exchange,
+  previousMs: number,
+): Sentence[] {
+  const telling = exchanges.filter(
+    ({ reply, returnedMs }) => returnedMs !== undefined && !EMPTY.has(reply?.text ?? ''),
+  );
+  const old = new Map(
+    telling.filter(({ returnedMs = 0 }) => returnedMs < previousMs).map((one) => [contentOf(one), one]),
+  );
+  const likeness = ({ request }: Exchange): number => sharedFields(request, transfer.request);
+  const [again] = telling
+    .filter((one) => one.sentMs > transfer.sentMs && old.has(contentOf(one)) && likeness(one) > 0)
+    .sort((a, b) => likeness(b) - likeness(a));
+  if (again === undefined) return [];
+  const { from, to, method, request, sentMs } = again;
+  const times = { at: formatMs(sentMs), first: formatMs(old.get(contentOf(again))?.sentMs ?? 0) };
+  return [
+    say('outdated', { from, to, method, request: quote(request), outcome: describeOutcome(again), ...times }),
+  ];
+}
+
+/** Counts the leading fields in which two messages agree. */
+function sharedFields(a: string, b: string): number {
+  const [mine, others] = [a.split(', '), b.split(', ')];
+  const first = mine.findIndex((field, i) => field !== others[i]);
+  return first < 0 ? mine.length : first;
 }
 
 /** Describes the latest request that reached nobody and was its caller's last call of that method to that node. */
 function describeAbandoned(exchanges: readonly Exchange[], nowMs: number): Sentence | undefined {
-  const contentOf = ({ method, request }: Exchange): string => `${method} ${request}`;
   const delivered = new Set(exchanges.filter(({ arrivalsMs }) => arrivalsMs.length > 0).map(contentOf));
   const [last] = groupBy(exchanges, ({ from, to, method }) => `${from} ${to} ${method}`)
     .flatMap((link) => (link.length < MIN_REPEATS ? link.slice(-1) : []))
@@ -152,4 +186,8 @@ function describeAbandoned(exchanges: readonly Exchange[], nowMs: number): Sente
     request: quote(request),
     at: formatMs(sentMs),
   });
+}
+
+function contentOf({ method, request }: Exchange): string {
+  return `${method} ${request}`;
 }

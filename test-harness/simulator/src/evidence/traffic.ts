@@ -10,6 +10,8 @@ import { say } from './words.ts';
 export interface Item {
   readonly kind: 'request' | 'reply' | 'write';
   readonly node: NodeId;
+  /** The receiver of a message. */
+  readonly to?: NodeId;
   readonly scope: string;
   /** The method, or the kinds of keys. */
   readonly name: string;
@@ -25,6 +27,12 @@ interface Reading {
 }
 
 type Counted = Exclude<Unit, 'disk'>;
+
+/** The share of an amount that must involve one node for that node to be named. */
+const HUB_SHARE = 0.8;
+
+/** With fewer nodes, most messages involve the same one by chance. */
+const MIN_NODES_AROUND_HUB = 4;
 
 const START: Reading = { atMs: 0, position: 0, scope: undefined };
 
@@ -100,7 +108,21 @@ function describeGroup(unit: Counted, group: readonly Item[]): Sentence {
   const values = {
     count: group.length,
     name: group[0]?.kind === 'reply' ? say('replies', { method }) : method,
-    sender: main === undefined ? '' : say('mostly from', { node: main.node }),
+    sender: main === undefined ? describeHub(unit, group) : say('mostly from', { node: main.node }),
   };
   return unit === 'bytes' ? say('measured', { ...values, bytes: amount }) : say('counted', values);
+}
+
+/** Names the node that sent or received nearly all of a group's messages, if there were enough others to talk to. */
+function describeHub(unit: Counted, group: readonly Item[]): Sentence | '' {
+  const nodes = new Set(group.flatMap(({ node, to }) => (to === undefined ? [] : [node, to])));
+  const amount = amountOf(unit, group);
+  const hubs = [...nodes].filter((hub) => {
+    const own = group.filter(({ node, to }) => node === hub || to === hub);
+    return amountOf(unit, own) >= HUB_SHARE * amount;
+  });
+  const [node] = hubs;
+  return node === undefined || hubs.length > 1 || nodes.size < MIN_NODES_AROUND_HUB
+    ? ''
+    : say('mostly with', { node });
 }

@@ -16,6 +16,9 @@ export const EVIDENCE = sentences('evidence', {
   'only stored': '{value} is on disk on {nodes, }, and never reached another disk.',
   'stored again': '{node} dropped {value} at {dropped}, then stored it again: {write}.',
   'stored late': '{node} stored {value} after {other} had dropped it at {dropped}: {write}.',
+  'marker kept': 'Until then, "{key}" was still on its disk, as {content}.',
+  'marker deleted': 'It had deleted "{key}" at {at}, so it no longer had a record of the removal.',
+  'restarted with marker': '{node} had restarted at {at}, so check that it loads that key when it boots.',
   'never dropped': '{nodes, } never dropped {value} from disk.',
   overwrote: 'at {at}{trigger}, it overwrote "{key}" with {content}',
   replaced: 'at {at}{trigger}, it overwrote "{key}"',
@@ -55,6 +58,10 @@ export const EVIDENCE = sentences('evidence', {
   'not retried':
     'At {at}, {method} {request} from {from} to {to} was lost, and {from} never sent it to {to} again.',
   carried: 'Servers last passed on {value} at {at}, in {method} from {from} to {to}{outcome}.',
+  outdated: [
+    'At {at}, {from} repeated an old request from {first}: it sent {method} {request} to {to}{outcome}. Check that ',
+    "the reply to an old request can't affect data that has arrived since.",
+  ],
   'restarted after': '{node} then restarted at {at}.',
   'with the reply': ', and the reply was {reply}',
   'without a reply': ', and the handler never replied',
@@ -69,6 +76,7 @@ export const EVIDENCE = sentences('evidence', {
   measured: '{bytes} bytes in {count} × {name}{sender}',
   replies: '{method} reply',
   'mostly from': ', mostly from {node}',
+  'mostly with': ', mostly to or from {node}',
   'in a key': '{bytes} bytes in "{key}"{part}',
   'in keys': '{bytes} bytes in {count} keys such as "{key}"',
   'in a field': ', of which {bytes} are in {path}',

@@ -6,7 +6,7 @@ import type { TraceEvent } from '../trace/event.ts';
 import type { RunResult } from '../suite/run.ts';
 import { nodesOf, selectNews } from '../trace/news.ts';
 import { condensedStates } from '../trace/condensed-states.ts';
-import type { StateChange } from '../trace/states.ts';
+import { clearingEvents } from '../trace/empty-replies.ts';
 import { Phrases, violationText } from '../trace/phrases.ts';
 import { shownTexts } from '../trace/shown-texts.ts';
 import { whyPath } from '../trace/why/path.ts';
@@ -214,20 +214,22 @@ export function makeFailure(run: RunResult, context: FailureContext): Failure | 
     reached: [...run.reached].sort(),
     ...thrownIn(trace ?? []),
     why,
-    ...recordingOf(trace, run.states ?? [], why, phrases),
+    ...recordingOf(run, why, phrases),
   };
 }
 
 /** Keeps the most relevant events, those that led to the failure, and the nodes' states at each of them. */
 function recordingOf(
-  trace: readonly TraceEvent[] | undefined,
-  states: readonly StateChange[],
+  { trace, states = [], verdict }: RunResult,
   why: readonly WhyStep[],
   phrases: Phrases,
 ): Pick<Failure, 'trace' | 'states' | 'phrases'> {
   if (trace === undefined) return { trace: null };
   const chosen = new Set([...selectNews(trace), ...why].map(({ sequence }) => sequence));
-  const events = trace.filter(({ sequence }) => chosen.has(sequence));
+  const isChosen = ({ sequence }: TraceEvent): boolean => chosen.has(sequence);
+  if (verdict.status === 'fail' && verdict.kind === 'liveness')
+    for (const { sequence } of clearingEvents(trace, trace.filter(isChosen))) chosen.add(sequence);
+  const events = trace.filter(isChosen);
   const held = condensedStates(states, events).map((change) => [...change] as StateRow);
   return {
     trace: { nodes: nodesOf(trace), total: trace.length, events },

@@ -433,12 +433,18 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
   /**
    * Records a measured value, and fails with kind `budget` when it is outside its bound. The headroom is shown in
    * reports. With `of`, a failure also lists the messages or keys behind the amount: the messages between the test's
-   * last calls of `counters`, or the keys on the fullest disk.
+   * last calls of `counters`, or the keys on the fullest disk. A failure's message ends with `why`, for an amount that
+   * the test breaks down by itself.
    */
   bound(
     name: string,
     value: number,
-    bound: { readonly atLeast?: number; readonly atMost?: number; readonly of?: Unit },
+    bound: {
+      readonly atLeast?: number;
+      readonly atMost?: number;
+      readonly of?: Unit;
+      readonly why?: Sentence;
+    },
   ): void;
 }
 

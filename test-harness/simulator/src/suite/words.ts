@@ -30,6 +30,7 @@ const ENGLISH = {
   'bounded traffic/bytes': '{node} sent more than {limit} bytes in one run',
   'bound/at least': '{value}, but at least {limit} expected',
   'bound/at most': '{value}, but at most {limit} expected',
+  'bound/explained': '{what}. {why}',
   'progress/time': 'the test did not finish within {limit} s of virtual time',
   'progress/nothing left': 'the test is still waiting, but no timers or messages are pending',
   'progress/no answer': 'After {waited} ms, operations of {clients, } still had no reply: {why}',

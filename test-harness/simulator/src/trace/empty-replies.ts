@@ -23,57 +23,89 @@ export function emptyReplies(
   events: readonly TraceEvent[] | undefined = [],
 ): Sentence | undefined {
   if (kind !== 'liveness') return undefined;
-  const answers = new Map<string, boolean>();
-  const wentOn = new Set(events.map(({ parent }) => parent));
-  const unneeded = new Set([...callsBackIn(events), ...leftByClients(events)]);
-  for (const event of events) {
-    const part = event.kind === 'deliver' ? readMessage(event) : undefined;
-    if (part?.isReply !== true || part.error !== undefined) continue;
-    const { method } = part;
-    const isMissed = isEmptyReply(part) && !wentOn.has(event.sequence) && !unneeded.has(method);
-    answers.set(method, (answers.get(method) ?? true) && isMissed);
-  }
-  const methods = [...answers].flatMap(([method, isEmpty]) => (isEmpty ? [visibleText(method)] : []));
+  const methods = suspectsIn(events).map((method) => visibleText(method));
   return methods.length === 0 ? undefined : say('empty replies', { methods });
+}
+
+/**
+ * Returns the events that a selection must also keep, so that {@link emptyReplies} doesn't blame a method that the
+ * whole trace clears.
+ */
+export function clearingEvents(trace: readonly TraceEvent[], selection: readonly TraceEvent[]): TraceEvent[] {
+  const suspects = suspectsIn(selection);
+  if (suspects.length === 0) return [];
+  const cleared = clearedIn(trace);
+  return suspects.flatMap((method) => cleared.get(method) ?? []);
+}
+
+/** A method, and the events that show that its handler doesn't lack a `return`. */
+type Cleared = readonly [method: string, proof: readonly TraceEvent[]];
+
+function suspectsIn(events: readonly TraceEvent[]): string[] {
+  const cleared = clearedIn(events);
+  const methods = events.flatMap((event) => replyIn(event)?.method ?? []);
+  return [...new Set(methods)].filter((method) => !cleared.has(method));
+}
+
+function clearedIn(events: readonly TraceEvent[]): ReadonlyMap<string, readonly TraceEvent[]> {
+  return new Map([...callsBackIn(events), ...leftByClients(events), ...usedReplies(events)]);
+}
+
+/** Returns the reply that an event delivers, unless it reports an error. */
+function replyIn(event: TraceEvent): Rpc | undefined {
+  const part = event.kind === 'deliver' ? readMessage(event) : undefined;
+  return part?.isReply === true && part.error === undefined ? part : undefined;
 }
 
 function isEmptyReply({ body, error }: Rpc): boolean {
   return error === undefined && body === preview(undefined);
 }
 
+/** Finds the methods that replied with a value, or whose caller acted on an empty reply. */
+function usedReplies(events: readonly TraceEvent[]): Cleared[] {
+  const effects = new Map(events.map((event) => [event.parent, event]));
+  return events.flatMap((event): Cleared[] => {
+    const reply = replyIn(event);
+    if (reply === undefined) return [];
+    if (!isEmptyReply(reply)) return [[reply.method, [event]]];
+    const effect = effects.get(event.sequence);
+    return effect === undefined ? [] : [[reply.method, [event, effect]]];
+  });
+}
+
 /** Finds the methods after whose empty reply a client called a different method. */
-function leftByClients(events: readonly TraceEvent[]): ReadonlySet<string> {
+function leftByClients(events: readonly TraceEvent[]): Cleared[] {
   const servers = new Set<string>();
-  const answered = new Map<string, string>();
-  const left = new Map<string, string>();
+  const answered = new Map<string, { readonly method: string; readonly event: TraceEvent }>();
+  const left = new Map<string, { readonly client: string; readonly proof: readonly TraceEvent[] }>();
   for (const event of events) {
     const part = event.kind === 'deliver' || event.kind === 'send' ? readMessage(event) : undefined;
     if (part === undefined) continue;
     if (event.kind === 'deliver') {
       if (!part.isReply) servers.add(part.to);
-      else if (isEmptyReply(part)) answered.set(part.to, part.method);
+      else if (isEmptyReply(part)) answered.set(part.to, { method: part.method, event });
     } else {
       const before = answered.get(part.from);
-      if (before !== undefined && (part.isReply || before !== part.method)) left.set(before, part.from);
+      if (before !== undefined && (part.isReply || before.method !== part.method))
+        left.set(before.method, { client: part.from, proof: [before.event, event] });
       answered.delete(part.from);
     }
   }
-  return new Set([...left].flatMap(([method, client]) => (servers.has(client) ? [] : [method])));
+  return [...left].flatMap(([method, { client, proof }]): Cleared[] =>
+    servers.has(client) ? [] : [[method, proof]],
+  );
 }
 
 /** Finds the methods whose handlers called the caller back. */
-function callsBackIn(events: readonly TraceEvent[]): ReadonlySet<string> {
-  const asked = new Map(
-    events.flatMap((event) =>
-      event.kind === 'deliver' ? [[event.sequence, readMessage(event)] as const] : [],
-    ),
+function callsBackIn(events: readonly TraceEvent[]): Cleared[] {
+  const delivered = new Map(
+    events.filter(({ kind }) => kind === 'deliver').map((event) => [event.sequence, event]),
   );
-  const methods = new Set<string>();
-  for (const event of events) {
-    const cause = event.kind === 'send' ? asked.get(event.parent ?? 0) : undefined;
-    const sent = cause === undefined ? undefined : readMessage(event);
-    if (cause === undefined || sent?.to !== cause.from || sent.isReply) continue;
-    if (!cause.isReply) methods.add(cause.method);
-  }
-  return methods;
+  return events.flatMap((event): Cleared[] => {
+    const cause = event.kind === 'send' ? delivered.get(event.parent ?? 0) : undefined;
+    if (cause === undefined) return [];
+    const [asked, sent] = [readMessage(cause), readMessage(event)];
+    if (asked === undefined || sent?.to !== asked.from || sent.isReply || asked.isReply) return [];
+    return [[asked.method, [cause, event]]];
+  });
 }

@@ -131,6 +131,7 @@ function transmit(
   world.evidence?.sent({
     kind: message.isRequest ? 'request' : 'reply',
     node: from.id,
+    to: to.id,
     scope: call.scope,
     name: call.name,
     bytes,

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Device, NetworkControl, ScriptWorld } from '../suite/types.ts';
 import { Interrupted, ViolationError } from '../suite/verdict.ts';
-import { broken, textOf } from '../suite/words.ts';
+import { broken, textOf, WORLD } from '../suite/words.ts';
 import type { BoundResult } from '../suite/run.ts';
 import { say } from '../trace/words.ts';
 import { Account } from './accounts.ts';
@@ -380,7 +380,7 @@ function checkBound(
   bounds: BoundResult[],
   name: string,
   value: number,
-  { of: unit, ...bound }: Parameters<ScriptWorld['bound']>[2],
+  { of: unit, why, ...bound }: Parameters<ScriptWorld['bound']>[2],
 ): void {
   // A ratio can be NaN or infinite, and a row can't store that. NaN fails every bound.
   if (Number.isFinite(value)) bounds.push({ name, value, ...bound });
@@ -392,5 +392,6 @@ function checkBound(
   const lead =
     unit === undefined || isLow ? {} : ({ lead: { kind: 'amount', unit, measured: value } } as const);
   const facts = { kind: 'budget', property: name, ...lead } as const;
-  throw new ViolationError(broken(id, { value, limit }, facts));
+  if (why === undefined) throw new ViolationError(broken(id, { value, limit }, facts));
+  throw new ViolationError(broken('bound/explained', { what: WORLD.say(id, { value, limit }), why }, facts));
 }

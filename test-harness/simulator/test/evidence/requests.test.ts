@@ -31,6 +31,11 @@ class Run {
     return this;
   }
 
+  send(node: string, to: string): this {
+    this.#evidence.sent({ kind: 'request', node, to, scope: '', name: 'sync', bytes: 1 });
+    return this;
+  }
+
   write(node: string, key: string, value: unknown): this {
     this.wait().#write(node, key, value);
     return this;
@@ -207,4 +212,41 @@ describe('a node that is missing a value', () => {
         .explain(LOST, 'n3'),
     ).toContain('n3 received it at 3.0 ms, in the reply to raft.prepare from n1, and did not use it.');
   });
+});
+
+it('names an old request that was repeated after the last transfer of a value', () => {
+  const lead = { kind: 'stall', sinceMs: 0, waiting: ['c1'], text: V } as const;
+  const run = new Run().call('c1 n1 kv.put', V, { reply: 1 });
+  const offer = (shard: number): Run => run.call('n1 n2 kv.offer', { shard, hop: 1 }, { reply: 'ok' });
+  for (const shard of [3, 4]) offer(shard);
+  run.call('n1 n2 kv.install', { shard: 4, hop: 1, data: V }, { reply: 'ok' });
+  run.call('n2 n1 kv.install', { shard: 4, hop: 2, data: V }, { reply: 'ok' });
+  expect(offer(3).explain(lead)).not.toContain('old request');
+  expect(offer(4).explain(lead)).toContain(
+    'n1 repeated an old request from 3.0 ms: it sent kv.offer {shard: 4, hop: 1}',
+  );
+});
+
+describe('a removed value that is back', () => {
+  const removed = (): Run => new Run().write('n1', 'k', V).write('n1', 'k', 'gone');
+  const explainReturn = (run: Run): string | undefined =>
+    run.write('n1', 'k', V).explain({ kind: 'stale', text: V });
+
+  it('says when the tombstone was deleted', () => {
+    expect(explainReturn(removed().write('n1', 'k', undefined))).toContain('It had deleted "k" at 3.0 ms');
+  });
+
+  it('says that the tombstone was still on disk, and whether the server had restarted', () => {
+    expect(explainReturn(removed())).toMatch(/"k" was still on its disk, as "gone"\.$/);
+    expect(explainReturn(removed().boot('n1'))).toContain(
+      'n1 had restarted at 3.0 ms, so check that it loads',
+    );
+  });
+});
+
+it('names the node that nearly all messages of an amount involve', () => {
+  const lead = { kind: 'amount', unit: 'calls' } as const;
+  const run = new Run().send('n1', 'n2').send('n2', 'n3').send('n4', 'n2');
+  expect(run.explain(lead)).toContain('3 × sync, mostly to or from n2');
+  expect(run.send('n3', 'n4').explain(lead)).not.toContain('mostly');
 });

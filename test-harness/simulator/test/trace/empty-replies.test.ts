@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { clearingEvents } from '../../src/trace/empty-replies.ts';
 import { emptyRepliesSentence } from '../../src/trace/index.ts';
 import { TraceWriter } from './sample-trace.ts';
 
@@ -42,4 +43,16 @@ test('ignores a handler that calls the caller back', () => {
   trace.message('n2', 'n1', 'raft.vote {term: 1}', { parent: asked });
   trace.message('n2', 'n1', 'raft.canIVote reply undefined', { parent: asked });
   expect(emptyRepliesSentence('liveness', trace.events)).toBeUndefined();
+});
+
+test('a selection of events keeps the reply that shows that a method can return a value', () => {
+  const trace = new TraceWriter();
+  trace.message('n1', 'c1', 'shardkv.latest reply {number: 1}');
+  const skipped = trace.events.length;
+  trace.message('n1', 'c1', 'shardkv.latest reply undefined');
+  trace.message('n1', 'c2', 'shardkv.get reply undefined');
+  const selection = trace.events.slice(skipped);
+  expect(emptyRepliesSentence('liveness', selection)).toContain('shardkv.latest, shardkv.get always');
+  const kept = [...clearingEvents(trace.events, selection), ...selection];
+  expect(emptyRepliesSentence('liveness', kept)).toContain('Calls of shardkv.get always');
 });

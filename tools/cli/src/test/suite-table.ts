@@ -1,8 +1,9 @@
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { displayWidth, fit, headline, visibleText, wrap } from '@lockstep/test-harness/trace';
+import { displayWidth, fit, headline, visibleText, wrap, type Failure } from '@lockstep/test-harness/trace';
 import { stripVTControlCharacters } from 'node:util';
 import { said, type Io } from '../shared/io.ts';
 import { count, formatPoints, outOf, renderTable } from '../shared/table.ts';
+import { earlierException } from './pick-failure.ts';
 import { earnedBy, type SuiteReport, type TestReport } from './suite-report.ts';
 
 type Failed = Extract<TestReport['runs'][number]['verdict'], { readonly status: 'fail' }>;
@@ -21,9 +22,10 @@ const VOID =
 /**
  * Prints a suite's results, one line per test, grouped by part.
  *
- * @param threw the tests in which an uncaught exception came before the violation.
+ * @param failures the runs that are described below the table. A test's other seeds may violate other properties, so
+ *   its row must describe the same run.
  */
-export function showSuite(io: Io, lab: LabInfo, report: SuiteReport, threw: ReadonlySet<string>): void {
+export function showSuite(io: Io, lab: LabInfo, report: SuiteReport, failures: readonly Failure[]): void {
   const heads = ['test', 'seeds', 'points'].map((title) => said(io, title));
   const parts = lab.parts.flatMap((part) => {
     const tests = report.tests.filter(({ part: id }) => id === part.id);
@@ -41,7 +43,15 @@ export function showSuite(io: Io, lab: LabInfo, report: SuiteReport, threw: Read
   const hasRoom = unwritten.every((text) => displayWidth(text) <= room);
   const rows = parts.flatMap(({ head, tests }) => [
     [head, '', '', ''],
-    ...tests.map((one) => testRow(io, one, room, hasRoom, threw.has(one.id))),
+    ...tests.map((one) =>
+      testRow(
+        io,
+        one,
+        room,
+        hasRoom,
+        failures.find(({ test }) => test.id === one.id),
+      ),
+    ),
   ]);
   const [test = '', seeds = '', points = ''] = heads;
   const columns = [
@@ -64,9 +74,16 @@ function widthOf(cell: string): number {
   return displayWidth(stripVTControlCharacters(cell));
 }
 
-function testRow(io: Io, test: TestReport, room: number, hasRoom: boolean, hasThrown: boolean): string[] {
+function testRow(
+  io: Io,
+  test: TestReport,
+  room: number,
+  hasRoom: boolean,
+  failure: Failure | undefined,
+): string[] {
+  const hasThrown = failure !== undefined && earlierException(failure) !== undefined;
   const isUnwritten = unwrittenIn(io, test) !== undefined;
-  const outcome = isUnwritten && !hasRoom ? said(io, 'not implemented') : resultOf(io, test, room);
+  const outcome = isUnwritten && !hasRoom ? said(io, 'not implemented') : resultOf(io, test, room, failure);
   const result = hasThrown ? said(io, `uncaught exception, then ${outcome}`) : outcome;
   return [...cellsOf(io, test), wrap(result, room).join('\n')].map((cell, i) =>
     i > 0 && test.status === 'pass' ? io.colors.dim(cell) : cell,
@@ -86,13 +103,13 @@ function mark({ colors, ascii }: Io, { status }: TestReport): string {
   return colors.yellow('?');
 }
 
-function resultOf(io: Io, test: TestReport, room: number): string {
+function resultOf(io: Io, test: TestReport, room: number, failure: Failure | undefined): string {
   if (test.status === 'not-run')
     return said(io, test.runs.length === 0 ? 'not run' : 'not run with all seeds');
   if (test.status === 'void') return said(io, `void: never reached "${test.missing.join('", "')}"`);
   const verdict = verdictOf(test);
   if (verdict === undefined) return fit(boundsOf(io, test), Math.min(room, WIDEST_BOUNDS));
-  return unwrittenIn(io, test) ?? said(io, headline(verdict));
+  return unwrittenIn(io, test) ?? said(io, headline(failure?.verdict ?? verdict));
 }
 
 /** Returns a test's first failing verdict. */

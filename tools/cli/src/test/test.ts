@@ -39,7 +39,7 @@ import { writeFailures, type WrittenFailure } from './failures.ts';
 import { showFurther } from './further-failures.ts';
 import { inHandoutOrder, readHandout } from './handout-order.ts';
 import { toJUnit } from './junit.ts';
-import { earlierException, pickFailure, shortestFailures, type Shown } from './pick-failure.ts';
+import { pickFailure, shortestFailures, type Shown } from './pick-failure.ts';
 import type { LabOutcome, LabRuns } from './run-together.ts';
 import { makeReport, type SuiteReport } from './suite-report.ts';
 import { chooseSeeds, sameSeedsAgain, seedsOf, type SeedOptions, type SeedRange } from './seeds.ts';
@@ -190,7 +190,7 @@ export async function testOnce(
     io,
     loaded.lab,
     { ...report, tests: report.tests.filter(isShown) },
-    testsWithExceptions(failures),
+    failures.map(({ failure }) => failure),
   );
   showFailures(io, failures, pickFailure(inHandoutOrder(tests, readHandout(lab)), failures));
   if (unwritten !== undefined) showUnwritten(io, unwritten);
@@ -265,12 +265,6 @@ function withFailures(report: SuiteReport, failures: readonly WrittenFailure[]):
     return file === undefined ? one : { ...one, failure: file };
   });
   return { ...report, tests };
-}
-
-function testsWithExceptions(failures: readonly WrittenFailure[]): Set<string> {
-  return new Set(
-    failures.flatMap(({ failure }) => (earlierException(failure) === undefined ? [] : failure.test.id)),
-  );
 }
 
 function writeReports(report: SuiteReport, { json, junit }: TestOptions): void {

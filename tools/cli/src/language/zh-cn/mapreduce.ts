@@ -34,6 +34,12 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     '键所在的文件和顺序都对，所以多半是 reduce 收到的键值对不对。请检查每条记录是否只 map 了一次，',
     '以及 reduce 是否读到了每个 map 任务的全部输出，包括需要重做的任务。',
   ],
+  'output/unmapped': [
+    '{path} 已经提交，但 {file} 的{where} "{record}" 从未传给 map。这样的记录共有 {count} 条。',
+    '请检查输入分片如何确定自己的第一行和最后一行，以及 reduce 是否等到了所有 map 任务完成。',
+  ],
+  'last line': '最后一行',
+  'some line': '第 {line} 行',
   'output/misplaced': '{path} 的第 {line} 行是 "{given}"，这一行应当在 {home} 里',
   'output/mixed': '{path} 混用了对 {file} 第 {record} 条记录两次执行 map 的结果，顺序执行不会这样。',
   'output/nowhere': '{path} 缺少 "{line}"，其他输出里也没有。作业的 {lines} 行输出共缺 {lacking} 行。{why}',
@@ -48,6 +54,10 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'map calls beyond one for each record/again': [
     '{second} 在 {secondMs} ms 开始执行 {path} 的一个 map 任务，而 {first} 在 {firstMs} ms 已经开始执行它。',
     '没有 worker 故障或变慢，却有 {count} 条记录被重复处理（§3.6）。',
+  ],
+  held: [
+    '在 {node} 上，map 连续产生了 {pairs} 个键值对（最后一个来自 {path}），其间没有写过 deps.local（此前写过 {writes} 次）。',
+    '缓冲区一达到 deps.memoryBytes（这里是 {memoryBytes}）就应该写盘。',
   ],
   'job failure/unsaid':
     '应用每次尝试都抛出异常，作业应当失败并说明原因。实际状态是 "{state}"，原因是 "{failure}"。',

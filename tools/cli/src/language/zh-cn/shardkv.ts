@@ -9,6 +9,10 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
   'all in reach': '{what}，此时所需的服务器都能连上',
   unanswered: '{why}。其中一个是 {shards、} 上的 {operation}{before}',
   'last answer': '。这些键的上一个回复在 {at} ms 发给了 {client}：{answer}',
+  'lock holder': [
+    '。如果有键被锁住，持锁的多半是 {client} 的这个事务，它在 {at} ms 结束，没有写这个键：{answer}。',
+    '事务即使中止或者只读，也必须释放锁。',
+  ],
   shard: '分片 {shard}',
   told: '得到回复（{what}）',
   'no number': '{operation}() 返回了 {given}，应为配置编号（从 1 开始的整数）',

@@ -22,6 +22,7 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'bounded traffic/messages': '{node} 在一次运行里发送了超过 {limit} 条消息',
   'bounded traffic/bytes': '{node} 在一次运行里发送了超过 {limit} 字节',
   'bound/at least': '实际是 {value}，但最少应为 {limit}',
+  'bound/explained': '{what}。{why}',
   'bound/at most': '实际是 {value}，但最多应为 {limit}',
   'progress/time': '测试在 {limit} s 虚拟时间内没有结束',
   'progress/nothing left': '再也没有事件会发生，而测试还在等待',

@@ -1,0 +1,37 @@
+import type { Violation } from '@lockstep/test-harness/suite';
+import type { FileChanged, JobPosted, Mapping } from '../src/seen.ts';
+import { broken, say } from '../src/words.ts';
+
+/** Remembers the records that map was called with, to explain a wrong output by one that it never got. */
+export class MappedRecords {
+  readonly #byPath = new Map<string, Set<string>>();
+
+  clear(): void {
+    this.#byPath.clear();
+  }
+
+  add({ path, line }: Mapping): void {
+    this.#byPath.set(path, (this.#byPath.get(path) ?? new Set<string>()).add(line));
+  }
+
+  /** Reports a wrong output by the first record that wasn't mapped, if map got some records but not all. */
+  blame(job: JobPosted, { path, by }: Pick<FileChanged, 'path' | 'by'>): Violation | undefined {
+    // An empty line produces no pairs, so skipping it can't be the cause.
+    const missed = Object.entries(job.records).flatMap(([file, lines]) =>
+      lines.flatMap((record, i) =>
+        record === '' || this.#byPath.get(file)?.has(record) === true
+          ? []
+          : [{ file, record, line: i + 1, isLast: i === lines.length - 1 }],
+      ),
+    );
+    const [first] = missed;
+    if (first === undefined || this.#byPath.size === 0) return undefined;
+    const { file, record, line, isLast } = first;
+    const where = isLast ? say('last line', {}) : say('some line', { line });
+    return broken(
+      'output/unmapped',
+      { path, file, record: record.slice(0, 60), where, count: missed.length },
+      { node: by },
+    );
+  }
+}
