@@ -42,7 +42,11 @@ export function output(): Judge<Seen> {
       if (elsewhere !== undefined) return elsewhere;
       // The missing lines may turn up in another output, which would be a better clue.
       if (!job.isTagged && lacks.take(seen, expected)) return undefined;
-      return mapped.blame(job, seen) ?? difference({ path, node: by }, actual, expected);
+      return (
+        mapped.blame(job, seen) ??
+        repeatedKey(seen, actual, expected) ??
+        difference({ path, node: by }, actual, expected)
+      );
     },
   };
 }
@@ -67,6 +71,25 @@ function misplaced(
   const [line = '', home = ''] = [lines[at], homes.get(lines[at] ?? '')];
   if (at < 0) return undefined;
   return broken('output/misplaced', { path, line: at + 1, given: line.slice(0, SHOWN), home }, { node: by });
+}
+
+/** Reports the first key that has several lines, although a sequential run writes one. */
+function repeatedKey({ path, by }: FileChanged, actual: string, expected: string): Violation | undefined {
+  const wanted = countKeys(expected);
+  const [key, count] =
+    [...countKeys(actual)].find(([one, lines]) => lines > 1 && wanted.get(one) === 1) ?? [];
+  if (key === undefined || count === undefined) return undefined;
+  return broken('output/repeated key', { path, key: key.slice(0, SHOWN), count }, { node: by });
+}
+
+function countKeys(text: string): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const key of text
+    .split('\n')
+    .filter((line) => line !== '')
+    .map(keyOf))
+    counts.set(key, (counts.get(key) ?? 0) + 1);
+  return counts;
 }
 
 /** Reports the first wrong line. */

@@ -40,6 +40,11 @@ const ENGLISH = {
     'Its keys are in the right file and order, so reduce probably got the wrong pairs. Check that each record is ',
     'mapped once, and that reduce reads all the output of every map task, including tasks that had to run again.',
   ],
+  'output/repeated key': [
+    '{path} has {count} lines for the key "{key}", but a sequential run has one. Reduce must get all values of a key ',
+    'in one call, so check that the pairs are sorted before you merge and group them. Also check that each attempt ',
+    'starts with an empty file.',
+  ],
   'output/unmapped': [
     '{path} was committed, but map was never called for "{record}", which is {where} of {file}. Records that ',
     "weren't mapped: {count}. Check how a split finds its first and last line, and that reduce waits for all ",

@@ -157,6 +157,12 @@ describe('output', () => {
     expect(verdict(posted, mapping('a b'), mapping('c'), wrong)?.message).not.toContain('never called');
   });
 
+  it('names a key that was reduced more than once', () => {
+    expect(verdict(posted, file('w1', 'rename', 1, 'c 2\nb 1\nc 3\n'))?.message).toContain(
+      '2 lines for the key "c"',
+    );
+  });
+
   it('shows of long lines where they differ', () => {
     const long = (end: string): string => `${'a '.repeat(50)}${end}\n`;
     const one: Row = ['c', { ...job, expected: [long('1'), ''] }];

@@ -379,17 +379,18 @@ export class Cluster {
       servers: this.reports(),
     };
     const lead = { kind: 'stall', sinceMs: from } as const;
-    return broken('waited', values, { kind: 'liveness', property, lead, ...this.#leadToLaggard() });
+    return broken('waited', values, { kind: 'liveness', property, lead, ...this.#leadToLaggard(from) });
   }
 
   /** If a follower of the current leader is stuck, points to the next entry that it should apply. */
-  #leadToLaggard(): Pick<Violation, 'lead'> {
+  #leadToLaggard(sinceMs: number): Pick<Violation, 'lead'> {
     const [leader] = this.claimants();
     if (leader === undefined) return {};
     for (const node of this.connected.filter((one) => this.termOf(one) === this.termOf(leader))) {
       const next = (this.#world.driver(node)?.service.lastApplied ?? Infinity) + 1;
       const command = this.#world.driver(leader)?.appliedAt(next);
-      if (command !== undefined) return { lead: { kind: 'lost', text: command, name: show(command) } };
+      if (command !== undefined)
+        return { lead: { kind: 'lost', text: command, name: show(command), awaited: { node, sinceMs } } };
     }
     return {};
   }

@@ -5,7 +5,7 @@ import { CallHistory, type CallHeader } from './call-history.ts';
 import { DiskHistory, type Finding, type Write } from './disk-history.ts';
 import { bytesOf, describeDisk, kindOfKey } from './footprint.ts';
 import { explainMissing, explainRejected, explainRepeated, explainUnseen } from './requests.ts';
-import { describeStall } from './stall.ts';
+import { describeCallsTo, describeStall } from './stall.ts';
 import { Traffic, type Item } from './traffic.ts';
 import { say } from './words.ts';
 
@@ -108,8 +108,13 @@ export class Evidence {
   follow(lead: Lead, node?: NodeId): Finding | undefined {
     const records = { calls: this.#calls, disks: this.#history, boots: this.#boots };
     switch (lead.kind) {
-      case 'lost':
-        return explainMissing(records, lead.text, lead.name ?? lead.text, node);
+      case 'lost': {
+        const finding = explainMissing(records, lead.text, lead.name ?? lead.text, node);
+        const calls =
+          lead.awaited === undefined ? undefined : describeCallsTo(records, lead.awaited, this.#nowMs);
+        if (calls === undefined || finding === undefined) return finding ?? withoutEvents(calls);
+        return { ...finding, sentence: say('sentences', { parts: [finding.sentence, calls] }) };
+      }
       case 'stale':
         return this.#history.explainStale(lead.text, lead.name ?? lead.text, this.#boots);
       case 'unseen':

@@ -41,6 +41,21 @@ export function describeStall(
   return parts.length === 0 ? undefined : say('sentences', { parts });
 }
 
+/** Gives an example of each kind of call that a node received while it made no progress. */
+export function describeCallsTo(
+  { calls: { exchanges } }: Records,
+  { node, sinceMs }: { readonly node: NodeId; readonly sinceMs: number },
+  nowMs: number,
+): Sentence | undefined {
+  const received = exchanges.filter(
+    ({ to, sentMs }) => to === node && sentMs >= sinceMs && sentMs <= nowMs - IN_FLIGHT_MS,
+  );
+  const parts = describeKinds(received);
+  return parts.length === 0
+    ? undefined
+    : say('repeated calls', { from: formatMs(sinceMs), to: formatMs(nowMs), parts });
+}
+
 /** Groups the calls that ended the same way. The waiting nodes' calls come first. */
 function loopsOf(
   exchanges: readonly Exchange[],

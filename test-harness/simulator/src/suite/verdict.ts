@@ -34,6 +34,8 @@ export type Lead =
       readonly text: string;
       /** The value's name in sentences. Default: the text. */
       readonly name?: string;
+      /** A node that has been waiting for the lost value, and since when. */
+      readonly awaited?: { readonly node: NodeId; readonly sinceMs: number };
     }
   | {
       /** A client's read missed a value that had been written. */

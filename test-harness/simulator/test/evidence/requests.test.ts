@@ -250,3 +250,11 @@ it('names the node that nearly all messages of an amount involve', () => {
   expect(run.explain(lead)).toContain('3 × sync, mostly to or from n2');
   expect(run.send('n3', 'n4').explain(lead)).not.toContain('mostly');
 });
+
+it('says what a node was sent while it waited for a value', () => {
+  const run = new Run().write('n1', 'log', V).call('n1 n3 raft.append', { after: 1 }, { reply: true });
+  run.call('n1 n2 raft.append', { after: 9 }, { reply: false }).wait(600);
+  expect(run.explain({ kind: 'lost', text: V, awaited: { node: 'n2', sinceMs: 0 } })).toMatch(
+    /another disk\. While the test waited [^:]*: n1 sent raft.append \{after: 9\} to n2, and the reply was false\.$/,
+  );
+});

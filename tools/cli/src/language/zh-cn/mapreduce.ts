@@ -34,6 +34,10 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     '键所在的文件和顺序都对，所以多半是 reduce 收到的键值对不对。请检查每条记录是否只 map 了一次，',
     '以及 reduce 是否读到了每个 map 任务的全部输出，包括需要重做的任务。',
   ],
+  'output/repeated key': [
+    '{path} 里键 "{key}" 有 {count} 行，顺序执行只会写一行。同一个键的所有值必须一次性交给 reduce，',
+    '请检查键值对在归并和分组之前是否已经排好序，以及每次尝试是否都从空文件写起。',
+  ],
   'output/unmapped': [
     '{path} 已经提交，但 {file} 的{where} "{record}" 从未传给 map。这样的记录共有 {count} 条。',
     '请检查输入分片如何确定自己的第一行和最后一行，以及 reduce 是否等到了所有 map 任务完成。',
