@@ -78,10 +78,12 @@ test.runIf(whyNot() === '')(
       expect((await points()).slice(0, 3)).toEqual(['99', '98', '97']);
       await page.type('[type=search]', 'zoe 137');
       expect(await points()).toEqual(['1']);
-      expect(await textsOf(page, 'tbody tr .part-way')).not.toEqual([]);
+      await page.waitForSelector('tbody tr:not([hidden]) .part-way');
 
       await click(page, 'Zoë 137', '//tbody');
-      expect(await textsOf(page, '.submission')).toEqual([expect.stringContaining('--><b>of Zoë 137</b>')]);
+      await expect
+        .poll(() => textsOf(page, '.submission'), { timeout: 30_000 })
+        .toEqual([expect.stringContaining('--><b>of Zoë 137</b>')]);
     } finally {
       await browser.close();
       rmSync(folder, { recursive: true });

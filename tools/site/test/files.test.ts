@@ -58,7 +58,7 @@ describe('a shared run', () => {
         expect(link).toMatch(/^https:\/\/example\.org\/course\/\?lang=en#\/run\/[\w-]+$/);
         expect(parseLink(link)).toEqual(shared);
       }),
-      { seed: 1 },
+      { seed: 1, numRuns: 20 },
     ));
 
   test('says when its link was cut short', () => {

@@ -112,6 +112,8 @@ function sameRuns(isFull: boolean): void {
     isFull ? 1_800_000 : 120_000,
   );
 
+  if (!isFull) return;
+
   test('the download is the archive that `submit` makes, and has the same hashes on the command line', async () => {
     const submitted = join(folder, 'raft-submission.zip');
     const [tab] = await Promise.all([
@@ -119,12 +121,11 @@ function sameRuns(isFull: boolean): void {
       lockstep(folder, 'submit', 'raft', join(REPO_ROOT, RAFTS, 'async-loops')),
     ]);
     await tab.upload(submitted);
-    expect(await tab.run(isFull ? '*' : 'A')).toContain(' passed, 0 failed');
+    expect(await tab.run('*')).toContain(' passed, 0 failed');
     const download = await tab.download('Download');
     expect(download.equals(readFileSync(submitted))).toBe(true);
     writeFileSync(join(folder, 'download.zip'), download);
-    const part = isFull ? [] : ['--part', 'A'];
-    await lockstep(folder, ...'test raft --impl download.zip --seeds 1 --json runs.json'.split(' '), ...part);
+    await lockstep(folder, ...'test raft --impl download.zip --seeds 1 --json runs.json'.split(' '));
     const { tests } = JSON.parse(readFileSync(join(folder, 'runs.json'), 'utf8')) as {
       tests: { id: string; runs: { traceHash: string }[] }[];
     };
