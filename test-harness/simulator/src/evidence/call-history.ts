@@ -23,6 +23,12 @@ export interface Exchange extends CallHeader {
   returnedMs?: number;
 }
 
+/** A call, which holds its own record. A WeakMap with this many entries would slow the garbage collector down. */
+export interface RecordedCall {
+  readonly name: string;
+  exchange?: Exchange | undefined;
+}
+
 /** How much of a message is kept for searching. */
 const KEPT_CHARACTERS = 600;
 
@@ -35,7 +41,6 @@ const MAX_CALLS = 100_000;
 /** Remembers the calls of a run. It keeps messages as text, because the receiver may change the originals. */
 export class CallHistory {
   #exchanges: Exchange[] = [];
-  readonly #byCall = new WeakMap<object, Exchange>();
 
   /** The calls in the order in which they were sent. */
   get exchanges(): readonly Exchange[] {
@@ -43,23 +48,31 @@ export class CallHistory {
   }
 
   /** Records a request. `call` identifies it in {@link arrived} and {@link answered}. */
-  sent(call: object, header: CallHeader, content: unknown, sentMs: number): void {
-    const exchange = { ...header, sentMs, request: detailOf(content, KEPT_CHARACTERS), arrivalsMs: [] };
+  sent(call: RecordedCall, { from, to, scope, method }: CallHeader, content: unknown, sentMs: number): void {
+    const exchange = {
+      from,
+      to,
+      scope,
+      method,
+      sentMs,
+      request: detailOf(content, KEPT_CHARACTERS),
+      arrivalsMs: [],
+    };
     if (this.#exchanges.push(exchange) > MAX_CALLS) this.#exchanges = this.#exchanges.slice(MAX_CALLS / 2);
-    this.#byCall.set(call, exchange);
+    call.exchange = exchange;
   }
 
   /** Records that a request or a reply has been delivered. */
-  arrived(call: object, isRequest: boolean, atMs: number): void {
-    const exchange = this.#byCall.get(call);
+  arrived(call: RecordedCall, isRequest: boolean, atMs: number): void {
+    const exchange = call.exchange;
     if (exchange === undefined) return;
     if (isRequest) exchange.arrivalsMs.push(atMs);
     else exchange.returnedMs ??= atMs;
   }
 
   /** Records that the callee has sent a reply. */
-  answered(call: object, content: unknown, sentMs: number): void {
-    const exchange = this.#byCall.get(call);
+  answered(call: RecordedCall, content: unknown, sentMs: number): void {
+    const exchange = call.exchange;
     if (exchange !== undefined) exchange.reply ??= { text: detailOf(content, KEPT_CHARACTERS), sentMs };
   }
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Lead } from '../suite/verdict.ts';
-import { CallHistory, type CallHeader } from './call-history.ts';
+import { CallHistory, type CallHeader, type RecordedCall } from './call-history.ts';
 import { DiskHistory, type Finding, type Write } from './disk-history.ts';
 import { bytesOf, describeDisk, kindOfKey } from './footprint.ts';
 import { explainMissing, explainRejected, explainRepeated, explainUnseen } from './requests.ts';
@@ -41,12 +41,12 @@ export class Evidence {
   }
 
   /** A node sends a request. `call` identifies it later. */
-  called(call: object, header: CallHeader, content: unknown): void {
+  called(call: RecordedCall, header: CallHeader, content: unknown): void {
     this.#calls.sent(call, header, content, this.#nowMs);
   }
 
   /** A node sends a reply. */
-  answered(call: object, content: unknown): void {
+  answered(call: RecordedCall, content: unknown): void {
     this.#calls.answered(call, content, this.#nowMs);
   }
 
@@ -56,7 +56,7 @@ export class Evidence {
   }
 
   /** A node starts to handle a message. */
-  received(call: { readonly name: string }, from: NodeId, isRequest: boolean): void {
+  received(call: RecordedCall, from: NodeId, isRequest: boolean): void {
     this.#calls.arrived(call, isRequest, this.#nowMs);
     const method = call.name;
     this.#noteTrigger(say(isRequest ? 'on a request' : 'on a reply', { method, from }));

@@ -41,6 +41,9 @@ const LONG_VALUES = 2_000_000;
 /** The state that holds the full content of a node's latest message, if the trace abbreviates it. */
 export const RECEIVED = 'message/received';
 
+/** Later messages keep only their preview. A run with more is a message storm, and details would fill the heap. */
+const DETAILED_MESSAGES = 50_000;
+
 /** These states survive a crash. */
 const DURABLE = /^(disk|network|storage)\//;
 
@@ -52,6 +55,7 @@ export class StateRecorder {
   readonly #recorder: Recorder;
   readonly #now = new Map<NodeId, Map<string, string>>();
   #changes: StateChange[] = [];
+  #messages = 0;
   /** The last trace event before the current simulation event. */
   #before = 0;
   /** Characters of long values since the last shortening, and the first change that may still have one. */
@@ -82,6 +86,7 @@ export class StateRecorder {
 
   /** The node starts to handle a message with this content. */
   received(node: NodeId, content: unknown): void {
+    if (++this.#messages > DETAILED_MESSAGES) return this.#setText(node, RECEIVED, undefined);
     const detail = detailOf(content);
     const isInTrace = detail.length <= MAX_PREVIEW && detail === preview(content);
     this.#setText(node, RECEIVED, isInTrace ? undefined : detail);

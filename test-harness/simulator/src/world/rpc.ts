@@ -1,4 +1,5 @@
 import { RpcError } from '@lockstep/api';
+import type { Exchange } from '../evidence/call-history.ts';
 import type { RpcErrorCode } from '@lockstep/api';
 import { broken } from '../suite/words.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
@@ -39,6 +40,8 @@ export class Call {
   /** The request's number on its link. */
   number = 0;
   done = false;
+  /** Set only in a run that collects evidence. */
+  exchange: Exchange | undefined = undefined;
   #resolve: (value: unknown) => void = ignore;
   #reject: (error: RpcError) => void = ignore;
 
