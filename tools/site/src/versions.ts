@@ -24,7 +24,7 @@ export interface Version {
 export type Safety = 'stored' | 'tab' | 'memory';
 
 /** The start of all our keys. */
-export const KEY_PREFIX = 'lockstep/1/';
+const KEY_PREFIX = 'lockstep/1/';
 /** Typing changes the same version for this long. Then a new version begins. */
 const DRAFT_MS = 5 * 60_000;
 /** Versions kept of each lab, besides the last one that passed each part. */

@@ -1,6 +1,9 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Files } from '../formats.ts';
-import { KEY_PREFIX, Versions, type Safety, type Store } from '../versions.ts';
+import { isSame, Versions, type Safety, type Store } from '../versions.ts';
+
+/** How often a tab looks for changes that another tab has saved. */
+const FOLLOW_MS = 250;
 
 function stores(): (readonly [Safety, Store])[] {
   try {
@@ -56,16 +59,11 @@ export function useWork(lab: string, starter: Files): Work {
     };
   });
   useEffect(() => {
-    const onStorage = ({ key }: StorageEvent): void => {
-      if (key?.startsWith(KEY_PREFIX) === true) work.refresh();
-    };
-    addEventListener('storage', onStorage);
-    // A page that comes back from the browser's history has missed those events.
-    addEventListener('pageshow', work.refresh);
-    return () => {
-      removeEventListener('storage', onStorage);
-      removeEventListener('pageshow', work.refresh);
-    };
+    // The `storage` event isn't enough: Firefox can send it before the new value is readable, or not at all.
+    const watch = setInterval(() => {
+      if (!isSame(VERSIONS.list(lab)[0]?.files ?? work.files(), work.files())) work.refresh();
+    }, FOLLOW_MS);
+    return () => clearInterval(watch);
   }, []);
   return work;
 }
