@@ -12,7 +12,7 @@ export interface LineRange {
   readonly isBegun?: true;
 }
 
-/** A line's coverage: whether any of it was executed, and whether a whole statement on it wasn't. */
+/** Records whether any code on a line ran, and whether the line has a statement that never ran. */
 interface Line {
   readonly isExecuted: boolean;
   readonly lacksStatement: boolean;

@@ -113,8 +113,8 @@ export class FrontEnd {
 }
 
 /**
- * Sends the last replies and closes. Further input is discarded, since the client may not read until it has finished
- * sending.
+ * Sends the last replies and closes the socket. It keeps reading and discarding input, because some clients don't
+ * read replies until they finish sending.
  */
 function finish(socket: Socket): void {
   if (socket.destroyed) return;

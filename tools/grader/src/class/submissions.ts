@@ -116,7 +116,7 @@ function isOfOneStudent(folder: string): boolean {
   const own = basename(folder);
   const platform = readExportNames([own]).get(own)?.platform;
   if (platform !== 'Canvas') return platform === 'Moodle' || readGradescope(dirname(folder)).has(own);
-  // A folder with a Canvas name is an unpacked archive, or else a class folder with numbers in its name.
+  // A name in Canvas's format can mean an unpacked archive, or a class folder whose name happens to contain numbers.
   const [only, ...others] = classItems(folder);
   return only !== undefined && others.length === 0 && only.known === undefined;
 }

@@ -30,7 +30,9 @@ export function restoreTests(lab: LabInfo, tests: readonly TestInfo[]): LabInfo 
   return { ...lab, parts, replaced: replaced.filter((test) => !isWanted(test)) };
 }
 
-/** Subtracts the points of replaced tests from their replacements, so that restoring them keeps each part's total. */
+/**
+ * Takes back the points that replacement tests inherited. A part's total then stays the same when old tests return.
+ */
 export function reclaimPoints(lab: LabInfo, tests: readonly TestInfo[]): LabInfo {
   const parts = lab.parts.map((part) => ({
     ...part,

@@ -142,7 +142,7 @@ function Messages({ run, cursor, onPick, node }: Props & { readonly node: string
   if (received.length === 0) return null;
   return (
     <>
-      <h4>{say('Last messages received')}</h4>
+      <h4>{say('Latest messages on this page')}</h4>
       <ul>
         {received.map(({ step, at }) => (
           <li key={at}>

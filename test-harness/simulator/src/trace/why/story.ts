@@ -20,7 +20,7 @@ export interface Clue {
   readonly worth?: number;
 }
 
-/** A work's weight, and the texts that clues added to it. */
+/** How relevant a step is to the failure, and the notes that are attached to it. */
 export interface Evidence {
   readonly weight: number;
   readonly said: readonly (string | Sentence)[];
