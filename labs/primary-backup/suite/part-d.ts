@@ -162,8 +162,8 @@ const half = defineTest<Cluster>({
   title: 'A crash in the middle of a copy',
   about:
     'The primary or the new backup crashes in the middle of a copy. If the backup crashes, the primary ' +
-    'must make another one. If the primary crashes, the service is lost, and the server with half a ' +
-    'machine must not go live.',
+    'must make another one. If the primary crashes, the service is lost, and the server with an ' +
+    'incomplete copy must not go live.',
   points: 3,
   servers: 3,
   network: () => compose(labrpc(), limitedBandwidth(LINK_BYTES_PER_MS)),

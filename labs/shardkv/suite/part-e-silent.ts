@@ -19,8 +19,8 @@ export const silentGroup = defineTest<Cluster, number[]>({
   about:
     "Transactions write one key in each of two groups that can't reach each other for a while. The " +
     "coordinator's own vote counts once, however often it asks, and its decision must apply to both " +
-    'keys. Then transactions span three groups, and one is partitioned after it has voted. Repeated ' +
-    "acknowledgements from another group don't mean that this one knows the decision.",
+    'keys. Then transactions span three groups, and one is partitioned after it has voted. If another ' +
+    'group acknowledges the decision twice, that must not count for the partitioned group.',
   points: 0.5,
   servers: 3,
   network: reliable,

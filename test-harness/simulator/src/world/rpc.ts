@@ -1,6 +1,5 @@
-import { RpcError } from '@lockstep/api';
+import { RpcError, type RpcErrorCode } from '@lockstep/api';
 import type { Exchange } from '../evidence/call-history.ts';
-import type { RpcErrorCode } from '@lockstep/api';
 import { broken } from '../suite/words.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
 import type { Sentence } from '@lockstep/linearizability';
@@ -11,12 +10,10 @@ import { say } from '../trace/words.ts';
 import type { Account } from './accounts.ts';
 import { copyPlain, lastCopy } from './copy.ts';
 import type { Past } from './happened-before.ts';
-import { NodeWork } from './node.ts';
-import type { Incarnation, SimNode } from './node.ts';
+import { NodeWork, type Incarnation, type SimNode } from './node.ts';
 import { freshFate, MAX_NODES, resetFate } from './network.ts';
-import { CODE } from './world.ts';
 import { describeRefusal, describeThrown } from './thrown.ts';
-import type { World } from './world.ts';
+import { CODE, type World } from './world.ts';
 
 const fate = freshFate();
 
