@@ -134,7 +134,7 @@ function readStatus(status: unknown): RaftStatus {
   const isTerm = typeof term === 'number' && Number.isSafeInteger(term) && term >= 0;
   const isHint = leaderHint === undefined || typeof leaderHint === 'string';
   if (isTerm && typeof isLeader === 'boolean' && isHint)
-    return leaderHint === undefined ? { term, isLeader } : { term, isLeader, leaderHint };
+    return leaderHint !== undefined ? { term, isLeader, leaderHint } : { term, isLeader };
   throw refused(say('contract/status below', {}));
 }
 
