@@ -279,6 +279,8 @@ export interface Draw {
   pick<T>(items: readonly T[]): T;
   /** Returns `count` distinct items in random order. */
   sample<T>(items: readonly T[], count: number): T[];
+  /** The value from `lo` to `hi` that a search asks for here. A run that only has a seed gets `undefined`. */
+  aimed(lo: number, hi: number): number | undefined;
 }
 
 /**

@@ -22,9 +22,14 @@ export const SITE = {
   device: 6,
   /** A cut in the script: (number of the step, -, purpose). Only overrides make cuts; see cuts.ts. */
   cut: 7,
+  /**
+   * A size, count or time that a search aims at: (-, number of the draw, least value). Only overrides aim. 0 leaves the
+   * value to the seed, 1 is the least value, and so on.
+   */
+  aim: 8,
 } as const;
 
-const SITE_NAMES = ['tie', 'message', 'disk', 'random', 'plan', 'script', 'device', 'cut'] as const;
+const SITE_NAMES = ['tie', 'message', 'disk', 'random', 'plan', 'script', 'device', 'cut', 'aim'] as const;
 
 /**
  * The override that replays a run of the first three releases. Their device sites left out the caller, so the k-th
@@ -86,7 +91,7 @@ export class SeedChooser implements Chooser {
   }
 
   choose(kind: SiteKind, a: number, b: number, c: number, domain: number): number {
-    if (kind === SITE.cut) return 0;
+    if (kind === SITE.cut || kind === SITE.aim) return 0;
     const key = kind === SITE.random ? this.#ownKey(a) : (this.#keys[kind] as StreamKey);
     return Math.floor((mix(key, a, b, c) / 0x1_0000_0000) * domain);
   }

@@ -1,4 +1,5 @@
 import type { Draw } from '../suite/types.ts';
+import { SITE } from './chooser.ts';
 import type { Chooser, SiteKind } from './chooser.ts';
 
 /**
@@ -28,6 +29,10 @@ export function makeDraw(chooser: Chooser, kind: SiteKind, place: number, stream
         { length: count },
         () => rest.splice(below(rest.length), 1)[0] as (typeof items)[number],
       );
+    },
+    aimed: (lo, hi) => {
+      const choice = chooser.choose(SITE.aim, place, ++draws, lo, hi - lo + 2);
+      return choice === 0 ? undefined : lo + choice - 1;
     },
   };
   return Object.freeze(draw);
