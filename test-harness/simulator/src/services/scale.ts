@@ -58,7 +58,7 @@ function drawValues<T extends Dimensions>(draw: Draw, dimensions: T, extreme: re
   const values = Object.entries(dimensions).map(([name, dimension]) => {
     // Every dimension makes the same draws, so that a search can change one without moving the others.
     const drawn = drawExtreme(draw, dimension);
-    const aimed = draw.aimed(dimension.least, dimension.most);
+    const aimed = draw.aimed?.(dimension.least, dimension.most);
     return [name, aimed ?? (extreme.includes(name) ? drawn : dimension.usual)];
   });
   return Object.fromEntries(values) as Scaled<T>;

@@ -280,7 +280,7 @@ export interface Draw {
   /** Returns `count` distinct items in random order. */
   sample<T>(items: readonly T[], count: number): T[];
   /** The value from `lo` to `hi` that a search asks for here. A run that only has a seed gets `undefined`. */
-  aimed(lo: number, hi: number): number | undefined;
+  aimed?(lo: number, hi: number): number | undefined;
 }
 
 /**
