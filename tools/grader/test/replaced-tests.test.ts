@@ -69,6 +69,45 @@ describe('a replaced test', () => {
   });
 });
 
+describe('a general test that has been replaced in turn', () => {
+  const NEWEST = 'raft/E/newest';
+  const general = (id: string, points: number) => ({ ...makeTest(id, points), general: true as const });
+  const twice: LabInfo = {
+    ...raft,
+    parts: [{ id: 'E', title: 'Fifth', tests: [makeTest('raft/E/swarm', 4), general(NEWEST, 3)] }],
+    replaced: [...(raft.replaced ?? []), { ...general(GENERAL, 3), replacedBy: NEWEST }],
+    searched: [makeTest('raft/search/worlds', 0), makeTest('raft/search/newest', 0)],
+  };
+
+  test('stays in a class that had it, and gives back the points of the test that it replaced', () => {
+    expect(pointsOf({}, 3, twice)).toEqual(TODAY);
+    expect(pointsOf({ seeds: { [OLD]: 50 } }, 3, twice)).toEqual(RESTORED);
+  });
+
+  test('stays out of an older class that only sets its seeds', () => {
+    expect(pointsOf({ seeds: { [GENERAL]: 50 } }, 2, twice)).toEqual({ 'raft/E/swarm': 4, [OLD]: 1 });
+  });
+
+  test('passes the debt on to its own replacement in a new class', () => {
+    expect(pointsOf({ seeds: { [OLD]: 50 } }, undefined, twice)).toEqual({
+      'raft/E/swarm': 4,
+      [NEWEST]: 2,
+      [OLD]: 1,
+    });
+    const both = { seeds: { [OLD]: 50, [GENERAL]: 50 } };
+    expect(pointsOf(both, undefined, twice)).toEqual({ ...RESTORED, [NEWEST]: 0 });
+  });
+
+  test("doesn't change the search of a released class", () => {
+    const searched = (release?: number) => {
+      const input = { lab: twice, whole: twice, suites: [], testsBySuite: new Map(), seeds: 10, release };
+      return planLab({ ...input, config: { search: { runs: 10 } } }).lab.searched?.map(({ id }) => id);
+    };
+    expect(searched(3)).toEqual(['raft/search/worlds']);
+    expect(searched()).toEqual(['raft/search/worlds', 'raft/search/newest']);
+  });
+});
+
 test('every lab is worth 100 points, also for older classes and with replaced tests restored', async () => {
   const total = (points: Record<string, number>): number => Object.values(points).reduce((a, b) => a + b);
   for (const lab of await discoverLabs()) {

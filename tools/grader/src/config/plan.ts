@@ -1,7 +1,7 @@
 import type { LabInfo, PartInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { latePolicy, type LatePolicy } from '../points/late.ts';
 import { graderSeed, secretSeed } from '../runs/seeds.ts';
-import { CURRENT_RELEASE, RELEASES } from '../stored-runs/releases.ts';
+import { CURRENT_RELEASE, RELEASED_SEARCHES, RELEASES } from '../stored-runs/releases.ts';
 import { reclaimPoints, replacedTestsMatching, restoreTests } from './replaced-tests.ts';
 import { testsOf } from '../runs/implementation.ts';
 import type { LabConfig } from './schema.ts';
@@ -62,14 +62,15 @@ export function planLab(input: PlanInput): LabPlan {
   const patterns = config.tests ?? ['*'];
   const knownThen = RELEASES[release - 1]?.[input.lab.id]?.tests;
   const isListed = (id: string): boolean => patterns.some((pattern) => fitsPattern(id, pattern));
-  const kept = (input.lab.replaced ?? []).filter(
-    ({ id }) => patterns.includes(id) || knownThen?.includes(id) === true,
-  );
+  // An older class sees the tests of all later releases as later tests, even if they have been replaced since.
+  const released = RELEASES.slice(release - 1).flatMap((labs) => labs[input.lab.id]?.tests ?? []);
+  const kept = (input.lab.replaced ?? []).filter(({ id }) => patterns.includes(id) || released.includes(id));
   const restored = namedReplacedTests(input, release).filter(
     (test) => !kept.includes(test) && isListed(test.id),
   );
+  const isPayer = ({ id }: TestInfo): boolean => knownThen?.includes(id) !== false;
   const withOldTests = (one: LabInfo): LabInfo =>
-    restoreTests(reclaimPoints(one, restored), [...kept, ...restored]);
+    reclaimPoints(restoreTests(one, [...kept, ...restored]), restored, isPayer);
   const [lab, whole] = [withOldTests(input.lab), withOldTests(input.whole)];
   const all = testsOf(whole);
   checkNames(whole, [...all, ...(whole.replaced ?? [])], config);
@@ -87,8 +88,10 @@ export function planLab(input: PlanInput): LabPlan {
   const unweighted = search === undefined ? graded : [...graded, searchPart(search)];
   const parts = config.weight === undefined ? unweighted : scaled(unweighted, config.weight);
   const weighted = parts.flatMap(({ tests }) => tests).find(({ id }) => id === search?.test.id);
+  const searched = whole.searched?.filter(({ id }) => RELEASED_SEARCHES.includes(id)) ?? [];
+  const searchedThen = knownThen === undefined || searched.length === 0 ? {} : { searched };
   return {
-    lab: { ...whole, parts },
+    lab: { ...whole, parts, ...searchedThen },
     suites,
     layers: config.layers ?? 'reference',
     ...(late === undefined ? {} : { late }),
@@ -109,8 +112,9 @@ const LAST_RELEASE_WITH_NARROW_PATTERNS = 3;
 
 /** The replaced tests that the configuration, the overrides or the expected scores name. */
 function namedReplacedTests({ lab, config, namedTests = [] }: PlanInput, release: number): TestInfo[] {
-  const matchesCurrent = (pattern: string): boolean =>
-    testsOf(lab).some(({ id }) => fitsPattern(id, pattern));
+  const current =
+    RELEASES[LAST_RELEASE_WITH_NARROW_PATTERNS - 1]?.[lab.id]?.tests ?? testsOf(lab).map(({ id }) => id);
+  const matchesCurrent = (pattern: string): boolean => current.some((id) => fitsPattern(id, pattern));
   const byPattern = patternsOf(config)
     .filter((pattern) => release > LAST_RELEASE_WITH_NARROW_PATTERNS || !matchesCurrent(pattern))
     .flatMap((pattern) => replacedTestsMatching(lab, (id) => fitsPattern(id, pattern)));

@@ -31,30 +31,35 @@ export function restoreTests(lab: LabInfo, tests: readonly TestInfo[]): LabInfo 
 }
 
 /**
- * Takes back the points that replacement tests inherited. A part's total then stays the same when old tests return.
+ * Takes back the points that replacement tests inherited, so that a part's total stays the same when old tests return.
+ *
+ * @param lab a lab in which `tests` are already restored.
+ * @param isPayer false for a test that isn't graded, and so has no points to give.
  */
-export function reclaimPoints(lab: LabInfo, tests: readonly TestInfo[]): LabInfo {
-  const parts = lab.parts.map((part) => ({
-    ...part,
-    tests: tests.filter((test) => isIn(lab, part, test)).reduce(withoutPointsOf, part.tests),
-  }));
+export function reclaimPoints(
+  lab: LabInfo,
+  tests: readonly TestInfo[],
+  isPayer: (test: TestInfo) => boolean,
+): LabInfo {
+  const all = [...lab.parts.flatMap((part) => part.tests), ...(lab.replaced ?? [])];
+  /** A test's replacement, that test's replacement, and so on. */
+  const successors = ({ replacedBy }: TestInfo): TestInfo[] =>
+    all.filter(({ id }) => id === replacedBy).flatMap((next) => [next, ...successors(next)]);
+  const parts = lab.parts.map((part) => {
+    const points = new Map(part.tests.map((test) => [test.id, test.points]));
+    // In Raft, several general tests share the points of the replaced ones. The others pay what the replacement can't.
+    const others = part.tests.filter((test) => test.general === true && !tests.includes(test)).reverse();
+    for (const test of tests.filter((one) => isIn(lab, part, one))) {
+      let owed = test.points;
+      for (const { id } of [...successors(test), ...others].filter(isPayer)) {
+        const left = points.get(id) ?? 0;
+        points.set(id, Math.max(0, left - owed));
+        owed = Math.max(0, owed - left);
+      }
+    }
+    return { ...part, tests: part.tests.map((test) => ({ ...test, points: points.get(test.id) ?? 0 })) };
+  });
   return { ...lab, parts };
-}
-
-function withoutPointsOf(tests: readonly TestInfo[], { points, replacedBy }: TestInfo): readonly TestInfo[] {
-  // In Raft, several general tests share the points of the replaced ones. The others pay what the replacement can't.
-  const payers = [
-    ...tests.filter(({ id }) => id === replacedBy),
-    ...tests.filter(({ id, general }) => id !== replacedBy && general === true).reverse(),
-  ];
-  const left = new Map<string, number>();
-  let owed = points;
-  for (const payer of payers) {
-    const paid = Math.min(owed, payer.points);
-    left.set(payer.id, payer.points - paid);
-    owed -= paid;
-  }
-  return tests.map((test) => ({ ...test, points: left.get(test.id) ?? test.points }));
 }
 
 function isIn(lab: LabInfo, part: PartInfo, { id }: TestInfo): boolean {

@@ -48,6 +48,8 @@ const LOG_TESTS = {
     'rpc-bytes costs write-costs catching-up busy-costs',
 };
 
+const LOG_SEARCHES = 'worlds snapshot-worlds succession-worlds disk-worlds events';
+
 const CHANGES: readonly ReleaseChanges[] = [
   // de04aba
   {
@@ -314,6 +316,21 @@ export const RELEASES: readonly Release[] = CHANGES.map((release, number) =>
     }),
   ),
 );
+
+/**
+ * The tests that a search varies for a class of any of these releases. Further tests would change every search, and
+ * with it the points of students who changed nothing.
+ */
+export const RELEASED_SEARCHES: readonly string[] = Object.entries({
+  dynamo: 'storm quorums',
+  kv: 'worlds lease-worlds',
+  mapreduce: 'worlds jobs events',
+  paxos: LOG_SEARCHES,
+  'primary-backup': 'worlds events',
+  raft: LOG_SEARCHES,
+  shardkv: 'worlds transactions',
+  zab: LOG_SEARCHES,
+}).flatMap(([lab, search]) => idsOf(lab, { search }));
 
 /** The number that this version will have when it is released. */
 export const CURRENT_RELEASE = RELEASES.length + 1;
