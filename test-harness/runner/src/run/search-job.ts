@@ -27,7 +27,7 @@ export function searchedSeed(search: string, number: number): string {
 }
 
 /** The options of a search; see `SearchOptions`. */
-export interface CodeSearch extends Omit<SearchOptions<Row>, 'tests' | 'run'>, RunJobOptions {
+export interface CodeSearch extends Omit<SearchOptions<Row>, 'tests' | 'run' | 'constants'>, RunJobOptions {
   /** The number of parallel children, if there is no `keeper`. It doesn't affect the result. Default: 1. */
   readonly jobs?: number;
   /** The maximum number of runs. */
@@ -48,6 +48,8 @@ export async function searchCode(
   runJob: RunJob,
 ): Promise<SearchReport<Row> & { readonly defects: readonly RunDefect[] }> {
   const { jobs = 1, keeper, signal, isOver } = options;
+  // Only a search needs the parser, so load it late.
+  const { constantsOf } = await import('../bundle/constants.ts');
   const keepers = keeper === undefined ? Array.from({ length: jobs }, () => new ChildKeeper()) : [keeper];
   const runs = new SearchRuns(base, options, (job, onRow, child) =>
     runJob(job, onRow, { keeper: child, ...(signal === undefined ? {} : { signal }) }),
@@ -56,6 +58,7 @@ export async function searchCode(
     const report = await search<Row>({
       ...options,
       tests: (base.lab.searched ?? []).map(({ id }) => id),
+      constants: constantsOf(base.implementation.js),
       run: (batch) => runs.make(batch, keepers),
       isOver: (state) => signal?.aborted === true || runs.areDone || isOver(state),
       // Favour runs that reach rarely executed code.

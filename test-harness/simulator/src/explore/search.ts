@@ -3,6 +3,7 @@ import type { Draw } from '../suite/types.ts';
 import { SeedChooser, SITE } from '../world/chooser.ts';
 import type { Choice } from '../world/chooser.ts';
 import { makeDraw } from '../world/draw.ts';
+import { aimAt, isAim } from './aim.ts';
 
 /** The number of runs that are chosen together, without knowing each other's results. */
 const BATCH = 32;
@@ -10,6 +11,8 @@ const BATCH = 32;
 const MAX_KEPT = 1_000;
 /** The search samples this many kept runs, and mutates the one with the rarest feature. */
 const RIVALS = 4;
+/** The share of runs that aim at a constant of the code. */
+const AIMED = 0.2;
 
 /** One run of a search. */
 export interface SearchRun {
@@ -45,6 +48,8 @@ export interface SearchOptions<Result extends RunResult = RunResult> {
   readonly tests: readonly string[];
   readonly seed: string;
   readonly from?: SearchState;
+  /** The numbers in the code under test. The search tries sizes, counts and times around them. */
+  readonly constants?: readonly number[];
   /**
    * Makes runs with `explore`. Returns the results in the same order, with `undefined` for a run that wasn't made.
    */
@@ -70,16 +75,20 @@ export interface SearchReport<Result extends RunResult = RunResult> {
 export async function search<Result extends RunResult>(
   options: SearchOptions<Result>,
 ): Promise<SearchReport<Result>> {
-  const { tests, run, isOver, isWanted = () => true, alsoShown = () => [], from } = options;
+  const { tests, run, isOver, isWanted = () => true, alsoShown = () => [], from, constants = [] } = options;
   let { runs, news } = from ?? { runs: 0, news: 0 };
   const kept = [...(from?.kept ?? [])];
   const features = new Map(from?.features);
   const state = (): SearchState => ({ runs, news, kept, features: [...features] });
   do {
     const draw = makeDraw(new SeedChooser(`${options.seed}/${runs}`), SITE.plan, 0);
-    const batch = Array.from({ length: BATCH }, (_, i) =>
-      next(draw, tests, kept, features, `${options.seed}.${runs + i}`),
-    );
+    const scaled = constants.length === 0 ? [] : kept.filter(({ drawn }) => drawn.some(isAim));
+    const batch = Array.from({ length: BATCH }, (_, i) => {
+      const seed = `${options.seed}.${runs + i}`;
+      return scaled.length > 0 && draw.chance(AIMED)
+        ? aimed(draw, draw.pick(scaled), constants, seed)
+        : next(draw, tests, kept, features, seed);
+    });
     const results = await run(batch);
     for (const [i, asked] of batch.entries()) {
       const result = results[i];
@@ -101,6 +110,15 @@ export async function search<Result extends RunResult>(
   return { state: state() };
 }
 
+/** Repeats a kept run's plan with a new seed, and with some of its dimensions at the code's constants. */
+function aimed(draw: Draw, { test, drawn }: KeptRun, constants: readonly number[], seed: string): SearchRun {
+  return { test, seed, overrides: { ...valuesOf(drawn), ...aimAt(draw, drawn.filter(isAim), constants) } };
+}
+
+function valuesOf(choices: readonly Choice[]): Readonly<Record<string, number>> {
+  return Object.fromEntries(choices.map(({ site, value }) => [site, value]));
+}
+
 /** Picks the next run. It is usually a mutation of a kept run, and sometimes a new seed. */
 function next(
   draw: Draw,
@@ -116,7 +134,7 @@ function next(
   );
   // A new seed gives the same plan other latencies and timeouts, and many bugs depend on small differences in timing.
   const run = { test: known.test, seed: draw.chance(0.5) ? seed : known.seed };
-  const values = Object.fromEntries(known.drawn.map(({ site, value }) => [site, value]));
+  const values = valuesOf(known.drawn);
   const spliced = draw.chance(0.25) ? { ...values, ...tailOf(draw, kept, known) } : values;
   const changes = known.drawn.length === 0 ? 0 : draw.pick([0, 1, 1, 2, 4, 8]);
   const changed = Array.from({ length: changes }, () => draw.pick(known.drawn));
@@ -124,9 +142,14 @@ function next(
     ...run,
     overrides: {
       ...spliced,
-      ...Object.fromEntries(changed.map(({ site, domain }) => [site, draw.integer(0, domain - 1)])),
+      ...Object.fromEntries(changed.map((choice) => [choice.site, changedValue(draw, choice)])),
     },
   };
+}
+
+/** A uniform value would nearly always make a dimension huge, so a changed aim is dropped instead. */
+function changedValue(draw: Draw, choice: Choice): number {
+  return isAim(choice) ? 0 : draw.integer(0, choice.domain - 1);
 }
 
 /** Picks the run with the rarest feature, weighted by length: a run that is half as long can be tried twice. */
@@ -144,6 +167,5 @@ function tailOf(
 ): Readonly<Record<string, number>> {
   const others = kept.filter((other) => other.test === test);
   const from = draw.integer(0, drawn.length);
-  const tail = draw.pick(others).drawn.slice(from);
-  return Object.fromEntries(tail.map(({ site, value }) => [site, value]));
+  return valuesOf(draw.pick(others).drawn.slice(from));
 }

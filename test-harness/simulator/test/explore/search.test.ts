@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { search } from '../../src/explore/index.ts';
 import type { SearchOptions, SearchRun } from '../../src/explore/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
+import { drawScales } from '../../src/services/index.ts';
 import type { RunResult } from '../../src/suite/run.ts';
 import type { Draw } from '../../src/suite/index.ts';
 import { toyRun } from '../world/toy.ts';
@@ -77,4 +78,27 @@ test('of runs that are as new, a search varies the short ones more often', async
   await search({ ...options(640), tests: ['long', 'short'], run });
   const count = (id: string): number => made.filter((other) => other === id).length;
   expect(count('short')).toBeGreaterThan(2 * count('long'));
+});
+
+test('a search finds a fault at one exact size only if the code gives that size away', async () => {
+  const dimensions = {
+    bytes: { least: 3, usual: 10, most: 1 << 22 },
+    ms: { least: 0, usual: 1, most: 60_000 },
+  };
+  const runAtScale = async ({ test: id, seed, overrides }: SearchRun): Promise<RunResult> => {
+    const run = toyRun(
+      lucky,
+      async (world, plan) => {
+        await world.invoke('n1', 'give', (driver) => (driver['give'] as (n: number) => void)(7));
+        if ((plan as { bytes: number }).bytes === 1_000_001)
+          world.fail({ kind: 'safety', property: 'size', message: 'one byte too many' });
+      },
+      { seed, servers: 1, plan: (draw: Draw) => drawScales(draw, dimensions, 1) },
+    );
+    return { ...(await runSimulation({ ...run, overrides, explore: true })), test: id };
+  };
+  const blind = { ...options(256), run: (runs: readonly SearchRun[]) => Promise.all(runs.map(runAtScale)) };
+  expect((await search(blind)).found).toBeUndefined();
+  const { found } = await search({ ...blind, constants: [15_000, 1_000_000] });
+  expect(found?.result.plan).toMatchObject({ bytes: 1_000_001 });
 });
