@@ -10,13 +10,13 @@ import {
   remainderUnsigned,
 } from './arithmetic.ts';
 
-/** The registers that the fast loop works on. */
-export interface Registers {
-  /** The address of the next instruction. */
-  pc: number;
-  /** x0 to x31, plus a dummy register for writes to x0. Each is an int32. */
-  readonly file: DataView;
-}
+/**
+ * The offset of pc in the register file. It follows x0 to x31 and a dummy register for writes to x0.
+ *
+ * As a field of an object, pc would outgrow a small integer and change that object's hidden class. V8 then deoptimizes
+ * the loop at the end of every call, which makes it twenty times slower.
+ */
+export const PC = 33 * 4;
 
 /**
  * Executes simple instructions: arithmetic, jumps within memory, loads from memory, and stores to pages without
@@ -30,11 +30,10 @@ export interface Registers {
  * @returns the remaining budget
  */
 // oxlint-disable-next-line house/function-length -- split, it is several times slower
-export function runFast(cpu: Registers, memory: Memory, budget: number): number {
-  const registers = cpu.file;
+export function runFast(registers: DataView, memory: Memory, budget: number): number {
   const { view, flags, decoded } = memory;
   const size = view.byteLength;
-  let index = (cpu.pc - MEMORY_BASE) >>> 2;
+  let index = (registers.getInt32(PC, true) ^ MEMORY_BASE) >>> 2;
   let left = budget;
   loop: for (; left > 0; left--) {
     const fields = decoded.getInt32(index << 3, true);
@@ -259,6 +258,6 @@ export function runFast(cpu: Registers, memory: Memory, budget: number): number 
         break loop;
     }
   }
-  cpu.pc = MEMORY_BASE + index * 4;
+  registers.setInt32(PC, (index << 2) ^ MEMORY_BASE, true);
   return left;
 }

@@ -3,7 +3,7 @@ import type { Reader, Writer } from '../bytes.ts';
 import type { Memory } from '../memory.ts';
 import { ControlRegisters, INTERRUPT, isReadOnly } from './csr.ts';
 import { branchOffset, decode, jumpOffset, OP, type Decoded } from './decode.ts';
-import { runFast, type Registers } from './fast-loop.ts';
+import { PC, runFast } from './fast-loop.ts';
 
 /** Connects loads and stores outside memory to the devices. Words are numbers from 0 to 2^32 - 1. */
 export interface Bus {
@@ -52,9 +52,9 @@ export interface Trap {
  * The processor. It holds the registers, and handles traps and every instruction that {@link runFast} can't. The
  * machine counts the instructions and passes in the count.
  */
-export class Processor implements Registers {
-  pc = 0;
-  readonly file = new DataView(new ArrayBuffer(33 * 4));
+export class Processor {
+  /** The registers, each an int32. */
+  readonly file = new DataView(new ArrayBuffer(PC + 4));
   readonly control = new ControlRegisters();
   /** True from a `wfi` until an interrupt is pending. */
   isWaiting = false;
@@ -69,6 +69,15 @@ export class Processor implements Registers {
   constructor(memory: Memory, bus: Bus) {
     this.#memory = memory;
     this.#bus = bus;
+  }
+
+  /** The address of the next instruction. */
+  get pc(): number {
+    return this.file.getUint32(PC, true);
+  }
+
+  set pc(address: number) {
+    this.file.setUint32(PC, address, true);
   }
 
   /** True if the next instruction can be fetched. */
@@ -92,7 +101,7 @@ export class Processor implements Registers {
 
   /** Executes simple instructions with {@link runFast}. */
   run(budget: number): number {
-    return this.canFetch ? runFast(this, this.#memory, budget) : budget;
+    return this.canFetch ? runFast(this.file, this.#memory, budget) : budget;
   }
 
   /**
