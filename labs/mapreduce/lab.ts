@@ -45,6 +45,10 @@ export default defineLab<Driver, Cluster, Seen>({
   extraNodes: () => [{ id: COORDINATOR, role: 'coordinator' }],
   boot,
   sample: (driver) => driver.sample(),
-  judges: (world) => [...judges(world.settings['showsProgress'] === true), watchOf(world)],
+  judges: (world) => [
+    ...judges(world.settings['showsProgress'] === true),
+    watchOf(world),
+    watchOf(world).reduceInput,
+  ],
   script: (world) => new Cluster(world, watchOf(world)),
 });

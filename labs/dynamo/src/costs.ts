@@ -1,6 +1,7 @@
 import { FORGET_MS, SETTLE_MS } from '@lockstep/api';
 import type { DynamoUpdate, NodeId } from '@lockstep/api';
 import type { Cluster } from './cluster.ts';
+import { say } from './words.ts';
 
 /* The cost limits for a store with many keys. They assume the numbers of keys and servers that the tests use. */
 
@@ -96,6 +97,7 @@ export async function boundJoin(cluster: Cluster, filling: Filling, how: Change 
     world.bound('bytes sent when a sixth server joins', world.counters().bytes - before, {
       atMost: 2 * (bytesOf(filling) + (how.writes ?? 0) * filling.valueBytes),
       of: 'bytes',
+      why: say('told of the change', { node: cluster.at(1) }),
     });
   await cluster.look(some(filling));
   boundDisks(cluster, filling);

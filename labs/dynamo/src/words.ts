@@ -23,6 +23,10 @@ const ENGLISH = {
   'convergence/differs':
     '{node} returned {given} for {key}, but {other} returned {before}. The replicas should have converged by now.',
   'counter/wrong': '{node}: the counter {key} is {count}, but the increments add up to {expected}.',
+  'told of the change': [
+    'The test announced the change only to {node}, which must pass it on. Servers that disagree about the members ',
+    'keep sending each other keys. Once they agree, only the keys with a new owner may move.',
+  ],
   range: '{least} to {most}',
   'set/lacking': '{node}: the set {key} is missing "{member}", which was inserted after it was last erased.',
   'set/foreign': [

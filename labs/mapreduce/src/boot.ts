@@ -50,6 +50,7 @@ async function startWorker(
   const machine = { draw: () => bootNumber * 1_000_000 + ++drawn, failures: 1 };
   const app = instrument(makeApp(posting.app, machine), {
     observe: context.observe,
+    peek: context.peek,
     sleep: (ms) => host.clock.sleep(ms),
     recordMs: () => recordMs * speed.pace,
     keyMs: () => keyMs * speed.pace,

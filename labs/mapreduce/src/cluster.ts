@@ -99,6 +99,7 @@ export class Cluster {
     const sequential = runSequentially(makeApp(app, { draw: () => 0, failures: 0 }), job, inputs, isBad);
     const { outputs, counters, mapTasks } = sequential;
     const { memoryBytes, pace } = options;
+    this.watch.reduceInput.expect(sequential.valueCounts);
     this.devices.board.post(
       {
         job,

@@ -4,6 +4,8 @@ import type { Seen } from './seen.ts';
 /** The hooks that observe an application and make it take time. */
 export interface Instruments {
   readonly observe: (seen: Seen) => void;
+  /** Reports to the advisory judges. */
+  readonly peek?: ((seen: Seen) => void) | undefined;
   readonly sleep: (ms: number) => Promise<void>;
   readonly recordMs: () => number;
   readonly keyMs: () => number;
@@ -16,7 +18,7 @@ export interface Instruments {
  * set, and rejects invalid arguments.
  */
 export function instrument(app: Application, instruments: Instruments): Application {
-  const { observe, sleep, recordMs, keyMs, emitted } = instruments;
+  const { observe, peek, sleep, recordMs, keyMs, emitted } = instruments;
   const misused = (what: string): never => {
     observe({ kind: 'misused', what });
     throw new TypeError(what);
@@ -45,6 +47,7 @@ export function instrument(app: Application, instruments: Instruments): Applicat
         return misused('reduce was called with something other than a key and a list of its values');
       }
       observe({ kind: 'reducing', key });
+      peek?.({ kind: 'reduce-input', key, count: values.length });
       const ms = keyMs();
       if (ms === 0) {
         void app.reduce(key, values, context);

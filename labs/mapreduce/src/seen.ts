@@ -8,6 +8,7 @@ export type Seen =
   | Mapping
   | Mapped
   | Reducing
+  | ReduceArguments
   | Reduced
   | Progressed
   | WorkerFinished
@@ -62,6 +63,13 @@ export interface Reducing {
 export interface Reduced {
   readonly kind: 'reduced';
   readonly key: string;
+}
+
+/** How many values reduce got. Only advisory judges see it. */
+export interface ReduceArguments {
+  readonly kind: 'reduce-input';
+  readonly key: string;
+  readonly count: number;
 }
 
 /** The coordinator's `progress()` has changed. */

@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Judge, Moment } from '@lockstep/test-harness/suite';
+import { ReduceInput } from '../judges/reduce-input.ts';
 import type { Mapping, Seen } from './seen.ts';
 
 interface MapCall {
@@ -13,6 +14,8 @@ interface MapCall {
  */
 export class Watch implements Judge<Seen> {
   readonly property = 'bookkeeping';
+  /** A judge to which the script gives each job's expected numbers of values. */
+  readonly reduceInput = new ReduceInput();
   /** The number of map calls per record, and of reduce calls per key. */
   readonly mapped = new Map<string, number>();
   readonly reduced = new Map<string, number>();

@@ -50,6 +50,11 @@ const ENGLISH = {
     "weren't mapped: {count}. Check how a split finds its first and last line, and that reduce waits for all ",
     'map tasks.',
   ],
+  'reduce input/count':
+    '{node} called reduce for "{key}" with values.length = {count}, but in a sequential run it is {expected}. {where}',
+  'values lost':
+    'Reduce needs all values of a key in one call. Follow them from emit through your buffers, files and merge.',
+  'values repeated': "A record was mapped twice, or a map task's output was read twice.",
   'last line': 'the last line',
   'some line': 'line {line}',
   'output/misplaced': '{path} has "{given}" in line {line}, but that line belongs in {home}',

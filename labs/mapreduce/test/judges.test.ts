@@ -6,6 +6,7 @@ import { completion } from '../judges/completion.ts';
 import { contract } from '../judges/contract.ts';
 import { counters } from '../judges/counters.ts';
 import { output } from '../judges/output.ts';
+import { ReduceInput } from '../judges/reduce-input.ts';
 import { validity } from '../judges/validity.ts';
 import { lackingProgress } from '../src/driver.ts';
 import type { FileChanged, JobPosted, Seen } from '../src/seen.ts';
@@ -297,5 +298,24 @@ describe('contract', () => {
     expect(verdict(['w1', { kind: 'misused', what: 'status() gave neither' }])?.message).toContain(
       'status()',
     );
+  });
+});
+
+describe('the input of reduce', () => {
+  const verdict = (key: string, count: number): string | undefined => {
+    const judge = new ReduceInput();
+    judge.expect(new Map([['cat', 3]]));
+    return verdictOf(judge, [['n1', { kind: 'reduce-input', key, count }]])?.message;
+  };
+
+  it('may have as many values as in a sequential run, or any number if that is unknown', () => {
+    expect([verdict('cat', 3), verdict('dog', 1)]).toEqual([undefined, undefined]);
+  });
+
+  it('is reported if values were lost or repeated', () => {
+    expect(verdict('cat', 2)).toMatch(
+      /^n1 called reduce for "cat" with values.length = 2, .* is 3\. Reduce needs all/,
+    );
+    expect(verdict('cat', 4)).toContain('A record was mapped twice');
   });
 });

@@ -25,6 +25,11 @@ export class Driver {
     return this.#role === 'primary' ? this.#epoch : undefined;
   }
 
+  /** The role that the server reported last. */
+  get role(): string {
+    return this.#role;
+  }
+
   /** Samples the server after each of its events. Only timelines and explanations use the result. */
   sample(): void {
     this.#showLog();

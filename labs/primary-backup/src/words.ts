@@ -73,7 +73,13 @@ const ENGLISH = {
   'one machine/key': 'the key {key} holds "{value}", but a single machine would hold "{expected}"',
   'one machine/new': "{live} went live without any of the service's state",
   // Failures that the tests report.
-  'availability/nobody live': '{before} is gone, and no other server went live within {limit} ms',
+  'availability/none took over':
+    '{before} is gone, and no other server went live within {limit} ms. {others }',
+  'server is down': '{server} is down.',
+  'still a spare':
+    "{server} is a spare, so it can't take over. A primary without a backup must copy its machine to a spare (§3.1).",
+  'still a backup': "{server} is a backup, but hasn't won the next epoch.",
+  'old primary': '{server} still reports that it is the primary of an earlier epoch.',
   'availability/mistaken': [
     '{before} is gone, and no other server went live within {limit} ms. {server} acts as the primary of ',
     "epoch {epoch} without having won it (§2.3), so it can't serve as a spare",

@@ -17,6 +17,8 @@ import { Terms, type FirstApplied } from './terms.ts';
 export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<RaftSeen> {
   const terms = new Terms(settings);
   const boots = new Map<NodeId, number>();
+  /** The last index in each server's latest snapshot. */
+  const snapshots = new Map<NodeId, number>();
 
   function checkEntry(index: number, term: number, command: Command, moment: Moment): Violation | undefined {
     const { node = '' } = moment;
@@ -26,6 +28,8 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
     const values = { node, ...entries, since: rounded(first.atMs) };
     const events = { events: [first] };
     if (first.command !== command) {
+      const moved = shifted(terms, { node, index, term, command }, snapshots.get(node));
+      if (moved !== undefined) return moved;
       const restarted = since(first, boots);
       const both = { ...values, term, first: first.term, restarted, cause: terms.blameOldTerm(first) };
       return broken('state machine safety/different', both, terms.factsOfLoss(first, node));
@@ -64,6 +68,7 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
     observe(seen, moment) {
       if (moment.node !== undefined) boots.set(moment.node, moment.boot);
       terms.observe(seen, moment);
+      if (seen.kind === 'compacted' || seen.kind === 'restored') snapshots.set(moment.node ?? '', seen.index);
       if (seen.kind === 'applied') return checkEntry(seen.index, seen.term, seen.command, moment);
       if (seen.kind === 'restored') return checkSnapshot(seen, moment.node ?? '');
       return undefined;
@@ -76,4 +81,26 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
  */
 function since({ node, boot }: FirstApplied, boots: ReadonlyMap<NodeId, number>): Value {
   return (boots.get(node) ?? boot) > boot ? say('restarted', {}) : '';
+}
+
+/**
+ * Reports an entry that a server has already applied at another index.
+ *
+ * @param last the last index in the node's snapshot.
+ */
+function shifted(
+  terms: Terms,
+  { node, index, term, command }: { node: NodeId; index: number; term: number; command: Command },
+  last = 0,
+): Violation | undefined {
+  const place = terms.indexOf(command, term);
+  const home = terms.at(place);
+  if (home === undefined) return undefined;
+  const cause = place <= last ? say('behind a snapshot', { node, last }) : '';
+  const name = show(command);
+  const values = { node, command: name, index, place, other: home.node, since: rounded(home.atMs), cause };
+  return broken('state machine safety/shifted', values, {
+    events: [home],
+    lead: { kind: 'misplaced', text: command, name },
+  });
 }

@@ -41,6 +41,12 @@ export class Terms {
     return this.#applied[index - 1];
   }
 
+  /** Returns the index at which an entry was first applied, or 0. In Raft, a command has only one index. */
+  indexOf(command: Command, term: number): number {
+    if (!this.#isRaft) return 0;
+    return this.#applied.findIndex((entry) => entry?.command === command && entry.term === term) + 1;
+  }
+
   /** Points to the entry on the disks, to its first application, and to the election of `node`'s present leader. */
   factsOfLoss(entry: FirstApplied, node: NodeId): Required<Pick<Violation, 'events' | 'lead'>> {
     const election = this.#elections.get(this.#current.get(node) ?? 0);

@@ -8,8 +8,8 @@ import { asCommand, makeCommand, show } from './commands.ts';
 import type { Command } from './commands.ts';
 import type { Driver } from './driver.ts';
 import * as N from './numbers.ts';
-import { describeNextTerm, describeServers } from './report.ts';
-import type { ServerReport } from './report.ts';
+import { describeNextTerm, describeServers, leadToNextTerm } from './report.ts';
+import type { ServerChange, ServerReport } from './report.ts';
 import { broken, say } from './words.ts';
 
 /** A command that a server has accepted, with the index and term that it returned. */
@@ -126,11 +126,32 @@ export class Cluster {
 
   /** Explains which server ended a term although nothing had failed. */
   whyTermEnded(term: number): Value {
-    const changes = this.servers.flatMap((node) => {
+    return describeNextTerm(this.#changesAfter(term));
+  }
+
+  /** Points a violation to the server that ended a term. */
+  leadToEndOf(term: number): Pick<Violation, 'lead'> {
+    return leadToNextTerm(this.#changesAfter(term));
+  }
+
+  /**
+   * Fails if any server is in a later term.
+   *
+   * @param why the reason why the term should have lasted.
+   */
+  checkTermLasts(term: number, why: Sentence = say('nothing failed', {})): void {
+    if (this.servers.every((node) => this.termOf(node) <= term)) return;
+    const values = { term, why, culprit: this.whyTermEnded(term) };
+    this.#world.fail(
+      broken('leader stability/ended', values, { kind: 'liveness', ...this.leadToEndOf(term) }),
+    );
+  }
+
+  #changesAfter(term: number): ServerChange[] {
+    return this.servers.flatMap((node) => {
       const change = this.#world.driver(node)?.leftTerm(term);
       return change === undefined ? [] : [{ node, ...change }];
     });
-    return describeNextTerm(changes);
   }
 
   /** Waits up to about five seconds for a connected leader, and returns the one with the highest term. */

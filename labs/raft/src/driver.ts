@@ -12,7 +12,7 @@ import type { Service, ServiceSettings } from './service.ts';
 /** A server's move to a later term. */
 export interface TermChange {
   readonly term: number;
-  /** On the server's own clock. */
+  /** Virtual time in ms. */
   readonly atMs: number;
   /** True if it led the previous term. */
   readonly hasLed: boolean;
@@ -97,7 +97,7 @@ export class Driver {
     const isSame =
       now.term === before.term && now.isLeader === before.isLeader && now.leaderHint === before.leaderHint;
     if (now.term > before.term) {
-      const atMs = this.#context.host.clock.now();
+      const atMs = this.#context.worldMs?.() ?? this.#context.host.clock.now();
       this.#termChanges.push({ term: now.term, atMs, hasLed: before.isLeader });
     }
     if (!isSame || lastApplied !== this.#applied) {

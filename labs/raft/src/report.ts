@@ -1,5 +1,6 @@
 import type { NodeId, RaftStatus } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
+import type { Violation } from '@lockstep/test-harness/suite';
 import { describeRole, type TermChange } from './driver.ts';
 import { say } from './words.ts';
 
@@ -24,12 +25,23 @@ function describeServer({ state, isConnected, status, applied = 0 }: ServerRepor
   return say('up', { role: describeRole(status), index: applied, link });
 }
 
+/** A server's move to a later term. */
+export type ServerChange = TermChange & { readonly node: NodeId };
+
 /** Names the first server that left a term although nothing had failed, and the rule that it broke. */
-export function describeNextTerm(
-  changes: readonly (TermChange & { readonly node: NodeId })[],
-): Sentence | '' {
-  const [first] = [...changes].sort((a, b) => a.atMs - b.atMs);
+export function describeNextTerm(changes: readonly ServerChange[]): Sentence | '' {
+  const first = earliest(changes);
   if (first === undefined) return '';
   const { node, term, atMs, hasLed } = first;
   return say(hasLed ? 'leader began a term' : 'follower began a term', { at: atMs.toFixed(1), node, term });
+}
+
+/** Points to the first server that left a term. The others only followed it. */
+export function leadToNextTerm(changes: readonly ServerChange[]): Pick<Violation, 'lead'> {
+  const first = earliest(changes);
+  return first === undefined ? {} : { lead: { kind: 'unprovoked', node: first.node, atMs: first.atMs } };
+}
+
+function earliest(changes: readonly ServerChange[]): ServerChange | undefined {
+  return changes.toSorted((a, b) => a.atMs - b.atMs)[0];
 }

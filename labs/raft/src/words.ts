@@ -66,6 +66,14 @@ const ENGLISH = {
     '{node} applied {command} (term {term}) at index {index}, but {other} applied {before} (term {first}) ',
     'there at {since} ms{restarted}.{cause}',
   ],
+  'state machine safety/shifted': [
+    '{node} applied {command} at index {index}, but that entry belongs at index {place}, where {other} applied it ',
+    'at {since} ms.{cause}',
+  ],
+  'behind a snapshot': [
+    " {node}'s snapshot ends at index {last}, so it already covered the entry. Skip such entries in a request, and ",
+    'check how you convert an index to a position in the log.',
+  ],
   'old term': [
     ' {node} applied that entry of term {term} while in term {inTerm}, but no entry of term {inTerm} was ',
     'ever applied. A leader may count replicas only for entries of its own term (Figure 8, §5.4.2).',
@@ -163,7 +171,6 @@ const ENGLISH = {
   'one to lead': 'one of {nodes, } to become leader',
   'to give up':
     '{node} to step down as leader of term {term}, since its heartbeats get replies with a later term',
-  'to lead undisturbed': '{node} to stay leader of term {term}, but {other} started term {later}',
   'a quiet term': 'a leader that stays in term {term} while nothing fails',
   'election needs a majority/claims': [
     '{node} claims to lead term {term} without a majority: only {count} of {size} servers are reachable. ',
@@ -185,14 +192,17 @@ const ENGLISH = {
     '{leader} led term {term}, but two seconds later {successor} leads term {later}, although nothing ',
     'failed. {why}',
   ],
-  'leader stability/later term': '{node} moved from term {term} to term {later}, although {why}. {servers; }',
+  'leader stability/ended': 'Term {term} ended, although {why}. {culprit}',
+  'nothing failed': 'it had a leader and nothing failed',
+  'only a snapshot': 'a snapshot for a lagging server is no reason for an election',
+  'only an old message': 'a message from an earlier term is no reason for an election',
   'leader began a term': [
     "At {at} ms, {node} started term {term} while it was leader. A leader doesn't start elections, and steps ",
     'down only when it sees a later term.',
   ],
   'follower began a term': [
-    'At {at} ms, {node} started term {term}. Heartbeats must arrive often enough, and each one must reset ',
-    'the election timer.',
+    'At {at} ms, {node} started term {term}. Heartbeats must arrive often enough. Each one must reset the ',
+    'election timer and make a candidate step down, and granting a vote must reset the timer too.',
   ],
   'snapshot kept/gone':
     'a server took a snapshot, but its disk is nearly empty; Raft must persist the snapshot',

@@ -32,7 +32,8 @@ const initialElection = defineTest<Cluster>({
     const successor = await cluster.checkOneLeader();
     if (later !== settled || successor !== leader) {
       const values = { leader, term: settled, successor, later, why: cluster.whyTermEnded(settled) };
-      cluster.world.fail(broken('leader stability/deposed', values, { kind: 'liveness' }));
+      const facts = { kind: 'liveness', ...cluster.leadToEndOf(settled) } as const;
+      cluster.world.fail(broken('leader stability/deposed', values, facts));
     }
     cluster.reached('a leader kept its term while nothing failed');
   },

@@ -5,7 +5,7 @@ import type { Cluster } from '../src/cluster.ts';
 import { ELECTION_MS } from '../src/numbers.ts';
 import { SNAPSHOT_INTERVAL } from '../src/service.ts';
 import { drawRounds, snapshotRounds } from '../src/snapshot-rounds.ts';
-import { broken, say } from '../src/words.ts';
+import { say } from '../src/words.ts';
 import { echoing, reliable } from './networks.ts';
 
 const settings = { snapshots: true };
@@ -147,7 +147,7 @@ async function successorRound(cluster: Cluster, round: number): Promise<void> {
   const [old] = cluster.claimants();
   const term = Math.max(...cluster.servers.map((node) => cluster.termOf(node)));
   await cluster.sleep(ELECTION_MS);
-  checkTerm(cluster, term, 'a server that was sent a snapshot is no reason for an election');
+  cluster.checkTermLasts(term, say('only a snapshot', {}));
 
   cluster.crash(...cluster.servers.filter((node) => node !== behind));
   // The lagging server is still running, so it will probably time out first.
@@ -161,16 +161,8 @@ async function successorRound(cluster: Cluster, round: number): Promise<void> {
   await cluster.sleep(Math.max(0, from + LATER_MS + 100 - world.now));
   if (isInTime) cluster.reached('a snapshot of an earlier term came to a server that had a later leader');
   await cluster.sleep(ELECTION_MS);
-  checkTerm(cluster, later, 'a message of an earlier term is no reason for an election');
+  cluster.checkTermLasts(later, say('only an old message', {}));
   await cluster.agree(`after ${round}`, cluster.size, { retry: true });
-}
-
-/** Nothing has failed, so the term must not have changed. */
-function checkTerm(cluster: Cluster, term: number, why: string): void {
-  const ahead = cluster.servers.find((node) => cluster.termOf(node) > term);
-  if (ahead === undefined) return;
-  const values = { node: ahead, later: cluster.termOf(ahead), term, why, servers: cluster.reports() };
-  cluster.world.fail(broken('leader stability/later term', values, { kind: 'liveness' }));
 }
 
 interface Outage {

@@ -145,13 +145,8 @@ const rivals = defineTest<Cluster>({
       cluster.restart(...cluster.servers);
       const leader = await cluster.waitForLeader();
       const term = cluster.termOf(leader);
-      const from = cluster.world.now;
       await cluster.sleep(STABLE_MS);
-      const ahead = cluster.servers.find((node) => cluster.termOf(node) > term);
-      if (ahead !== undefined) {
-        const values = { node: leader, term, other: ahead, later: cluster.termOf(ahead) };
-        cluster.notLive('leader stability', say('to lead undisturbed', values), from);
-      }
+      cluster.checkTermLasts(term);
     }
     cluster.reached('a leader was elected, and nothing disturbed it');
     await cluster.agree('last', cluster.size, { retry: true });

@@ -1,7 +1,6 @@
 import type { Cluster } from '../src/cluster.ts';
 import { ELECTION_MS, STATE_BYTES } from '../src/numbers.ts';
 import type { ServiceSettings } from '../src/service.ts';
-import { say } from '../src/words.ts';
 import { checkBurst, IDLE } from './bursts.ts';
 import type { Burst } from './bursts.ts';
 import { distant, reliable } from './networks.ts';
@@ -92,7 +91,7 @@ async function checkIdle(cluster: Cluster, idleAtFirst: number): Promise<void> {
   const { world } = cluster;
   const leader = await cluster.waitForLeader();
   cluster.checkOnLeaderCalled(leader);
-  const [from, term, { bytes }] = [world.now, cluster.termOf(leader), world.counters()];
+  const [term, { bytes }] = [cluster.termOf(leader), world.counters()];
   const idle = await idleSecond(cluster);
   const followers = cluster.size - 1;
   world.bound('calls in an idle second', idle.calls, { atMost: IDLE.calls * followers, of: 'calls' });
@@ -105,7 +104,7 @@ async function checkIdle(cluster: Cluster, idleAtFirst: number): Promise<void> {
     atMost: IDLE.bytes * followers,
     of: 'bytes',
   });
-  checkUndisturbed(cluster, term, from);
+  checkUndisturbed(cluster, term);
 }
 
 /** Restarts all servers on a slow network, where split votes are common. The winner must keep its term. */
@@ -115,20 +114,15 @@ async function checkBoots(cluster: Cluster, patience: Repaired['patience']): Pro
     cluster.crash(...cluster.servers);
     cluster.restart(...cluster.servers);
     const term = cluster.termOf(await cluster.waitForLeader());
-    const from = cluster.world.now;
     await cluster.sleep(ELECTION_MS);
-    checkUndisturbed(cluster, term, from);
+    checkUndisturbed(cluster, term);
   }
   cluster.network.use(reliable());
   await cluster.agree('all are back', cluster.size, patience);
 }
 
-/** Nothing has failed since `from`, so no server may be in a higher term. See `raft/E/rival-candidates`. */
-function checkUndisturbed(cluster: Cluster, term: number, from: number): void {
+/** Nothing has failed, so no server may be in a higher term. See `raft/E/rival-candidates`. */
+function checkUndisturbed(cluster: Cluster, term: number): void {
   const { isRaft = true } = cluster.world.settings as ServiceSettings;
-  const ahead = cluster.servers.find((node) => cluster.termOf(node) > term);
-  if (!isRaft || ahead === undefined) return;
-  const node = cluster.servers.find((server) => cluster.termOf(server) <= term) ?? ahead;
-  const values = { node, term, other: ahead, later: cluster.termOf(ahead) };
-  cluster.notLive('leader stability', say('to lead undisturbed', values), from);
+  if (isRaft) cluster.checkTermLasts(term);
 }

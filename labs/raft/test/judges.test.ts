@@ -125,6 +125,16 @@ describe('state machine safety (Raft, Figure 3)', () => {
     expect(verdict(...rows)).toBeUndefined();
   });
 
+  it('says where a shifted entry belongs, and whether a snapshot already covered it', () => {
+    const rows = [applied('n1', 1, 'a#1', { atMs: 5 }), applied('n1', 2, 'b#2')];
+    expect(verdict(...rows, applied('n2', 2, 'a#1'))?.message).toBe(
+      'n2 applied "a" at index 2, but that entry belongs at index 1, where n1 applied it at 5 ms.',
+    );
+    expect(verdict(...rows, restored('n2', 1, ['a#1']), applied('n2', 2, 'a#1'))?.message).toContain(
+      "n2's snapshot ends at index 1, so it already covered the entry.",
+    );
+  });
+
   it('fires when two servers apply different commands at one index', () => {
     const violation = verdict(applied('n1', 1, 'a#1', { atMs: 12.34 }), applied('n2', 1, 'b#2'));
     expect(violation).toMatchObject({ kind: 'safety', property: 'state machine safety', node: 'n2' });

@@ -6,7 +6,7 @@ import { lackingMethod, readFactory } from '../src/boot.ts';
 import { asCommand, makeCommand, show } from '../src/commands.ts';
 import { Driver } from '../src/driver.ts';
 import { Figure8Watch } from '../src/figure-8-watch.ts';
-import { describeNextTerm, describeServers } from '../src/report.ts';
+import { describeNextTerm, describeServers, leadToNextTerm } from '../src/report.ts';
 import { readSnapshot } from '../src/seen.ts';
 import type { RaftSeen } from '../src/seen.ts';
 import { Service } from '../src/service.ts';
@@ -321,6 +321,11 @@ describe('reports', () => {
       /^At 812.3 ms, n1 started term 3 while it was leader/,
     );
     expect(String(describeNextTerm([follower]))).toMatch(/^At 900.0 ms, n2 started term 3\. Heartbeats/);
+  });
+
+  it('point to the server that started a term, not to the first one that followed it', () => {
+    const changes = ['n1', 'n5'].map((node, i) => ({ node, term: 2, atMs: 1011 - 25 * i, hasLed: false }));
+    expect(leadToNextTerm(changes)).toEqual({ lead: { kind: 'unprovoked', node: 'n5', atMs: 986 } });
   });
 });
 

@@ -141,7 +141,7 @@ export class Cluster {
   /** Runs one task, with the time limit of an ordinary operation. */
   async run(client: NodeId, what: string, task: Task, withinMs: number = N.SETTLE_MS): Promise<void> {
     const begun = await this.begin(client, what, task);
-    await this.ended([begun], say('all in reach', { what }), withinMs);
+    await this.ended([begun], say('all in reach', {}), withinMs);
   }
 
   /** Stops the endless tasks of all clients. */

@@ -3,6 +3,9 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence, TransactionsInput, TransactionsOutput } from '@lockstep/linearizability';
 import { say } from './words.ts';
 
+/** How many of an operation's keys a message names. */
+const MAX_KEYS = 8;
+
 /** An operation that has returned. */
 export interface Answer {
   readonly node: NodeId;
@@ -58,8 +61,8 @@ export function unanswered(
     say(id, { client: node, at: atMs.toFixed(1), answer: text });
   return say('unanswered', {
     why,
-    operation: `${last.op}(${keys.join(' ')})`,
-    shards: shards.map((shard) => say('shard', { shard })),
+    operation: `${last.op}(${keys.slice(0, MAX_KEYS).join(' ')}${keys.length > MAX_KEYS ? ' …' : ''})`,
+    shards: shards.length > 1 ? [say('shards', { shards })] : shards.map((shard) => say('shard', { shard })),
     before: [
       ...(answer === undefined || answer === holder ? [] : [describe('last answer', answer)]),
       ...(holder === undefined ? [] : [describe('lock holder', holder)]),

@@ -7,7 +7,7 @@ const ENGLISH = {
     'A server answered for shard {shards, }, which should have been unavailable: {why}',
   'answers need a majority/cut off':
     '{leader} answered while it was cut off from the other controller servers',
-  'all in reach': '{what}, while all the servers they need were reachable',
+  'all in reach': 'all the servers they need were reachable',
   unanswered: '{why}. One of them is {operation} on {shards, }{before}',
   'last answer': '. The last answer for the same keys went to {client} at {at} ms: {answer}',
   'lock holder': [
@@ -15,6 +15,7 @@ const ENGLISH = {
     'it: {answer}. A transaction must also release its locks if it aborts or only reads.',
   ],
   shard: 'shard {shard}',
+  shards: 'shards {shards, }',
   told: 'gets an answer ({what})',
   // Answers that the contract forbids.
   'no number': '{operation}() returned {given}; expected a configuration number, an integer from 1',

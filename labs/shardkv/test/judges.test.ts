@@ -38,7 +38,7 @@ it('names an operation that has no answer, and the shards that it depends on', (
     { op: 'transact', reads: ['k3'], writes: [{ key: 'k6', value: '' }] },
   ] as const;
   expect(String(unanswered(why, [get, both]))).toBe(
-    'all is well. One of them is transact(k3 k6) on shard 8, shard 11',
+    'all is well. One of them is transact(k3 k6) on shards 8, 11',
   );
   expect(unanswered(why, [])).toBe(why);
   const answers = [9, 5].map((atMs) => ({ node: 'c2', atMs, text: `refused at ${atMs}` }));

@@ -11,7 +11,7 @@ export type { ExplainOptions } from './explain/broken.ts';
 export { showSpan, spanOf } from './explain/names.ts';
 export type { Clock } from './explain/names.ts';
 export { explainShortfall } from './explain/shortfall.ts';
-export { explainSkew } from './explain/skew.ts';
+export { explainSkew, firstSkew } from './explain/skew.ts';
 export { findSuspects, type Suspects } from './explain/suspects.ts';
 export { explainSurplus, findSurplus } from './explain/surplus.ts';
 export { findLongestPrefix } from './explain/longest-prefix.ts';

@@ -49,7 +49,7 @@ const ENGLISH = {
   // Versions of two keys that never existed together.
   skew: [
     '{witness} shows {one} and {other} in a state that never existed: {next} had returned before {write} started, but ',
-    'only the later write is visible.',
+    "only the later write is visible. So it read {one} first, and didn't keep that key locked until it read {other}.",
   ],
   // More versions than writes.
   surplus:

@@ -8,6 +8,15 @@ import { returnOrder } from './prefix.ts';
 /** A version of a key that an operation saw. */
 type Seen = readonly [key: string, version: number];
 
+/** The witness missed `next`, a write to the key `one`. But it saw the later `write` to the key `other`. */
+interface Skew<Input, Output> {
+  readonly witness: Operation<Input, Output>;
+  readonly one: string;
+  readonly other: string;
+  readonly next: Operation<Input, Output>;
+  readonly write: Operation<Input, Output>;
+}
+
 /**
  * Explains a read of two keys whose versions never existed together: one key was overwritten before the other's
  * version was written. Only writes that returned their version count. Returns `undefined` for other violations.
@@ -17,6 +26,24 @@ export function explainSkew<State, Input, Output>(
   operations: readonly Operation<Input, Output>[],
   options: Pick<ExplainOptions, 'msAt'> = {},
 ): Sentence | undefined {
+  const skew = firstSkew(model, operations);
+  if (skew === undefined) return undefined;
+  const { witness, one, other, next, write } = skew;
+  const names = new Names(model, options.msAt);
+  return say('skew', {
+    witness: names.of(witness),
+    one,
+    other,
+    next: names.of(next),
+    write: names.of(write),
+  });
+}
+
+/** Finds the read that {@link explainSkew} describes. */
+export function firstSkew<State, Input, Output>(
+  model: Model<State, Input, Output>,
+  operations: readonly Operation<Input, Output>[],
+): Skew<Input, Output> | undefined {
   const made = new Map<string, { version: number; write: Operation<Input, Output> }[]>();
   for (const write of operations) {
     if (typeof write.output !== 'number') continue;
@@ -39,9 +66,7 @@ export function explainSkew<State, Input, Output>(
       for (const other of next === undefined ? [] : seen) {
         const write = maker(other);
         if (next === undefined || write === undefined || (next.ret ?? 0) >= write.call) continue;
-        const names = new Names(model, options.msAt);
-        const values = { witness: names.of(witness), one: one[0], other: other[0] };
-        return say('skew', { ...values, next: names.of(next), write: names.of(write) });
+        return { witness, one: one[0], other: other[0], next, write };
       }
   }
   return undefined;

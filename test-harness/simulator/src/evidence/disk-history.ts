@@ -59,21 +59,54 @@ export class DiskHistory {
    *
    * @param text occurs in every copy of the value, and nowhere else.
    * @param value its name in sentences.
+   * @param untilMs ignores the writes from this time on.
    */
-  explainLost(text: string, value: string): Finding | undefined {
-    const moves = this.#movesOf(text);
-    if (moves.length === 0) return this.#explainUnwritten(text, value);
+  explainLost(text: string, value: string, untilMs = Infinity): Finding | undefined {
+    const all = this.#movesOf(text);
+    const moves = all.filter(({ write }) => write.atMs < untilMs);
+    if (all.length === 0) return this.#explainUnwritten(text, value);
+    if (moves.length === 0) return findingOf([say('written only later', { value })], []);
+    const isPast = untilMs < Infinity;
     const nodes = holdersAfter(moves);
     const drops = moves.filter(({ isDrop }) => isDrop);
     const [first, last] = [drops[0], drops.at(-1)];
     if (first === undefined || last === undefined)
-      return findingOf([say(nodes.length === 1 ? 'only stored' : 'stored', { value, nodes })], []);
+      return findingOf(
+        [say(isPast ? 'stored then' : nodes.length === 1 ? 'only stored' : 'stored', { value, nodes })],
+        [],
+      );
     const dropped = { node: first.write.node, value, write: describe(first) };
-    if (nodes.length > 0)
-      return findingOf([say('first dropped', dropped), say('still stored', { value, nodes })], [first]);
-    if (first === last) return findingOf([say('only copy dropped', dropped)], [first]);
-    const end = say('last dropped', { node: last.write.node, write: describe(last, false) });
-    return findingOf([say('first dropped', dropped), end], [first, last]);
+    const parts = [
+      say(first === last && nodes.length === 0 ? 'only copy dropped' : 'first dropped', dropped),
+    ];
+    if (nodes.length > 0) parts.push(say(isPast ? 'stored then' : 'still stored', { value, nodes }));
+    else if (first !== last)
+      parts.push(say('last dropped', { node: last.write.node, write: describe(last, false) }));
+    const { events } = findingOf([], nodes.length > 0 || first === last ? [first] : [first, last]);
+    const reuse = this.#explainReuse(moves[0]?.write ?? first.write, first.write, value);
+    return {
+      sentence: say('sentences', { parts: reuse === undefined ? parts : [...parts, reuse.sentence] }),
+      events: [...events, ...(reuse?.events ?? [])],
+    };
+  }
+
+  /**
+   * Looks at the values that the dropping operation names, which its client has read. If a crash took one of them from
+   * the node that later stored the lost value, that node may have given both the same version.
+   */
+  #explainReuse({ node, atMs: storedMs }: Write, drop: Write, value: string): Finding | undefined {
+    for (const other of String(drop.trigger).match(/<[^<>\s]+>/g) ?? []) {
+      const lost = this.#lost.findLast(
+        ([write, atMs]) => write.node === node && atMs <= storedMs && contains(write.entries, other),
+      );
+      if (lost === undefined || this.copyOn(node, storedMs, other) !== undefined) continue;
+      const [{ atMs: writtenMs }, atMs] = lost;
+      return {
+        sentence: say('seen, then lost', { other, node, at: formatMs(atMs), value }),
+        events: [writtenMs, atMs].map((ms) => ({ node, atMs: ms })),
+      };
+    }
+    return undefined;
   }
 
   /** Explains why a value that should be gone still exists. See {@link explainLost} for `text` and `value`. */
@@ -188,7 +221,8 @@ export class DiskHistory {
       if (before === undefined && after !== undefined) moves.push({ write, isDrop: false, key: after });
       if (before !== undefined && after === undefined) moves.push({ write, isDrop: true, key: before });
     }
-    return moves;
+    // Disks differ in speed, so a later write on one node may become durable before an earlier one on another.
+    return moves.sort((a, b) => a.write.atMs - b.write.atMs);
   }
 }
 
@@ -219,9 +253,15 @@ function contains(value: unknown, text: string): boolean {
   if (typeof value === 'string') return value.includes(text);
   if (typeof value !== 'object' || value === null) return false;
   if (Array.isArray(value)) return value.some((item) => contains(item, text));
-  if (value instanceof Uint8Array)
-    return Array.from(value, (byte) => String.fromCharCode(byte))
-      .join('')
-      .includes(text);
+  if (value instanceof Uint8Array) return containsAscii(value, text);
   return Object.entries(value).some(([key, item]) => key.includes(text) || contains(item, text));
+}
+
+function containsAscii(bytes: Uint8Array, text: string): boolean {
+  const codes = Array.from(text, (character) => character.charCodeAt(0));
+  const [first] = codes;
+  if (first === undefined) return true;
+  for (let at = bytes.indexOf(first); at >= 0; at = bytes.indexOf(first, at + 1))
+    if (codes.every((code, i) => bytes[at + i] === code)) return true;
+  return false;
 }

@@ -4,6 +4,7 @@ import type { Lead } from '../suite/verdict.ts';
 import { CallHistory, type CallHeader, type RecordedCall } from './call-history.ts';
 import { DiskHistory, type Finding, type Write } from './disk-history.ts';
 import { bytesOf, describeDisk, kindOfKey } from './footprint.ts';
+import { explainMisplaced, explainTorn, explainUnprovoked } from './recent-calls.ts';
 import { explainMissing, explainRejected, explainRepeated, explainUnseen } from './requests.ts';
 import { describeCallsTo, describeStall } from './stall.ts';
 import { Traffic, type Item } from './traffic.ts';
@@ -25,6 +26,7 @@ export class Evidence {
   readonly #history = new DiskHistory();
   readonly #calls = new CallHistory();
   readonly #boots: { readonly node: NodeId; readonly atMs: number }[] = [];
+  readonly #crashes: { readonly node: NodeId; readonly atMs: number }[] = [];
   readonly #disks = new Map<NodeId, Map<string, unknown>>();
   /** The disk sizes that the test has read most recently, and when. */
   #sizes = { atUs: -1, bytes: new Map<NodeId, number>() };
@@ -53,6 +55,11 @@ export class Evidence {
   /** A node boots. */
   booted(node: NodeId): void {
     this.#boots.push({ node, atMs: this.#nowMs });
+  }
+
+  /** A node crashes. */
+  crashed(node: NodeId): void {
+    this.#crashes.push({ node, atMs: this.#nowMs });
   }
 
   /** A node starts to handle a message. */
@@ -106,7 +113,7 @@ export class Evidence {
 
   /** Returns what the evidence says about a lead, or `undefined`. `node` is where the violation showed. */
   follow(lead: Lead, node?: NodeId): Finding | undefined {
-    const records = { calls: this.#calls, disks: this.#history, boots: this.#boots };
+    const records = { calls: this.#calls, disks: this.#history, boots: this.#boots, crashes: this.#crashes };
     switch (lead.kind) {
       case 'lost': {
         const finding = explainMissing(records, lead.text, lead.name ?? lead.text, node);
@@ -122,9 +129,15 @@ export class Evidence {
       case 'repeated':
         return explainRejected(records, lead.rejected ?? []) ?? explainRepeated(records, lead.texts);
       case 'stall':
-        return withoutEvents(describeStall(records, lead, this.#nowMs));
+        return describeStall(records, lead, this.#nowMs);
+      case 'unprovoked':
+        return explainUnprovoked(records, lead);
+      case 'misplaced':
+        return node === undefined ? undefined : explainMisplaced(records, lead, node);
+      case 'torn':
+        return explainTorn(records, lead);
       case 'amount':
-        return withoutEvents(this.#breakDown(lead));
+        return this.#breakDown(lead);
     }
   }
 
@@ -137,8 +150,8 @@ export class Evidence {
     if (this.#trigger?.sequence !== sequence) this.#trigger = { sequence, sentence };
   }
 
-  #breakDown({ unit, measured }: Lead & { readonly kind: 'amount' }): Sentence | undefined {
-    if (unit === 'disk') return this.#describeFullestDisk();
+  #breakDown({ unit, measured }: Lead & { readonly kind: 'amount' }): Finding | undefined {
+    if (unit === 'disk') return withoutEvents(this.#describeFullestDisk());
     return measured === undefined
       ? this.#traffic.describeAll(unit, this.#nowMs)
       : this.#traffic.describeMeasured(unit, measured);

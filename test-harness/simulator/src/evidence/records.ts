@@ -7,4 +7,5 @@ export interface Records {
   readonly calls: CallHistory;
   readonly disks: DiskHistory;
   readonly boots: readonly { readonly node: NodeId; readonly atMs: number }[];
+  readonly crashes: readonly { readonly node: NodeId; readonly atMs: number }[];
 }

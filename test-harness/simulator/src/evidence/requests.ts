@@ -1,7 +1,8 @@
 import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/linearizability';
 import type { Occurrence } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
-import type { CallHistory, Exchange } from './call-history.ts';
+import { quote, type CallHistory, type Exchange } from './call-history.ts';
 import type { Finding } from './disk-history.ts';
 import type { Records } from './records.ts';
 import { describeKinds } from './stall.ts';
@@ -87,27 +88,24 @@ export function explainUnseen(
   text: string,
   read: Occurrence,
 ): Finding | undefined {
-  const whereabouts = disks.explainLost(text, text);
   const call = calls.exchanges.findLast(
     ({ from, returnedMs }) => from === read.node && returnedMs === read.atMs,
   );
-  if (call?.reply === undefined) return whereabouts;
+  if (call?.reply === undefined) return disks.explainLost(text, text, read.atMs);
   const {
     to: node,
     arrivalsMs: [arrivedMs = 0],
     reply: { sentMs },
   } = call;
   const copy = disks.copyOn(node, sentMs, text);
+  const whereabouts = disks.explainLost(text, text, sentMs);
   const values = { node, at: formatMs(sentMs), value: text };
   const parts = [
     copy === undefined
       ? say('read without it', values)
       : say('read with it', { ...values, key: copy.key, since: formatMs(copy.write.atMs) }),
   ];
-  const own = calls.exchanges.filter(({ from }) => from === node);
-  // A single server has nobody to ask.
-  if (own.length > 0 && !own.some(({ returnedMs = -1 }) => returnedMs >= arrivedMs && returnedMs <= sentMs))
-    parts.push(say('read alone', {}));
+  parts.push(...describeSolitude(calls, node, arrivedMs, sentMs));
   // Hand-overs and transactions show as calls in the client's scope from nodes that also serve it.
   const inScope = calls.exchanges.filter(({ scope }) => scope === call.scope);
   const servers = new Set(inScope.map(({ to }) => to));
@@ -116,12 +114,31 @@ export function explainUnseen(
     inScope.filter((one) => servers.has(one.from) && one.sentMs >= writtenMs && one.sentMs <= sentMs),
   );
   if (between.length > 0) parts.push(say('between write and read', { parts: between }));
+  const events = [{ node, atMs: sentMs }];
   if (copy !== undefined || whereabouts === undefined)
-    return { sentence: say('sentences', { parts }), events: [] };
+    return { sentence: say('sentences', { parts }), events };
   return {
     sentence: say('sentences', { parts: [...parts, whereabouts.sentence] }),
-    events: whereabouts.events,
+    events: [...events, ...whereabouts.events],
   };
+}
+
+/** Says so if a server answered a request without a reply from another server, and how old its latest reply was. */
+function describeSolitude(
+  { exchanges }: CallHistory,
+  node: NodeId,
+  arrivedMs: number,
+  sentMs: number,
+): Sentence[] {
+  const own = exchanges.filter(({ from }) => from === node);
+  const lastMs = own.reduce(
+    (latest, { returnedMs = -1 }) => (returnedMs <= sentMs ? Math.max(latest, returnedMs) : latest),
+    -1,
+  );
+  // A single server has nobody to ask.
+  if (own.length === 0 || lastMs >= arrivedMs) return [];
+  if (lastMs < 0) return [say('read alone', {})];
+  return [say('read alone since', { at: formatMs(lastMs), age: formatMs(sentMs - lastMs) })];
 }
 
 /** Says where a write arrived a second time, and what had happened to that server since the first copy. */
@@ -164,8 +181,13 @@ function describeRetry({ disks, boots }: Records, value: string, first: Arrival,
   const copy = disks.copyOn(node, atMs, value);
   const boot = boots.findLast((one) => one.node === node && one.atMs > first.atMs && one.atMs <= atMs);
   if (copy !== undefined) parts.push(say('knew it', { node, key: copy.key }));
+  if (again.request !== first.request) parts.push(describeChange(first.request, again.request));
   if (boot !== undefined) parts.push(say('restarted between', { node, at: formatMs(boot.atMs) }));
-  else if (copy !== undefined && node !== first.to)
+  else if (node === first.to)
+    parts.push(
+      say((first.reply?.sentMs ?? Infinity) > atMs ? 'still pending' : 'already answered', { node }),
+    );
+  else if (copy !== undefined)
     parts.push(say('received between', { at: formatMs(copy.write.atMs), trigger: copy.write.trigger }));
   const events = [
     { node: first.to, atMs: first.atMs },
@@ -173,4 +195,14 @@ function describeRetry({ disks, boots }: Records, value: string, first: Arrival,
     ...(boot === undefined ? [] : [boot]),
   ];
   return { sentence: say('sentences', { parts }), events };
+}
+
+/** Quotes the first field in which a retry differs from the original request. */
+function describeChange(original: string, retry: string): Sentence {
+  const [before, after] = [original.split(/, |[{}]/), retry.split(/, |[{}]/)];
+  const at = Math.max(
+    0,
+    before.findIndex((field, i) => field !== after[i]),
+  );
+  return say('retry differs', { before: quote(before[at] ?? ''), after: quote(after[at] ?? '') });
 }

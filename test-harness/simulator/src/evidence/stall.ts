@@ -3,6 +3,7 @@ import type { Sentence } from '@lockstep/linearizability';
 import type { Lead } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
 import { quote, type Exchange } from './call-history.ts';
+import type { Finding } from './disk-history.ts';
 import { groupBy, NAMED_PARTS } from './footprint.ts';
 import type { Records } from './records.ts';
 import { say } from './words.ts';
@@ -21,24 +22,56 @@ const EMPTY = new Set(['undefined', 'null', '[]', '{}']);
  * retried. Only the scopes that the waiting nodes use count, which hides the heartbeats of a lower layer.
  */
 export function describeStall(
-  { calls: { exchanges: all }, boots }: Records,
+  { calls: { exchanges: all }, boots, crashes }: Records,
   { sinceMs, waiting = [], text }: Lead & { readonly kind: 'stall' },
   nowMs: number,
-): Sentence | undefined {
+): Finding | undefined {
   const scopes = new Set(all.filter(({ from }) => waiting.includes(from)).map(({ scope }) => scope));
   const relevant = all.filter(({ scope }) => scopes.size === 0 || scopes.has(scope));
   const during = relevant.filter(({ sentMs }) => sentMs >= sinceMs);
   const span = { from: formatMs(sinceMs), to: formatMs(nowMs) };
-  const settled = during.filter(({ sentMs, reply }) => reply !== undefined || sentMs <= nowMs - IN_FLIGHT_MS);
-  const loops = loopsOf(settled, waiting, (sinceMs + nowMs) / 2).flatMap((loop) => describeLoop(loop) ?? []);
-  const isSilent = relevant.length > 0 && during.length === 0 && nowMs - sinceMs >= IN_FLIGHT_MS;
+  // A handler that a crash interrupted isn't stuck.
+  const isInterrupted = ({ to, arrivalsMs: [arrivedMs = Infinity] }: Exchange): boolean =>
+    crashes.some(({ node, atMs }) => node === to && atMs >= arrivedMs);
+  const settled = during.filter(
+    (one) => one.reply !== undefined || (one.sentMs <= nowMs - IN_FLIGHT_MS && !isInterrupted(one)),
+  );
+  const blocked = waiting.length === 0 ? [] : blockedAmong(settled, waiting);
+  const loops = loopsOf(
+    settled.filter((one) => !blocked.includes(one)),
+    waiting,
+    (sinceMs + nowMs) / 2,
+  ).flatMap((loop) => describeLoop(loop) ?? []);
+  const isSilent = during.length === 0 && nowMs - sinceMs >= IN_FLIGHT_MS;
+  const silent = [...new Set(relevant.map(({ from }) => from))].filter((node) => isUp(node, boots, crashes));
   const parts = [
-    isSilent ? say('no calls', span) : undefined,
+    isSilent && silent.length > 0 ? say('no calls from', { ...span, nodes: silent.sort() }) : undefined,
+    blocked.length > 0 ? say('blocked', { parts: blocked.map(describeRequest) }) : undefined,
     loops.length > 0 ? say('repeated calls', { ...span, parts: loops }) : undefined,
     (text === undefined ? undefined : describeTransfer(relevant, text, boots)) ??
       describeAbandoned(during, nowMs),
   ].filter((part) => part !== undefined);
-  return parts.length === 0 ? undefined : say('sentences', { parts });
+  const events = blocked.map(({ to: node, arrivalsMs: [atMs = 0] }) => ({ node, atMs }));
+  return parts.length === 0 ? undefined : { sentence: say('sentences', { parts }), events };
+}
+
+function isUp(node: NodeId, boots: Records['boots'], crashes: Records['crashes']): boolean {
+  const lastMs = (events: Records['boots']): number =>
+    events.findLast((one) => one.node === node)?.atMs ?? -1;
+  return lastMs(boots) >= lastMs(crashes);
+}
+
+/** Returns the calls between servers whose handlers never replied, if they are few enough to list. */
+function blockedAmong(exchanges: readonly Exchange[], waiting: readonly NodeId[]): Exchange[] {
+  const servers = new Set(exchanges.map(({ to }) => to));
+  const blocked = exchanges.filter(
+    (one) => isUnanswered(one) && servers.has(one.from) && !waiting.includes(one.from),
+  );
+  return blocked.length <= NAMED_PARTS ? blocked : [];
+}
+
+function describeRequest({ from, to, method, request, sentMs }: Exchange): Sentence {
+  return say('request at', { at: formatMs(sentMs), from, to, method, request: quote(request) });
 }
 
 /** Gives an example of each kind of call that a node received while it made no progress. */
@@ -87,20 +120,22 @@ function outcomeOf(exchange: Exchange): string {
 
 /** Gives an example of each of the last few kinds of calls. Polls that found no news don't count. */
 export function describeKinds(exchanges: readonly Exchange[]): Sentence[] {
-  const telling = exchanges.filter(({ reply }) => !EMPTY.has(reply?.text ?? ''));
-  const kinds = groupBy(telling, (one) => `${one.method} ${outcomeOf(one)}`);
+  const kinds = groupBy(exchanges.filter(hasNews), (one) => `${one.method} ${outcomeOf(one)}`);
   return kinds
     .slice(-NAMED_PARTS)
     .flatMap((kind) => kind.slice(0, 1))
-    .map((one) =>
-      say('exchange', {
-        from: one.from,
-        to: one.to,
-        method: one.method,
-        request: quote(one.request),
-        outcome: describeOutcome(one),
-      }),
-    );
+    .map(describeExchange);
+}
+
+/** False for a poll that found no news. */
+export function hasNews({ reply }: Exchange): boolean {
+  return !EMPTY.has(reply?.text ?? '');
+}
+
+/** Describes a call and how it ended. */
+export function describeExchange(exchange: Exchange): Sentence {
+  const { from, to, method, request } = exchange;
+  return say('exchange', { from, to, method, request: quote(request), outcome: describeOutcome(exchange) });
 }
 
 function describeOutcome(exchange: Exchange): Sentence {
@@ -124,7 +159,11 @@ function describeLoop(loop: readonly Exchange[]): Sentence | undefined {
   if (last === undefined) return undefined;
   const nodes = (end: 'from' | 'to'): NodeId[] => [...new Set(loop.map((one) => one[end]))].sort();
   const values = { count: loop.length, from: nodes('from'), to: nodes('to'), method: last.method };
-  if (last.reply !== undefined) return say('calls answered', { ...values, reply: quote(last.reply.text) });
+  if (last.reply !== undefined) {
+    const { text } = last.reply;
+    const areEqual = loop.every(({ reply }) => reply?.text === text);
+    return say(areEqual ? 'calls answered' : 'calls answered alike', { ...values, reply: quote(text) });
+  }
   return say(isUnanswered(last) ? 'calls unanswered' : 'calls lost', values);
 }
 

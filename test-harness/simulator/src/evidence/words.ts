@@ -11,9 +11,15 @@ export const EVIDENCE = sentences('evidence', {
   'first dropped': '{node} was the first to drop {value}: {write}.',
   'only copy dropped': '{node} dropped the only copy of {value}: {write}.',
   'last dropped': '{node} dropped the last copy: {write}.',
+  'seen, then lost': [
+    'A client had already read {other}, but {node} lost it in a crash at {at}, before it reached the disk. ',
+    '{node} may then have reused its version number for {value}.',
+  ],
   'still stored': '{value} is still on disk on {nodes, }.',
   stored: '{value} is on disk on {nodes, }, and no server has dropped it.',
   'only stored': '{value} is on disk on {nodes, }, and never reached another disk.',
+  'stored then': 'At the time of the read, {value} had been written to disk on {nodes, }.',
+  'written only later': 'No server had written {value} to disk at the time of the read.',
   'stored again': '{node} dropped {value} at {dropped}, then stored it again: {write}.',
   'stored late': '{node} stored {value} after {other} had dropped it at {dropped}: {write}.',
   'marker kept': 'Until then, "{key}" was still on its disk, as {content}.',
@@ -41,18 +47,40 @@ export const EVIDENCE = sentences('evidence', {
   'knew it': 'By then, {node} had the first copy on disk in "{key}".',
   'restarted between': '{node} had restarted at {at}, so check what it restores about earlier requests.',
   'received between': 'It got that copy at {at}{trigger}, so check that duplicate detection travels with it.',
+  'retry differs':
+    'The retry has {after} where the first request had {before}, so it may look like a new write.',
+  'still pending':
+    "{node} hadn't answered the first request yet, so check for duplicates when you apply a write.",
+  'already answered': "{node} had already answered the first request and hadn't restarted since.",
   // A read that missed a value.
   'read with it':
     '{node} answered the read at {at}. It had stored {value} in "{key}" at {since}, but the answer omits it.',
   'read without it': '{node} answered the read at {at}, and did not have {value} on disk.',
   'read alone': 'It received no reply from another server between the request and its answer.',
+  'read alone since':
+    "It didn't wait for another server before it answered. Its last reply from one had arrived {age} earlier, at {at}.",
   exchange: '{from} sent {method} {request} to {to}{outcome}',
   'between write and read': 'Between the write and the read: {parts; }.',
+  // The calls around an event.
+  'at a time': 'at {at}, {what}',
+  'calls before': 'The last calls of {node} before that: {parts; }.',
+  'no calls before': '{node} had neither sent nor received a request since it booted.',
+  'calls during': '{node} answered that operation. Its last calls while the operation ran: {parts; }.',
+  'came late':
+    '{node} last received {value} at {at}, in a late request that {from} had sent at {sent}: {method} {request}.',
   // The calls during a wait that timed out.
+  'no calls from': [
+    '{nodes, } sent no request between {from} and {to}. If you expected one, look for a loop that ended or a ',
+    'promise that never settled.',
+  ],
+  blocked: 'These calls between servers arrived, but their handlers never replied: {parts; }.',
+  'request at': 'at {at}, {from} sent {method} {request} to {to}',
+  // Stored failures may contain this one.
   'no calls':
     'No request was sent between {from} and {to}, so look for a loop that ended or a promise that never settled.',
   'repeated calls': 'While the test waited ({from} to {to}): {parts; }.',
   'calls answered': '{from, } sent {count} × {method} to {to, }, and the reply was {reply}',
+  'calls answered alike': '{from, } sent {count} × {method} to {to, }, and the last reply was {reply}',
   'calls unanswered': '{from, } sent {count} × {method} to {to, }, and the handler never replied',
   'calls lost': '{from, } sent {count} × {method} to {to, } that never arrived',
   'not retried':

@@ -6,6 +6,7 @@ import {
   explainSurplus,
   findLongestPrefix,
   findSuspects,
+  firstSkew,
 } from '@lockstep/linearizability';
 import type { Clock, Model, Operation, Sentence, Suspects } from '@lockstep/linearizability';
 import type { Judge, Observation } from '../suite/types.ts';
@@ -89,19 +90,30 @@ function judge<State, Input, Output>(
     inGeneral() ??
     say('linearizability/no order', {});
   const values = { count: history.length, key: verdict.partition, why };
-  const lead = leadOf(findSuspects(model, history), moments);
+  const suspects = findSuspects(model, history);
+  const lead =
+    suspects === undefined
+      ? leadToTorn(firstSkew(model, history)?.witness, moments)
+      : leadOf(suspects, moments);
   return broken('linearizability/broken', values, {
     events: [...events],
     ...(lead === undefined ? {} : { lead }),
   });
 }
 
-/** Only a token can be followed through messages and disks. Other values, such as "100", occur in many places. */
-function leadOf<Input, Output>(
-  suspects: Suspects<Input, Output> | undefined,
+function leadToTorn(
+  witness: Operation<unknown, unknown> | undefined,
   moments: readonly Occurrence[],
 ): Lead | undefined {
-  if (suspects === undefined) return undefined;
+  const [call, ret] = [moments[(witness?.call ?? 0) - 1], moments[(witness?.ret ?? 0) - 1]];
+  return call === undefined || ret === undefined ? undefined : { kind: 'torn', call, returnedMs: ret.atMs };
+}
+
+/** Only a token can be followed through messages and disks. Other values, such as "100", occur in many places. */
+function leadOf<Input, Output>(
+  suspects: Suspects<Input, Output>,
+  moments: readonly Occurrence[],
+): Lead | undefined {
   const isToken = (value: string): boolean => /^<[^<>]+>$/.test(value);
   const texts = suspects.values.filter(isToken);
   const rejected = (suspects.rejected ?? []).flatMap(({ value, ret }) =>

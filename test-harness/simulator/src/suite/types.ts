@@ -82,6 +82,8 @@ export interface BootContext<Seen extends Observation = Observation> {
   readonly servers: readonly NodeId[];
   /** The number of this boot, starting at 1. */
   readonly boot: number;
+  /** Returns the world's virtual time in ms. The node's own clock may be skewed. */
+  readonly worldMs?: () => number;
   /** The test's `settings`, or an empty object. */
   readonly settings: Readonly<Record<string, unknown>>;
   /** The exports of the implementation's entry file. This boot has its own instance of the code. */

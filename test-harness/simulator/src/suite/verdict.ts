@@ -61,6 +61,25 @@ export type Lead =
       readonly text?: string;
     }
   | {
+      /** A node did something at `atMs` that its latest calls should explain, such as starting an election. */
+      readonly kind: 'unprovoked';
+      readonly node: NodeId;
+      readonly atMs: number;
+    }
+  | {
+      /** A node has put a value in the wrong place. The message that brought it may be an old one. */
+      readonly kind: 'misplaced';
+      readonly text: string;
+      readonly name: string;
+    }
+  | {
+      /** An operation on several keys wasn't atomic. */
+      readonly kind: 'torn';
+      /** Where and when the operation was called, and when it returned. */
+      readonly call: Occurrence;
+      readonly returnedMs: number;
+    }
+  | {
       readonly kind: 'amount';
       readonly unit: Unit;
       /** The result of the test's latest measurement. Without it, the whole run counts. */

@@ -12,6 +12,8 @@ const ENGLISH = {
   'first broken': 'First, at {at}: {property}: {what}',
   'a handler threw': 'A handler threw at {at} ms on {node}: {error}',
   'handlers threw': 'Handlers threw {times} times, first at {at} ms on {node}: {error}',
+  'soon after a restart':
+    '{node} had restarted {age} earlier. Check that your disk writes and snapshots hold all the state it needs.',
   'empty replies':
     'Calls of {methods, } always returned undefined. If they should return a value, the handler may lack a `return`.',
   // Crashes.
@@ -33,7 +35,7 @@ const ENGLISH = {
   'bound/explained': '{what}. {why}',
   'progress/time': 'the test did not finish within {limit} s of virtual time',
   'progress/nothing left': 'the test is still waiting, but no timers or messages are pending',
-  'progress/no answer': 'After {waited} ms, operations of {clients, } still had no reply: {why}',
+  'progress/no answer': 'After {waited} ms, operations of {clients, } still had no reply, although {why}',
   // Contract violations.
   'contract/misused': '{node}: {what}',
   'contract/said': '{what}',
@@ -58,11 +60,8 @@ const ENGLISH = {
   'exactly once/append': "{client}'s append of {what} {span}",
   'exactly once/some append': 'an append',
   'exactly once/it': 'it',
-  'exactly once/twice': [
-    '"{key}", read by {client} {span}, contains {token} twice: {append} took effect more than once. The ',
-    'servers applied a retry without recognizing it as a duplicate. Duplicate detection must survive a new ',
-    'leader, a snapshot and a shard move.',
-  ],
+  'exactly once/twice':
+    '"{key}", read by {client} {span}, contains {token} twice: {append} took effect more than once.',
   'exactly once/order': [
     '"{key}", read by {client} {span}, contains {token} after {other}, although {later} started only after {earlier} ',
     'had returned',

@@ -25,7 +25,7 @@ function render(value: unknown, depth: number): string {
 
 function renderArray(items: readonly unknown[], depth: number): string {
   if (items.length === 0) return '[]';
-  if (items.length > 3 || depth >= 2) return `[${items.length} items]`;
+  if (items.length > 3 || depth >= 2) return items.length === 1 ? '[1 item]' : `[${items.length} items]`;
   return `[${items.map((item) => render(item, depth + 1)).join(', ')}]`;
 }
 

@@ -332,6 +332,7 @@ export class SimNode {
     this.world.countFault('crashes');
     incarnation.end();
     this.world.states?.crash(this.id);
+    this.world.evidence?.crashed(this.id);
     const waiting = this.#inbox.slice(this.#inboxHead);
     this.#inbox = [];
     this.#inboxHead = 0;

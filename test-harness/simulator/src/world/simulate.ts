@@ -310,6 +310,7 @@ class Simulation {
       role: node.role,
       servers: this.#servers,
       boot: incarnation.boot,
+      worldMs: () => world.nowUs / 1000,
       settings: this.#test.settings ?? {},
       exports: {},
       layer: (id) => {

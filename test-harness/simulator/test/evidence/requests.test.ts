@@ -23,6 +23,7 @@ class Run {
     const call = { name: method };
     this.wait().#evidence.called(call, { from, to, method, scope: method.split('.')[0] ?? '' }, request);
     if (fate.isLost === true) return this;
+    if (fate.delayMs !== undefined) this.wait(fate.delayMs);
     this.#evidence.received(call, from, true);
     if (fate.stores !== undefined) this.#write(to, fate.stores, request);
     if (!('reply' in fate)) return this;
@@ -46,6 +47,19 @@ class Run {
     return this;
   }
 
+  crash(node: string): this {
+    this.wait().#evidence.crashed(node);
+    return this;
+  }
+
+  /** Submits a write, during an operation if one is given. Returns functions that decide its fate. */
+  submit(node: string, key: string, value: unknown, operation?: string): { keep(): void; lose(): void } {
+    this.wait();
+    if (operation !== undefined) this.#evidence.observed(operation);
+    const write = this.#evidence.submitted(node, '', [[key, value]], 1);
+    return { keep: () => this.#evidence.kept(write, 1), lose: () => this.#evidence.lost(write, 1) };
+  }
+
   explain(lead: Lead, node?: string): string | undefined {
     return this.#evidence.follow(lead, node)?.sentence.toString();
   }
@@ -57,6 +71,7 @@ class Run {
 
 interface Fate {
   readonly isLost?: boolean;
+  readonly delayMs?: number;
   readonly stores?: string;
   readonly reply?: unknown;
 }
@@ -101,8 +116,33 @@ describe('a wait that timed out', () => {
   it('says so if all nodes fell silent', () => {
     const run = new Run().call('c1 n1 kv.put', V, { reply: 1 }).wait(999);
     expect(run.explain({ ...STALL, sinceMs: 100 })).toMatch(
-      /^No request was sent between 100.0 ms and 1000.0 ms/,
+      /^c1 sent no request between 100.0 ms and 1000.0 ms/,
     );
+  });
+
+  it('suspects no loop on a node that is down', () => {
+    const run = new Run().call('n1 n2 kv.copy', V, { reply: 1 }).crash('n1').wait(999);
+    const lead = { kind: 'stall', sinceMs: 100 } as const;
+    expect(run.explain(lead)).toBeUndefined();
+    expect(run.boot('n1').explain(lead)).toMatch(/^n1 sent no request/);
+  });
+
+  it("doesn't blame a handler that a crash interrupted", () => {
+    expect(new Run().call('c1 n1 kv.put', V).crash('n1').wait(600).explain(STALL)).toBeUndefined();
+  });
+
+  it('quotes the calls in which servers wait for each other', () => {
+    const run = new Run().call('n1 n2 kv.prepare', 'a').call('n2 n1 kv.prepare', 'b').wait(600);
+    expect(run.explain(STALL)).toBe(
+      'These calls between servers arrived, but their handlers never replied: at 1.0 ms, n1 sent kv.prepare "a" ' +
+        'to n2; at 2.0 ms, n2 sent kv.prepare "b" to n1.',
+    );
+  });
+
+  it('calls a reply the last one if the replies differed', () => {
+    const run = new Run();
+    for (const term of [1, 2, 3]) run.call('c1 n1 kv.put', V, { reply: { term } });
+    expect(run.explain(STALL)).toContain('3 × kv.put to n1, and the last reply was {term: 3}');
   });
 
   it.each([
@@ -145,6 +185,20 @@ describe('a write that took effect twice', () => {
     );
   });
 
+  it('says whether the server had answered the first request', () => {
+    const explain = (fate: Fate): string | undefined =>
+      new Run().call('c1 n1 kv.put', V, fate).call('c1 n1 kv.put', V).explain(REPEATED);
+    expect(explain({ reply: 1 })).toMatch(
+      /n1 had already answered the first request and hadn't restarted since\.$/,
+    );
+    expect(explain({})).toContain("n1 hadn't answered the first request yet");
+  });
+
+  it('names the field in which the retry differs', () => {
+    const run = new Run().call('c1 n1 kv.put', { id: 1, value: V }).call('c1 n1 kv.put', { id: 2, value: V });
+    expect(run.explain(REPEATED)).toContain('The retry has id: 2 where the first request had id: 1');
+  });
+
   it('is blamed on the servers if only one request arrived', () => {
     expect(new Run().call('c1 n1 kv.put', V).explain(REPEATED)).toBe(
       'Only one request with <v7> arrived, at n1, so the servers themselves repeated it.',
@@ -172,8 +226,17 @@ describe('a read that missed a write', () => {
       .call('n2 n1 raft.append', [], { reply: true })
       .call('c1 n1 kv.put', V, { stores: 'k' });
     expect(explain(run, 'n2')).toBe(
-      'n2 answered the read at 3.0 ms, and did not have <v7> on disk. It received no reply from another server ' +
-        'between the request and its answer. <v7> is on disk on n1, and never reached another disk.',
+      "n2 answered the read at 3.0 ms, and did not have <v7> on disk. It didn't wait for another server before " +
+        'it answered. Its last reply from one had arrived 2.0 ms earlier, at 1.0 ms. At the time of the read, <v7> ' +
+        'had been written to disk on n1.',
+    );
+  });
+
+  it('ignores the disks that got the value after the read', () => {
+    const run = new Run().write('n1', 'k', V).call('c2 n2 kv.get', 'k', { reply: '' });
+    const read = { node: 'c2', atMs: run.now };
+    expect(run.write('n2', 'k', V).explain({ kind: 'unseen', text: V, read })).toMatch(
+      /written to disk on n1\.$/,
     );
   });
 
@@ -256,5 +319,68 @@ it('says what a node was sent while it waited for a value', () => {
   run.call('n1 n2 raft.append', { after: 9 }, { reply: false }).wait(600);
   expect(run.explain({ kind: 'lost', text: V, awaited: { node: 'n2', sinceMs: 0 } })).toMatch(
     /another disk\. While the test waited [^:]*: n1 sent raft.append \{after: 9\} to n2, and the reply was false\.$/,
+  );
+});
+
+describe('a value that was dropped', () => {
+  const LOST = { kind: 'lost', text: V } as const;
+
+  it('is dropped in the order of the writes, even if the first disk is slower', () => {
+    const run = new Run().write('n1', 'k', V).write('n2', 'k', V);
+    const slow = run.submit('n2', 'k', 'other');
+    run.write('n1', 'k', 'other');
+    slow.keep();
+    expect(run.explain(LOST)).toMatch(
+      /^n2 was the first to drop <v7>: at 3.0 ms.* n1 dropped the last copy: at 4.0 ms/,
+    );
+  });
+
+  it('is linked to an earlier value that a client had read and a crash had lost', () => {
+    const explain = (fate: 'keep' | 'lose'): string | undefined => {
+      const run = new Run();
+      run.submit('n1', 'k', '<v6>')[fate]();
+      run.write('n1', 'k', V).submit('n1', 'k', '<v8>', 'put(k, <v8>) after reading <v6>').keep();
+      return run.explain(LOST);
+    };
+    expect(explain('lose')).toContain('A client had already read <v6>, but n1 lost it in a crash at 1.0 ms');
+    expect(explain('keep')).not.toContain('crash');
+  });
+
+  it('is found in binary data', () => {
+    const run = new Run().write('n1', 'k', new TextEncoder().encode(`<<v${V}`));
+    expect(run.explain(LOST)).toContain('is on disk on n1');
+  });
+});
+
+it("lists a node's last calls of each kind before it acted, but none from an earlier boot", () => {
+  const run = new Run().call('n3 n2 snapshot', 0, { reply: 0 }).boot('n2');
+  run
+    .call('n1 n2 append', 1, { reply: 1 })
+    .call('n1 n2 append', 2, { reply: 2 })
+    .call('n1 n2 vote', 3, { reply: 3 });
+  const atMs = run.wait().now;
+  expect(run.call('n2 n1 vote', 4).explain({ kind: 'unprovoked', node: 'n2', atMs })).toBe(
+    'The last calls of n2 before that: at 4.0 ms, n1 sent append 2 to n2, and the reply was 2; ' +
+      'at 5.0 ms, n1 sent vote 3 to n2, and the reply was 3.',
+  );
+});
+
+it('traces a misplaced value to a request only if that request was late', () => {
+  const explain = (delayMs: number): string | undefined =>
+    new Run().call('n1 n2 append', V, { delayMs }).explain({ kind: 'misplaced', text: V, name: 'v7' }, 'n2');
+  expect(explain(500)).toBe(
+    'n2 last received v7 at 501.0 ms, in a late request that n1 had sent at 1.0 ms: append "<v7>".',
+  );
+  expect(explain(1)).toBeUndefined();
+});
+
+it('lists the calls that a server made while an operation on several keys ran', () => {
+  const run = new Run().call('n1 n2 kv.prepare', 1, { reply: 'old' }).wait();
+  const call = { node: 'c1', atMs: run.now };
+  run.call('n1 n2 kv.prepare', 2, { isLost: true }).call('n1 n2 kv.prepare', 2, { reply: 'yes' });
+  run.call('n1 n3 raft.append', 0, { reply: 0 }).call('c1 n1 kv.transact', 0, { reply: 0 });
+  expect(run.explain({ kind: 'torn', call, returnedMs: run.now })).toBe(
+    'n1 answered that operation. Its last calls while the operation ran: at 4.0 ms, n1 sent kv.prepare 2 to n2, ' +
+      'and the reply was "yes".',
   );
 });

@@ -47,8 +47,7 @@ describe('the judge of appends', () => {
   test('says whose append is there twice, also if it never returned', () => {
     expect(judged([append('<a>', 'c1'), ...read('<a><a>')])).toBe(
       '"k", read by c3 (1.5 to 3.0 ms), contains <a> twice: c1\'s append of it (from 0.0 ms, no reply) took effect ' +
-        'more than once. The servers applied a retry without recognizing it as a duplicate. Duplicate ' +
-        'detection must survive a new leader, a snapshot and a shard move.',
+        'more than once.',
     );
   });
 

@@ -122,6 +122,16 @@ describe("the path from a failure's cause to the failure", () => {
     expect(steps).toEqual(expect.arrayContaining(['n1 crash', copy]));
   });
 
+  test('shows only the time that a bound has measured', () => {
+    const trace = new TraceWriter();
+    trace.at(1).add('observe', 'n1', 'put(k0) is confirmed');
+    trace.at(50).message('n2', 'n1', 'exchange {}');
+    trace.at(100).violation(undefined, 'too many bytes', {});
+    const contradicts = [{ atUs: 10_000 }, { atUs: 100_000 }];
+    const events = trace.events.map((one) => (one.kind === 'violation' ? { ...one, contradicts } : one));
+    expect(whyPath(events, []).map(({ kind }) => kind)).toEqual(['deliver', 'violation']);
+  });
+
   test('includes warnings if the test timed out', () => {
     const trace = new TraceWriter();
     const fetched = trace.at(1).message('n2', 'n1', 'fetch reply {}');

@@ -3,7 +3,7 @@ import type { TraceEvent } from '../event.ts';
 import type { TraceHints } from '../hints.ts';
 import type { StateChange } from '../states.ts';
 import { causes, overlaps } from './rules/causes.ts';
-import { crashes, firstCrashes } from './rules/crashes.ts';
+import { crashes, firstCrashes, lastRestart } from './rules/crashes.ts';
 import { handover, roles } from './rules/leaders.ts';
 import { acknowledgements, invariant, moments } from './rules/moments.ts';
 import { ownership, missingShards } from './rules/shards.ts';
@@ -32,6 +32,7 @@ const STAGES: readonly (readonly (readonly [weight: number, rule: Rule])[])[] = 
   // Who was leader, and what each node knew.
   [
     [7, crashes],
+    [7, lastRestart],
     [5, ownership],
     [1, missingShards],
     [0.8, lastReceived],

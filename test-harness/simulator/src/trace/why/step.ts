@@ -53,7 +53,7 @@ export class Renderer {
       return { ...stepAt(opener, phrases.add(say('lost because', said))), node, from };
     }
     if (opener.kind === 'fault') {
-      const all = works.ofNode(undefined).filter((one) => one.opener.kind === 'fault');
+      const all = works.ofNode(opener.node).filter((one) => one.opener.kind === 'fault');
       const texts = all.flatMap((one) => (one.opener.atUs === opener.atUs ? one.opener.text : []));
       return stepAt(opener, phrases.add(joinedFaults(texts.map((text) => phrases.of(text)))));
     }

@@ -15,6 +15,10 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
   'durability/lost': '{node} 上的 {key} 缺少 {value}。这次写入已经确认，读到过它的客户端也都没有取代它。',
   'convergence/differs': '{node} 读 {key} 返回 {given}，{other} 却返回 {before}。此时各副本应当已经一致。',
   'counter/wrong': '{node}：计数器 {key} 的值是 {count}，但各次增量之和是 {expected}。',
+  'told of the change': [
+    '测试只把成员变更通知了 {node}，它必须转告其他服务器。服务器对成员的看法不一致时，会不停地互相发送键。',
+    '看法一致后，只有换了归属的键才可以迁移。',
+  ],
   range: '{least} 到 {most}',
   'set/lacking': '{node}：集合 {key} 缺少 "{member}"，而它是在最后一次删除之后插入的。',
   'set/foreign': '{node}：集合 {key} 包含 "{member}"。它要么从未插入，要么已被知道全部插入操作的服务器删除。',

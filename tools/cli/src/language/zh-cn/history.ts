@@ -37,7 +37,10 @@ export const HISTORY: Translation<typeof ENGLISH> = {
   'changes under way': '与它并发的写入：{operations、}。',
   shortfall:
     '有个操作看到的 {key} 还是版本 {version}，但它开始之前已有{writes}返回。这个操作是 {witness}。最后一次写入是 {last}。',
-  skew: '{witness}看到的 {one} 和 {other} 从未同时存在：{next} 在 {write} 开始之前已经返回，而它只看到了后一次写入。',
+  skew: [
+    '{witness}看到的 {one} 和 {other} 从未同时存在：{next} 在 {write} 开始之前已经返回，而它只看到了后一次写入。',
+    '可见它先读了 {one}，却没有把这个键一直锁到读取 {other} 的时候。',
+  ],
   surplus: '{witness}表明 {key} 到了版本 {version}，但到那时为止已调用的只有{writes}：{excess}',
   'surplus, or refused':
     '{witness}表明 {key} 到了版本 {version}，但到那时为止已调用、且没有被拒绝的只有{writes}：{excess}',

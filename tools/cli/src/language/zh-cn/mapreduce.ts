@@ -42,6 +42,11 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     '{path} 已经提交，但 {file} 的{where} "{record}" 从未传给 map。这样的记录共有 {count} 条。',
     '请检查输入分片如何确定自己的第一行和最后一行，以及 reduce 是否等到了所有 map 任务完成。',
   ],
+  'reduce input/count':
+    '{node} 对 "{key}" 调用 reduce 时传入了 {count} 个值，而顺序执行时是 {expected} 个。{where}',
+  'values lost':
+    '一个键的所有值必须在一次调用中交给 reduce。请从 emit 开始，沿着缓冲区、文件和归并过程追查这些值。',
+  'values repeated': '有记录被 map 了两次，或者某个 map 任务的输出被读了两次。',
   'last line': '最后一行',
   'some line': '第 {line} 行',
   'output/misplaced': '{path} 的第 {line} 行是 "{given}"，这一行应当在 {home} 里',

@@ -56,7 +56,12 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'one disk/read': '磁盘客户程序读到了 {count} 个不是自己写入的字',
   'one machine/key': '键 {key} 的值是 "{value}"，单台虚拟机上应当是 "{expected}"',
   'one machine/new': '{live} 还没有取得服务的状态就上线了',
-  'availability/nobody live': '{before} 已失联，{limit} ms 内没有其他服务器上线',
+  'availability/none took over': '{before} 已失联，{limit} ms 内没有其他服务器上线。{others}',
+  'server is down': '{server} 已停机。',
+  'still a spare':
+    '{server} 是候补节点，无法接管。主节点失去备节点后，必须把虚拟机复制给一个候补节点（§3.1）。',
+  'still a backup': '{server} 是备节点，但没有赢得下一个纪元。',
+  'old primary': '{server} 仍自称是旧纪元的主节点。',
   'availability/mistaken': [
     '{before} 已失联，{limit} ms 内没有其他服务器上线。{server} 没有赢得纪元 {epoch}，却自认为是该纪元的主节点（§2.3），',
     '因此无法充当候补节点',

@@ -49,6 +49,10 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '{node} 在索引 {index} 应用了 {command}（任期 {term}），',
     '但 {other} 于 {since} ms 在该处应用的是 {before}（任期 {first}）{restarted}。{cause}',
   ],
+  'state machine safety/shifted':
+    '{node} 在索引 {index} 应用了 {command}，但这个条目属于索引 {place}，{other} 于 {since} ms 在该处应用过它。{cause}',
+  'behind a snapshot':
+    '{node} 的快照截止到索引 {last}，已经包含了这个条目。请跳过请求中的这类条目，并检查索引到日志位置的换算。',
   'old term': [
     '{node} 在任期 {inTerm} 应用了这个任期 {term} 的条目，但任期 {inTerm} 的条目从未被应用过。',
     '领导者只能靠统计副本数来提交自己任期的条目（图 8，§5.4.2）。',
@@ -119,7 +123,6 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'to be sent a snapshot': '{node} 收到快照',
   'one to lead': '{nodes、} 之一成为领导者',
   'to give up': '{node} 从心跳的回复中得知更新的任期后，不再担任任期 {term} 的领导者',
-  'to lead undisturbed': '{node} 继续担任任期 {term} 的领导者，但 {other} 发起了任期 {later}',
   'a quiet term': '没有故障时一直保持任期 {term} 的领导者',
   'election needs a majority/claims':
     '{node} 自称任期 {term} 的领导者，却得不到多数派支持：{size} 台服务器中只有 {count} 台能连上。{servers；}',
@@ -133,11 +136,14 @@ export const RAFT: Translation<typeof ENGLISH> = {
   ],
   'leader stability/deposed':
     '{leader} 是任期 {term} 的领导者。没有发生任何故障，两秒后 {successor} 却成了任期 {later} 的领导者。{why}',
-  'leader stability/later term': '尽管{why}，{node} 仍从任期 {term} 进入了任期 {later}。{servers；}',
+  'leader stability/ended': '尽管{why}，任期 {term} 还是结束了。{culprit}',
+  'nothing failed': '已经选出领导者，也没有发生故障',
+  'only a snapshot': '向落后的服务器发送快照不应引发选举',
+  'only an old message': '旧任期的消息不应引发选举',
   'leader began a term':
     '在 {at} ms，身为领导者的 {node} 发起了任期 {term}。领导者不发起选举，只在发现更新的任期时退位。',
   'follower began a term':
-    '在 {at} ms，{node} 发起了任期 {term}。心跳必须足够频繁，每次心跳都要重置选举定时器。',
+    '在 {at} ms，{node} 发起了任期 {term}。心跳必须足够频繁，每次心跳都要重置选举定时器，并让候选者退回跟随者；投出选票时也要重置定时器。',
   'snapshot kept/gone': '服务器生成了快照，磁盘却几乎是空的；Raft 必须持久化快照',
   takes: '在任期 {term} 接受 {command}，索引为 {index}',
   'becomes leader': '成为任期 {term} 的领导者',

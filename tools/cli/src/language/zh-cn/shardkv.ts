@@ -6,7 +6,7 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
   'leader election/none': '{limit} s 内，{servers、} 中没有一台成为领导者',
   'only the owner serves/others': '分片 {shards、} 此时应当不可用，却有服务器作了回复：{why}',
   'answers need a majority/cut off': '{leader} 与控制器的其他服务器都已断开，却仍然作了回复',
-  'all in reach': '{what}，此时所需的服务器都能连上',
+  'all in reach': '所需的服务器都能连上',
   unanswered: '{why}。其中一个是 {shards、} 上的 {operation}{before}',
   'last answer': '。这些键的上一个回复在 {at} ms 发给了 {client}：{answer}',
   'lock holder': [
@@ -14,6 +14,7 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
     '事务即使中止或者只读，也必须释放锁。',
   ],
   shard: '分片 {shard}',
+  shards: '分片 {shards、}',
   told: '得到回复（{what}）',
   'no number': '{operation}() 返回了 {given}，应为配置编号（从 1 开始的整数）',
   'no configuration': 'query() 必须返回一个配置：编号、{shards} 个分片各自所属的组，以及所有的组',

@@ -9,6 +9,8 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'first broken': '最先被破坏的，在 {at}：{property}：{what}',
   'a handler threw': '在 {at} ms，{node} 上有一个处理函数抛出了异常：{error}',
   'handlers threw': '处理函数抛出了 {times} 次异常，第一次在 {at} ms，{node} 上：{error}',
+  'soon after a restart':
+    '{node} 在 {age} 之前刚重启过。请检查这段代码依赖的状态是否都已恢复，包括从快照恢复的情况。',
   'empty replies': '对 {methods、} 的调用得到的回答全是 undefined。如果本该有值，就是处理函数少了 return。',
   'no crash/running': '{node} 崩溃了：{error}',
   'no crash/starting': '{node} 在启动过程中崩溃了：{error}',
@@ -26,7 +28,7 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'bound/at most': '实际是 {value}，但最多应为 {limit}',
   'progress/time': '测试在 {limit} s 虚拟时间内没有结束',
   'progress/nothing left': '再也没有事件会发生，而测试还在等待',
-  'progress/no answer': '{waited} ms 之后，{clients、} 的操作仍然没有回答：{why}',
+  'progress/no answer': '{waited} ms 之后，{clients、} 的操作仍然没有得到回复，尽管{why}',
   'contract/misused': '{node}：{what}',
   'contract/said': '{what}',
   'contract/another': '{entry} 导出的契约不是这个实验的 "{contract}"',
@@ -46,10 +48,7 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'exactly once/append': '{client} 对{what}的追加（{span}）',
   'exactly once/some append': '一次追加',
   'exactly once/it': '它',
-  'exactly once/twice': [
-    '{client}（{span}）读到的 "{key}" 里有两个 {token}：{append}生效了不止一次。服务器没有认出重试是重复请求，又执行了一次。',
-    '更换领导者、恢复快照和迁移分片之后，去重仍须有效。',
-  ],
+  'exactly once/twice': '{client}（{span}）读到的 "{key}" 里有两个 {token}：{append}生效了不止一次。',
   'exactly once/order':
     '{client}（{span}）读到的 "{key}" 里，{token} 在 {other} 之后，但{later}在{earlier}返回之后才调用',
   'exactly once/lacking': '{client}（{span}）读到的 "{key}" 缺少 {token}，但在读取开始之前，{append}已经返回',

@@ -27,3 +27,9 @@ export function* crashes(story: Story, found: Found): Iterable<Clue> {
 export function firstCrashes(story: Story, found: Found): Iterable<Clue> {
   return [...found.keys()].some(({ opener }) => opener.kind === 'crash') ? [] : crashes(story, found);
 }
+
+/** If a node's code threw, finds the node's last restart. The code may have missed state from before it. */
+export function* lastRestart({ violation: { node, property }, works }: Story): Iterable<Clue> {
+  const crash = node !== undefined && property === 'crash' ? works.lastOf(node, 'crash') : undefined;
+  if (crash !== undefined) yield* [{ work: crash }, { work: works.lastOf(node, 'boot') }];
+}

@@ -27,7 +27,8 @@ function* operationsAt(
     const operation = value ?? open.get(`${node} ${name}`) ?? '';
     open.set(`${node} ${name}`, operation);
     const work = works.of(sequence);
-    if (work === undefined || !mentioned.has(work)) continue;
+    // A crash ends a node's operations, but they don't return.
+    if (work === undefined || !mentioned.has(work) || work.opener.kind === 'crash') continue;
     const named = values.filter((one) => operation.includes(one) || one.includes(operation)).length;
     const says = say(value === null ? 'returns' : 'calls', { operation: phrases.of(operation) });
     if (named > 0) clues.set(work, [...(clues.get(work) ?? []), { named, says }]);

@@ -39,8 +39,11 @@ export function* lastRound(story: Story, found: Found): Iterable<Clue> {
   const isReplyToWaiter = (work: Work): boolean =>
     areSeveral && isDelivery(work) && groups.of(work.node) === undefined && named.has(work.node ?? '');
   const isNews = (work: Work): boolean => newsOf(story, work).length > 0;
+  // A measurement refers to its start and its end, on no node. Nothing before it counts.
+  const [start, end] = violation.contradicts ?? [];
+  const sinceUs = end !== undefined && (start?.node ?? end.node) === undefined ? (start?.atUs ?? 0) : 0;
   const last = works.all
-    .filter(({ node }) => node !== undefined)
+    .filter(({ node, opener }) => node !== undefined && opener.atUs >= sinceUs)
     .slice(-MAX_WORKS)
     .toReversed();
   const all = [isReplyToWaiter, isNews, isDelivery].flatMap((matches) => last.filter(matches));

@@ -1,0 +1,27 @@
+import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
+import type { Seen } from '../src/seen.ts';
+import { broken, say } from '../src/words.ts';
+
+/**
+ * Explains a wrong output by the first call of reduce that got too few or too many values. It's advisory, because only
+ * committed outputs count.
+ */
+export class ReduceInput implements Judge<Seen> {
+  readonly property = 'reduce input';
+  readonly advisory = true;
+  #expected: ReadonlyMap<string, number> = new Map();
+
+  /** Sets how many values map emits for each key of the next job. Pass an empty map if a combiner may merge them. */
+  expect(counts: ReadonlyMap<string, number>): void {
+    this.#expected = counts;
+  }
+
+  observe(seen: Seen, { node = '' }: Pick<Moment, 'node'>): Violation | undefined {
+    if (seen.kind !== 'reduce-input') return undefined;
+    const { key, count } = seen;
+    const expected = this.#expected.get(key) ?? count;
+    if (count === expected) return undefined;
+    const where = say(count < expected ? 'values lost' : 'values repeated', {});
+    return broken('reduce input/count', { node, key: key.slice(0, 60), count, expected, where }, { node });
+  }
+}
