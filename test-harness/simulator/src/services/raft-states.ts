@@ -107,9 +107,10 @@ export class RaftStates {
     const key = [term, isLeader, leaderHint].join();
     if (key === this.#known) return;
     this.#known = key;
+    // status() doesn't distinguish a candidate from a follower.
     this.#show(
       'raft/role',
-      isLeader ? say('in a role', { role: say('leader', {}), term }) : say('follower', {}),
+      isLeader ? say('in a role', { role: say('leader', {}), term }) : say('not leader', {}),
     );
     this.#show('raft/term', term);
     this.#show('raft/leader', leaderHint);

@@ -78,6 +78,7 @@ const ENGLISH = {
   leader: 'leader',
   candidate: 'candidate',
   follower: 'follower',
+  'not leader': 'not leader',
   vote: '{candidate} in term {term}',
   votes: 'votes for {candidate} in term {term}',
   'votes for none': "hasn't voted",

@@ -74,3 +74,14 @@ describe("a server's log on the page", () => {
     ]);
   });
 });
+
+test("without inspect(), a server that doesn't lead isn't called a follower: it may be a candidate", () => {
+  const shown = new Map<string, unknown>();
+  const states = new RaftStates((name, value) => shown.set(name, value));
+  states.look({
+    start: () => undefined,
+    snapshot: () => undefined,
+    status: () => ({ term: 2, isLeader: false }),
+  });
+  expect(String(shown.get('raft/role'))).toBe('not leader');
+});

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { whyPath, type StateChange, type TraceEvent } from '../../src/trace/index.ts';
+import { whyPath, Works, type StateChange, type TraceEvent } from '../../src/trace/index.ts';
 import { TraceWriter } from './sample-trace.ts';
 
 /** n2 votes for n1, forgets the vote in a crash, and votes for n3. An unrelated timer fires on n4. */
@@ -147,4 +147,16 @@ describe("the path from a failure's cause to the failure", () => {
   test('is empty for a run that has not failed', () => {
     expect(whyPath(TRACE.slice(0, -1), STATES)).toEqual([]);
   });
+});
+
+test("the test's actions have no cause in the run, but a crash in the middle of an event has one", () => {
+  const trace = new TraceWriter();
+  const cut = trace.at(1).add('fault', undefined, 'disconnect n1');
+  const call = trace.at(2).add('control', 'n2', 'start(x)', cut);
+  const crash = trace.add('crash', 'n2', 'crash', call);
+  const boot = trace.at(3).add('boot', 'n2', 'boot 2', crash);
+  const timer = trace.at(4).add('timer', 'n2', 'a timer fires', boot);
+  trace.add('crash', 'n2', 'crash while handling an event', timer);
+  const works = new Works(trace.events, []);
+  expect(works.all.map((work) => works.isScripted(work))).toEqual([true, true, true, true, false, false]);
 });

@@ -9,7 +9,7 @@ export interface Axis {
 
 /** A linear axis. Most messages are too fast to take up any visible space on it. */
 export function trueAxis(endUs: number): Axis {
-  return { length: endUs, positionOf: (atUs) => atUs, timeAt: (position) => position };
+  return { length: endUs, positionOf: (atUs) => atUs, timeAt: (position) => Math.max(0, position) };
 }
 
 /** An idle gap longer than this grows by one unit each time its length doubles. */

@@ -164,7 +164,8 @@ export class Drawing {
       context.fillStyle = roleColour(role, this.#palette.isDark);
       context.fillRect(x, y, width, height);
       context.fillStyle = this.#palette.soft;
-      if (!role.name.startsWith('follower')) this.#label(say(span.text), x, y + 6, width);
+      if (!role.name.startsWith('follower') && role.name !== 'not leader')
+        this.#label(say(span.text), x, y + 6, width);
     }
   }
 

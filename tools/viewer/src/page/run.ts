@@ -62,7 +62,7 @@ export class Run {
     this.steps = works.all;
     for (const [i, { events }] of this.steps.entries())
       for (const { sequence } of events) this.#stepOfEvent.set(sequence, i);
-    this.#causes = this.steps.map(({ opener }) => this.stepOf(opener.parent));
+    this.#causes = this.steps.map((step) => (works.isScripted(step) ? -1 : this.stepOf(step.opener.parent)));
     for (const [i, cause] of this.#causes.entries()) {
       const effects = this.#effects.get(cause);
       if (effects === undefined) this.#effects.set(cause, [i]);

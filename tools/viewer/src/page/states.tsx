@@ -192,8 +192,8 @@ function NodeCard({ run, node, held, before, atUs, isActive, isDown, children }:
       {[...groups].map(([group, names]) => (
         <Group key={group} group={group} names={names} held={held} before={before} atUs={atUs} />
       ))}
-      {children}
       {groups.size === 0 && <p class="soft">{say('No state to show')}</p>}
+      {children}
     </article>
   );
 }

@@ -203,9 +203,13 @@ function Find({ run, cursor, onMove }: Pick<Props, 'run' | 'cursor' | 'onMove'>)
   );
 }
 
+/** Pixels at each end of the timeline, so that a marker on the first or last event fits. */
+const MARGIN = 14;
+
 function viewportOf(axis: Axis, { from, to }: Stretch, width: number, height: number): Viewport {
   const units = Math.max(1e-9, (to - from) * axis.length);
-  return { axis, left: from * axis.length, scale: Math.max(1, width - GUTTER - 14) / units, width, height };
+  const scale = Math.max(1, width - GUTTER - 2 * MARGIN) / units;
+  return { axis, left: from * axis.length - MARGIN / scale, scale, width, height };
 }
 
 function contextOf(

@@ -26,6 +26,9 @@ const OPENERS: ReadonlySet<TraceKind> = new Set([
   'fault',
 ]);
 
+/** The kinds of trace events with which the test starts a work. */
+const SCRIPTED: ReadonlySet<TraceKind> = new Set(['boot', 'control', 'fault', 'note', 'violation']);
+
 /** The states that the harness keeps. */
 const OF_HARNESS =
   /^(timers|writing|disk|network|machine|operations|message|applied|inspect|confirmed|returned)\//;
@@ -49,6 +52,15 @@ export class Works {
   /** Returns the work that directly caused this one, on the same node or on a message's sender. */
   causeOf({ opener }: Work): Work | undefined {
     return this.of(opener.parent);
+  }
+
+  /** Reports whether the test started a work. Its parent is then only the test's previous action, and no cause. */
+  isScripted(work: Work): boolean {
+    const { kind, atUs, node } = work.opener;
+    if (kind !== 'crash') return SCRIPTED.has(kind);
+    // A node that is set to crash after some sends or writes does so within one of its own works.
+    const cause = this.causeOf(work);
+    return cause === undefined || cause.node !== node || cause.opener.atUs !== atUs || this.isScripted(cause);
   }
 
   /** Returns a node's works in order. `undefined` stands for the script and the world. */

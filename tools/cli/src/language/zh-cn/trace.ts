@@ -74,6 +74,7 @@ export const TRACE: Translation<typeof ENGLISH> = {
   'in a role': '任期 {term} 的{role}',
   leader: '领导者',
   candidate: '候选人',
+  'not leader': '非领导者',
   follower: '跟随者',
   vote: '{candidate}（任期 {term}）',
   votes: '在任期 {term} 投票给 {candidate}',
