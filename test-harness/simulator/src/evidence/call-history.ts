@@ -1,6 +1,5 @@
 import type { NodeId } from '@lockstep/api';
 import { cut } from '../trace/bounded.ts';
-import { detailOf } from '../trace/detail.ts';
 
 /** Who calls whom. */
 export interface CallHeader {
@@ -29,9 +28,6 @@ export interface RecordedCall {
   exchange?: Exchange | undefined;
 }
 
-/** How much of a message is kept for searching. */
-const KEPT_CHARACTERS = 600;
-
 /** How much of a message a sentence quotes. */
 const QUOTED_CHARACTERS = 120;
 
@@ -48,14 +44,14 @@ export class CallHistory {
   }
 
   /** Records a request. `call` identifies it in {@link arrived} and {@link answered}. */
-  sent(call: RecordedCall, { from, to, scope, method }: CallHeader, content: unknown, sentMs: number): void {
+  sent(call: RecordedCall, { from, to, scope, method }: CallHeader, request: string, sentMs: number): void {
     const exchange = {
       from,
       to,
       scope,
       method,
       sentMs,
-      request: detailOf(content, KEPT_CHARACTERS),
+      request,
       arrivalsMs: [],
     };
     if (this.#exchanges.push(exchange) > MAX_CALLS) this.#exchanges = this.#exchanges.slice(MAX_CALLS / 2);
@@ -71,9 +67,9 @@ export class CallHistory {
   }
 
   /** Records that the callee has sent a reply. */
-  answered(call: RecordedCall, content: unknown, sentMs: number): void {
+  answered(call: RecordedCall, text: string, sentMs: number): void {
     const exchange = call.exchange;
-    if (exchange !== undefined) exchange.reply ??= { text: detailOf(content, KEPT_CHARACTERS), sentMs };
+    if (exchange !== undefined) exchange.reply ??= { text, sentMs };
   }
 }
 

@@ -42,14 +42,14 @@ export class Evidence {
     this.#traffic.add(message);
   }
 
-  /** A node sends a request. `call` identifies it later. */
-  called(call: RecordedCall, header: CallHeader, content: unknown): void {
-    this.#calls.sent(call, header, content, this.#nowMs);
+  /** A node sends a request that starts with `text`. `call` identifies it later. */
+  called(call: RecordedCall, header: CallHeader, text: string): void {
+    this.#calls.sent(call, header, text, this.#nowMs);
   }
 
-  /** A node sends a reply. */
-  answered(call: RecordedCall, content: unknown): void {
-    this.#calls.answered(call, content, this.#nowMs);
+  /** A node sends a reply that starts with `text`. */
+  answered(call: RecordedCall, text: string): void {
+    this.#calls.answered(call, text, this.#nowMs);
   }
 
   /** A node boots. */

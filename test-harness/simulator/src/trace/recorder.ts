@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import { cut, cutPhrase } from './bounded.ts';
+import { ContentTexts } from './content-texts.ts';
 import type { TraceEvent } from './event.ts';
 import { Phrases } from './phrases.ts';
 
@@ -14,6 +15,8 @@ const SLACK = 10_000;
 export class Recorder {
   /** The phrases of the recorded states. Events carry their own. */
   readonly phrases = new Phrases();
+  /** The texts of recent messages. */
+  readonly contents = new ContentTexts();
   #events: TraceEvent[] = [];
   #sequence = 0;
 

@@ -1,9 +1,9 @@
 import type { NodeId } from '@lockstep/api';
 import { Sentence } from '@lockstep/linearizability';
 import { cut } from './bounded.ts';
+import type { ContentText } from './content-texts.ts';
 import { detailOf, MAX_DETAIL } from './detail.ts';
 import type { TraceEvent } from './event.ts';
-import { MAX_PREVIEW, preview } from './preview.ts';
 import type { Recorder } from './recorder.ts';
 import { say } from './words.ts';
 
@@ -85,11 +85,10 @@ export class StateRecorder {
   }
 
   /** The node starts to handle a message with this content. */
-  received(node: NodeId, content: unknown): void {
+  received(node: NodeId, content: unknown, text: ContentText): void {
     if (++this.#messages > DETAILED_MESSAGES) return this.#setText(node, RECEIVED, undefined);
-    const detail = detailOf(content);
-    const isInTrace = detail.length <= MAX_PREVIEW && detail === preview(content);
-    this.#setText(node, RECEIVED, isInTrace ? undefined : detail);
+    const detail = text.detail(content);
+    this.#setText(node, RECEIVED, detail === text.preview ? undefined : detail);
   }
 
   #kept(text: string | Sentence, characters = MAX_VALUE): string {

@@ -4,7 +4,8 @@ import { broken } from '../suite/words.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
 import type { Sentence } from '@lockstep/linearizability';
 import { describeMessage } from '../trace/message-event.ts';
-import { preview } from '../trace/preview.ts';
+import type { ContentText } from '../trace/content-texts.ts';
+import type { Recorder } from '../trace/recorder.ts';
 import { sayRpc, type Loss, type Rpc } from '../trace/rpc.ts';
 import { say } from '../trace/words.ts';
 import type { Account } from './accounts.ts';
@@ -136,13 +137,12 @@ function transmit(
     name: call.name,
     bytes,
   });
-  if (message.isRequest)
-    world.evidence?.called(
-      call,
-      { from: from.id, to: to.id, scope: call.scope, method: call.name },
-      message.content,
-    );
-  else world.evidence?.answered(call, message.content);
+  if (world.evidence !== undefined && world.recorder !== undefined) {
+    const { start } = message.textIn(world.recorder);
+    const header = { from: from.id, to: to.id, scope: call.scope, method: call.name };
+    if (message.isRequest) world.evidence.called(call, header, start);
+    else world.evidence.answered(call, start);
+  }
   checkBudget(world, from);
   world.hash.add(from.index * MAX_NODES + to.index, CODE.send, message.hash ^ bytes);
   resetFate(fate, draw);
@@ -203,6 +203,7 @@ abstract class Message extends NodeWork {
   link = '';
   /** What the sender knew. */
   past: Past | undefined = undefined;
+  private text: ContentText | undefined = undefined;
   private described: { readonly rpc: Rpc; readonly said: Sentence } | undefined = undefined;
 
   constructor(
@@ -221,7 +222,7 @@ abstract class Message extends NodeWork {
   }
 
   abstract readonly isRequest: boolean;
-  abstract describe(): Rpc;
+  abstract describe(body: string): Rpc;
   abstract override duplicate(): Message;
   abstract override get from(): SimNode;
 
@@ -275,7 +276,12 @@ abstract class Message extends NodeWork {
     if (world.recorder === undefined) return;
     world.cause = this.record(world, 'deliver');
     world.evidence?.received(this.call, this.from.id, this.isRequest);
-    world.states?.received(this.node.id, this.content);
+    world.states?.received(this.node.id, this.content, this.textIn(world.recorder));
+  }
+
+  /** Returns the content as a recording shows it. */
+  textIn({ contents }: Recorder): ContentText {
+    return (this.text ??= contents.of(this.content, this.hash, this.size));
   }
 
   /** Adds an event for this message to the recording, if there is one, and returns its sequence number. */
@@ -283,7 +289,7 @@ abstract class Message extends NodeWork {
     if (recorder === undefined) return 0;
     const ends = { from: this.from.id, to: this.node.id };
     // The send and the delivery share one sentence, which saves time and memory.
-    const rpc = this.described?.rpc ?? this.describe();
+    const rpc = this.described?.rpc ?? this.describe(this.textIn(recorder).preview);
     this.described ??= { rpc, said: sayRpc(rpc) };
     const node = kind === 'deliver' ? ends.to : ends.from;
     const { text, phrase } =
@@ -306,8 +312,8 @@ class Request extends Message {
     return this.call.caller.node;
   }
 
-  describe(): Rpc {
-    return { method: this.call.name, isReply: false, body: preview(this.content) };
+  describe(body: string): Rpc {
+    return { method: this.call.name, isReply: false, body };
   }
 
   override duplicate(): Message {
@@ -441,9 +447,9 @@ class Reply extends Message {
     return this.call.callee;
   }
 
-  describe(): Rpc {
+  describe(body: string): Rpc {
     const head = { method: this.call.name, isReply: true };
-    if (this.#error === undefined) return { ...head, body: preview(this.content) };
+    if (this.#error === undefined) return { ...head, body };
     return { ...head, error: this.#error.code, body: cut(this.#error.message) };
   }
 

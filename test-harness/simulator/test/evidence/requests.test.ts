@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { Evidence } from '../../src/evidence/evidence.ts';
 import type { Lead } from '../../src/suite/verdict.ts';
+import { ContentText } from '../../src/trace/content-texts.ts';
+
+const textOf = (content: unknown): string => new ContentText(content, 0).start;
 
 /** Feeds the evidence by hand. Every step takes one virtual millisecond. */
 class Run {
@@ -21,13 +24,17 @@ class Run {
   call(header: string, request: unknown, fate: Fate = {}): this {
     const [from = '', to = '', method = ''] = header.split(' ');
     const call = { name: method };
-    this.wait().#evidence.called(call, { from, to, method, scope: method.split('.')[0] ?? '' }, request);
+    this.wait().#evidence.called(
+      call,
+      { from, to, method, scope: method.split('.')[0] ?? '' },
+      textOf(request),
+    );
     if (fate.isLost === true) return this;
     if (fate.delayMs !== undefined) this.wait(fate.delayMs);
     this.#evidence.received(call, from, true);
     if (fate.stores !== undefined) this.#write(to, fate.stores, request);
     if (!('reply' in fate)) return this;
-    this.#evidence.answered(call, fate.reply);
+    this.#evidence.answered(call, textOf(fate.reply));
     this.#evidence.received(call, to, false);
     return this;
   }

@@ -1,0 +1,45 @@
+import { detailOf } from './detail.ts';
+import { preview } from './preview.ts';
+
+/** How much of a message is kept for searching. */
+const SEARCHED_CHARACTERS = 600;
+
+/** How many different contents are remembered. With so few, equal hashes and sizes mean equal contents. */
+const CAPACITY = 256;
+
+/** The texts that a recording keeps of a message's content. */
+export class ContentText {
+  /** One line for the timeline. */
+  readonly preview: string;
+  /** The beginning of the content, with its nested data. */
+  readonly start: string;
+  readonly size: number;
+  #detail: string | undefined;
+
+  constructor(content: unknown, size: number) {
+    this.preview = preview(content);
+    this.start = detailOf(content, SEARCHED_CHARACTERS);
+    this.size = size;
+    this.#detail = this.start.length < SEARCHED_CHARACTERS ? this.start : undefined;
+  }
+
+  /** Returns as much as a page can expand. Pass the content again, because the receiver may have changed the first. */
+  detail(content: unknown): string {
+    return (this.#detail ??= detailOf(content));
+  }
+}
+
+/** Formats each content once. Heartbeats, retries and message storms repeat a few contents many times. */
+export class ContentTexts {
+  readonly #byHash = new Map<number, ContentText>();
+
+  /** Returns the texts of a content with this hash and this encoded size. */
+  of(content: unknown, hash: number, size: number): ContentText {
+    const known = this.#byHash.get(hash);
+    if (known?.size === size) return known;
+    if (this.#byHash.size >= CAPACITY) this.#byHash.clear();
+    const text = new ContentText(content, size);
+    this.#byHash.set(hash, text);
+    return text;
+  }
+}

@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { ContentTexts } from '../../src/trace/content-texts.ts';
+
+test('a repeated content is formatted once, and another one with the same hash anew', () => {
+  const texts = new ContentTexts();
+  const first = texts.of({ term: 1 }, 7, 10);
+  expect(texts.of({ term: 1 }, 7, 10)).toBe(first);
+  expect(texts.of({ term: 1000 }, 7, 11).preview).toBe('{term: 1000}');
+});
+
+test('a long content has a short start and a longer detail', () => {
+  const content = Array.from({ length: 20 }, () => 'x'.repeat(80));
+  const text = new ContentTexts().of(content, 1, 1);
+  expect([text.preview, text.start.length, text.detail(content).length]).toEqual(['[20 items]', 600, 1680]);
+});
+
+test('a list of one is "1 item"', () => {
+  expect(new ContentTexts().of({ a: { b: [1] } }, 1, 1).preview).toBe('{a: {b: [1 item]}}');
+});
