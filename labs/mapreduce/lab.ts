@@ -46,7 +46,7 @@ export default defineLab<Driver, Cluster, Seen>({
   boot,
   sample: (driver) => driver.sample(),
   judges: (world) => [
-    ...judges(world.settings['showsProgress'] === true),
+    ...judges(world.settings['showsProgress'] === true, world.settings['countsEveryJob'] === true),
     watchOf(world),
     watchOf(world).reduceInput,
   ],

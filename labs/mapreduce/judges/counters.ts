@@ -7,8 +7,9 @@ import { broken } from '../src/words.ts';
  * equal them when the job succeeds. A coordinator that has restarted may have lost earlier counts.
  *
  * @param isWhole if false, counters are checked only on success, and only in the coordinator's first boot.
+ * @param isEveryJob if true, the first boot in each job counts as a first boot.
  */
-export function counters(isWhole: boolean): Judge<Seen> {
+export function counters(isWhole: boolean, isEveryJob = false): Judge<Seen> {
   let job: JobPosted | undefined;
   let firstBoot: number | undefined;
   return {
@@ -21,7 +22,7 @@ export function counters(isWhole: boolean): Judge<Seen> {
       if (seen.kind !== 'progressed' || job === undefined) return undefined;
       firstBoot ??= boot;
       const isFinal = seen.progress.state === 'succeeded' && boot === firstBoot;
-      if (!isWhole && (!isFinal || boot > 1)) return undefined;
+      if (!isWhole && (!isFinal || (boot > 1 && !isEveryJob))) return undefined;
       const actual = seen.progress.counters;
       for (const name of new Set([...Object.keys(job.counters), ...Object.keys(actual)])) {
         const [expected, count] = [countIn(job.counters, name), countIn(actual, name)];

@@ -11,7 +11,15 @@ import { validity } from './validity.ts';
  * Creates the judges for one run. If an observation violates several properties, the first in this list is reported.
  *
  * @param isWhole if true, `progress()` must follow the whole contract at every moment.
+ * @param isEveryJob if true, the final counters of every job are checked, not only those of a run's first job.
  */
-export function judges(isWhole = false): readonly Judge<Seen>[] {
-  return [contract(isWhole), validity(), commit(), output(), completion(isWhole), counters(isWhole)];
+export function judges(isWhole = false, isEveryJob = false): readonly Judge<Seen>[] {
+  return [
+    contract(isWhole),
+    validity(),
+    commit(),
+    output(),
+    completion(isWhole),
+    counters(isWhole, isEveryJob),
+  ];
 }

@@ -1,6 +1,7 @@
 import type { Application, Json } from '@lockstep/api';
-import { failing, failingAtFirst, odd, oddWithAll } from './odd-apps.ts';
+import { failing, failingAtFirst, failWithText, odd, oddWithAll } from './odd-apps.ts';
 import type { Machine } from './odd-apps.ts';
+import { scaled, scaledWithAll } from './scaled-apps.ts';
 
 /*
  * The applications that this lab's tests run. Each record starts with a unique number. Word counts skip it, because
@@ -165,6 +166,12 @@ const APPS = {
   'failing-reduce': failing('reduce'),
   'failing-partition': failing('partition'),
   'failing-at-first': failingAtFirst,
+  'failing-combine': failing('combine'),
+  'failing-compare': failing('compare'),
+  'map-throwing-text': failing('map', failWithText),
+  'reduce-throwing-text': failing('reduce', failWithText),
+  scaled,
+  'scaled-with-all': scaledWithAll,
 } as const;
 
 /** Creates the named application for one machine. */

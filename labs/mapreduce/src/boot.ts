@@ -1,11 +1,11 @@
 import { MAPREDUCE_CONTRACT } from '@lockstep/api';
-import type { Coordinator, MapReduce, MapReduceWorker } from '@lockstep/api';
+import type { Coordinator, FileStore, MapReduce, MapReduceWorker } from '@lockstep/api';
 import { refused } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { makeApp } from './apps.ts';
 import { CoordinatorDriver, WorkerDriver } from './driver.ts';
 import type { Driver } from './driver.ts';
-import { makeStore } from './file-stores.ts';
+import { makeStore, watchAppended } from './file-stores.ts';
 import { HeldBytes } from './held-bytes.ts';
 import { instrument } from './instrument.ts';
 import type { Posting } from './job-board.ts';
@@ -30,10 +30,10 @@ export async function boot(context: BootContext<Seen>): Promise<Driver> {
 async function startCoordinator(
   context: BootContext<Seen>,
   factories: MapReduce,
-  { job }: Posting,
+  posting: Posting,
 ): Promise<CoordinatorDriver> {
-  const shared = makeStore(context.deps.shared);
-  const made: unknown = await factories.coordinator(context.host, job, Object.freeze({ shared }));
+  const shared = openStore(context, posting, 'shared');
+  const made: unknown = await factories.coordinator(context.host, posting.job, Object.freeze({ shared }));
   return new CoordinatorDriver(fitting<Coordinator>(made, 'coordinator', 'progress'), context);
 }
 
@@ -42,9 +42,10 @@ async function startWorker(
   factories: MapReduce,
   posting: Posting,
 ): Promise<WorkerDriver> {
-  const { host, deps, boot: bootNumber } = context;
+  const { host, boot: bootNumber } = context;
   const { memoryBytes, pace, recordMs = 0, keyMs = 0 } = posting;
   const speed = { pace: pace?.[host.id] ?? 1 };
+  const longCalls = new Map(posting.longCalls);
   const held = new HeldBytes();
   let drawn = 0;
   const machine = { draw: () => bootNumber * 1_000_000 + ++drawn, failures: 1 };
@@ -52,17 +53,25 @@ async function startWorker(
     observe: context.observe,
     peek: context.peek,
     sleep: (ms) => host.clock.sleep(ms),
-    recordMs: () => recordMs * speed.pace,
-    keyMs: () => keyMs * speed.pace,
+    recordMs: (line) => (longCalls.get(line) ?? recordMs) * speed.pace,
+    keyMs: (key) => (longCalls.get(key) ?? keyMs) * speed.pace,
     emitted: (key, value, path) => held.emitted(key, value, path),
   });
   const stores = Object.freeze({
-    shared: makeStore(deps.shared),
-    local: held.watch(makeStore(deps.local)),
+    shared: openStore(context, posting, 'shared'),
+    local: held.watch(openStore(context, posting, 'local')),
     ...(memoryBytes === undefined ? {} : { memoryBytes }),
   });
   const made: unknown = await factories.worker(host, COORDINATOR, app, stores);
   return new WorkerDriver(fitting<MapReduceWorker>(made, 'worker', 'status'), context, speed, held);
+}
+
+function openStore(context: BootContext<Seen>, { blockBytes }: Posting, name: 'shared' | 'local'): FileStore {
+  const store = makeStore(context.deps[name], blockBytes?.[name]);
+  if (blockBytes === undefined) return store;
+  return watchAppended(store, (path) =>
+    context.observe({ kind: 'misused', what: say('bytes modified', { path }) }),
+  );
 }
 
 /** Returns the entry file's default export. Throws a one-sentence error if it lacks a coordinator or a worker. */

@@ -6,6 +6,7 @@ import type { Violation } from '@lockstep/test-harness/suite';
 import { makeApp } from './apps.ts';
 import { COORDINATOR } from './boot.ts';
 import type { Driver } from './driver.ts';
+import { BLOCK_BYTES } from './file-stores.ts';
 import type { Held } from './held-bytes.ts';
 import type { Posting } from './job-board.ts';
 import { asLabDevices } from './lab-devices.ts';
@@ -33,6 +34,11 @@ export interface Expected extends Sequential {
   readonly reduceMs: number;
 }
 
+/** Returns the output folder of a run's `job`th job. Some names are easy to mistake for other parts of a path. */
+function outputFolder(job: number): string {
+  return [`out-${job}`, `results/v1.2/part-${job}`, `my output (${job}) été+${job}`][job % 3] ?? '';
+}
+
 /**
  * Lets a test's script drive a coordinator and the workers `n1`, `n2`, … A helper that times out ends the run with a
  * liveness violation. This class doesn't check safety.
@@ -45,6 +51,8 @@ export class Cluster {
   #jobs = 0;
   /** The keys in each output of the latest job. */
   #keys: Sequential['keys'] = [];
+  /** Describes what a test has drawn for the latest job. It's empty in tests that don't call {@link launch}. */
+  #setting: Sentence | '' = '';
 
   constructor(world: ScriptWorld<Driver>, watch: Watch) {
     this.#world = world;
@@ -98,8 +106,10 @@ export class Cluster {
     for (const { path, text } of inputs) this.devices.shared.put(path, text);
     const sequential = runSequentially(makeApp(app, { draw: () => 0, failures: 0 }), job, inputs, isBad);
     const { outputs, counters, mapTasks } = sequential;
-    const { memoryBytes, pace } = options;
+    const { memoryBytes, pace, longCalls, blockBytes } = options;
     this.watch.reduceInput.expect(sequential.valueCounts);
+    this.devices.shared.limitBlocks(blockBytes?.shared ?? BLOCK_BYTES);
+    this.devices.local.limitBlocks(blockBytes?.local ?? BLOCK_BYTES);
     this.devices.board.post(
       {
         job,
@@ -108,6 +118,8 @@ export class Cluster {
         keyMs,
         ...(memoryBytes === undefined ? {} : { memoryBytes }),
         ...(pace === undefined ? {} : { pace }),
+        ...(longCalls === undefined ? {} : { longCalls }),
+        ...(blockBytes === undefined ? {} : { blockBytes }),
       },
       {
         kind: 'job-posted',
@@ -125,6 +137,30 @@ export class Cluster {
     const lines = outputs.join('').split('\n').length - 1;
     const keys = Math.max(lines, sequential.keys.flat().length);
     return { ...sequential, mapMs: sequential.records * recordMs, reduceMs: keys * keyMs };
+  }
+
+  /**
+   * Posts a job, and starts the coordinator and the given workers with empty disks. The other workers stay down.
+   *
+   * @param drawn the numbers that make this job unusual. Failure messages list those that aren't 0.
+   */
+  launch(options: JobOptions, workers: readonly NodeId[], drawn: Readonly<Record<string, number>>): Expected {
+    this.stop();
+    const output = outputFolder(this.#jobs + 1);
+    this.devices.shared.temporaryPrefix = `${output}/tmp-`;
+    // These files belong to another job, whose folder has a similar name.
+    for (const name of ['tmp-1', 'part-00000']) this.devices.shared.put(`${output}-old/${name}`, '');
+    const values = Object.entries({ ...drawn, workers: workers.length }).filter(([, value]) => value > 0);
+    this.#setting = say('setting', { values: values.map(([name, value]) => `${name}=${value}`) });
+    this.#world.note(this.#setting);
+    const expected = this.post({ usesDefaults: true, ...options, job: { output, ...options.job } });
+    for (const node of [COORDINATOR, ...workers]) this.restart(node);
+    return expected;
+  }
+
+  /** Checks a measured value. A failure lists the numbers that were drawn for the job. */
+  bound(name: string, value: number, limits: Parameters<ScriptWorld['bound']>[2]): void {
+    this.#world.bound(name, value, { ...limits, ...(this.#setting === '' ? {} : { why: this.#setting }) });
   }
 
   /** Creates unrelated files whose names resemble the outputs of the next jobs. The jobs must leave them alone. */
@@ -183,27 +219,53 @@ export class Cluster {
   /** Waits until the job has succeeded and all running workers have finished. */
   async succeed(withinMs: number): Promise<number> {
     const tookMs = await this.finish(withinMs);
-    if (this.progress?.state === 'failed') {
-      const failure = this.progress.failure ?? 'undefined';
-      const facts = { kind: 'liveness', node: COORDINATOR } as const;
-      this.#world.fail(broken('job completion/failed', { failure }, facts));
-    }
+    this.#rejectFailure();
     await this.exit();
     return tookMs;
   }
 
+  /** Waits until the job has succeeded. Unlike {@link succeed}, it polls rarely and doesn't wait for the workers. */
+  async succeedEventually(withinMs: number): Promise<void> {
+    const lead = { kind: 'stall', sinceMs: this.#world.now } as const;
+    await this.poll(() => false, withinMs);
+    if (!this.isOver) this.#world.fail({ lead, ...this.#late(withinMs) });
+    this.#rejectFailure();
+  }
+
+  /**
+   * Waits until `condition` holds, the job is over or `withinMs` have passed. The polling interval grows with the
+   * wait, up to `longestStepMs`, so that idle minutes take few events.
+   */
+  async poll(condition: () => boolean, withinMs: number, longestStepMs = Infinity): Promise<void> {
+    for (let waitedMs = 0; waitedMs < withinMs && !condition() && !this.isOver;) {
+      const stepMs = Math.min(Math.max(10, Math.floor(waitedMs / 4)), longestStepMs, withinMs - waitedMs);
+      await this.sleep(stepMs);
+      waitedMs += stepMs;
+    }
+  }
+
+  #rejectFailure(): void {
+    if (this.progress?.state !== 'failed') return;
+    const failure = this.progress.failure ?? 'undefined';
+    this.#world.fail(broken('job completion/failed', { failure }, { kind: 'liveness', node: COORDINATOR }));
+  }
+
   /** Waits until all running workers have finished. */
-  async exit(workers: readonly NodeId[] = this.workers): Promise<void> {
+  async exit(workers: readonly NodeId[] = this.workers, withinMs = N.EXIT_MS): Promise<void> {
     const working = (): NodeId[] =>
-      workers.filter((node) => {
-        const driver = this.#world.driver(node);
-        return this.#world.isUp(node) && !(driver?.role === 'worker' && driver.isFinished);
-      });
+      workers.filter((node) => this.#world.isUp(node) && !this.isFinished(node));
     await this.#world.until(() => working().length === 0, {
-      withinMs: N.EXIT_MS,
+      withinMs,
+      everyMs: (10 * withinMs) / N.EXIT_MS,
       violation: () =>
-        broken('worker exit/late', { waited: N.EXIT_MS, workers: working() }, { kind: 'liveness' }),
+        broken('worker exit/late', { waited: withinMs, workers: working() }, { kind: 'liveness' }),
     });
+  }
+
+  /** True if a worker is up and reports that it's finished. */
+  isFinished(node: NodeId): boolean {
+    const driver = this.#world.driver(node);
+    return driver?.role === 'worker' && driver.isFinished;
   }
 
   /** Waits until `condition` holds or the job is over. */
@@ -262,15 +324,25 @@ export class Cluster {
     });
   }
 
+  /** Crashes all machines and wipes their disks. */
+  stop(): void {
+    for (const node of [COORDINATOR, ...this.workers]) this.crash(node, 'lost');
+  }
+
   /** Restarts all machines with empty disks, ready for another job. */
   renew(): void {
-    for (const node of [COORDINATOR, ...this.workers]) this.crash(node, 'lost');
+    this.stop();
     for (const node of [COORDINATOR, ...this.workers]) this.restart(node);
   }
 
   #late(withinMs: number): Violation {
     const values = { waited: Math.round(withinMs), progress: this.#describe() };
-    return broken('job completion/late', values, { kind: 'liveness' });
+    if (this.#setting === '') return broken('job completion/late', values, { kind: 'liveness' });
+    return broken(
+      'job completion/late at scale',
+      { ...values, setting: this.#setting },
+      { kind: 'liveness' },
+    );
   }
 
   #describe(): Sentence {

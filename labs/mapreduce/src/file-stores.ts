@@ -4,7 +4,7 @@ import { kindOf, TRACE } from '@lockstep/test-harness/services';
 import type { Device, DeviceContext, DeviceWorld } from '@lockstep/test-harness/suite';
 import type { FileChanged } from './seen.ts';
 
-/** The most bytes per read or append. It's small so that even small files have many blocks. */
+/** The usual limit on bytes per read or append. It's small so that even small files have many blocks. */
 export const BLOCK_BYTES = 256;
 
 /** The one-way delay to a store, in µs. It's constant so that calls arrive in order. */
@@ -21,6 +21,7 @@ interface Request {
 
 /** Files by path. */
 class Files {
+  blockBytes = BLOCK_BYTES;
   readonly #files = new Map<string, Uint8Array>();
 
   get(path: string): Uint8Array {
@@ -42,12 +43,12 @@ class Files {
   }
 
   read(path: string, offset: number, length: number): Uint8Array {
-    refuseLarge(length);
+    this.#refuseLarge(length);
     return this.get(path).slice(offset, offset + length);
   }
 
   append(path: string, bytes: Uint8Array): void {
-    refuseLarge(bytes.length);
+    this.#refuseLarge(bytes.length);
     const old = this.#files.get(path) ?? new Uint8Array(0);
     const length = old.length + bytes.length;
     // Over-allocate, so that appending a block doesn't copy the whole file.
@@ -73,11 +74,11 @@ class Files {
   clear(): void {
     this.#files.clear();
   }
-}
 
-function refuseLarge(bytes: number): void {
-  if (bytes <= BLOCK_BYTES) return;
-  throw new FileError('too-large', `${bytes} bytes at once, but a block has ${BLOCK_BYTES}`);
+  #refuseLarge(bytes: number): void {
+    if (bytes <= this.blockBytes) return;
+    throw new FileError('too-large', `${bytes} bytes at once, but a block has ${this.blockBytes}`);
+  }
 }
 
 type Handler = (files: Files, request: Request) => unknown;
@@ -102,10 +103,32 @@ function handlersOf(
   );
 }
 
+/** Answers a call after `ms`, with the result of `run` or with its error. */
+function answerLater(
+  world: DeviceWorld | undefined,
+  ms: number,
+  run: () => unknown,
+  context: DeviceContext,
+): undefined {
+  const answer = context.defer();
+  world?.after(ms, () => {
+    try {
+      answer.answer(run());
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      answer.refuse(error);
+    }
+  });
+}
+
 /** The shared file system. It reports every change to the judges, except for temporary files. */
 export class SharedFiles implements Device {
   readonly hopUs = [SHARED_HOP_US, SHARED_HOP_US] as const;
   readonly handlers: Device['handlers'];
+  /** The total number of bytes that reads have returned. */
+  bytesRead = 0;
+  /** If set, only the files with this prefix count as temporary. */
+  temporaryPrefix: string | undefined;
   readonly #files = new Files();
   /** The extra delay of each machine's calls, in ms. */
   readonly #slowness = new Map<NodeId, number>();
@@ -116,6 +139,7 @@ export class SharedFiles implements Device {
       const { from } = context;
       const run = (): unknown => {
         const result = handler(this.#files, request);
+        if (result instanceof Uint8Array) this.bytesRead += result.length;
         if (operation === 'append' || operation === 'remove') this.#show(operation, request.path, from);
         if (operation === 'rename') {
           this.#show('remove', request.path, from);
@@ -124,8 +148,13 @@ export class SharedFiles implements Device {
         return result;
       };
       const ms = this.#slowness.get(from);
-      return ms === undefined ? run() : this.#later(ms, run, context);
+      return ms === undefined ? run() : answerLater(this.#world, ms, run, context);
     });
+  }
+
+  /** Sets the most bytes per read or append. */
+  limitBlocks(bytes: number): void {
+    this.#files.blockBytes = bytes;
   }
 
   /** Adds a delay of `ms` to each of a machine's calls. 0 removes the delay. */
@@ -153,20 +182,9 @@ export class SharedFiles implements Device {
     return this.#files.list(prefix);
   }
 
-  #later(ms: number, run: () => unknown, context: DeviceContext): undefined {
-    const answer = context.defer();
-    this.#world?.after(ms, () => {
-      try {
-        answer.answer(run());
-      } catch (error) {
-        if (!(error instanceof FileError)) throw error;
-        answer.refuse(error);
-      }
-    });
-  }
-
   #show(how: FileChanged['how'], path: string, by: NodeId): void {
-    if (path.includes('/tmp-')) return;
+    const prefix = this.temporaryPrefix;
+    if (prefix === undefined ? path.includes('/tmp-') : path.startsWith(prefix)) return;
     const text = this.text(path);
     this.#world?.observe({
       kind: 'file-changed',
@@ -179,14 +197,57 @@ export class SharedFiles implements Device {
   }
 }
 
+const READS = new Set(['size', 'list', 'read']);
+
 /** The machines' local disks. They survive crashes unless the script wipes them. */
 export class LocalFiles implements Device {
   readonly hopUs = [LOCAL_HOP_US, LOCAL_HOP_US] as const;
   readonly handlers: Device['handlers'];
   readonly #disks = new Map<NodeId, Files>();
+  #blockBytes = BLOCK_BYTES;
+  #readMs = 0;
+  #writeMs = 0;
+  #failing = '';
+  #errors = 0;
+  #world: DeviceWorld | undefined;
 
   constructor() {
-    this.handlers = handlersOf((_, handler, request, { from }) => handler(this.#disk(from), request));
+    this.handlers = handlersOf((operation, handler, request, context) => {
+      const { from, boot } = context;
+      const run = (): unknown => {
+        if (operation !== this.#failing || this.#errors === 0) return handler(this.#disk(from), request);
+        // The outcome of a failed call is unknown, so every other one takes effect.
+        if (this.#errors-- % 2 === 0) handler(this.#disk(from), request);
+        throw new FileError('failed', `the disk failed to ${operation} ${request.path}`);
+      };
+      const ms = READS.has(operation) ? this.#readMs : this.#writeMs;
+      if (ms === 0) return run();
+      // A crash loses the writes that haven't finished.
+      const isAlive = (): boolean => this.#world?.isUp(from) === true && this.#world.bootOf(from) === boot;
+      return answerLater(this.#world, ms, () => (isAlive() ? run() : undefined), context);
+    });
+  }
+
+  start(world: DeviceWorld): void {
+    this.#world = world;
+  }
+
+  /** Sets the most bytes per read or append on all disks. */
+  limitBlocks(bytes: number): void {
+    this.#blockBytes = bytes;
+    for (const disk of this.#disks.values()) disk.blockBytes = bytes;
+  }
+
+  /** Sets how long all disks take for a call that only reads, and for a call that changes a file. */
+  slow(readMs: number, writeMs: number): void {
+    this.#readMs = readMs;
+    this.#writeMs = writeMs;
+  }
+
+  /** Rejects the next `count` calls of one method with `failed`, on whichever disks they occur. */
+  fail(operation: 'read' | 'append', count: number): void {
+    this.#failing = operation;
+    this.#errors = count;
   }
 
   /** Wipes a machine's disk. */
@@ -203,6 +264,7 @@ export class LocalFiles implements Device {
     const known = this.#disks.get(node);
     if (known !== undefined) return known;
     const files = new Files();
+    files.blockBytes = this.#blockBytes;
     this.#disks.set(node, files);
     return files;
   }
@@ -212,7 +274,7 @@ export class LocalFiles implements Device {
  * Wraps a device's port in the contract's methods. Arguments of the wrong type throw in the caller, so that the
  * mistake isn't blamed on the store.
  */
-export function makeStore(port: unknown): FileStore {
+export function makeStore(port: unknown, blockBytes = BLOCK_BYTES): FileStore {
   const methods = port as Readonly<Record<string, (args: object) => Promise<never>>>;
   const call = (name: string, args: object): Promise<never> => {
     const method = methods[name];
@@ -220,7 +282,7 @@ export function makeStore(port: unknown): FileStore {
     return method(args);
   };
   const store: FileStore = {
-    blockBytes: BLOCK_BYTES,
+    blockBytes,
     size: (path) => call('size', { path: asPath(path, 'size') }),
     list: (prefix) => call('list', { path: asPath(prefix, 'list') }),
     read: (path, offset, length) =>
@@ -235,6 +297,23 @@ export function makeStore(port: unknown): FileStore {
   };
   for (const method of Object.values(store)) Object.freeze(method);
   return Object.freeze(store);
+}
+
+/** Wraps a store, and calls `onChange` if the caller has modified the bytes of one append by the next one. */
+export function watchAppended(store: FileStore, onChange: (path: string) => void): FileStore {
+  let last: { readonly path: string; readonly bytes: Uint8Array; readonly copy: Uint8Array } | undefined;
+  const append: FileStore['append'] = (path, bytes) => {
+    const appended = store.append(path, bytes);
+    if (last !== undefined && !areEqual(last.bytes, last.copy)) onChange(last.path);
+    last = { path, bytes, copy: new Uint8Array(bytes) };
+    return appended;
+  };
+  return Object.freeze({ ...store, append: Object.freeze(append) });
+}
+
+function areEqual(a: Uint8Array, b: Uint8Array): boolean {
+  for (let i = 0; i < b.length; i++) if (a[i] !== b[i]) return false;
+  return true;
 }
 
 function asPath(path: unknown, operation: string): string {

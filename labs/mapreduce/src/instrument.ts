@@ -7,8 +7,8 @@ export interface Instruments {
   /** Reports to the advisory judges. */
   readonly peek?: ((seen: Seen) => void) | undefined;
   readonly sleep: (ms: number) => Promise<void>;
-  readonly recordMs: () => number;
-  readonly keyMs: () => number;
+  readonly recordMs: (line: string) => number;
+  readonly keyMs: (key: string) => number;
   /** Called for each pair that map emits. */
   readonly emitted: (key: string, value: Json, path: string) => void;
 }
@@ -31,7 +31,7 @@ export function instrument(app: Application, instruments: Instruments): Applicat
       }
       observe({ kind: 'mapping', path, line });
       const watchedContext = watching(context, emitted);
-      const ms = recordMs();
+      const ms = recordMs(line);
       if (ms === 0) {
         void app.map(line, watchedContext);
         observe({ kind: 'mapped', path, line });
@@ -48,7 +48,7 @@ export function instrument(app: Application, instruments: Instruments): Applicat
       }
       observe({ kind: 'reducing', key });
       peek?.({ kind: 'reduce-input', key, count: values.length });
-      const ms = keyMs();
+      const ms = keyMs(key);
       if (ms === 0) {
         void app.reduce(key, values, context);
         observe({ kind: 'reduced', key });

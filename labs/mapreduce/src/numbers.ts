@@ -14,3 +14,19 @@ export const EXIT_MS = 5_000;
 
 /** The split size in most tests, which is a handful of lines. */
 export const SPLIT_BYTES = 600;
+
+/** Stretches a time limit in proportion to the worker timeout, if that is longer than usual. */
+export function stretch(ms: number, timeoutMs: number): number {
+  return Math.ceil(ms * Math.max(1, timeoutMs / WORKER_TIMEOUT_MS));
+}
+
+/** The most RPCs that the scale tests allow for a number of workers over some time, apart from tasks and fetches. */
+export function steadyCalls(workers: number, ms: number, timeoutMs: number): number {
+  return 200 + Math.ceil((20 * workers * ms) / Math.min(timeoutMs, 1_000));
+}
+
+/** The limits on a run of a scale test. They leave room for code that polls ten times a second for an hour. */
+export const SCALE_BUDGET = { events: 1_500_000, messages: 400_000, bytes: 200_000_000 };
+
+/** The virtual time limit of a scale test. The deadlines of its jobs come earlier. */
+export const SCALE_TIME_LIMIT_MS = 500_000_000;

@@ -111,12 +111,18 @@ const fail = (): never => {
   throw new Error('this is bad');
 };
 
+/** Throws a string, as JavaScript allows. */
+export const failWithText = (): never => {
+  const thrown: unknown = 'this is bad';
+  throw thrown;
+};
+
 /** Like {@link odd}, but one of its functions always throws. */
 export const failing =
-  (where: 'reduce' | 'partition') =>
+  (where: keyof Application, how = fail) =>
   ({ failures }: Pick<Machine, 'failures'>): Application => ({
     ...odd(),
-    ...(failures === 0 ? {} : { [where]: fail }),
+    ...(failures === 0 ? {} : { [where]: how }),
   });
 
 /** Like {@link odd}, but throws on the first attempts at bad records and at the empty key. */

@@ -11,6 +11,8 @@ const ENGLISH = {
   ],
   'atomic commit/foreign': "{node} removed {path}, which doesn't belong to this job",
   'completion/early exit': "{node} reports that it's finished, but the job isn't over yet",
+  'completion/untold':
+    "{node} reports that it's finished, but it has been cut off since before the job ended",
   'completion/output missing': "the coordinator reports success, but {path} doesn't exist",
   'completion/too early':
     'the coordinator counts {done} reduce tasks as done, but only {count} outputs are committed',
@@ -93,6 +95,8 @@ const ENGLISH = {
   'job completion/failed':
     'The coordinator reports that the job failed ({failure}), but it should have succeeded.',
   'job completion/late': "The job still isn't over after {waited} ms. {progress}",
+  'job completion/late at scale': "The job still isn't over after {waited} ms. {progress} {setting}",
+  setting: 'The test drew these numbers for the job: {values, }.',
   'job completion/never': 'Timed out after {waited} ms waiting for {what}. {progress}',
   'job completion/lines': 'map was called for {count} of the {total} lines of in/0',
   'worker exit/late': "The job ended {waited} ms ago, but these workers haven't finished: {workers and }.",
@@ -116,6 +120,8 @@ const ENGLISH = {
   'another contract': 'mapreduce.ts exports the wrong contract; this lab needs "{contract}"',
   'no function': 'the default export of mapreduce.ts has no function {role}',
   'no method': 'the object returned by {role} in mapreduce.ts has no method {method}()',
+  'bytes modified':
+    'the bytes that were appended to {path} were modified afterward, but the store keeps them',
   'shape of progress': 'progress(): {what}',
 } as const;
 

@@ -13,4 +13,5 @@ export const costBounds = [
   ['ms of a job on several machines', 'map tasks of two workers, ms', 'reduce tasks of two workers, ms'],
   ['bytes of intermediate data in memory between two writes'],
   ['bytes with the combiner, % of those without'],
+  ['input bytes read'],
 ];

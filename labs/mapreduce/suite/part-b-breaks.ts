@@ -13,6 +13,7 @@ const goneForGood = defineTest<Cluster, Input[]>({
     'One worker crashes during a map task and another during a reduce task, and neither restarts. Backup ' +
     'tasks are turned off. The coordinator must notice the silence and reassign their tasks (paper §3.3).',
   points: 1,
+  replacedBy: 'mapreduce/B/scale-worlds',
   servers: 4,
   network: reliable,
   situations: {

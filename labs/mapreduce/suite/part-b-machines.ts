@@ -66,6 +66,7 @@ const lostOneByOne = defineTest<Cluster, Input[]>({
     'Three of four machines are lost with their disks, one by one, from the end of the map phase on. The ' +
     'last worker must redo everything that was lost (paper §3.3).',
   points: 2,
+  replacedBy: 'mapreduce/B/scale-worlds',
   servers: 4,
   network: reliable,
   situations: { 'three machines were lost': 'always' },
@@ -236,6 +237,7 @@ const halfWritten = defineTest<Cluster, Input[]>({
     'data must never be committed or end up in a later output (paper §3.3: an in-progress task writes to ' +
     'a private temporary file).',
   points: 2,
+  replacedBy: 'mapreduce/B/scale-worlds',
   servers: 3,
   network: reliable,
   situations: { 'an output was half written': 'always' },

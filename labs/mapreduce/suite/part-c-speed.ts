@@ -149,6 +149,7 @@ const manyValues = defineTest<Cluster, Input[]>({
     'task, spread over many blocks. No value may be lost at the end of a block or a run (paper §3.1, ' +
     'steps 4 and 5).',
   points: 1,
+  replacedBy: 'mapreduce/C/scale-jobs',
   servers: 2,
   network: reliable,
   situations: { 'the job was done': 'always' },

@@ -9,6 +9,7 @@ import { checkFailure } from './costs.ts';
 import { reliable, unreliable } from './networks.ts';
 import { corners } from './part-c-corners.ts';
 import { speed } from './part-c-speed.ts';
+import { scaleJobs } from './scale-jobs.ts';
 
 const order = defineTest<Cluster, Input[]>({
   id: 'mapreduce/C/partition-and-order',
@@ -185,5 +186,15 @@ const progressReport = defineTest<Cluster, Input[]>({
 export const partC = definePart<Cluster>({
   id: 'C',
   title: "The paper's refinements",
-  tests: [...speed, order, badRecords, failedJob, counters, progressReport, ...corners, ...drawnJobs],
+  tests: [
+    ...speed,
+    order,
+    badRecords,
+    failedJob,
+    counters,
+    progressReport,
+    ...corners,
+    ...drawnJobs,
+    scaleJobs,
+  ],
 });

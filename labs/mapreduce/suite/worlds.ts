@@ -11,6 +11,8 @@ import { drawJob, makeJob, PACE, paceOf, TIME_LIMIT_MS } from './drawn-jobs.ts';
 import type { DrawnJob } from './drawn-jobs.ts';
 import { events } from './events.ts';
 import { reliable } from './networks.ts';
+import { searchedScaleJobs } from './scale-jobs.ts';
+import { searchedScaleWorlds } from './scale-worlds.ts';
 
 const WORLD = {
   ...LINKS,
@@ -256,4 +258,10 @@ function worldsTest(id: string, blows: number, points = 0): Test<Cluster> {
 export const drawnWorlds = [worldsTest('mapreduce/B/worlds', 5, 6)];
 
 /** See `Lab.searched`. */
-export const searched = [worldsTest('mapreduce/search/worlds', 2), ...searchedJobs, events];
+export const searched = [
+  worldsTest('mapreduce/search/worlds', 2),
+  ...searchedJobs,
+  events,
+  searchedScaleWorlds,
+  searchedScaleJobs,
+];

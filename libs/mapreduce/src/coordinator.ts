@@ -35,7 +35,7 @@ export class JobCoordinator implements Coordinator, CoordinatorRpc {
   readonly #heartbeatMs: number;
   readonly #epoch: number;
   readonly #roster = new Roster();
-  readonly #suspicion = new Suspicion();
+  readonly #suspicion: Suspicion;
   #ledger: Ledger;
   #attempts = 0;
   #progress: JobProgress | undefined;
@@ -47,6 +47,7 @@ export class JobCoordinator implements Coordinator, CoordinatorRpc {
     this.#shared = shared;
     this.#timeoutMs = job.workerTimeoutMs ?? DEFAULT_WORKER_TIMEOUT_MS;
     this.#heartbeatMs = this.#timeoutMs / HEARTBEATS_PER_TIMEOUT;
+    this.#suspicion = new Suspicion(this.#timeoutMs);
     this.#epoch = host.random.integer(0, EPOCHS);
     this.#ledger = this.#makeLedger([], new Set());
   }

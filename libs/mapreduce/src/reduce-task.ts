@@ -1,6 +1,6 @@
 import { FileError, outputPath } from '@lockstep/api';
 import type { Application, Json, WorkerDeps } from '@lockstep/api';
-import { ApplicationFailed } from './errors.ts';
+import { ApplicationFailed, guarded } from './errors.ts';
 import type { Lease } from './lease.ts';
 import { byCodeUnits, Merge } from './merge.ts';
 import type { ReduceAssignment, ReducedReport, Source } from './messages.ts';
@@ -46,7 +46,9 @@ export class ReduceTask {
     const { shared } = this.#deps;
     try {
       const app = this.#app;
-      const merge = new Merge(app.compare === undefined ? byCodeUnits : (a, b) => app.compare?.(a, b) ?? 0);
+      const merge = new Merge(
+        app.compare === undefined ? byCodeUnits : (a, b) => guarded(() => app.compare?.(a, b) ?? 0),
+      );
       await merge.open(this.#cursors());
       await this.#reduceAll(merge, lease);
       lease.check();

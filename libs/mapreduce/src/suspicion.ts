@@ -3,8 +3,9 @@ import type { NodeId } from '@lockstep/api';
 /** The minimum number of complaints before a worker is suspected. */
 const LEAST_COMPLAINTS = 2;
 
-/** How long a complaint is remembered. */
+/** A complaint is remembered for at least this long, and for at least this many worker timeouts. */
 const MEMORY_MS = 10_000;
+const MEMORY_TIMEOUTS = 5;
 
 /**
  * Tracks workers that can't reach each other. If one worker can't fetch from another but both reach the coordinator,
@@ -13,6 +14,12 @@ const MEMORY_MS = 10_000;
  */
 export class Suspicion {
   #complaints: { readonly between: readonly NodeId[]; readonly at: number }[] = [];
+  readonly #memoryMs: number;
+
+  /** @param timeoutMs the worker timeout. A worker tries to fetch for that long before each complaint. */
+  constructor(timeoutMs: number) {
+    this.#memoryMs = Math.max(MEMORY_MS, MEMORY_TIMEOUTS * timeoutMs);
+  }
 
   complain(by: NodeId, about: NodeId, now: number): void {
     this.#complaints.push({ between: [by, about], at: now });
@@ -25,7 +32,7 @@ export class Suspicion {
 
   /** Returns true if a worker shouldn't get any tasks for now. */
   isShunned(worker: NodeId, others: readonly NodeId[], now: number): boolean {
-    this.#complaints = this.#complaints.filter(({ at }) => now - at < MEMORY_MS);
+    this.#complaints = this.#complaints.filter(({ at }) => now - at < this.#memoryMs);
     const own = this.#count(worker);
     if (own < LEAST_COMPLAINTS || others.length === 0) return false;
     // Break ties arbitrarily, by id.

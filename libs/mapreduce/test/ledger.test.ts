@@ -104,7 +104,7 @@ describe('the ledger', () => {
 
 describe('suspicion', () => {
   it('falls temporarily on the worker with the most complaints, unless it is the only one left', () => {
-    const suspicion = new Suspicion();
+    const suspicion = new Suspicion(1_000);
     suspicion.complain('n2', 'n1', 0);
     expect(suspicion.isShunned('n1', ['n2', 'n3'], 1)).toBe(false);
     suspicion.complain('n3', 'n1', 5);
@@ -112,5 +112,12 @@ describe('suspicion', () => {
     expect(suspicion.isShunned('n2', ['n1', 'n3'], 6)).toBe(false);
     expect(suspicion.isShunned('n1', [], 6)).toBe(false);
     expect(suspicion.isShunned('n1', ['n2', 'n3'], 60_000)).toBe(false);
+  });
+
+  it('outlasts the wait between two complaints if the worker timeout is long', () => {
+    const suspicion = new Suspicion(30_000);
+    suspicion.complain('n2', 'n1', 30_000);
+    suspicion.complain('n3', 'n1', 60_000);
+    expect(suspicion.isShunned('n1', ['n2', 'n3'], 60_001)).toBe(true);
   });
 });

@@ -10,9 +10,8 @@ import type { Holder, Master, Outcome, Work } from './rpc.ts';
 
 export const contract = MAPREDUCE_CONTRACT;
 
-const POLL_MS = 150;
+const RETRY_MS = 150;
 const MEMORY_BYTES = 32 << 20;
-const PING_MS = 200;
 
 class Threw extends Error {
   at: number | string | undefined;
@@ -83,6 +82,8 @@ function worker(host: Host, masterId: string, app: Application, { shared, local,
   const name = (): string => `${host.id}/${host.random.integer(0, 1e9)}`;
   let boot = name();
   let finished = false;
+  // The job's worker timeout. Until the master's first reply, this guess is long enough for a slow link.
+  let timeout = 3000;
 
   async function mapTask(work: Work & { kind: 'map' }, check: () => void): Promise<Outcome> {
     const counts = new Map<string, number>();
@@ -143,15 +144,15 @@ function worker(host: Host, masterId: string, app: Application, { shared, local,
           const { bytes } =
             node === host.id
               ? await holder.fetch({ file, offset: at, length })
-              : await host.peer<Holder>(node).fetch({ file, offset: at, length }, { timeoutMs: 500 });
+              : await host.peer<Holder>(node).fetch({ file, offset: at, length }, { timeoutMs: 0.5 * timeout });
           if (bytes === null) throw new Missing(node, true);
           blocks.push(bytes);
           at += bytes.length;
           break;
         } catch (error) {
           if (!(error instanceof RpcError)) throw error;
-          if (host.clock.now() - since > 1200) throw new Missing(node, false);
-          await host.clock.sleep(60);
+          if (host.clock.now() - since > 1.2 * timeout) throw new Missing(node, false);
+          await host.clock.sleep(0.06 * Math.max(1000, timeout));
         }
       }
     }
@@ -172,7 +173,12 @@ function worker(host: Host, masterId: string, app: Application, { shared, local,
     let text = '';
     let skipped = 0;
     const write = (line: string): void => void (text += `${line}\n`);
-    const keys = [...groups.keys()].sort((a, b) => app.compare?.(a, b) ?? (a < b ? -1 : 1));
+    const keys = [...groups.keys()];
+    try {
+      keys.sort((a, b) => app.compare?.(a, b) ?? (a < b ? -1 : 1));
+    } catch (error) {
+      throw new Threw(error);
+    }
     for (const key of keys) {
       if (work.skip.includes(key)) {
         skipped++;
@@ -207,7 +213,7 @@ function worker(host: Host, masterId: string, app: Application, { shared, local,
     const drop = new Promise<never>((_, reject) => {
       const ping = (): void => {
         if (ended) return;
-        master.ping({ boot, token: work.token }, { timeoutMs: 400 }).then(
+        master.ping({ boot, token: work.token }, { timeoutMs: 0.4 * timeout }).then(
           (answer) => {
             if (!answer.drop || ended) return;
             dropped = true;
@@ -215,9 +221,9 @@ function worker(host: Host, masterId: string, app: Application, { shared, local,
           },
           () => {},
         );
-        host.clock.after(PING_MS, ping);
+        host.clock.after(timeout / 5, ping);
       };
-      host.clock.after(PING_MS, ping);
+      host.clock.after(timeout / 5, ping);
     });
     const { kind, task, token } = work;
     try {
@@ -246,20 +252,22 @@ function worker(host: Host, masterId: string, app: Application, { shared, local,
         return await call();
       } catch (error) {
         if (!(error instanceof RpcError)) throw error;
-        await host.clock.sleep(POLL_MS);
+        await host.clock.sleep(RETRY_MS);
       }
     }
   }
 
   async function run(): Promise<void> {
     for (let turn = 1; ; turn++) {
-      const work = await insist(() => master.ask({ boot, turn }, { timeoutMs: 600 }));
+      const reply = await insist(() => master.ask({ boot, turn }, { timeoutMs: 0.6 * timeout }));
+      const { work } = reply;
+      timeout = reply.timeout;
       if (work.kind === 'over') break;
       if (work.kind === 'stranger') boot = name();
-      else if (work.kind === 'nothing') await host.clock.sleep(POLL_MS);
+      else if (work.kind === 'nothing') await host.clock.sleep(0.15 * timeout);
       else {
         const outcome = await execute(work);
-        await insist(() => master.tell({ boot, outcome }, { timeoutMs: 600 }));
+        await insist(() => master.tell({ boot, outcome }, { timeoutMs: 0.6 * timeout }));
       }
     }
     finished = true;

@@ -93,7 +93,7 @@ export async function makeMaster(host: Host, job: Job, { shared }: CoordinatorDe
   function banned(boot: string): boolean {
     const others = [...latest.values()].filter((other) => other !== boot && alive(other)).map(nodeOf);
     const own = degree(nodeOf(boot));
-    return own > 1 && others.length > 0 && others.every((other) => degree(other) < own);
+    return own > 1 && others.length > 0 && others.every((other) => degree(other) < own || (degree(other) === own && other < nodeOf(boot)));
   }
 
   function pick(boot: string): Task | undefined {
@@ -154,20 +154,22 @@ export async function makeMaster(host: Host, job: Job, { shared }: CoordinatorDe
     }
   }
 
+  function workFor(from: string, boot: string, turn: number): Work {
+    // If a late message came first, the live boot can look like the old one. It then picks a new name.
+    if (!hear(from, boot)) return { kind: 'stranger' };
+    look();
+    if (over()) return { kind: 'over' };
+    // A duplicate or late request must not take a task, because no worker would receive it.
+    const last = answers.get(boot);
+    if (last !== undefined && turn <= last.turn) return turn === last.turn ? last.work : { kind: 'nothing' };
+    const one = banned(boot) ? undefined : pick(boot);
+    const work: Work = one === undefined ? { kind: 'nothing' } : give(one, boot);
+    answers.set(boot, { turn, work });
+    return work;
+  }
+
   const service: Record<keyof Master, unknown> = {
-    ask: ({ boot, turn }: { boot: string; turn: number }, { from }: { from: string }): Work => {
-      // If a late message came first, the live boot can look like the old one. It then picks a new name.
-      if (!hear(from, boot)) return { kind: 'stranger' };
-      look();
-      if (over()) return { kind: 'over' };
-      // A duplicate or late request must not take a task, because no worker would receive it.
-      const last = answers.get(boot);
-      if (last !== undefined && turn <= last.turn) return turn === last.turn ? last.work : { kind: 'nothing' };
-      const one = banned(boot) ? undefined : pick(boot);
-      const work: Work = one === undefined ? { kind: 'nothing' } : give(one, boot);
-      answers.set(boot, { turn, work });
-      return work;
-    },
+    ask: ({ boot, turn }: { boot: string; turn: number }, { from }: { from: string }) => ({ work: workFor(from, boot, turn), timeout }),
     tell: ({ boot, outcome }: { boot: string; outcome: Outcome }, { from }: { from: string }): null => {
       if (hear(from, boot) && !over()) settle(boot, outcome);
       look();

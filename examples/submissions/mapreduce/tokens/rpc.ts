@@ -18,8 +18,8 @@ export type Outcome = { kind: 'map' | 'reduce'; task: number; token: string } & 
 );
 
 export interface Master {
-  /** Requests from one boot have increasing numbers. */
-  ask(args: { boot: string; turn: number }): Work;
+  /** Requests from one boot have increasing numbers. The reply includes the job's worker timeout. */
+  ask(args: { boot: string; turn: number }): { work: Work; timeout: number };
   tell(args: { boot: string; outcome: Outcome }): null;
   ping(args: { boot: string; token: string }): { drop: boolean };
 }

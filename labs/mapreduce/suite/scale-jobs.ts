@@ -1,0 +1,216 @@
+import type { NodeId } from '@lockstep/api';
+import { drawLogarithmic, drawScales } from '@lockstep/test-harness/services';
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Draw, Test } from '@lockstep/test-harness/suite';
+import type { AppName } from '../src/apps.ts';
+import { COORDINATOR } from '../src/boot.ts';
+import type { Cluster, Expected } from '../src/cluster.ts';
+import * as N from '../src/numbers.ts';
+import { checkFailure } from './costs.ts';
+import { reliable } from './networks.ts';
+import { buildJob, drawSizedJobs } from './sized-jobs.ts';
+import type { BuiltJob, SizedJob } from './sized-jobs.ts';
+
+const MOST_WORKERS = 12;
+
+/** A job whose map tasks all take equally long. */
+const EVEN_JOB = { taskMs: { least: 2_000, usual: 2_000, most: 400_000 } } as const;
+
+interface Plan {
+  readonly sized: readonly SizedJob[];
+  readonly even: { readonly taskMs: number; readonly workers: number; readonly isOneStuck: boolean };
+  /** The applications of jobs that fail, and the time of each call. */
+  readonly failing: readonly AppName[];
+  readonly callMs: number;
+}
+
+function drawPlan(draw: Draw, ofData: number, ofTasks: number): Plan {
+  return {
+    sized: drawSizedJobs(draw, ofData, ofTasks),
+    even: {
+      ...drawScales(draw, EVEN_JOB, 1),
+      workers: drawLogarithmic(draw, 2, MOST_WORKERS),
+      isOneStuck: draw.chance(0.5),
+    },
+    failing: draw.sample(
+      ['failing-combine', 'failing-compare', 'map-throwing-text', 'reduce-throwing-text'] as const,
+      2,
+    ),
+    callMs: draw.integer(0, 1),
+  };
+}
+
+/** Extra time for each task, each failed attempt and each kilobyte of intermediate data. */
+const TASK_MS = 50;
+const FAILED_ATTEMPT_MS = 1_000;
+const KILOBYTE_MS = 20;
+
+/** How much later than two timeouts a coordinator may notice that a worker is silent. */
+const SWEEP_MS = 600;
+
+function checkEqual(cluster: Cluster, name: string, value: number | undefined, wanted: number): void {
+  cluster.bound(name, value ?? 0, { atLeast: wanted, atMost: wanted });
+}
+
+async function playSized(cluster: Cluster, drawn: SizedJob): Promise<void> {
+  const { world, devices } = cluster;
+  const { workerTimeoutMs } = drawn.style;
+  const built = buildJob(drawn);
+  const { options, pairBytes, failures } = built;
+  const nodes = cluster.workers.slice(0, drawn.style.workers);
+  const before = { now: world.now, calls: world.counters().calls, bytesRead: devices.shared.bytesRead };
+  const { shared: sharedBlockBytes, local: localBlockBytes } = options.blockBytes;
+  const { memoryBytes = 0 } = options;
+  const numbers = { ...drawn.sizes, workerTimeoutMs, sharedBlockBytes, localBlockBytes, memoryBytes };
+  const expected = cluster.launch(options, nodes, numbers);
+  const tasks = expected.mapTasks + expected.keys.length;
+  const extraMs = tasks * TASK_MS + (pairBytes / 1_000) * KILOBYTE_MS;
+  await cluster.succeedEventually(
+    N.stretch(N.SLACK_MS + failures * FAILED_ATTEMPT_MS, workerTimeoutMs) + Math.ceil(extraMs),
+  );
+  await cluster.exit(nodes, N.stretch(N.EXIT_MS, workerTimeoutMs));
+  checkEqual(cluster, 'input bytes done in the end', cluster.progress?.inputBytes.done, expected.inputBytes);
+  checkEqual(
+    cluster,
+    'records and keys skipped',
+    cluster.progress?.skipped,
+    built.badRecords + built.badKeys,
+  );
+  const { spills = 0 } = drawn.sizes;
+  if (spills > 0 && options.app === 'scaled') cluster.boundMemory(memoryBytes);
+  const pieces = (expected.mapTasks + spills + drawn.style.fills) * expected.keys.length;
+  const fetches =
+    3 * (pieces + Math.ceil(pairBytes / Math.min(localBlockBytes, 256))) * (1 + 2 * built.badKeys);
+  const atMost =
+    N.steadyCalls(nodes.length, world.now - before.now, workerTimeoutMs) + 10 * (tasks + failures) + fetches;
+  cluster.bound('calls', world.counters().calls - before.calls, { atMost, of: 'calls' });
+  if (failures === 0) checkOnce(cluster, built, expected, devices.shared.bytesRead - before.bytesRead);
+  await checkRestart(cluster, nodes, workerTimeoutMs, expected);
+}
+
+/** Checks that a job without failures did everything once, and that no task read much more than its split. */
+function checkOnce(cluster: Cluster, built: BuiltJob, expected: Expected, bytesRead: number): void {
+  const { watch } = cluster;
+  cluster.bound('map calls beyond one for each record', watch.mapCalls - expected.records, { atMost: 0 });
+  cluster.bound('reduce calls beyond one for each key', watch.reduceCalls - watch.reduced.size, {
+    atMost: 0,
+  });
+  const beyondSplit = built.longestLineBytes + 8 * built.options.blockBytes.shared;
+  cluster.bound('input bytes read', bytesRead, {
+    atMost: 2 * expected.inputBytes + expected.mapTasks * beyondSplit,
+  });
+}
+
+/** Checks that silent workers stop counting, and that a restarted coordinator finds all outputs. */
+async function checkRestart(
+  cluster: Cluster,
+  nodes: readonly NodeId[],
+  timeoutMs: number,
+  { mapTasks }: Expected,
+): Promise<void> {
+  for (const node of nodes) cluster.crash(node);
+  await cluster.sleep(2 * timeoutMs + SWEEP_MS);
+  cluster.bound('workers after a crash', cluster.progress?.workers ?? 0, { atMost: 0 });
+  const before = cluster.watch.reduceCalls;
+  cluster.crash(COORDINATOR);
+  for (const node of [COORDINATOR, ...nodes]) cluster.restart(node);
+  await cluster.succeedEventually(N.stretch(N.SLACK_MS, timeoutMs) + mapTasks * TASK_MS);
+  const again = cluster.watch.reduceCalls - before;
+  cluster.bound('reduce calls on keys whose output was committed', again, { atMost: 0 });
+}
+
+/** The slowdown of the application on a stuck machine. */
+const STUCK = 10_000;
+
+/** However long tasks take, only the task on a stuck machine needs a backup (paper §3.6). */
+async function playEven(cluster: Cluster, { taskMs, workers, isOneStuck }: Plan['even']): Promise<void> {
+  const nodes = cluster.workers.slice(0, workers);
+  const workerTimeoutMs = Math.ceil(taskMs / 2);
+  // The files differ in size, so the input that is done depends on which tasks are.
+  const inputs = Array.from({ length: workers + 1 }, (_, file) => ({
+    path: `in/${file}`,
+    text: `${file} key 1 ${'x'.repeat(file * file)}\n`,
+  }));
+  const pace = { [cluster.worker(0)]: isOneStuck ? STUCK : 1 };
+  const job = { reduceTasks: 2, workerTimeoutMs };
+  cluster.launch({ app: 'scaled', inputs, recordMs: taskMs, pace, job }, nodes, { taskMs, workerTimeoutMs });
+  const { watch } = cluster;
+  const running = isOneStuck ? 2 : 1;
+  const isLastTask = (): boolean => watch.mapped.size === inputs.length && watch.unfinished.size === running;
+  await cluster.poll(isLastTask, 2 * taskMs, taskMs / 10);
+  // By then, every worker has had time to report.
+  await cluster.sleep(workerTimeoutMs);
+  if (isLastTask() && watch.mapCalls === inputs.length) {
+    const { progress } = cluster;
+    const busy = new Set([...watch.unfinished.values()].map(({ of }) => of));
+    const done = inputs.filter(({ path }) => !busy.has(path));
+    checkEqual(cluster, 'workers', progress?.workers, workers);
+    checkEqual(cluster, 'map tasks that run', progress?.map.running, running);
+    checkEqual(
+      cluster,
+      'input bytes done',
+      progress?.inputBytes.done,
+      done.map(({ text }) => text).join('').length,
+    );
+  }
+  const stuckMs = isOneStuck ? N.stretch(N.PER_FAILURE_MS, workerTimeoutMs) + 3 * taskMs : 0;
+  await cluster.succeedEventually(2 * taskMs + stuckMs + N.stretch(N.SLACK_MS, workerTimeoutMs));
+  await cluster.exit(nodes, N.stretch(N.EXIT_MS, workerTimeoutMs));
+  const needed = isOneStuck ? (watch.mappers.get(cluster.worker(0)) ?? 0) : 0;
+  const more = (cluster.progress?.map.backups ?? 0) - needed;
+  cluster.bound('backup tasks though none were needed', Math.max(0, more), { atMost: 0 });
+}
+
+/** Any function of the application may throw, and it may throw any value. */
+async function playFailing(cluster: Cluster, app: AppName, callMs: number): Promise<void> {
+  // Each file has one key, so keys are first compared in the reduce task.
+  const inputs = [3, 4].map((key) => ({ path: `in/${key}`, text: `${key} word\n`.repeat(6) }));
+  const job = { reduceTasks: 1, workerTimeoutMs: N.WORKER_TIMEOUT_MS };
+  cluster.launch({ app, inputs, recordMs: callMs, keyMs: callMs, job }, cluster.workers.slice(0, 2), {});
+  await cluster.finish(N.SLACK_MS + 4 * N.PER_FAILURE_MS);
+  // A worker doesn't have to call the combiner.
+  if (app !== 'failing-combine' || cluster.progress?.state === 'failed') await checkFailure(cluster, 0);
+}
+
+async function play(cluster: Cluster, { sized, even, failing, callMs }: Plan): Promise<void> {
+  const jobs = [
+    ...sized.map((job) => () => playSized(cluster, job)),
+    () => playEven(cluster, even),
+    ...failing.map((app) => () => playFailing(cluster, app, callMs)),
+  ];
+  for (const playJob of jobs) {
+    await playJob();
+    cluster.stop();
+    // No message or write of this job may reach the next one.
+    await cluster.sleep(1_000);
+  }
+  cluster.reached('all jobs were done');
+}
+
+function scaleTest(id: string, plan: (draw: Draw) => Plan, points = 0): Test<Cluster> {
+  return defineTest<Cluster, Plan>({
+    id,
+    title: 'Large jobs',
+    about:
+      'The seed picks the block sizes, and gives each job a few extreme sizes: long lines, or many values, ' +
+      'tasks, spills, counters or bad records. Every output must match a sequential run, and the progress ' +
+      'must be exact. Tasks that all take minutes need no backup (paper §3.6, §4).',
+    points,
+    general: true,
+    settings: { showsProgress: true },
+    servers: MOST_WORKERS,
+    network: reliable,
+    budget: N.SCALE_BUDGET,
+    timeLimitMs: N.SCALE_TIME_LIMIT_MS,
+    situations: { 'all jobs were done': 'always' },
+    plan,
+    world: ({ even }: Plan) => ({ servers: Math.max(3, even.workers) }),
+    run: play,
+  });
+}
+
+/** Runs jobs with extreme sizes on healthy machines. */
+export const scaleJobs = scaleTest('mapreduce/C/scale-jobs', (draw) => drawPlan(draw, 2, 4), 1);
+
+/** See `Lab.searched`. */
+export const searchedScaleJobs = scaleTest('mapreduce/search/scale-jobs', (draw) => drawPlan(draw, 1, 1));

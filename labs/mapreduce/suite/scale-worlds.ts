@@ -1,0 +1,276 @@
+import { DEFAULT_WORKER_TIMEOUT_MS } from '@lockstep/api';
+import type { NodeId } from '@lockstep/api';
+import { compose } from '@lockstep/test-harness/faults';
+import { cut, drawnNetwork } from '@lockstep/test-harness/services';
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Draw, Test } from '@lockstep/test-harness/suite';
+import { COORDINATOR } from '../src/boot.ts';
+import type { Cluster, Expected } from '../src/cluster.ts';
+import { BLOCK_BYTES } from '../src/file-stores.ts';
+import * as N from '../src/numbers.ts';
+import { broken } from '../src/words.ts';
+import { distances, reliable } from './networks.ts';
+import { drawRounds, drawSearchedRounds, MOST_WORKERS, stepMsOf } from './scale-rounds.ts';
+import type { Round } from './scale-rounds.ts';
+
+const REDUCE_TASKS = 3;
+
+/** Every file has one record with each of these keys. The default partition gives each reduce task one of them. */
+const KEYS = ['a', 'e', 'g'];
+
+/** The record and the key whose calls take long. */
+const LONG_RECORD = '0 a 1';
+const LONG_KEY = 'a';
+
+/** The time of the other map calls. It's long enough for every worker to get a task. */
+const RECORD_MS = 40;
+
+/** A round in progress, with its time limits. */
+interface Running extends Round {
+  readonly cluster: Cluster;
+  readonly nodes: readonly NodeId[];
+  readonly expected: Expected;
+  /** The total time of the application's calls, and of the calls to slow stores and over slow links. */
+  readonly workMs: number;
+  /** The time limit for the job without failures, and the extra time for each failure. */
+  readonly jobMs: number;
+  readonly failureMs: number;
+}
+
+function start(cluster: Cluster, round: Round): Running {
+  const { kind, conditions, faults, style } = round;
+  const { workerTimeoutMs, mapMs, reduceMs } = conditions;
+  const { shared, local } = cluster.devices;
+  const nodes = cluster.workers.slice(0, round.workers);
+  for (const node of [COORDINATOR, ...nodes]) shared.slow(node, conditions.sharedMs);
+  local.slow(conditions.diskReadMs, conditions.diskWriteMs);
+  local.fail(style.failing, faults.diskErrors);
+  useNetwork(cluster, round, kind === 'faults');
+  const inputs = Array.from({ length: nodes.length + 1 }, (_, file) => ({
+    path: `in/${file}`,
+    text: KEYS.map((key) => `${file} ${key} ${file + 1}\n`).join(''),
+  }));
+  const expected = cluster.launch(
+    {
+      app: 'scaled',
+      inputs,
+      recordMs: RECORD_MS,
+      longCalls: [
+        [LONG_RECORD, mapMs],
+        [LONG_KEY, reduceMs],
+      ],
+      blockBytes: { shared: BLOCK_BYTES, local: BLOCK_BYTES },
+      job: {
+        reduceTasks: REDUCE_TASKS,
+        backupTasks: kind === 'faults' && style.backupTasks,
+        ...(workerTimeoutMs === DEFAULT_WORKER_TIMEOUT_MS ? {} : { workerTimeoutMs }),
+      },
+    },
+    nodes,
+    { ...conditions, ...faults },
+  );
+  // Twenty calls for each task, and five for each piece of map output.
+  const steps = 20 * (inputs.length + REDUCE_TASKS) + 5 * inputs.length * REDUCE_TASKS;
+  const workMs = expected.mapMs + mapMs + reduceMs + steps * stepMsOf(conditions);
+  const jobMs = workMs + N.stretch(N.SLACK_MS, workerTimeoutMs);
+  return {
+    ...round,
+    cluster,
+    nodes,
+    expected,
+    workMs,
+    jobMs,
+    failureMs: N.stretch(N.PER_FAILURE_MS, workerTimeoutMs),
+  };
+}
+
+function useNetwork({ network }: Cluster, { conditions, style }: Round, isFaulty: boolean): void {
+  const { loses, againMs } = style;
+  const base = isFaulty
+    ? drawnNetwork({ loses, againMs, reorders: false, strays: 0, bytesPerMs: 0 })
+    : reliable();
+  network.use(compose(base, distances(conditions.coordinatorLinkMs, conditions.workerLinkMs)));
+}
+
+/** Waits until a long call that started at `sinceMs` or later is running, and returns its worker. */
+async function untilLongCall(running: Running, sinceMs = 0): Promise<NodeId | undefined> {
+  const { cluster, conditions, jobMs, failureMs } = running;
+  const name = conditions.mapMs === 0 ? `reduce ${LONG_KEY}` : `map in/0 ${LONG_RECORD}`;
+  const caller = (): NodeId | undefined => {
+    const call = cluster.watch.unfinished.get(name);
+    return call !== undefined && call.atMs >= sinceMs ? call.node : undefined;
+  };
+  await cluster.poll(() => caller() !== undefined, jobMs + failureMs, conditions.workerTimeoutMs);
+  return cluster.isOver ? undefined : caller();
+}
+
+function takeAway({ cluster, style }: Running, nodes: readonly NodeId[]): void {
+  for (const node of nodes) {
+    if (style.away === 'crash') cluster.crash(node);
+    else if (style.away === 'cut') cluster.network.disconnect(node);
+    else cluster.world.pause(node);
+  }
+}
+
+function bringBack({ cluster }: Running, nodes: readonly NodeId[]): void {
+  for (const node of nodes) {
+    cluster.network.connect(node);
+    cluster.world.resume(node);
+    cluster.restart(node);
+  }
+}
+
+async function keepAway(running: Running, nodes: readonly NodeId[], ms: number): Promise<void> {
+  if (ms === 0) return;
+  takeAway(running, nodes);
+  await running.cluster.sleep(ms);
+  bringBack(running, nodes);
+}
+
+/** Restarts a machine whenever the long call has started again. By default, that machine is the call's worker. */
+async function interrupt(running: Running, times: number, victim?: NodeId): Promise<void> {
+  const { cluster } = running;
+  for (let i = 0, sinceMs = 0; i < times; i++, sinceMs = cluster.world.now) {
+    const caller = await untilLongCall(running, sinceMs);
+    if (caller === undefined) return;
+    cluster.crash(victim ?? caller);
+    cluster.restart(victim ?? caller);
+  }
+}
+
+/** Slowness and a short pause are no reason to repeat any work. */
+async function playCalm(running: Running): Promise<void> {
+  const { cluster, nodes, conditions, expected, style, jobMs } = running;
+  const { world, watch } = cluster;
+  const { now } = world;
+  if (style.since === 'reduce') await cluster.poll(() => watch.mapped.size === expected.records, jobMs);
+  else await cluster.poll(() => watch.mapped.size > 0, jobMs);
+  const paused = cluster.draw.pick([COORDINATOR, ...nodes]);
+  world.pause(paused);
+  await cluster.sleep(Math.floor(conditions.workerTimeoutMs / 3));
+  world.resume(paused);
+  await cluster.succeedEventually(Math.max(0, now + jobMs + conditions.workerTimeoutMs - world.now));
+  cluster.bound('map calls beyond one for each record', watch.mapCalls - expected.records, { atMost: 0 });
+  cluster.bound('reduce calls beyond one for each key', watch.reduceCalls - KEYS.length, { atMost: 0 });
+}
+
+/** However long or frequent the faults were, the job must finish soon after the last one. */
+async function playFaults(running: Running): Promise<void> {
+  const { cluster, nodes, faults, style, workMs, jobMs, failureMs } = running;
+  if (style.since !== 'start') await untilLongCall(running);
+  await keepAway(running, [COORDINATOR], faults.coordinatorAwayMs);
+  await keepAway(running, nodes, faults.allWorkersAwayMs);
+  await interrupt(running, faults.workerRestarts);
+  await interrupt(running, faults.coordinatorRestarts, COORDINATOR);
+  useNetwork(cluster, running, false);
+  const withinMs = jobMs + workMs + (nodes.length + 2) * failureMs + faults.diskErrors * (workMs + failureMs);
+  const absent = faults.oneWorkerAwayMs > 0 ? await untilLongCall(running) : undefined;
+  if (absent === undefined) return cluster.succeedEventually(withinMs);
+  takeAway(running, [absent]);
+  await cluster.succeedEventually(withinMs);
+  await cluster.sleep(faults.oneWorkerAwayMs);
+  if (cluster.isFinished(absent))
+    cluster.world.fail(broken('completion/untold', { node: absent }, { node: absent }));
+  bringBack(running, [absent]);
+}
+
+/** The workers that are left must repeat the lost map tasks, and no others (paper §3.3). */
+async function playLost(running: Running): Promise<void> {
+  const { cluster, nodes, expected, workMs, jobMs, failureMs } = running;
+  const { draw, watch } = cluster;
+  const caller = await untilLongCall(running);
+  const others = draw.sample(
+    nodes.filter((node) => node !== caller),
+    nodes.length - 1,
+  );
+  const count = draw.pick([1, draw.integer(0, nodes.length), nodes.length]);
+  const lost = [...(caller === undefined ? [] : [caller]), ...others].slice(
+    0,
+    Math.min(count, nodes.length - 1),
+  );
+  const again = lost.reduce((sum, node) => sum + (watch.mappers.get(node) ?? 0), 0);
+  for (const node of lost) cluster.crash(node, 'lost');
+  await cluster.succeedEventually(jobMs + workMs + lost.length * failureMs);
+  const atMost = Math.ceil(1.2 * (expected.records + again)) + KEYS.length;
+  cluster.bound('map calls after the loss of a machine', watch.mapCalls, { atMost });
+}
+
+/** Extra time to find the worker that the others can't reach, and to work around it. */
+const APART_MS = 30_000;
+
+/** The job can finish on either side of the partition, so it must. */
+async function playApart({ cluster, nodes, conditions, workMs }: Running): Promise<void> {
+  const victim = cluster.draw.pick(nodes);
+  cut(
+    cluster.network,
+    [victim],
+    nodes.filter((node) => node !== victim),
+  );
+  await cluster.succeedEventually(4 * workMs + N.stretch(APART_MS, conditions.workerTimeoutMs));
+}
+
+const PLAYS = { calm: playCalm, faults: playFaults, lost: playLost, apart: playApart } as const;
+
+/** Returns how many RPCs a round may have made after `ms`. */
+function mostCalls({ kind, nodes, conditions, faults, expected }: Running, ms: number): number {
+  const pieces = expected.mapTasks * REDUCE_TASKS;
+  const oneJob = 10 * (expected.mapTasks + REDUCE_TASKS) + 3 * pieces;
+  const steady = N.steadyCalls(nodes.length, ms, conditions.workerTimeoutMs);
+  if (kind === 'calm') return steady + oneJob;
+  const repeats = 4 + faults.workerRestarts + faults.coordinatorRestarts + faults.diskErrors;
+  // While a worker is away, every fetch from it may be retried at the steady rate.
+  const isWorkerAway =
+    kind !== 'faults' || faults.allWorkersAwayMs + faults.oneWorkerAwayMs + faults.diskErrors > 0;
+  const retries = isWorkerAway ? N.steadyCalls(pieces, ms, conditions.workerTimeoutMs) : 0;
+  return steady + repeats * oneJob + retries;
+}
+
+async function playRound(cluster: Cluster, round: Round): Promise<void> {
+  const { world } = cluster;
+  const { now } = world;
+  const { calls } = world.counters();
+  const running = start(cluster, round);
+  const { kind, conditions, style, nodes, workMs, failureMs } = running;
+  await PLAYS[kind](running);
+  const stepMs = stepMsOf(conditions);
+  // After a failure, a worker may finish a task that is no longer needed before it asks again.
+  const busyMs = kind === 'calm' ? 10 * stepMs : workMs + failureMs;
+  await cluster.exit(nodes, N.stretch(N.EXIT_MS, conditions.workerTimeoutMs) + busyMs);
+  const atMost = mostCalls(running, world.now - now);
+  cluster.bound('calls', world.counters().calls - calls, { atMost, of: 'calls' });
+  cluster.stop();
+  cluster.network.heal();
+  // No message or write of this job may reach the next one.
+  await cluster.sleep(style.againMs + 2 * stepMs + 100);
+}
+
+function scaleTest(id: string, plan: (draw: Draw) => Round[], points = 0): Test<Cluster> {
+  return defineTest<Cluster, Round[]>({
+    id,
+    title: 'Long, slow and crowded jobs',
+    about:
+      'The seed picks the worker timeout, the number of workers, and the speed of tasks, stores and links. ' +
+      'Slowness alone must not make a task run twice. In other jobs, machines are away for minutes, restart ' +
+      'many times or get disk errors. Each job must finish soon after its last fault (paper §3.3).',
+    points,
+    general: true,
+    settings: { countsEveryJob: true },
+    servers: MOST_WORKERS,
+    network: reliable,
+    budget: N.SCALE_BUDGET,
+    timeLimitMs: N.SCALE_TIME_LIMIT_MS,
+    situations: { 'all jobs were done': 'always' },
+    plan,
+    world: (rounds: Round[]) => ({ servers: Math.max(1, ...rounds.map(({ workers }) => workers)) }),
+    async run(cluster, rounds) {
+      for (const round of rounds) await playRound(cluster, round);
+      cluster.reached('all jobs were done');
+    },
+  });
+}
+
+/** Runs small jobs with extreme durations, delays, options and numbers of faults. */
+export const scaleWorlds = scaleTest('mapreduce/B/scale-worlds', drawRounds, 5);
+
+/** See `Lab.searched`. */
+export const searchedScaleWorlds = scaleTest('mapreduce/search/scale-worlds', drawSearchedRounds);

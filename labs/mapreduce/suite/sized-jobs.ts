@@ -1,0 +1,185 @@
+import { drawEach, drawLogarithmic, drawScaledRounds } from '@lockstep/test-harness/services';
+import type { Drawn, Scaled } from '@lockstep/test-harness/services';
+import type { Draw } from '@lockstep/test-harness/suite';
+import type { JobOptions } from '../src/cluster.ts';
+import { COUNTED, FLAKY, LISTED, POISON, VENOM } from '../src/scaled-apps.ts';
+
+/* The jobs of `mapreduce/C/scale-jobs`. The handout states the ranges. */
+
+const MIB = 1_048_576;
+
+/** The sizes of the data. Each has an input file of its own. */
+const DATA = {
+  /** The lines in one file. Each has its own key. */
+  records: { least: 0, usual: 0, most: 6_000 },
+  /** The values of one key. */
+  values: { least: 0, usual: 0, most: 180_000 },
+  /** The length of one line, which also becomes a value and a line of output. */
+  recordBytes: { least: 0, usual: 0, most: 1.5 * MIB },
+  keyBytes: { least: 0, usual: 0, most: 90_000 },
+  counters: { least: 0, usual: 0, most: 350 },
+} as const;
+
+/** The amounts that a coordinator or worker has to keep track of. */
+const TASKS = {
+  files: { least: 0, usual: 0, most: 180 },
+  /** The splits of one file. Most of them contain no start of a line. */
+  splits: { least: 0, usual: 0, most: 1_400 },
+  reduceTasks: { least: 1, usual: 2, most: 350 },
+  /** How often one map task fills its memory. */
+  spills: { least: 0, usual: 0, most: 350 },
+  /** The bad records in one split. The job also gets up to {@link MOST_BAD_KEYS} bad keys. */
+  badRecords: { least: 0, usual: 0, most: 140 },
+} as const;
+
+const STYLE = {
+  app: ['scaled', 'scaled', 'scaled-with-all'],
+  workers: [1, 2, 3],
+  workerTimeoutMs: [100, 1_000, 10_000],
+  /** The part of the pairs that fills the memory. */
+  bulk: ['key', 'text', 'list'],
+  /** For a job with large data: the splits of the largest file, and how many times the data fills the memory. */
+  pieces: [0, 0, 3],
+  fills: [0, 0, 6],
+  /** `flaky` makes many tasks fail a few times each. `late` puts a bad record far into a split. */
+  trouble: ['none', 'flaky', 'late'],
+} as const;
+
+/** A job with a few extreme sizes. */
+export interface SizedJob {
+  readonly sizes: Partial<Scaled<typeof DATA & typeof TASKS>>;
+  readonly style: Drawn<typeof STYLE>;
+  /** The smallest block size of each store. A job with much data gets larger blocks. */
+  readonly blockBytes: { readonly shared: number; readonly local: number };
+}
+
+/** Draws jobs with large data, and then jobs with many tasks. A job that had both would take too long. */
+export function drawSizedJobs(draw: Draw, ofData: number, ofTasks: number): SizedJob[] {
+  const drawBlock = (): number => draw.pick([16, 256, drawLogarithmic(draw, 16, MIB)]);
+  return [
+    ...drawScaledRounds(draw, DATA, { rounds: ofData, extremes: 2 }),
+    ...drawScaledRounds(draw, TASKS, { rounds: ofTasks, extremes: 1 }),
+  ].map((sizes) => ({
+    sizes,
+    style: drawEach(draw, STYLE),
+    blockBytes: { shared: drawBlock(), local: drawBlock() },
+  }));
+}
+
+const MOST_BAD_KEYS = 12;
+
+/** The position of a late bad record. Every attempt maps the records before it again. */
+const LATE_RECORD = 1_100;
+
+/** The memory limit of a job with many spills. Each of its large records emits about this much. */
+const SPILL_BYTES = 256;
+
+/** The approximate limit on the blocks of a job's data, and on its pieces of map output. */
+const MOST_BLOCKS = 150;
+const MOST_PIECES = 3_000;
+
+/** The fields of a record after its number. See `scaled-apps.ts`. */
+type Line = readonly [key: string, copies: number, text?: string];
+
+const times = <T>(length: number, make: (i: number) => T): T[] => Array.from({ length }, (_, i) => make(i));
+
+/** Returns text of about `bytes` bytes. It has multi-byte characters, and its period matches no block size. */
+function filler(bytes: number): string {
+  return 'abcdefghijklmnopqrstuvwxyzé01234567'.repeat(Math.floor(bytes / 36)) + 'x'.repeat(bytes % 36);
+}
+
+function bulkyLine(bulk: SizedJob['style']['bulk'], i: number): Line {
+  if (bulk === 'key') return [`${filler(SPILL_BYTES)}${i % 50}`, 1];
+  return ['bulk', 0, `${bulk === 'list' ? LISTED : ''}${i}${filler(SPILL_BYTES)}`];
+}
+
+/** Returns the lines of each input file. */
+function filesOf({ sizes, style }: SizedJob): (readonly Line[])[] {
+  const { records = 0, values = 0, recordBytes = 0, keyBytes = 0, counters = 0 } = sizes;
+  const { files = 0, splits = 0, reduceTasks = 2, spills = 0, badRecords = 0 } = sizes;
+  // With skipping on, a record that fails on two machines would be skipped.
+  const flaky = style.trouble === 'flaky' && badRecords === 0 && splits === 0 ? FLAKY : '';
+  const late = style.trouble === 'late' ? Math.min(records - 1, LATE_RECORD) : -1;
+  return [
+    [['constructor', 1, COUNTED], ...times(Math.min(reduceTasks, 30), (i): Line => [`k${i}`, 1])],
+    ...times(files + 1, (i): Line[] => [[`k${i % 7}`, 1, i < 12 ? flaky : '']]),
+    times(records, (i): Line => [`k${i}`, 1, i === late ? POISON : '']),
+    values === 0 ? [] : [['k0', values]],
+    recordBytes === 0
+      ? []
+      : [
+          ['k1', 1],
+          ['k1', 0, filler(recordBytes)],
+          ['k2', 1],
+        ],
+    keyBytes === 0 ? [] : times(2, (i): Line => [`${filler(keyBytes - 1)}${i}`, 1]),
+    times(counters, (i): Line => [`counter-${i}`, 0, COUNTED]),
+    times(Math.ceil(splits / 60), (i): Line => [`k${i}`, 0, filler(52)]),
+    times(spills, (i) => bulkyLine(style.bulk, i)),
+    badRecords === 0 ? [] : [['k0', 1], ...times(badRecords, (): Line => ['k0', 1, POISON]), ['k1', 1]],
+    times(Math.min(badRecords, MOST_BAD_KEYS), (i): Line => [`${VENOM}${i}`, 1]),
+  ].filter((lines): lines is Line[] => lines.length > 0);
+}
+
+/** A job's options, and the amounts that its limits are derived from. */
+export interface BuiltJob {
+  readonly options: JobOptions & Required<Pick<JobOptions, 'blockBytes'>>;
+  /** The size of the intermediate data, if each pair is stored by itself. */
+  readonly pairBytes: number;
+  readonly longestLineBytes: number;
+  readonly badRecords: number;
+  readonly badKeys: number;
+  /** The most attempts in which the application throws. */
+  readonly failures: number;
+}
+
+const isBad = (record: string): boolean => record.endsWith(POISON) || record.startsWith(VENOM);
+
+/** Builds the inputs and options of a job. */
+export function buildJob(drawn: SizedJob): BuiltJob {
+  const { sizes, style, blockBytes } = drawn;
+  const files = filesOf(drawn);
+  const inputs = files.map((lines, file) => ({
+    path: file === 0 ? 'in/a b,c:d.txt' : `in/${file}`,
+    text: lines.map(([key, copies, text = ''], i) => `${i} ${key} ${copies} ${text}\n`).join(''),
+  }));
+  const all = files.flat();
+  const sum = (of: (line: Line) => number): number => all.reduce((total, line) => total + of(line), 0);
+  const pairBytes = sum(([key, copies, text = '']) => (copies + 1) * (key.length + 16) + text.length);
+  const badRecords = sum(([, , text]) => Number(text === POISON));
+  const badKeys = sum(([key]) => Number(isBad(key)));
+  const { splits = 0, spills = 0, reduceTasks = 2 } = sizes;
+  const largest = Math.max(...inputs.map(({ text }) => text.length));
+  const isLarge = sizes.records !== undefined;
+  const pieces = isLarge ? style.pieces : splits;
+  const memoryBytes = isLarge && style.fills > 0 ? Math.ceil(pairBytes / style.fills) : undefined;
+  // Every attempt reads its input again.
+  const leastBlock = Math.ceil(Math.max(pairBytes, largest * badRecords, splits * 16) / MOST_BLOCKS);
+  return {
+    options: {
+      app: style.app,
+      inputs,
+      isBad,
+      ...(spills > 0 ? { memoryBytes: SPILL_BYTES } : memoryBytes === undefined ? {} : { memoryBytes }),
+      blockBytes: {
+        shared: Math.max(blockBytes.shared, leastBlock),
+        local: Math.max(blockBytes.local, leastBlock),
+      },
+      job: {
+        reduceTasks: Math.min(reduceTasks, Math.ceil(MOST_PIECES / (files.length + splits + spills))),
+        workerTimeoutMs: style.workerTimeoutMs,
+        backupTasks: false,
+        ...(pieces > 0 ? { splitBytes: Math.max(1, Math.round(largest / pieces)) } : {}),
+        ...(badRecords > 0 ? { skipBadRecords: true } : {}),
+      },
+    },
+    pairBytes,
+    longestLineBytes: all.reduce(
+      (most, [key, , text = '']) => Math.max(most, 2 * (key.length + text.length) + 16),
+      0,
+    ),
+    badRecords,
+    badKeys,
+    failures: 2 * (badRecords + badKeys) + style.workers * sum(([, , text]) => Number(text === FLAKY)),
+  };
+}
