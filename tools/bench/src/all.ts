@@ -1,7 +1,8 @@
 /**
- * `nx run bench:all` measures the headline figures. Each is the ratio of two commands that run alternately, so other
- * load on the machine affects both. `--beside FOLDER` adds comparisons with the version of Lockstep installed there.
- * `--rounds N` sets the number of rounds (default 3), and `--only WORD` selects the lines that contain WORD.
+ * `nx run bench:all` measures the headline figures. Each figure compares the times of two commands. The commands take
+ * turns, so other load on the machine affects both. `--beside FOLDER` adds comparisons with the version of Lockstep
+ * installed there. `--rounds N` sets the number of rounds (default 3), and `--only WORD` selects the lines that
+ * contain WORD.
  */
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,7 +13,7 @@ import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { historyOf } from './history.ts';
 import { median, timed, type Cost } from './measure.ts';
 
-/** Both versions grade the other one's examples, so that they get the same class. */
+/** Both versions grade the same class: the examples of the version named by `--beside`. */
 const CLASS = 'examples/submissions/raft';
 const LABS = ['mapreduce', 'primary-backup', 'raft', 'kv', 'shardkv'];
 const COMMAND = 'tools/cli/bin/lockstep.mjs';
@@ -47,7 +48,7 @@ function lockstep(root: string, ...args: readonly string[]): string {
   return [process.execPath, join(root, COMMAND), ...args].map((part) => `'${part}'`).join(' ');
 }
 
-/** Returns the commands to compare with another version. */
+/** Returns the benchmarks that compare this version with another one. */
 function besideOther(other: string): Pair[] {
   const history = join(folder, 'history.jsonl');
   writeFileSync(history, historyOf({ operations: 100_000, clients: 50, keys: 10, values: Infinity }));
@@ -62,9 +63,9 @@ function besideOther(other: string): Pair[] {
       ours: () => lockstep(REPO_ROOT, 'test', ...LABS, '--seeds', '1'),
       theirs: () => LABS.map((lab) => lockstep(other, 'test', lab, '--seeds', '1')).join(' && '),
     },
-    ...LABS.map((lab) => both(`one seed of ${lab}, over ${other}`, 'test', lab, '--seeds', '1')),
+    ...LABS.map((lab) => both(`one seed of ${lab}, compared with ${other}`, 'test', lab, '--seeds', '1')),
     gradeClass(other),
-    both(`a history of 100,000 operations, over ${other}`, 'check', history),
+    both(`a history of 100,000 operations, compared with ${other}`, 'check', history),
   ];
 }
 
@@ -72,7 +73,7 @@ function gradeClass(other: string): Pair {
   const grade = (root: string): string =>
     lockstep(root, 'grade', join(other, CLASS), '--lab', 'raft', '--seeds', '5', '--out', newOutput());
   return {
-    title: `the class of Raft examples with five seeds, over ${other}`,
+    title: `the class of Raft examples with five seeds, compared with ${other}`,
     ours: () => grade(REPO_ROOT),
     theirs: () => grade(other),
   };
@@ -82,7 +83,7 @@ async function wordCount(): Promise<Pair> {
   const input = join(folder, 'text');
   await generateText({ seed: '1', files: 8, bytes: 30_000_000, words: 20_000, folder: input });
   return {
-    title: 'word count of 30 MB with two workers, over awk and sort',
+    title: 'word count of 30 MB with two workers, compared with awk and sort',
     ours: () =>
       lockstep(
         REPO_ROOT,
@@ -109,7 +110,7 @@ async function compare({ title, ours, theirs }: Pair): Promise<void> {
   const ratio = (of: keyof Cost): string =>
     median(counted.map(([own, other]) => own[of] / other[of])).toFixed(2);
   const seconds = median(counted.map(([own]) => own.wall)).toFixed(2);
-  const text = `${ratio('wall')} times its time, ${ratio('cpu')} times its CPU time (${seconds} s)`;
+  const text = `${ratio('wall')} times the wall time, ${ratio('cpu')} times the CPU time (${seconds} s)`;
   process.stdout.write(`${title}: ${text}\n`);
 }
 

@@ -28,6 +28,6 @@ for (let round = 0; round < ROUNDS; round++) {
   const { rows, processorMs: containedMs } = await runReference([info], info);
   if (rows.map(({ traceHash }) => traceHash).join() !== bare.join()) throw new Error('the runs differ');
   ratios.push(containedMs / bareMs);
-  print(`trusted ${(bareMs / 1000).toFixed(2)} s, contained ${(containedMs / 1000).toFixed(2)} s`);
+  print(`without the sandbox ${(bareMs / 1000).toFixed(2)} s, with it ${(containedMs / 1000).toFixed(2)} s`);
 }
-print(`contained takes ${median(ratios).toFixed(2)} times the CPU time`);
+print(`the sandbox takes ${median(ratios).toFixed(2)} times the CPU time`);

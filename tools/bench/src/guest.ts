@@ -1,4 +1,7 @@
-/** `nx run bench:guest` measures how fast the guest machine runs a compute-only program, and hashes its state. */
+/**
+ * `nx run bench:guest` measures how fast the guest machine runs a compute-only program, and how long it takes to hash
+ * the machine's state.
+ */
 import { createMachine, guestImage } from '@lockstep/guest-machine';
 import { median, print } from './measure.ts';
 

@@ -1,6 +1,6 @@
 /**
- * `nx run bench:linearizability` measures the time to check a thousand operations on one key, by number of clients.
- * Unique values need no search, while repeated values need a full one.
+ * `nx run bench:linearizability` times the checker on a thousand operations on one key, with different numbers of
+ * clients. The checker needs no search if all written values are unique, and a full search if values repeat.
  */
 import { check, formatNamed, HistoryReader } from '@lockstep/linearizability';
 import { historyOf } from './history.ts';

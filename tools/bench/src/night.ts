@@ -28,5 +28,5 @@ for (const lab of labs) {
   print(`${lab.id}: ${cost.toFixed(1)} s of CPU time per seed`);
 }
 const hours = (Number(options.students) * Number(options.seeds) * sum) / 3600;
-print(`${options.students} students, ${options.seeds} seeds: ${hours.toFixed(0)} hours of a core,`);
-print(`which are ${Math.ceil(hours / Number(options.hours))} cores for ${options.hours} hours`);
+print(`${options.students} students, ${options.seeds} seeds: ${hours.toFixed(0)} core-hours,`);
+print(`or ${Math.ceil(hours / Number(options.hours))} cores for ${options.hours} hours`);

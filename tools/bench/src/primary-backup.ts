@@ -1,6 +1,6 @@
 /**
- * `nx run bench:primary-backup` measures what fault tolerance costs the key/value guest, in virtual time, for three
- * round-trip times between the servers.
+ * `nx run bench:primary-backup` measures how much replication slows down the key/value guest, in virtual time. It
+ * tries three round-trip times between the servers.
  */
 import { measureReference } from './reference.ts';
 import { print } from './measure.ts';

@@ -1,6 +1,6 @@
 /**
- * `nx run bench:shardkv` measures writes per virtual second with 1 to 16 groups. It also measures how writes suffer
- * when a third group joins two and four of twelve shards move.
+ * `nx run bench:shardkv` measures writes per virtual second with 1 to 16 groups. It also measures how much writes
+ * slow down when a third group joins, which moves four of the twelve shards.
  */
 import { measureReference } from './reference.ts';
 import { print } from './measure.ts';

@@ -5,7 +5,7 @@ import { readingSizeOf, type ReadingSize } from '@lockstep/test-harness/shrink';
 import { join } from 'node:path';
 import { print } from './measure.ts';
 
-/** The number of seeds in which to look for a failing run. */
+/** How many seeds to try when looking for a failing run. */
 const SEEDS = 5;
 /** The number of rows that fit on a screen. */
 const SCREEN = 60;
@@ -15,7 +15,10 @@ interface Bug {
   readonly id: string;
 }
 
-/** Shrinks the first failure of each bug, and prints the sizes before and after. Returns 1 if they stay too large. */
+/**
+ * Shrinks the first failure of each bug, and prints the sizes before and after. Returns 1 if the shrunk runs are too
+ * large.
+ */
 async function main(bugs: readonly Bug[]): Promise<number> {
   const after: number[] = [];
   print(

@@ -4,7 +4,7 @@ import { REPO_ROOT, type LabInfo, type Row } from '@lockstep/test-harness/runner
 import { median, print } from './measure.ts';
 import { runReference } from './reference.ts';
 
-/** The number of seeds to time. The first includes the warm-up. */
+/** The number of seeds to time. The time for the first seed includes the warm-up. */
 const SEEDS = 5;
 
 /**
@@ -31,8 +31,8 @@ export async function benchSuite(labs: readonly LabInfo[], all: readonly LabInfo
 }
 
 /**
- * The seconds that the original course's tests take for the same parts, mostly waiting. Measured on two public Go
- * solutions (from 2021 and 2023) on a two-core machine.
+ * How many seconds the original course's tests take for the same parts. They spend most of that time waiting. We
+ * measured two public Go solutions (from 2021 and 2023) on a two-core machine.
  */
 const COURSE_SECONDS: Readonly<Record<string, readonly [low: number, high: number]>> = {
   'raft/A': [12.8, 13.1],

@@ -1,6 +1,6 @@
 /**
- * Benchmarks written as tests. They run the key/value guest on one server, and on two with a given round-trip time on
- * the logging channel. Results are recorded as bounds without a limit.
+ * These benchmarks are written as tests. They run the key/value guest first on one server, and then on two servers
+ * with a given round-trip time. They report each result through `world.bound`, without setting a limit.
  */
 import { encodeKvRequest } from '@lockstep/guest-machine';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
@@ -11,7 +11,7 @@ import { devices } from '../../../labs/primary-backup/suite/devices.ts';
 /** Round trips on the channel, in ms. */
 const ROUND_TRIPS_MS = [0.1, 1, 10] as const;
 
-/** The number of clients that the guest supports. This many keep it busy. */
+/** The maximum number of clients that the guest supports, which is enough to keep it busy. */
 const CLIENTS = 16;
 
 const REQUESTS = 1_600;

@@ -1,4 +1,6 @@
-/** Benchmarks written as tests. They saturate groups of slow servers with writes. */
+/**
+ * These benchmarks are written as tests. They send writes to groups of slow servers until the servers are saturated.
+ */
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../../labs/shardkv/src/cluster.ts';
 import { reliable } from '../../../labs/shardkv/suite/networks.ts';
@@ -12,7 +14,7 @@ const KEYS = 600;
 const VALUE_LENGTH = 100;
 const WARM_UP_MS = 500;
 const MEASURED_MS = 1_000;
-/** The width of one bin when measuring a shard move. */
+/** During a shard move, throughput is measured in intervals of this length. */
 const BIN_MS = 20;
 /** A write counts as blocked if it took this many times the median. */
 const BLOCKED_FACTOR = 5;
@@ -20,7 +22,7 @@ const BLOCKED_FACTOR = 5;
 /** The start and end times of finished writes, in ms. */
 type Ended = { readonly from: number; readonly to: number }[];
 
-/** Joins these groups, and starts clients that write to all shards until they're stopped. */
+/** Adds these groups to the store, and starts clients that keep writing to all shards. */
 async function begin(cluster: Cluster, groups: readonly number[]): Promise<Ended> {
   const { world, clients } = cluster;
   for (const { servers } of cluster.groups) for (const id of servers) world.slow(id, SLOWNESS);
@@ -79,7 +81,7 @@ const scaling = (groups: number) =>
 const moving = defineTest<Cluster>({
   ...common,
   id: 'shardkv/Z/moving',
-  title: 'a group joins two',
+  title: 'a third group joins',
   settings: { groups: 3, clients: 4 },
   async run(cluster) {
     const { world } = cluster;
@@ -98,10 +100,10 @@ const moving = defineTest<Cluster>({
     const during = ended.filter((one) => one.to >= from && one.from < from + MEASURED_MS);
     const blocked = during.filter((one) => one.to - one.from > BLOCKED_FACTOR * usual);
     world.bound('writes/s before', before, {});
-    world.bound('% of that at the least', 100 * Math.min(...shares), {});
+    world.bound('% of that at the lowest point', 100 * Math.min(...shares), {});
     world.bound('ms below 90 %', shares.filter((share) => share < 0.9).length * BIN_MS, {});
     world.bound('% of writes blocked', (100 * blocked.length) / during.length, {});
-    world.bound('ms for the longest', Math.max(...during.map((one) => one.to - one.from)), {});
+    world.bound('ms for the slowest write', Math.max(...during.map((one) => one.to - one.from)), {});
   },
 });
 

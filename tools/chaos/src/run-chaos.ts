@@ -13,7 +13,7 @@ import type { CountedFault, Note } from './faults/stage.ts';
 import { StagedCluster } from './staged-cluster.ts';
 import type { ChaosCluster } from './staged-cluster.ts';
 
-/** A run can't start with these options. */
+/** Thrown if a run can't start with the given options. */
 export class ChaosRefused extends Error {
   override readonly name = 'ChaosRefused';
 }
@@ -21,7 +21,7 @@ export class ChaosRefused extends Error {
 const HISTORY = 'history.jsonl';
 
 /** The files that a run may leave in its folder. The picture is added when the history is checked. */
-const LEFT_BEHIND = new Set([HISTORY, 'faults.txt', 'picture.html', 'cluster']);
+const OUTPUT_FILES = new Set([HISTORY, 'faults.txt', 'picture.html', 'cluster']);
 
 /** The options of `runChaos`. */
 export interface ChaosOptions {
@@ -55,10 +55,10 @@ export interface ChaosOutcome {
   readonly stuck?: string;
 }
 
-/** Enough clients for several requests in flight at each front end. */
+/** The number of clients. This is enough to keep several requests in flight at each front end. */
 const CLIENTS = 8;
 
-/** The last clients are read-only. That makes half of the clients at each front end. */
+/** How many of the clients only read. They make up half of the clients at each front end. */
 const READERS = 4;
 
 /** The delay between a client's operations, so that the checker and the machine can keep up. */
@@ -125,7 +125,7 @@ async function emptyFolder(folder: string): Promise<void> {
   await mkdir(folder, { recursive: true });
   const names = await readdir(folder);
   const isOurs = names.length === 0 || names.includes(HISTORY);
-  if (!isOurs || names.some((name) => !LEFT_BEHIND.has(name)))
+  if (!isOurs || names.some((name) => !OUTPUT_FILES.has(name)))
     throw new ChaosRefused(`${folder} contains other files: choose a separate folder for chaos runs`);
   for (const name of names) await rm(join(folder, name), { recursive: true, force: true });
 }
@@ -165,7 +165,7 @@ class Rounds {
     });
   }
 
-  /** Returns the reason if the store gets stuck. */
+  /** Runs the rounds. If the store gets stuck, returns the reason. */
   async play(deadline: number): Promise<string | undefined> {
     const { signal, events } = this.#options;
     const { history, operations } = this.#parts;

@@ -14,7 +14,7 @@ const HOST = '127.0.0.1';
 /** The options for a cluster that we start. */
 export type ChaosCluster = Pick<RunClusterOptions, 'system' | 'code' | 'servers' | 'groups' | 'reads'>;
 
-/** The cluster stopped on its own. */
+/** Thrown if the cluster stops on its own. */
 export class ClusterFailed extends Error {
   override readonly name = 'ClusterFailed';
 }

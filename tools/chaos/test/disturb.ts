@@ -6,7 +6,7 @@ import { DEFAULT_FAULTS, runChaos } from '../src/index.ts';
 import { judge } from './judge.ts';
 
 /** The timeout for these tests. */
-export const PATIENCE_MS = 3_600_000;
+export const TIMEOUT_MS = 3_600_000;
 
 type Chaos = Parameters<typeof runChaos>[0];
 

@@ -51,16 +51,26 @@ describe('a translation', () => {
   });
 
   test.each([
-    ['another number', '§5.2', '§5.3', 'numbers of "Raft", it lacks 5.2 and has 5.3 besides'],
+    ['another number', '§5.2', '§5.3', 'numbers in "Raft": the translation lacks 5.2 and has extra 5.3'],
     [
       'a command that has changed',
       'test raft ',
       'test kv ',
-      'code of "Raft", it lacks npx lockstep test raft',
+      'code in "Raft": the translation lacks npx lockstep test raft',
     ],
-    ['a name that is missing', '`lockstep labs`', '它', 'names of "Raft", it lacks lockstep labs'],
-    ['a row that is missing', '| A | 14 |\n', '', 'tables of "Raft", it lacks one of 2 columns and 1 rows'],
-    ['a link to the original', 'zh-CN/course.md', 'course.md', 'links of "Raft"'],
+    [
+      'a name that is missing',
+      '`lockstep labs`',
+      '它',
+      'names in "Raft": the translation lacks lockstep labs',
+    ],
+    [
+      'a row that is missing',
+      '| A | 14 |\n',
+      '',
+      'tables in "Raft": the translation lacks one of 2 columns and 1 rows',
+    ],
+    ['a link to the original', 'zh-CN/course.md', 'course.md', 'links in "Raft"'],
     ['a heading besides', '| 部分', '## 分数\n\n| 部分', 'The headings differ from here on'],
   ])('is told of %s', (_, before, after, problem) => {
     const problems = check(TRANSLATED.replace(before, after));

@@ -22,7 +22,7 @@ export async function commandLineOfCheckout() {
   return pathToFileURL(join(keptOutput(root, index) ?? (await make(index)), 'main.mjs')).href;
 }
 
-/** Bundles the command line. Returns its files by name, including `main.mjs`, and the sources they came from. */
+/** Bundles the command line. Returns the bundle's files, including `main.mjs`, and the list of source files. */
 export async function bundleCommandLine(options = {}) {
   const esbuild = await import('esbuild');
   const { outputFiles, metafile } = await esbuild.build({
@@ -60,7 +60,7 @@ async function make(index) {
   process.stderr.write('lockstep: building the command line (its sources have changed)\n');
   const began = Date.now();
   const { files, inputs } = await bundleCommandLine({
-    // The bundle may be stored outside the checkout, and uses this to find it.
+    // The bundle may be stored outside the checkout, so it needs the checkout's path.
     define: { 'import.meta.url': JSON.stringify(import.meta.url) },
     plugins: [installedHere],
   });

@@ -11,7 +11,7 @@ const OLDEST_NODE = [20, 20];
 /** The exit status for an internal error. */
 const INTERNAL_ERROR = 3;
 
-/** The prebuilt command line of a package. A checkout, recognized by its lockfile, builds its own. */
+/** An installed package comes with a prebuilt command line. A checkout, which has a lockfile, builds its own. */
 const PREBUILT = new URL('../../../dist/programs/cli/main.mjs', import.meta.url);
 const LOCKFILE = new URL('../../../package-lock.json', import.meta.url);
 

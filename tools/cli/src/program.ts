@@ -57,12 +57,12 @@ const GROUPS = [
 export function makeProgram(io: Io, settle: Settle): Command {
   const say = (text: string): string => said(io, text);
   const program = new Command('lockstep')
-    .description('Graded distributed-systems labs: run a lab, study a failure, grade submissions.')
+    .description('Graded labs in distributed systems. Test your code, debug a failure, or grade a class.')
     .exitOverride()
     .configureOutput({
       writeOut: (text) => io.out(text.trimEnd()),
       writeErr: (text) => io.err(text.trimEnd()),
-      outputError: (text, write) => write(complaint(text, say)),
+      outputError: (text, write) => write(translateError(text, say)),
     })
     .showSuggestionAfterError()
     .version(
@@ -84,7 +84,7 @@ export function makeProgram(io: Io, settle: Settle): Command {
 }
 
 /** Translates Commander's error message, which may have a suggestion on a second line. */
-function complaint(text: string, say: (text: string) => string): string {
+function translateError(text: string, say: (text: string) => string): string {
   const lines = text
     .replace(/^error: /, '')
     .trimEnd()

@@ -12,7 +12,7 @@ export async function run(args: readonly string[], given: Io): Promise<number> {
   const ofTerminal = languageOf(process.env);
   const language = languageIn(args) ?? ofTerminal;
   const languageOption = language === ofTerminal ? '' : ` --lang ${language}`;
-  const io = await speaking({ ...given, languageOption }, language);
+  const io = await withLanguage({ ...given, languageOption }, language);
   let status: number = EXIT.ok;
   try {
     const program = makeProgram(io, (result) => {
@@ -29,7 +29,7 @@ export async function run(args: readonly string[], given: Io): Promise<number> {
 }
 
 /** Sets the language before the arguments are parsed, so that help and usage errors are translated too. */
-async function speaking(io: Io, language: Language): Promise<Io> {
+async function withLanguage(io: Io, language: Language): Promise<Io> {
   if (language === 'en') return io;
   const { speech } = await import('./language/translate.ts');
   return { ...io, ...speech(language) };

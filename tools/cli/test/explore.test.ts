@@ -59,7 +59,7 @@ describe('lockstep explore', () => {
     const patch = join(ROOT, 'labs/raft/bugs/two-appliers.json');
     const args = ['explore', 'raft', '--patch', patch, '--minutes', '0.001'];
     const { status, out } = await lockstep(args, { cwd });
-    expect(out).toMatch(/raft: \d+ runs?, \d+ with something new, a violation/);
+    expect(out).toMatch(/raft: \d+ runs?, \d+ with new behavior, a violation/);
     expect(out).toMatch(/✗ raft\/search\/\S*worlds, seed \S+: /);
     expect(status).toBe(1);
     const file = /\.lockstep\/failures\/raft-search-\S+\.json/.exec(out)?.[0] ?? '';

@@ -59,7 +59,10 @@ const STORE = 'store';
 
 /** The process that started this part of the cluster. */
 export interface Starter extends Pick<ParentProcess<News>, 'send'> {
-  /** Registers a cleanup function, for a process that outlives the cluster. */
+  /**
+   * Registers a cleanup function. An embedded cluster needs it, because its process keeps running after the cluster
+   * stops.
+   */
   opened(close: () => unknown): void;
   /** Called when the disk fails. The node can recover by restarting. */
   readonly diskFailed: (error: Error) => void;
@@ -266,14 +269,14 @@ async function listen(frontEnd: FrontEnd, { host, port }: ClientAddress): Promis
 /** Polls `look`, and sends the parent the first result and every change. */
 function reportChanges(parent: Starter, look: () => News): void {
   let told = '';
-  const tell = (): void => {
+  const sendIfChanged = (): void => {
     const news = look();
     const text = JSON.stringify(news);
     if (text === told) return;
     told = text;
     parent.send(news);
   };
-  tell();
-  const timer = setInterval(tell, LOOK_EVERY_MS);
+  sendIfChanged();
+  const timer = setInterval(sendIfChanged, LOOK_EVERY_MS);
   parent.opened(() => clearInterval(timer));
 }

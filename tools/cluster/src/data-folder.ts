@@ -12,7 +12,7 @@ const VERSION = 'lockstep-cluster/1';
 /** The file that describes a folder's cluster. */
 export const MANIFEST = 'cluster.json';
 
-/** Identifies the cluster that wrote the data. No other cluster can read it. */
+/** Identifies the cluster that wrote the data. A cluster with a different identity can't use that data. */
 export interface ClusterIdentity {
   /** The id of the lab. */
   readonly system: string;

@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import type { CallContext, Client, Disk, Host, NodeId } from '@lockstep/api';
 
-/** The calls with which the servers of a group track each other's disks. */
+/** The RPCs that the servers of a group use to track each other's disks. */
 interface DisksRpc {
   /** True if this is the caller's first disk, or the same one as before. */
   isYours(disk: string): boolean;
   /** The id of a server's disk, if this server knows it. */
   diskOf(server: NodeId): string | undefined;
-  /** The cluster's unique id. A server that has none yet adopts the proposal. */
+  /** Returns the cluster's unique id. If the server has no id yet, it adopts the proposed one. */
   identity(proposal?: string): string | undefined;
 }
 
@@ -35,8 +35,8 @@ export function diskIsGone(id: NodeId): string {
 }
 
 /**
- * Returns the unique id of a multi-machine cluster, which differs even from a later cluster on the same machines. It
- * is the disk id of the first server that has ever been up. The servers store it on the first request.
+ * Returns the unique id of a multi-machine cluster. A later cluster on the same machines gets a different id. The id
+ * is the disk id of the first server that has ever been up, and the servers store it on the first request.
  *
  * @throws `Error` if no server responds.
  */
@@ -59,8 +59,8 @@ export async function identityOf(host: Host, servers: readonly NodeId[]): Promis
 /** The options of {@link introduceDisk}. */
 export interface IntroductionOptions {
   /**
-   * The cluster was restored from a backup, perhaps because a machine was lost. A majority including this server is
-   * then enough.
+   * True if the cluster was restored from a backup, perhaps because a machine was lost. A majority, counting this
+   * server, is then enough to start.
    */
   readonly isRestored: boolean;
   /** Called if another server remembers a different disk. The promise then never settles. */
@@ -68,11 +68,10 @@ export interface IntroductionOptions {
 }
 
 /**
- * Stops a server in a multi-machine cluster from restarting with an empty disk. It would have forgotten its votes,
- * and could elect a second leader.
- *
- * Each disk has an id that the other servers remember. A server with a new disk starts only when enough others have
- * accepted it. They must overlap every majority that a lost disk could have been part of.
+ * Stops a server in a multi-machine cluster from restarting with an empty disk. The server would have forgotten its
+ * votes, and could elect a second leader. Each disk has an id that the other servers remember. A server with a new
+ * disk starts only after enough other servers have accepted it. Those servers must overlap with every majority that
+ * could have included a lost disk.
  */
 export async function introduceDisk(
   host: Host,

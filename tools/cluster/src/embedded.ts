@@ -37,7 +37,7 @@ export class Embedded implements Pick<Supervisor<Settings, News>, 'start' | 'sig
     this.#opening.push(isOpen);
   }
 
-  /** @throws {@link ClusterRefused} always, because one part can't be killed alone. */
+  /** @throws {@link ClusterRefused} always, because a single part of the process can't be killed. */
   signal(): void {
     throw new ClusterRefused(
       'A server has lost its disk and needs an election to recover: start once without --embedded.',

@@ -1,10 +1,10 @@
 import type { Host, ShardAdministrator } from '@lockstep/api';
 import type { Sharding } from './messages.ts';
 
-/** The disk key with which a front end records that it is about to add the groups. */
+/** A front end writes this key to its disk before it adds the groups. */
 const JOINING = 'joining';
 
-/** How often other front ends check whether the founder has added the groups. */
+/** One front end adds the groups. This is how often the others check whether it has finished. */
 const LOOK_EVERY_MS = 100;
 
 /** Makes sure that all groups have joined the sharded store. This only has work to do on the first start. */

@@ -23,7 +23,7 @@ interface AppendInSession {
   readonly client: string;
   /** The client's sequence number. A retry reuses it. */
   readonly sequence: number;
-  /** The client has the results of all its entries below this number. */
+  /** The client has received the results of all its entries below this number. */
   readonly settledBelow: number;
   readonly key: string;
   readonly lines: readonly string[];
@@ -60,7 +60,7 @@ interface Saved {
   readonly sessions: readonly (readonly [client: string, ...session: StoredSession<number>])[];
 }
 
-/** The state machine: lists of lines. Each entry is applied once, however often it was sent. */
+/** The state machine, which stores lists of lines. Each entry is applied once, even if it was sent several times. */
 class LogMachine implements StateMachine<AppendInSession, Appended> {
   #lists = new Map<string, string[]>();
   #sessions = new Map<string, Session<number>>();

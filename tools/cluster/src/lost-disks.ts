@@ -10,7 +10,10 @@ import {
   type Settings,
 } from './messages.ts';
 
-/** This file lists the servers that have had a disk. If one of them is empty now, it has lost its data. */
+/**
+ * This file lists the servers that have had a disk before. If such a server's folder is empty, the server has lost
+ * its data.
+ */
 const DISKS_MADE = 'disks-made';
 
 /** A server's most recent status. */
@@ -31,12 +34,12 @@ export interface LostDisksOptions {
 }
 
 /**
- * Restarts servers that lost their disks, once that is safe.
+ * Restarts servers that lost their disks, once that is safe. Such a server has forgotten its votes and the entries
+ * that it helped commit.
  *
- * Such a server has forgotten its votes and the entries that it helped commit. Both are harmless once all other
- * servers have applied a command from a later term, elected without it. The old votes then no longer matter, and
- * every committed entry is on a majority that excludes it. So the server waits for an election, which we force by
- * restarting the leader.
+ * It can safely rejoin once the other servers have elected a leader without it, and have all applied a command from
+ * that leader's term. Its old votes then no longer matter, and a majority of the other servers has every committed
+ * entry. So the server waits for an election, which we force by restarting the leader.
  */
 export class LostDisks {
   readonly #options: LostDisksOptions;
@@ -55,7 +58,7 @@ export class LostDisks {
   }
 
   /**
-   * True if a server can't start yet. This class then starts it later.
+   * True if a server must wait before it can start. This class starts the server when it's safe.
    *
    * @throws {@link ClusterRefused} if it can never start.
    */
@@ -108,7 +111,7 @@ export class LostDisks {
     const isSafe = others.every((id) => (statusOf(id)?.appliedTerm ?? -1) > lastVotes);
     if (!isSafe) {
       const leader = others.find((id) => statusOf(id)?.isLeader === true);
-      // A leader from a later term was elected without the lost servers, so it only needs time.
+      // A leader from a later term was elected without the lost servers, so we only have to wait.
       if (leader !== undefined && (statusOf(leader)?.term ?? 0) <= lastVotes) kill(leader);
       return;
     }

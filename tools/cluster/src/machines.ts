@@ -22,7 +22,7 @@ export interface Layout {
   readonly isHere: (id: NodeId) => boolean;
   /** This machine's front end. */
   readonly frontEnd: NodeId;
-  /** The front ends of all machines. They call servers, but are never called. */
+  /** The front ends of all machines. They call the servers, but nobody calls them. */
   readonly callers: readonly NodeId[];
 }
 

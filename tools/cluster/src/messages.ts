@@ -12,14 +12,14 @@ export interface ReplicaGroup {
   /** The display name: `the store`, `the controller`, `group 1`. */
   readonly name: string;
   readonly servers: readonly NodeId[];
-  /** The number of a group of the sharded store. */
+  /** The group's number, in a sharded store. */
   readonly number?: number;
 }
 
 /** A server's role in its cluster. */
 export interface Place {
   readonly group: ReplicaGroup;
-  /** The servers of the shard controller, where there is one. */
+  /** The servers of the shard controller, in a sharded store. */
   readonly controllers?: readonly NodeId[];
 }
 
@@ -50,7 +50,7 @@ export interface ServerSettings extends ProcessSettings {
   /** The backups that the cluster was restored from, in order. */
   readonly restored: readonly string[];
   readonly reads: Reads;
-  /** The client address of a leaderless server, which accepts clients itself. */
+  /** The address on which a leaderless server accepts clients. */
   readonly listenAt?: ClientAddress;
 }
 

@@ -57,8 +57,8 @@ export interface RunClusterOptions extends Size {
   /** The number of front ends, each with its own port (default: 1). Several front ends require port 0. */
   readonly frontEnds?: number;
   /**
-   * Enables fault injection, and receives the controls before any process starts. A killed process then loses its
-   * unsynced writes, as in a power cut. Embedded clusters ignore this.
+   * Setting this callback enables fault injection. It receives the controls before any process starts. A killed
+   * process then loses its unsynced writes, as in a power cut. Embedded clusters ignore this option.
    */
   readonly takesFaults?: (controls: FaultControls) => void;
   /** Stops the cluster. Acknowledged writes survive until the next start. */
@@ -173,7 +173,7 @@ function settingsOf(
   const isOpen = system === 'dynamo';
   const doors = layout === undefined ? frontEndIds(isOpen ? 0 : frontEnds) : [layout.frontEnd];
   const addresses = layout?.addresses ?? folder.makeAddresses([...servers, ...doors]);
-  // Mix the backup's id into the secret, so that a node with data from before the restore can't bring it back.
+  // Mix the backup's id into the secret. This keeps out any node that still has data from before the restore.
   const begun = machines === undefined ? undefined : folder.begunWith;
   const secret = begun === undefined ? machines?.secret : `${machines?.secret ?? ''} ${begun}`;
   const common = (id: NodeId): ProcessSettings => ({
@@ -229,7 +229,7 @@ function frontEndIds(count: number): NodeId[] {
 /** The cluster fails if a process fails to start this many times in a row. */
 const MAX_FAILED_STARTS = 3;
 
-/** This is long enough to watch the others cope without the process. */
+/** The delay before a restart. It's long enough for the user to watch the cluster work without the process. */
 const RESTART_AFTER_MS = 1_000;
 
 /** One run of a cluster, until its last process has exited. */
@@ -368,7 +368,7 @@ class ClusterRun {
     let found: Leader | undefined;
     for (const id of servers) {
       const { term = 0, isLeader = false, leaderHint } = this.#statuses.get(id) ?? {};
-      // For servers on other machines, rely on the local servers' hints.
+      // If the leader may be on another machine, rely on what the local servers know about it.
       const leader = isLeader ? id : isSpread ? leaderHint : undefined;
       if (leader !== undefined && term > (found?.term ?? -1)) found = { id: leader, term };
     }

@@ -69,7 +69,7 @@ async function fillCache(folder: string, ids: readonly string[] | undefined): Pr
   }
 }
 
-/** Removes the list of sources from a program's index, since a package's sources can't change. */
+/** Removes the list of sources from a program's index, because the sources of an installed package never change. */
 function settle(folder: string, name: string): void {
   const path = join(folder, name);
   if (/^reference-[0-9a-f]{16}\.json$/.test(name)) return rmSync(path);

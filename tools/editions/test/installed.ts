@@ -6,7 +6,7 @@ import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { z } from 'zod';
 
 /** Installing and building take their time on a busy machine; a quiet one needs a tenth of this. */
-export const PATIENCE_MS = 600_000;
+export const TIMEOUT_MS = 600_000;
 
 /** An empty folder outside of the checkout. */
 export function emptyFolder(): string {

@@ -3,14 +3,14 @@ import { join } from 'node:path';
 import { COMPARED_MAJORS, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { packLockstep } from '../src/index.ts';
-import { copyExample, emptyFolder, hashesIn, install, PATIENCE_MS, projectWith, run } from './installed.ts';
+import { copyExample, emptyFolder, hashesIn, install, TIMEOUT_MS, projectWith, run } from './installed.ts';
 
 /** The registry has these versions of Node as ordinary packages, for this kind of machine. */
 const isHere = process.platform === 'linux' && process.arch === 'x64';
 const OTHER_MAJORS = COMPARED_MAJORS.filter((major) => !process.version.startsWith(`v${major}.`));
 const LABS = ['kv', 'mapreduce', 'primary-backup', 'raft', 'shardkv'];
 
-describe('another version of Node', { timeout: PATIENCE_MS }, () => {
+describe('another version of Node', { timeout: TIMEOUT_MS }, () => {
   let project = '';
   /** The result of this version. */
   const hashes: object[] = [];
@@ -23,7 +23,7 @@ describe('another version of Node', { timeout: PATIENCE_MS }, () => {
     await lockstep(process.execPath, 'test', 'raft', '--impl', 'broken', '--part', 'A', '--seeds', '1');
     for (const lab of LABS) hashes.push(await hashesOf(process.execPath, lab));
     graded = await gradedBy(process.execPath);
-  }, PATIENCE_MS);
+  }, TIMEOUT_MS);
 
   function lockstep(node: string, ...args: readonly string[]): ReturnType<typeof run> {
     return run(project, node, ['node_modules/lockstep/tools/cli/bin/lockstep.mjs', ...args]);

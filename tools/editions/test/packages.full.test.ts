@@ -11,7 +11,7 @@ import {
   hashesIn,
   install,
   lockstep,
-  PATIENCE_MS,
+  TIMEOUT_MS,
   projectWith,
   run,
   stateOf,
@@ -21,9 +21,9 @@ let tarball = '';
 
 beforeAll(async () => {
   tarball = await packLockstep(REPO_ROOT, emptyFolder());
-}, PATIENCE_MS);
+}, TIMEOUT_MS);
 
-describe('the package, installed in an empty folder', { timeout: PATIENCE_MS }, () => {
+describe('the package, installed in an empty folder', { timeout: TIMEOUT_MS }, () => {
   it('makes work, tests it, and runs a failure again, and writes nothing beside itself', async () => {
     const project = await projectWith(tarball);
     const before = stateOf(join(project, 'node_modules/lockstep'));
@@ -77,7 +77,7 @@ describe('the package, installed in an empty folder', { timeout: PATIENCE_MS }, 
   });
 });
 
-describe('the checker', { timeout: PATIENCE_MS }, () => {
+describe('the checker', { timeout: TIMEOUT_MS }, () => {
   it('installs alone, with its types', async () => {
     const project = await projectWith(packLinearizability(REPO_ROOT, emptyFolder()), 'typescript@6.0.3');
     writeFileSync(
@@ -99,7 +99,7 @@ console.log(verdict, typeof wrong);`,
   });
 });
 
-describe('a course', { timeout: PATIENCE_MS }, () => {
+describe('a course', { timeout: TIMEOUT_MS }, () => {
   it('has starters that fail, takes correct work, and holds nothing of its references', async () => {
     const teacher = await projectWith(tarball);
     const made = await lockstep(teacher, 'course', 'course', '--labs', 'raft,kv');

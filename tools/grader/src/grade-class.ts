@@ -46,7 +46,9 @@ export interface GradeOptions {
   readonly jobs: number;
   /** Registers a callback that changes `jobs` during the grading. */
   readonly watchJobs?: ((onChange: (jobs: number) => void) => void) | undefined;
-  /** The operating system's sandbox layers, for `times.json`. A function is called at the end. */
+  /**
+   * The operating system's sandbox layers, for `times.json`. If this is a function, it's called when grading ends.
+   */
   readonly walls?: readonly string[] | (() => readonly string[]) | undefined;
   readonly progress?: GradeProgress | undefined;
   readonly signal?: AbortSignal | undefined;
@@ -69,8 +71,8 @@ export interface Graded {
 }
 
 /**
- * Grades a class. A submission can't make this throw, and an internal error leaves the submission "not graded".
- * Throws `BadGrading` before anything runs if a list names an unknown student.
+ * Grades a class. No submission can make this function throw, and an internal error leaves the submission "not
+ * graded". Throws `BadGrading` before anything runs if a list names an unknown student.
  */
 export async function gradeClass(
   engine: Engine,
@@ -306,7 +308,7 @@ class SubmissionGrader {
     const { grading, options } = this.#task;
     const whole = { ...score, interval: { low: roundPoints(low), high: roundPoints(high) } };
     if (failure === undefined) return whole;
-    // A search's failure has the id of the scenario that it varied.
+    // A failure found by a search has the test id of the scenario that it came from.
     const recorded = failures.find(({ test: { id } }) => id === score.id || id.startsWith(`${score.id}/`));
     if (recorded === undefined) {
       const { seed: _, ...hidden } = failure;
@@ -322,7 +324,8 @@ class SubmissionGrader {
 const NOTHING = 'Nothing was handed in.';
 
 /**
- * The result of a student without a submission. It is 0 only if nothing suggests that they handed in, or still may.
+ * Returns the result for a student without a submission. The student gets 0 only if there is no sign that they handed
+ * something in, and they have no time left to do so.
  *
  * @param doubt a reason that applies to the whole class.
  */

@@ -28,7 +28,10 @@ export interface FolderOptions extends Pick<
 > {
   /** Grade only these students, given by name, id or email. Default: all. */
   readonly students?: readonly string[];
-  /** The number of cores on this machine that runs may use. Those without a submission help the others. Default: 0. */
+  /**
+   * How many of this machine's cores to use. A core that has no submission to grade helps with another one. Default:
+   * 0.
+   */
   readonly cores?: number;
   /** Discard the stored runs. */
   readonly isFresh?: boolean;
@@ -46,7 +49,7 @@ export interface FolderGrade {
   readonly results: Results;
   /** The names of the rows that this grading wrote. Other rows are unchanged. */
   readonly updated: ReadonlySet<string>;
-  /** The grading was interrupted and kept the earlier, more complete results. */
+  /** True if the grading was interrupted, and the earlier results were kept because they are more complete. */
   readonly hasKeptEarlier?: true;
   /** Stack traces of internal errors. The results hold only their first lines. */
   readonly faults: readonly string[];
@@ -131,11 +134,12 @@ async function update(
 }
 
 /**
- * The most test results that fit in `results.json`. Each takes about 700 bytes, and Node limits strings to 512 MiB.
+ * The maximum number of test results in `results.json`. Each takes about 700 bytes, and Node limits strings to 512
+ * MiB.
  */
 const MOST_ROWS = 750_000;
 
-/** Fails now rather than after a night of grading. */
+/** Refuses a class whose results would be too large, so that the teacher finds out before a night of grading. */
 function refuseTooMany(submissions: number, { plans }: Grading): void {
   const tests = plans.reduce((sum, { lab }) => sum + testsOf(lab).length, 0);
   if (submissions * tests <= MOST_ROWS) return;

@@ -30,10 +30,10 @@ export interface LabTask {
 export interface LabScores {
   /** In the order of the tests. */
   readonly scores: readonly TestScore[];
-  /** The failed tests. The search uses them to see which cost bounds are already charged. */
+  /** The failed tests. The search uses them to see which cost bounds have already cost points. */
   readonly undivided?: readonly UndividedScore[];
   readonly failures: readonly Failure[];
-  /** The runs, under the ids of their scores. For a search, only the failing run. */
+  /** The runs, keyed by the id of their score. A search keeps only its failing run. */
   readonly rows: readonly Row[];
   readonly runs: number;
   /** Wall time that the runs took, in ms. */
@@ -41,8 +41,8 @@ export interface LabScores {
 }
 
 /**
- * With `untilDecided`, seeds run in rounds. The first round has one seed, and each later one has this many times the
- * seeds run so far.
+ * With `untilDecided`, seeds run in rounds. The first round has one seed. Each later round has this many times as
+ * many seeds as all earlier rounds together.
  */
 const ROUND = 3;
 
@@ -77,7 +77,7 @@ class Scoring {
   readonly #tests: readonly Progress[];
   /** Wall time of all runs so far, in ms. `limits.wallMs` applies to this total, not to each job. */
   #spentMs = 0;
-  /** All rounds share one child, because a new one is slow until V8 has optimized its code. */
+  /** All rounds share one child process, because a new process is slow until V8 has optimized its code. */
   readonly #keeper = new ChildKeeper();
 
   constructor(task: LabTask) {
@@ -90,7 +90,7 @@ class Scoring {
 
   async run(): Promise<LabScores> {
     const { plan, grading, onPlanned } = this.#task;
-    // Order by seed, not by test, so that hopeless code is detected on the first seed.
+    // Order by seed, not by test, so that we find out on the first seed if the code hangs in every test.
     let wanted: RunRequest[] = [];
     const most = grading.untilDecided
       ? 1
@@ -206,8 +206,8 @@ class Scoring {
   }
 
   /**
-   * Scores a teacher's test that throws. If it also throws on the reference, it counts for no one, including students
-   * who failed before the throwing line.
+   * Scores one of the teacher's tests that threw an error. If the test also throws on the reference, it doesn't count
+   * for anyone. That includes students whose runs failed before the error.
    */
   async #scoreBroken(progress: Progress): Promise<TestScore | undefined> {
     const { plan, references, loaded } = this.#task;

@@ -42,7 +42,7 @@ export async function scoreSearch(
   const [defect] = defects;
   const note = `${defects.length} of the search's runs hit an error in the suite and don't count`;
   const { costs = [] } = plan.lab;
-  // A search that finds only a cost bound is scored like a general test, so that the bound is charged once.
+  // If the search only exceeds a cost bound, score it like a general test, so that the bound costs points only once.
   const own = { test: { ...test, general: true }, runs: rows, asked: runs, points: 0 } as const;
   const isCost = found !== undefined && failedAspect(found.row, costs) === 'cost';
   const divided = isCost ? dividePoints([...undivided, own], costs, 'all-seeds').get(test.id) : undefined;

@@ -16,7 +16,7 @@ import { withStoredRuns } from './stored-runs/stored-runs.ts';
 export interface Preview {
   /** The rows that grading would produce. Students, statuses and late days are accurate, but points are not. */
   readonly submissions: readonly SubmissionResult[];
-  /** An upper bound on the runs to execute. A submission that fails early needs fewer. */
+  /** An upper bound on the number of runs. A submission that fails early needs fewer. */
   readonly runs: number;
   /** The number of runs that are already stored. */
   readonly known: number;
@@ -26,7 +26,7 @@ export interface Preview {
 
 /** How many tests of each lab are timed for the estimate. */
 const TIMED = 6;
-/** How many runs of a search are timed. They are short, and the first few are slow. */
+/** How many runs of a search are timed. We need more of these, because they are short and the first few are slow. */
 const TIMED_OF_SEARCH = 32;
 
 /**

@@ -35,7 +35,7 @@ export class Regrade {
   readonly submissions: readonly Submission[];
   /** Existing rows that stay unless this grading replaces them. */
   readonly kept: readonly SubmissionResult[];
-  /** The existing results are for other students, or for another part of the same labs. */
+  /** True if the existing results are for other students, or for another part of the same labs. */
   readonly isOfOthers: boolean;
   readonly #folder: ResultsFolder;
   readonly #grading: Grading;
@@ -137,7 +137,10 @@ export class Regrade {
     return { ...everybody, absent: everybody.absent.filter(isNew) };
   }
 
-  /** Refuses a named student who has graded work but no submission here. They would end up with two rows. */
+  /**
+   * Refuses to regrade a student who has a graded row but no submission here, because they would end up with two
+   * rows.
+   */
   #withWork(chosen: MatchedClass): MatchedClass {
     const graded = this.kept.filter(hasWork);
     for (const { name, identity } of chosen.absent) {
@@ -184,7 +187,10 @@ export class Regrade {
     );
   }
 
-  /** Why this grading doesn't just update the existing results, as the end of a sentence about them. */
+  /**
+   * Explains why this grading can't just update the existing results. The text completes a sentence that starts with
+   * "The existing results".
+   */
   #changeFrom(results: Results): string | undefined {
     const [before, now] = [labIdsOf(results), labIdsOf(this.#header)];
     if (before !== now) return `are for ${before}, not for ${now}`;
@@ -202,7 +208,10 @@ function labIdsOf({ labs }: ResultsHeader): string {
     .join(', ');
 }
 
-/** True for the same labs without a test in common: another assignment, to which old corrections don't apply. */
+/**
+ * True if both gradings have the same labs but no test in common. They are then different assignments, so the old
+ * corrections don't apply.
+ */
 function isOtherPart(before: Results | undefined, now: ResultsHeader): boolean {
   if (before === undefined || labIdsOf(before) !== labIdsOf(now)) return false;
   const old = new Set(testIdsOf(before));

@@ -23,13 +23,18 @@ const failure = z
     notImplemented: z.literal(true).exactOptional(),
     explanation: explanationSchema
       .exactOptional()
-      .describe('The first violated internal invariant. It is usually earlier and closer to the cause.'),
+      .describe(
+        'The first internal invariant that was violated. It usually breaks earlier than the property, and is ' +
+          'closer to the cause.',
+      ),
     artefact: z
       .string()
       .exactOptional()
       .describe('The path of the failure file, relative to results.json. Pass it to `lockstep replay`.'),
   })
-  .describe('Why the test failed: its first failing seed, or the most serious one of a general test.');
+  .describe(
+    'Why the test failed, from its first failing seed. A general test reports its most serious failure.',
+  );
 
 const override = z
   .strictObject({
@@ -50,9 +55,9 @@ const test = z.strictObject({
   status: z
     .enum(['pass', 'fail', 'suite-fault'])
     .describe(
-      '`pass`: all points. `fail`: a run failed, or too few counted; the test may still earn points. ' +
-        '`suite-fault`: the test misses its situations or throws on the reference too, so it counts for no ' +
-        'one.',
+      '`pass`: the test earns all its points. `fail`: a run failed, or too few runs counted; the test may ' +
+        'still earn some points. `suite-fault`: the test also throws or misses its situations on the ' +
+        "reference, so it doesn't count for anyone.",
     ),
   points: z.number(),
   possible: z.number().describe("The test's points, or 0 for `suite-fault`."),
@@ -65,7 +70,8 @@ const test = z.strictObject({
   skipped: z
     .int()
     .describe(
-      'Runs skipped because earlier ones killed their process or used up the time. They count as failed.',
+      'Runs that were skipped because earlier runs crashed their process or used up the time. They count ' +
+        'as failed.',
     ),
   interval: z
     .strictObject({ low: z.number(), high: z.number() })
@@ -89,25 +95,31 @@ const labResult = z.strictObject({
   status: z
     .enum(['graded', 'missing', 'refused', 'not-graded'])
     .describe(
-      '`missing`: no entry file. `refused`: the code did not build. Both score 0. `not-graded`: an ' +
-        'internal error, an interrupt, or it is unclear whether the student handed in.',
+      '`missing`: there is no entry file. `refused`: the code did not build. Both score 0. `not-graded`: ' +
+        'Lockstep failed, grading was interrupted, or it is unclear whether the student handed anything in.',
     ),
   reason: z.string().exactOptional().describe('One sentence that explains any status other than `graded`.'),
   needsReview: z
     .literal(true)
     .exactOptional()
-    .describe('The student may have work that could not be found or read. Gradebooks get no score for it.'),
+    .describe(
+      "True if the student may have handed in work that the grader couldn't find or read. No score is " +
+        'exported to gradebooks.',
+    ),
   hash: z.string().exactOptional().describe("SHA-256 over the submission's sources, in hex."),
   below: z
     .record(z.string(), z.string())
     .exactOptional()
-    .describe("Hashes of the student's own lower layers that the lab was graded on, by lab."),
+    .describe("If the lab was graded on the student's own lower layers, the hash of each, keyed by lab."),
   points: z.number(),
   possible: z.number(),
   ceiling: ceiling.exactOptional(),
   late: late
     .exactOptional()
-    .describe('Present if any lab has its own due date. The penalty is taken off the total, not here.'),
+    .describe(
+      'Present if any lab has its own due date. The penalty is subtracted from the total, not from this ' +
+        "lab's points.",
+    ),
   override: override.exactOptional(),
   tests: z.array(test).describe('Empty unless graded.'),
 });
@@ -123,7 +135,7 @@ const submission = z.strictObject({
   students: z
     .array(person)
     .exactOptional()
-    .describe('The authors according to the roster or platform. A group has several.'),
+    .describe('The authors, according to the roster or the platform. A group submission has several.'),
   status: z
     .enum(['graded', 'not-graded'])
     .describe('`not-graded` if a lab is not graded or needs review, unless an override sets the total.'),
@@ -135,7 +147,12 @@ const submission = z.strictObject({
   late: late.exactOptional(),
   override: override.exactOptional(),
   notes: z.array(z.string()).exactOptional().describe('Notes for the teacher.'),
-  points: z.number().describe("The total after overrides and lateness. The labs' points exclude lateness."),
+  points: z
+    .number()
+    .describe(
+      "The total after overrides and late penalties. The points of the individual labs don't include late " +
+        'penalties.',
+    ),
   possible: z.number(),
   labs: z.array(labResult),
 });
@@ -150,12 +167,13 @@ export const resultsSchema = z.strictObject({
   secretCheck: z
     .string()
     .exactOptional()
-    .describe('A fingerprint of the secret, so that a regrade notices a different one.'),
+    .describe('A fingerprint of the secret, so that a regrade can detect a different secret.'),
   untilDecided: z
     .literal(true)
     .exactOptional()
     .describe(
-      'Tests stopped once their points were decided. The counts are lower, but the points are the same.',
+      'True if each test stopped once its points were decided. The run counts are lower, but the points ' +
+        'are the same.',
     ),
   labs: z.array(
     z.strictObject({
@@ -168,19 +186,25 @@ export const resultsSchema = z.strictObject({
           id: z.string(),
           part: z
             .string()
-            .describe("`search` for a search's row. Its `seeds` is then the maximum number of runs."),
+            .describe(
+              'The letter of the part, or `search` for the row of a search. For a search, `seeds` is the maximum ' +
+                'number of runs.',
+            ),
           title: z.string(),
           about: z.string(),
           points: z.number(),
-          seeds: z.int().exactOptional().describe('Present if it differs from the default.'),
-          hidden: z.literal(true).exactOptional().describe('Students do not have this test.'),
+          seeds: z
+            .int()
+            .exactOptional()
+            .describe("The test's number of seeds, if it differs from the default."),
+          hidden: z.literal(true).exactOptional().describe("True if students don't have this test."),
         }),
       ),
       safetyCeiling: z.number().exactOptional().describe('As set in `grading.yaml`.'),
       edition: z
         .int()
         .exactOptional()
-        .describe('The release whose tests the class is graded on: 1 (if absent), 2, and so on.'),
+        .describe('The number of the release whose tests the class is graded on. Default: 1.'),
       laterTests: z
         .array(z.string())
         .exactOptional()
@@ -221,7 +245,9 @@ export const timesSchema = z.strictObject({
       code: z
         .record(z.string(), z.string())
         .exactOptional()
-        .describe("A hash of each lab's code without comments and white space, used to find copies."),
+        .describe(
+          "A hash of each lab's code that ignores comments and white space. It is used to find copies.",
+        ),
       wallMs: z.int(),
       runs: z.int(),
     }),

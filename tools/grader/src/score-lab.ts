@@ -14,7 +14,7 @@ export interface ScoringOptions {
   readonly tests: readonly TestInfo[];
   /** The minimum number of seeds for a test. */
   readonly seedsOf: (test: string) => number;
-  /** A test's seed at this index, which may exceed `seedsOf`. */
+  /** Returns a test's seed at this index. The index may exceed the test's minimum number of seeds. */
   readonly seedAt: (test: string, index: number) => string;
   readonly credit: Credit;
   /** Stop running a test once its points are decided. */

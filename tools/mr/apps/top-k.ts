@@ -10,8 +10,8 @@ const DEFAULT_K = 10;
 const byScore = (a: Scored, b: Scored): number => b[0] - a[0] || (a[1] < b[1] ? -1 : a[1] > b[1] ? 1 : 0);
 
 /**
- * Outputs the k lines (`--set k=10`) with the largest number in their last field, such as the most frequent words
- * from word-count. Lines that don't end in a number are skipped and counted.
+ * Outputs the k lines with the largest number in their last field (`--set k=10`). Run it on the output of word-count
+ * to find the most frequent words. Lines that don't end in a number are skipped and counted.
  */
 export const app: AppExport<readonly Scored[]> = ({ options }) => {
   const k = Number(options['k'] ?? DEFAULT_K);

@@ -4,17 +4,20 @@ import type { Application, Json } from '@lockstep/api';
 export interface AppSetup {
   /** The options of `--set name=value`. */
   readonly options: Readonly<Record<string, string>>;
-  /** A few hundred lines from across the inputs, for example to split the keys into similar ranges. */
+  /**
+   * A few hundred sample lines from the inputs. An application can use them to split the keys into ranges of similar
+   * size.
+   */
   readonly sample: readonly string[];
 }
 
 /**
- * What an application's file exports as `app` or as its default: the application, or a deterministic function that
- * creates it.
+ * The export of an application's file, named `app` or the default. It's either the application or a deterministic
+ * function that creates it.
  */
 export type AppExport<V extends Json = Json> = Application<V> | ((setup: AppSetup) => Application<V>);
 
-/** An application rejects its options. The message is shown to the user. */
+/** Thrown by an application that rejects its options. The message is shown to the user. */
 export class AppError extends Error {
   override readonly name = 'AppError';
 }

@@ -10,7 +10,7 @@ export interface TextOptions {
   /** The same seed gives the same bytes. */
   readonly seed: string;
   readonly files: number;
-  /** The total size. Each file ends with the first line that reaches its share. */
+  /** The total size. Each file ends at the first line break after it has reached its share. */
   readonly bytes: number;
   /** The number of distinct words. The first is n times as frequent as the n-th (Zipf's law). */
   readonly words: number;
@@ -91,7 +91,7 @@ class TextMaker {
     return word;
   }
 
-  /** Each slot splits its probability between its own word and one frequent word. */
+  /** Builds the alias table. Each slot splits its probability between its own word and one frequent word. */
   #weigh(words: number): void {
     let total = 0;
     for (let n = 1; n <= words; n++) total += 1 / n;

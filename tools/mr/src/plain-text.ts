@@ -24,10 +24,13 @@ const OTHERS: readonly (readonly [RegExp, string])[] = [
 ];
 const START_BYTES = 512;
 const UTF8_MARK = '\xef\xbb\xbf';
-/** With this many valid characters per invalid byte, a code page applies only to the lines that aren't UTF-8. */
+/**
+ * A file with at least this many valid characters per invalid byte is mostly UTF-8. The code page then applies only
+ * to its invalid lines.
+ */
 const CLEARLY_UTF8 = 4;
 /** This many bytes of non-ASCII words are enough to detect a code page. */
-const TELLING_BYTES = 200_000;
+const SAMPLE_BYTES = 200_000;
 
 /**
  * Returns the inputs as uncompressed UTF-8, converting them where necessary.
@@ -127,7 +130,7 @@ function decodeCodePage(bytes: Buffer, encoding?: string): DecodedText {
   const words = new Set<string>();
   let length = 0;
   for (const [word] of bytes.toString('latin1').matchAll(/[^\x00-\x20]+/g)) {
-    if (length > TELLING_BYTES) break;
+    if (length > SAMPLE_BYTES) break;
     if (!/[\x80-\xff]/.test(word) || words.has(word)) continue;
     words.add(word);
     length += word.length;

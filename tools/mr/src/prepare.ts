@@ -16,7 +16,7 @@ import { CONTROL } from './workspace.ts';
 /** A bundled application. */
 interface BuiltApp {
   readonly code: string;
-  /** Identifies the application, whatever its comments say and wherever its files are. */
+  /** Identifies the application. It doesn't depend on comments or file paths. */
   readonly digest: string;
   /** The digest that releases up to eecf59b6 would compute. */
   readonly bareHash: string;
@@ -56,7 +56,7 @@ export async function buildApp(nameOrFile: string): Promise<BuiltApp> {
 /** The bundler's source map comment, which isn't part of a job's identity. */
 const SOURCE_MAP = /^\/\/# sourceMappingURL=.*\n?$/m;
 
-/** Returns the bundle after a first line with its hash, so that both are cached together. */
+/** Bundles the application. The first line of the result is its hash, so that both are cached together. */
 async function bundleApp(file: string): Promise<Built> {
   const { build, transform } = await import('esbuild');
   const { outputFiles, metafile } = await build({
@@ -84,7 +84,7 @@ export function digestOf(code: string): string {
 }
 
 /**
- * Resolves the input paths. A folder stands for all files below it, except hidden files and job outputs.
+ * Resolves the input paths. A folder expands to all files below it, except hidden files and job outputs.
  *
  * @throws {@link JobRefused} if an input is missing or listed twice.
  */

@@ -53,8 +53,8 @@ export interface JobOutcome {
 }
 
 /**
- * Runs a MapReduce job as local processes, or resumes an interrupted one. However it ends, the output folder contains
- * only complete outputs.
+ * Runs a MapReduce job as local processes, or resumes an interrupted job. Even if the job fails, the output folder
+ * contains only complete outputs.
  *
  * @throws {@link JobRefused} if the job is invalid, or the output folder can't be used.
  */
@@ -116,7 +116,7 @@ export const MR_PROGRAM: Program = { name: 'mr', source: `import './tools/mr/src
 
 type End = Omit<JobOutcome, 'committed'>;
 
-/** The job fails if its processes crash this many times each, on average, without any progress. */
+/** The job fails after this many crashes per process, on average, without any progress. */
 const DEATHS_PER_MACHINE = 4;
 
 /** A process that crashes at startup must not starve the others. */

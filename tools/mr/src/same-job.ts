@@ -1,18 +1,21 @@
 /*
- * A job names its application by `NAME:HASH`. The name is that of a shipped application, or `file`; the hash leaves out
- * comments and paths. Releases up to eecf59b6 stored a bare hash of the bundle, which depended on both.
+ * A job identifies its application as `NAME:HASH`. NAME is the name of a built-in application, or `file`. The hash
+ * ignores comments and paths. Releases up to eecf59b6 stored only a hash of the bundle, which depended on both.
  */
 
 /** How the job that wrote an output folder relates to the job that is about to run. */
 export type Relation =
   | 'same'
   | 'different'
-  /** The same shipped application, as an earlier release had it. Its outputs may differ in corner cases. */
+  /** An earlier release's version of the same built-in application. Its outputs may differ in corner cases. */
   | 'earlier-release'
-  /** Only the code differs, perhaps because Lockstep was upgraded. The outputs have to decide. */
+  /** Only the code differs, perhaps because Lockstep was upgraded. We have to compare the outputs. */
   | 'unverified';
 
-/** How the bare hashes start for the applications of de04aba, cd46579 and eecf59b6, run from the root of a clone. */
+/**
+ * The first digits of the hashes that de04aba, cd46579 and eecf59b6 computed for their applications, when run from
+ * the root of a clone.
+ */
 const RELEASED: Readonly<Record<string, readonly string[]>> = {
   'word-count': ['73b291ad4787e971', '1d96371aed1ea0f7'],
   indexer: ['9bac4f3346b43491', '2417e422668769c4'],

@@ -5,11 +5,11 @@ import { openFileStore } from '@lockstep/host';
 import { makeSplits, runSequentially } from '@lockstep/mapreduce';
 import { toJob, toSharedFiles, type SequentialSettings } from './job-spec.ts';
 
-/** Runs the whole job in this process, one task at a time. `told` receives progress reports. */
+/** Runs the whole job in this process, one task at a time. `onProgress` receives progress reports. */
 export async function runSequentialJob(
   app: Application,
   { spec, folder }: SequentialSettings,
-  told: (progress: JobProgress) => void,
+  onProgress: (progress: JobProgress) => void,
 ): Promise<void> {
   const local = join(folder, 'local');
   await mkdir(local, { recursive: true });
@@ -22,17 +22,20 @@ export async function runSequentialJob(
     splits.map(({ start, end }) => end - start),
     job.reduceTasks,
   );
-  told(tally.progress('running'));
+  onProgress(tally.progress('running'));
   try {
     await runSequentially(app, job, deps, (report) => {
       if (report.kind === 'mapped') tally.mapped++;
       else if (report.kind === 'reduced') tally.reduced++;
       if ('counters' in report) tally.add(report.counters);
-      told(tally.progress('running'));
+      onProgress(tally.progress('running'));
     });
-    told(tally.progress('succeeded'));
+    onProgress(tally.progress('succeeded'));
   } catch (error) {
-    told({ ...tally.progress('failed'), failure: error instanceof Error ? error.message : String(error) });
+    onProgress({
+      ...tally.progress('failed'),
+      failure: error instanceof Error ? error.message : String(error),
+    });
   } finally {
     shared.close();
     disk.close();

@@ -4,7 +4,7 @@ import { open } from 'node:fs/promises';
 const PIECE_BYTES = 1 << 20;
 const LINE_END = 0x0a;
 
-/** How far a file is from being valid UTF-8. */
+/** Describes the invalid bytes in a file that isn't valid UTF-8. */
 export interface Utf8Damage {
   /** The first line with an invalid byte, counted from 1. */
   readonly line: number;

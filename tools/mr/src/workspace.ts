@@ -27,7 +27,7 @@ interface Manifest {
   readonly job: string;
 }
 
-/** The job that wants a folder. */
+/** The job that is about to use a folder. */
 interface Claim {
   readonly fingerprint: string;
   /** See {@link relate}. */
@@ -77,7 +77,7 @@ export class Workspace {
     try {
       const stored = await readManifest(control);
       const related = stored === undefined ? 'different' : relate(stored.job, job.fingerprint, job.bareHash);
-      // Without committed outputs there is nothing to lose, and the earlier command may have had a typo.
+      // If no output has been committed, there is nothing to lose, and the earlier command may just have had a typo.
       const isNew =
         stored === undefined || (related !== 'same' && !names.some((name) => COMMITTED.test(name)));
       const relation = isNew ? 'same' : related;
@@ -116,7 +116,7 @@ export class Workspace {
       }
       moved.push(name);
     }
-    // Replacements go first: after a crash in between, the job must still count as unfinished.
+    // Replace the existing outputs first. If we crash partway, the missing outputs show that the job is unfinished.
     moved.sort((a, b) => Number(committed.has(b)) - Number(committed.has(a)));
     for (const name of moved) await rename(join(scratch, name), join(this.#out, name));
     await writeManifest(this.#control, this.#job);

@@ -12,9 +12,13 @@ const explainedMutant = z.strictObject({
     .describe(
       'A file of the reference, relative to its `src` folder, or a file of a library that it imports.',
     ),
-  before: z.string().min(1).describe('The changed lines before the change, with white space collapsed.'),
+  before: z.string().min(1).describe('The original lines, with white space collapsed.'),
   after: z.string().describe('The same lines after the change.'),
-  occurrence: z.int().min(1).exactOptional().describe('Tells identical lines in the file apart. Default: 1.'),
+  occurrence: z
+    .int()
+    .min(1)
+    .exactOptional()
+    .describe('Distinguishes identical lines in the same file. Default: 1.'),
 });
 
 const group = z.strictObject({

@@ -67,7 +67,7 @@ function mutantsOf(file: string, tools: Tools): Mutant[] {
   return [...found.values()].sort((a, b) => a.edit.start - b.edit.start);
 }
 
-/** Reports whether no test can depend on this code: types, log calls and the optional `inspect()`. */
+/** True for code that no test can depend on: types, log calls and the optional `inspect()`. */
 function isBeyondTests(node: ts.Node, tools: Tools): boolean {
   const { ts, source } = tools;
   if (ts.isTypeNode(node) || ts.isInterfaceDeclaration(node) || ts.isTypeAliasDeclaration(node)) return true;

@@ -56,7 +56,7 @@ export interface Killer {
   readonly message: string;
 }
 
-/** The suite can't judge mutants, for example because the reference fails it. */
+/** Thrown if the suite can't be used to test mutants, for example because the reference fails it. */
 export class UnfitSuite extends Error {
   override readonly name = 'UnfitSuite';
 }
@@ -65,8 +65,9 @@ export class UnfitSuite extends Error {
 const BATCH = 16;
 
 /**
- * Runs the suite on each mutant until a test fails. All mutants run with the first seed, and the survivors with the
- * other seeds. The same mutants, tests and seeds always give the same outcomes and the same killers.
+ * Runs the suite on each mutant until a test fails. All mutants run with the first seed, and the survivors then run
+ * with the other seeds. The same mutants, tests and seeds always give the same outcomes, including which test kills
+ * which mutant.
  */
 export async function hunt(mutants: readonly Mutant[], options: HuntOptions): Promise<Outcome[]> {
   const hunting = new Hunt(options);
@@ -264,7 +265,7 @@ class Hunt {
     return rows;
   }
 
-  /** Distributes the items: each idle keeper takes the next few. */
+  /** Distributes the items among the child processes. Each idle process takes the next few. */
   async #share<T>(
     items: readonly T[],
     atOnce: number,

@@ -15,7 +15,7 @@ export interface Mutant {
   /** The changed lines before and after the change, with white space collapsed. */
   readonly before: string;
   readonly after: string;
-  /** Tells identical lines in the file apart, 1-based. */
+  /** Distinguishes identical lines in the same file, counting from 1. */
   readonly occurrence: number;
   /** The replacement text and the offsets that it replaces. */
   readonly edit: Edit;
@@ -78,7 +78,7 @@ export function isLogged(node: ts.Node, { ts, source }: Tools): boolean {
 /** The cost of starting a run, expressed in events. */
 const START_EVENTS = 2_000;
 
-/** Orders tests by kills per cost. */
+/** Sorts tests so that those that kill the most mutants for their cost come first. */
 export class Order {
   readonly #tests: readonly string[];
   readonly #kills = new Map<string, number>();
@@ -88,7 +88,7 @@ export class Order {
     this.#tests = tests;
   }
 
-  /** Records the cost of a run. Event counts are the same on every machine, unlike times. */
+  /** Records the cost of a run in events. Unlike times, event counts are the same on every machine. */
   costs(test: string, events: number): void {
     const sum = this.#costs.get(test) ?? { events: 0, runs: 0 };
     this.#costs.set(test, { events: sum.events + events, runs: sum.runs + 1 });

@@ -52,8 +52,8 @@ function oneSide(node: ts.Node, tools: Tools): Edit[] {
 }
 
 /**
- * Makes a condition true, false or negated. Loop conditions only become false, since endless loops are slow to
- * detect.
+ * Replaces a condition with true, false or its negation. A loop condition is only replaced with false, because
+ * infinite loops take long to detect.
  */
 function condition(node: ts.Node, tools: Tools): Edit[] {
   const { ts, source } = tools;
@@ -98,7 +98,9 @@ function result(node: ts.Node, tools: Tools): Edit[] {
   return isPlain ? [] : replace(value, tools, 'undefined');
 }
 
-/** Skips constants, which are mutated where they're defined, and times, which aren't counts. */
+/**
+ * Matches values that get no off-by-one mutant. Constants are mutated where they're defined, and times aren't counts.
+ */
 const NO_COUNT = /^([A-Z][A-Z0-9_]*|Infinity)$|\bnow\(\)$/;
 
 /** Adds or subtracts one where a number is passed or assigned. */

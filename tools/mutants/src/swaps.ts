@@ -2,8 +2,8 @@ import type ts from 'typescript';
 import { isLogged, type Edit, type Operator, type Tools } from './mutant.ts';
 
 /**
- * Swaps two adjacent statements, such as a write and its acknowledgement. The second must have a side effect. The
- * first must have one too, or be a guard.
+ * Swaps two adjacent statements, such as a write and its acknowledgement. The second statement must have a side
+ * effect. The first must either have a side effect or be a guard.
  */
 function swapped(node: ts.Node, tools: Tools): Edit[] {
   const { ts, source } = tools;

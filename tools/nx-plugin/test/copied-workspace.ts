@@ -14,7 +14,7 @@ import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '../../..');
-const LEFT_BEHIND = new Set(['node_modules', '.git', '.nx', '.lockstep', 'work', 'tmp', 'dist', 'coverage']);
+const NOT_COPIED = new Set(['node_modules', '.git', '.nx', '.lockstep', 'work', 'tmp', 'dist', 'coverage']);
 
 /** The output of a program of the copy, and its end. */
 export interface Ended {
@@ -38,7 +38,7 @@ export function copyWorkspace(): CopiedWorkspace {
   const copy = mkdtempSync(join(tmpdir(), 'lockstep-copy-'));
   cpSync(root, copy, {
     recursive: true,
-    filter: (path) => path === root || !LEFT_BEHIND.has(basename(path)),
+    filter: (path) => path === root || !NOT_COPIED.has(basename(path)),
   });
   for (const folder of ['', ...packageFolders(copy)]) linkDependencies(folder, copy);
   return {

@@ -9,13 +9,13 @@ const EXAMPLES = `examples/submissions/${LAB}`;
 const REPLAYED = 'instead of running the command';
 const FOLDERS = [`labs/${LAB}`, `libs/${LAB}`];
 /** Each step starts programs that bundle and type-check; the machine may be busy. */
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 
 /**
  * A lab that nobody has ever seen goes through everything that a lab must go through, in a copy of the working tree.
  * If a file outside the lab's own folders had to name it, this would find out.
  */
-describe('a lab made by the generator', { timeout: PATIENCE_MS }, () => {
+describe('a lab made by the generator', { timeout: TIMEOUT_MS }, () => {
   let workspace: CopiedWorkspace;
 
   beforeAll(async () => {
@@ -23,7 +23,7 @@ describe('a lab made by the generator', { timeout: PATIENCE_MS }, () => {
     const generated = await workspace.run('nx', 'g', '@lockstep/nx-plugin:lab', LAB);
     expectSuccess(generated);
     workspace.link();
-  }, PATIENCE_MS);
+  }, TIMEOUT_MS);
 
   afterAll(() => workspace.delete());
 

@@ -24,7 +24,10 @@ const packedSchema = z.strictObject({
   layers: hashes,
   references: hashes.exactOptional(),
   suites: z.array(z.string()),
-  /** Seeds, limits and other settings. They need no validation, because reader and writer are the same version. */
+  /**
+   * Seeds, limits and other settings. They need no validation, because the grader and the worker run the same
+   * version.
+   */
   settings: z.custom<Settings>((value) => typeof value === 'object' && value !== null),
 });
 
@@ -60,8 +63,8 @@ export async function packJob(store: Store, job: Job): Promise<Packed> {
 }
 
 /**
- * Keeps only what a job reads from earlier rows: which tests passed, and which runs killed their process. Wall times
- * are dropped because they would change the job's id.
+ * Reduces earlier rows to what a job needs: which tests passed, and which runs crashed their process. Wall times are
+ * dropped because they would change the job's id.
  */
 function relevantRows(rows: readonly Row[]): Row[] {
   const passed = new Set<string>();
@@ -137,7 +140,7 @@ async function writeSuite(store: Store, hash: string, folder: string): Promise<s
 /** The prefix of BullMQ's keys. */
 export const QUEUE_PREFIX = 'lockstep';
 
-/** How often workers try a job that hits an internal error. After that, the grader runs it. */
+/** How many times the workers try a job that hits an internal error. After that, the grader runs it. */
 export const ATTEMPTS = 2;
 
 /** The data that BullMQ holds for a job. The rest is in the store, under the job's id. */

@@ -48,7 +48,7 @@ export async function queuedEngine(engine: Engine, options: QueuedOptions): Prom
   const redis = await connect(options.url, options.onNote);
   const queue = new QueuedRuns(redis, await identityHere(engine, options.labs), options);
   await queue.start();
-  // Each bundle takes a process, and there are more submissions in flight than local cores.
+  // Bundling starts a process, so limit it to the number of local cores. More submissions than that are in flight.
   const here = new PQueue({ concurrency: availableParallelism() });
   return {
     ...engine,
@@ -183,14 +183,13 @@ class QueuedRuns {
       signal?.removeEventListener('abort', stop);
       this.#awaited.delete(id);
       await this.#forget(id);
-      // Do this last. Until now, callers with the same job must share this outcome, because its data is being
-      // deleted.
+      // Do this last. While the job's data is being deleted, other callers with the same job must reuse this outcome.
       this.#outcomes.delete(id);
     }
   }
 
   async #send(id: string, { spentMs = 0 }: Job): Promise<void> {
-    // Keep the result as long as the code.
+    // Keep the result in Redis for as long as the code.
     const keep = { age: KEEP_SECONDS };
     await this.#queue.add('runs', { spentMs } satisfies JobData, {
       jobId: id,
@@ -230,7 +229,7 @@ class QueuedRuns {
     if (this.#redis.status === 'ready') check().catch(() => undefined);
   }
 
-  /** Leaves an active job alone, so that a resumed grading can pick up its result. */
+  /** Removes a job unless it's active. A resumed grading can then pick up the result of an active job. */
   async #forget(id: string): Promise<void> {
     if (this.#redis.status !== 'ready') return;
     try {

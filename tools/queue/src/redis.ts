@@ -1,6 +1,6 @@
 import { Redis } from 'ioredis';
 
-/** The queue is unusable. The message explains how to fix it. */
+/** Thrown if the queue can't be used. The message explains how to fix it. */
 export class QueueProblem extends Error {
   override readonly name = 'QueueProblem';
 }

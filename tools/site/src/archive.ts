@@ -8,10 +8,13 @@ import {
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import type { Files } from './formats.ts';
 
-/** The same files give the same archive, so submitting again changes nothing. */
+/** A fixed time, so that the same files always give the same archive. */
 const TIME = new Date(2020, 0, 1);
 
-/** The files of a work folder that belong in a submission. The settings count only if they choose the decorators. */
+/**
+ * Returns the files of a work folder that belong in a submission. The compiler settings are included only if they
+ * enable legacy decorators.
+ */
 export function submittedFiles(files: ReadonlyMap<string, string>): [path: string, text: string][] {
   const keepsSettings = hasOldDecorators(files);
   return [...files]
@@ -33,10 +36,10 @@ export interface Picked {
 }
 
 /**
- * Reads picked files, a folder or a zip archive, with the grader's limits and encodings. If the lab's entry file is in
- * a folder below, as in a repository, only that folder counts.
+ * Reads the files, folder or zip archive that the user picked. It applies the same limits and encodings as the
+ * grader. If the lab's entry file is in a subfolder, as in a repository, only that subfolder is used.
  *
- * @throws with a sentence for the user.
+ * @throws an error with a message for the user.
  */
 export async function readWork(picked: readonly Picked[], entry: string): Promise<Files> {
   const [only] = picked;

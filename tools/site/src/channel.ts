@@ -1,4 +1,4 @@
-/* Calls across a MessagePort: between the page and its frames and workers. */
+/* Remote calls over a MessagePort. The page uses them to talk to its frames and workers. */
 
 /** The methods that one side offers. */
 type Methods<T> = { [Name in keyof T]: (...args: never[]) => unknown };
@@ -35,16 +35,16 @@ export function remote<T extends Methods<T>>(port: MessagePort): Remote<T> {
       port.postMessage({ id: last, method, args } satisfies Call);
     });
   return new Proxy({} as Remote<T>, {
-    // Without a `then`, so that an async function can return it.
+    // The proxy must not have a `then` method, or an async function couldn't return it.
     get: (_, method: string) => (method === 'then' ? undefined : (...args: unknown[]) => call(method, args)),
   });
 }
 
 /**
- * Answers the calls that arrive at `port`. It awaits only a result that is a promise, because a simulation's worker
- * runs no promise jobs between two runs.
+ * Handles the calls that arrive at `port`. It awaits a result only if the result is a promise, because a simulation's
+ * worker doesn't run promise jobs between runs.
  *
- * @returns a function that answers the current call at once, for a method that will never return.
+ * @returns a function that replies to the current call immediately. Use it from a method that will never return.
  */
 export function serve<T extends Methods<T>>(port: MessagePort, methods: T): (result: unknown) => void {
   const post: (answer: Answer) => void = port.postMessage.bind(port);

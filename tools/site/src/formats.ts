@@ -1,7 +1,7 @@
 import type { Verdict } from '@lockstep/simulator/suite';
 import type { RunView } from '@lockstep/viewer/run-view';
 
-/* The data that the site's files hold, and that its page, frames and workers exchange. */
+/* The formats of the site's data files, and of the messages between its page, frames and workers. */
 
 /** Source files by path. */
 export type Files = Readonly<Record<string, string>>;
@@ -11,7 +11,7 @@ export interface Module {
   readonly js: string;
   /** The source map, as JSON. References have none. */
   readonly map?: string;
-  /** The path of the module that each relative import leads to. */
+  /** Maps each relative import to the path of its module. */
   readonly imports?: Readonly<Record<string, string>>;
 }
 
@@ -28,9 +28,9 @@ export const LOOP_CHECK = '__lockstepLoop';
 /** All code that a lab's runs need. */
 export interface Stack {
   readonly implementation: Code;
-  /** The implementations below, by lab. */
+  /** The implementations of the lower layers, keyed by lab. */
   readonly layers: Readonly<Record<string, Code>>;
-  /** The references of the layers that are somebody's own, where the site has them. */
+  /** The references for the layers that the student wrote, if the site includes them. */
   readonly references: Readonly<Record<string, Code>>;
 }
 
@@ -48,15 +48,15 @@ export interface Outcome {
   /** The failure in a few words. */
   readonly headline?: string;
   readonly traceHash: string;
-  /** Situations that every run of the test should reach, and this one didn't. */
+  /** The situations that this run should have reached but didn't. */
   readonly unreached: readonly string[];
-  /** The code didn't return, or filled the memory. The worker can't be used again. */
+  /** True if the code hung or ran out of memory. The worker can't be used again. */
   readonly isFatal?: true;
   /** The recording, if it was asked for. */
   readonly view?: RunView;
 }
 
-/** A lab, as the first page lists it. */
+/** A lab's entry in the list on the home page. */
 export interface LabSummary {
   readonly id: string;
   readonly title: string;
@@ -68,11 +68,14 @@ export interface LabSummary {
 export interface Catalogue {
   readonly labs: readonly LabSummary[];
   readonly demos: readonly ShownRun[];
-  /** The page's own texts, by their English wording. */
+  /** The page's translated texts, keyed by the English text. */
   readonly words: Readonly<Record<string, string>>;
 }
 
-/** A run of one of our own systems that a text refers to: the first of these that fails, or else the first. */
+/**
+ * A run of one of our systems that a document refers to. The site shows the first of `runs` that fails, or the first
+ * one if all pass.
+ */
 export interface ShownRun {
   readonly lab: string;
   /** The id of a bug in the lab's catalogue. */
@@ -83,7 +86,7 @@ export interface ShownRun {
   readonly story?: readonly string[];
 }
 
-/** What a button beside a command does. */
+/** The action of a button next to a command. */
 export type Action = { readonly show: ShownRun } | { readonly part: string };
 
 /** A handout or the course page. A button's `data-action` is its index in `actions`. */
@@ -106,15 +109,15 @@ export interface LabContent {
   readonly starter: Files;
 }
 
-/** What the compiler needs besides a student's files. */
+/** The settings and declarations that the compiler needs in addition to a student's files. */
 export interface Types {
   /** As in the `tsconfig.json` of a work folder. */
   readonly options: object;
-  /** The language's declarations in `/lib`, and the sources of `@lockstep/api` in {@link API_FOLDER}. */
+  /** TypeScript's built-in declarations in `/lib`, and the sources of `@lockstep/api` in {@link API_FOLDER}. */
   readonly files: Files;
 }
 
-/** The folder of the contracts, beside a student's files. Its name is the same in a work folder. */
+/** The folder with the contracts, next to a student's files. It has the same name in a work folder. */
 export const API_FOLDER = '.lockstep-api';
 
 /** The name of the asset that holds a lab's reference, with or without a bug. */
@@ -122,7 +125,7 @@ export function referenceAsset(lab: string, bug?: string): string {
   return bug === undefined ? `reference-${lab}.json` : `bug-${lab}-${bug}.json`;
 }
 
-/** Puts what the harness says of a run into another language. */
+/** Translates the harness's messages about a run. */
 export interface RunTranslator {
   view(view: RunView): RunView;
   verdict(verdict: Extract<Verdict, { status: 'fail' }>): string;

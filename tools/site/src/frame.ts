@@ -1,6 +1,7 @@
 /**
- * The only inline script of the site. It runs in a sandboxed frame, which has no origin and so can't load our files:
- * the page sends the program as text. The page's content security policy allows this script by its hash.
+ * The site's only inline script. It runs in a sandboxed frame, which has no origin and therefore can't load our
+ * files. The page sends it the program as text instead. The page's content security policy allows this script by its
+ * hash.
  */
 export const FRAME_SCRIPT = `onmessage = ({ data, ports, source }) => {
   if (source !== parent) return;
@@ -11,7 +12,7 @@ export const FRAME_SCRIPT = `onmessage = ({ data, ports, source }) => {
   document.head.append(Object.assign(document.createElement('script'), { src: url, onload }));
 };`;
 
-/** Allows no request of any kind. A worker inherits the policy of its frame. */
+/** Blocks all requests. A worker inherits the policy of its frame. */
 const POLICY = `default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval' blob:; style-src 'unsafe-inline'`;
 
 /** The document of a sandboxed frame. */

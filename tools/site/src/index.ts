@@ -1,5 +1,5 @@
 /**
- * The course as a static site. This is the part that builds and serves it on Node.
+ * Builds and serves the course as a static site. This entry point runs on Node.
  *
  * @packageDocumentation
  */

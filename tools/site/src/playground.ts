@@ -12,7 +12,7 @@ export type Step =
   | { readonly kind: 'cut' | 'mend'; readonly link: readonly [NodeId, NodeId] }
   | { readonly kind: 'write'; readonly node: NodeId; readonly value: string };
 
-/** A server after a step. One that is down shows what it last held. */
+/** A server's state after a step. A server that is down keeps its last state. */
 export interface Server {
   readonly id: NodeId;
   readonly role: 'follower' | 'candidate' | 'leader' | 'down';
@@ -26,16 +26,22 @@ export interface Scene {
   readonly servers: readonly Server[];
 }
 
-/** A script, with the cluster at its start and after each step. */
+/** A script, with the cluster's state at the start and after each step. */
 export interface Tour {
   readonly steps: readonly Step[];
   readonly scenes: readonly Scene[];
 }
 
-/** Virtual time that passes in a step: long enough for an election, or else for a round trip and a heartbeat. */
+/**
+ * How much virtual time passes in a step. Waiting is long enough for an election. Other steps allow for a round trip
+ * and a heartbeat.
+ */
 const STEP_MS = { wait: 1_000, other: 150 };
 
-/** The options of a run of these steps. It adds to `scenes` the cluster at the start and after each step. */
+/**
+ * Returns the options for running these steps. The run appends the cluster's state to `scenes` at the start and after
+ * each step.
+ */
 export function playgroundRun(raft: Implementation, steps: readonly Step[], scenes: Scene[]): RunOptions {
   const servers = new Map<NodeId, Server>();
   const run = async (cluster: Cluster): Promise<void> => {
@@ -72,7 +78,7 @@ export function playgroundRun(raft: Implementation, steps: readonly Step[], scen
   return { lab, test: test.id, seed: '1', implementation: raft, inspect: true };
 }
 
-/** Throws if the playground's run failed, which is a defect of ours. */
+/** Throws if the playground's run failed, which would be a bug in Lockstep. */
 export function checkPassed({ verdict }: RunResult): void {
   if (verdict.status === 'fail') throw new Error(verdict.message);
 }
@@ -88,7 +94,9 @@ async function take(cluster: Cluster, step: Step): Promise<void> {
   }
 }
 
-/** Keeps `servers` up to date. Only an advisory judge sees what `inspect()` returns. */
+/**
+ * Keeps `servers` up to date. It's written as an advisory judge, because only those can see what `inspect()` returns.
+ */
 function watcher(servers: Map<NodeId, Server>): Judge<RaftSeen> {
   return {
     property: 'playground',

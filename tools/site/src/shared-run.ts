@@ -6,13 +6,13 @@ export const SHARED_RUN_VERSION = 'lockstep-run/1';
 
 /** The part of a link that comes before the run. */
 const LINK = '#/run/';
-/** Limits on a link and on its content: far more than any lab's solution needs. */
+/** The size limits for a link and its content. They are far above what any lab's solution needs. */
 const MAX_LINK = 1 << 20;
 const MAX_BYTES = 1 << 24;
 
 const name = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/);
 
-/** The command line writes these files, so a path must stay inside its folder on every system. */
+/** The command line writes these files to disk, so a path must not escape its folder on any system. */
 export const SOURCE_PATH = /^(?:[^./\\:\0][^/\\:\0]*\/)*[^./\\:\0][^/\\:\0]*\.(?:ts|mts|json)$/i;
 
 const files = z.record(z.string().regex(SOURCE_PATH), z.string());
@@ -26,32 +26,43 @@ export const sharedRunSchema = z.strictObject({
   overrides: z
     .record(z.string(), z.number())
     .optional()
-    .describe('The changes made with "what if", by site.'),
-  plan: z.unknown().optional().describe('Replaces the plan that the test would draw.'),
-  files: files.optional().describe("The implementation's sources, by path. Absent: the lab's reference."),
-  bug: name.optional().describe('A bug of the catalogue that is applied to the reference.'),
+    .describe('The "what if" changes, keyed by choice site.'),
+  plan: z.unknown().optional().describe('A plan to use instead of the one that the test would draw.'),
+  files: files
+    .optional()
+    .describe("The implementation's sources, keyed by path. If absent, the lab's reference is used."),
+  bug: name.optional().describe('The id of a bug from the catalogue to apply to the reference.'),
   layers: z
     .record(name, files)
     .optional()
-    .describe("The sources of the layers below that aren't references, by lab."),
-  traceHash: z.string().max(16).optional().describe('The hash that the run had when it was shared.'),
+    .describe("The sources of any lower layers that aren't references, keyed by lab."),
+  traceHash: z.string().max(16).optional().describe("The run's trace hash at the time it was shared."),
 });
 
 /** A run with all the code that it needs, whether it passes or fails. */
 export type SharedRun = z.infer<typeof sharedRunSchema>;
 
-/** Thrown for a damaged link or file. The message continues a sentence about it. */
+/**
+ * Thrown for a damaged link or file. The message completes a sentence that starts with the name of the link or file.
+ */
 export class NotASharedRun extends Error {
   override readonly name = 'NotASharedRun';
 }
 
-/** A link to the site at `address` that holds the run. A browser never sends that part to the server. */
+/**
+ * Returns a link to the site at `address` that contains the run. The run is in the URL's fragment, which browsers
+ * never send to the server.
+ */
 export function linkTo(address: string, run: SharedRun): string {
   const text = btoa(strFromU8(deflateSync(strToU8(JSON.stringify(run)), { level: 9 }), true));
   return `${address.replace(/#.*/s, '')}${LINK}${text.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
 }
 
-/** Reads the run of a link, or returns `undefined` if the text is no such link. @throws {@link NotASharedRun} */
+/**
+ * Reads the run from a link. Returns `undefined` if the text isn't a link to a run.
+ *
+ * @throws {@link NotASharedRun}
+ */
 export function parseLink(link: string): SharedRun | undefined {
   const at = link.indexOf(LINK);
   if (at < 0) return undefined;

@@ -1,6 +1,6 @@
 import type { Files } from './formats.ts';
 
-/** The part of a browser's `Storage` that saving needs. */
+/** The methods of a browser's `Storage` that we use. */
 export interface Store {
   readonly length: number;
   key(index: number): string | null;
@@ -20,55 +20,55 @@ export interface Version {
   readonly passed: readonly string[];
 }
 
-/** How safe the latest change is: stored for good, until the tab closes, or only in this page's memory. */
+/** Where the latest change is saved: permanently, until the tab closes, or only in this page's memory. */
 export type Safety = 'stored' | 'tab' | 'memory';
 
-/** The start of all our keys. */
+/** The prefix of all our keys. */
 const KEY_PREFIX = 'lockstep/1/';
-/** Typing changes the same version for this long. Then a new version begins. */
+/** Edits update the same version for this long. After that, they start a new version. */
 const DRAFT_MS = 5 * 60_000;
-/** Versions kept of each lab, besides the last one that passed each part. */
+/** How many versions of each lab to keep, in addition to the last version that passed each part. */
 const KEPT = 12;
 
 /**
- * The saved versions of a student's work. Each change is written synchronously, so closing the tab loses nothing. A tab
- * only overwrites a version that it began itself, so two tabs lose nothing either.
+ * The saved versions of a student's work. Each change is written synchronously, so nothing is lost when the tab
+ * closes. A tab overwrites only the versions that it created, so two tabs can't destroy each other's work.
  */
 export class Versions {
   readonly #stores: readonly (readonly [Safety, Store])[];
   readonly #now: () => number;
   readonly #newId: () => string;
-  /** By lab: the version that typing changes, and when it began. */
+  /** For each lab, the version that is being edited and the time when it was created. */
   readonly #drafts = new Map<string, { readonly id: string; readonly since: number }>();
   /** Versions that no store had room for. */
   readonly #unsaved = new Map<string, Version>();
   /** By lab. */
   readonly #safety = new Map<string, Safety>();
 
-  /** @param stores the best one first. A browser may deny any of them. */
+  /** @param stores the stores in order of preference. A browser may block any of them. */
   constructor(stores: readonly (readonly [Safety, Store])[], now: () => number, newId: () => string) {
     this.#stores = stores;
     this.#now = now;
     this.#newId = newId;
   }
 
-  /** All versions of a lab, or of all labs, the newest first. */
+  /** Lists the versions of one lab or of all labs, newest first. */
   list(lab?: string): Version[] {
     const all = [...this.#stores.flatMap(([, store]) => read(store)), ...this.#unsaved.values()];
     const byAge = all.filter((one) => lab === undefined || one.lab === lab).sort((a, b) => b.at - a.at);
     return byAge.filter((one, i) => byAge.findIndex(({ id }) => id === one.id) === i);
   }
 
-  /** How safe the newest version of a lab is, or that of the least safe lab. */
+  /** Returns where a lab's newest version is saved. Without a lab, it returns the worst case over all labs. */
   safety(lab?: string): Safety {
     const all = lab === undefined ? [...this.#safety.values()] : [this.#safety.get(lab)];
     return (['memory', 'tab'] as const).find((one) => all.includes(one)) ?? 'stored';
   }
 
-  /** Saves a change. With `isNew`, the state before it stays as a version of its own. */
+  /** Saves a change. With `isNew`, the previous state is kept as a separate version. */
   save(lab: string, files: Files, isNew = false): void {
     const [latest] = this.list(lab);
-    // A clock that was set back must not hide the newest version.
+    // The new version must sort as the newest, even if the clock was set back.
     const at = Math.max(this.#now(), (latest?.at ?? 0) + 1);
     let draft = this.#drafts.get(lab);
     const isOpen =
@@ -96,7 +96,7 @@ export class Versions {
   #write(version: Version): Safety {
     const text = JSON.stringify(version);
     for (const [safety, store] of this.#stores) {
-      // If the store is full, the oldest versions of any lab make room, unless even that wouldn't help.
+      // If the store is full, delete the oldest versions of any lab. Put them back if that doesn't free enough space.
       const old = spare(this.list()).filter(
         ({ id }) => id !== version.id && store.getItem(KEY_PREFIX + id) !== null,
       );
@@ -130,13 +130,16 @@ export function isSame(a: Files, b: Files): boolean {
   );
 }
 
-/** True if one change removes a lot, as "select all" and a stray key do. */
+/** True if a single change deletes a lot of text, for example by typing over "select all". */
 function shrinks(before: Files, after: Files): boolean {
   const size = (files: Files): number => Object.values(files).reduce((sum, text) => sum + text.length, 0);
   return size(before) - size(after) > 500;
 }
 
-/** The versions that may be deleted, the newest first: not a lab's newest, nor the last that passed a part. */
+/**
+ * Lists the versions that may be deleted, newest first. A lab's newest version is always kept, and so is the last
+ * version that passed each part.
+ */
 function spare(versions: readonly Version[]): Version[] {
   const seen = new Set<string>();
   return versions.filter(({ lab, passed }) => {
@@ -155,7 +158,7 @@ function tryToSet(store: Store, id: string, text: string): boolean {
   }
 }
 
-/** Parsed versions by key, with their text: each keystroke lists them all. */
+/** A cache of parsed versions, because every keystroke lists all of them. */
 const parsed = new Map<string, readonly [text: string, version: Version]>();
 
 function read(store: Store): Version[] {

@@ -1,6 +1,6 @@
 /**
- * `nx run bench:chain` measures the trade-offs between performance, sharding, failures, replication and consistency,
- * on real clusters on this machine. Name a figure to measure only that one. docs/cluster.md explains them.
+ * `nx run bench:chain` starts real clusters on this machine. It measures what sharding, failures, replication and
+ * consistent reads cost. Pass the name of a measurement to run only that one. docs/cluster.md explains the results.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -32,7 +32,7 @@ const FIGURES: Readonly<Record<string, () => Promise<void>>> = {
   groups: async () => {
     for (const groups of [1, 2, 4])
       await withCluster({ system: 'shardkv', servers: 1, groups }, (cluster) =>
-        show(`sharded over ${groups}, each one server`, cluster, 'put'),
+        show(`sharded into ${groups} × 1 server`, cluster, 'put'),
       );
   },
   failure: async () => {
@@ -81,7 +81,7 @@ async function show(what: string, cluster: RunningLockstep, op: Op, inFlight = I
   const { perSecond, median, processorUs } = await measure(cluster, op, inFlight, SPAN_MS);
   const rate = `${Math.round(perSecond).toLocaleString('en').padStart(7)} ${op}s/s`;
   const processor = processorUs === undefined ? '' : `, ${Math.round(processorUs)} µs of CPU time each`;
-  print(what, `${rate} with ${inFlight} under way, ${median.toFixed(1)} ms${processor}`);
+  print(what, `${rate} with ${inFlight} in flight, ${median.toFixed(1)} ms${processor}`);
 }
 
 function print(what: string, figure: string): void {

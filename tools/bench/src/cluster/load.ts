@@ -19,7 +19,7 @@ export interface Figure {
 /** The operations that are measured. */
 export type Op = 'put' | 'get';
 
-/** Keeps `inFlight` requests in flight, and measures them after a warm-up of a quarter of the time. */
+/** Measures a store for `ms` with `inFlight` requests in flight, after a warm-up that takes a quarter as long. */
 export async function measure(store: RunningStore, op: Op, inFlight: number, ms: number): Promise<Figure> {
   const clients = await store.connect(inFlight);
   const began = performance.now();

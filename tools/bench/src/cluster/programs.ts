@@ -38,7 +38,7 @@ export function startProgram(command: string, settings: Readonly<Record<string, 
 /** Finds free ports on the loopback address. */
 export async function findFreePorts(count: number): Promise<number[]> {
   const servers = Array.from({ length: count }, () => createServer());
-  // Hold all ports until the last is found, so that they differ.
+  // Keep every port open until all are found, so that no port is returned twice.
   const ports = await Promise.all(
     servers.map(
       (server) =>
@@ -53,11 +53,11 @@ export async function findFreePorts(count: number): Promise<number[]> {
 }
 
 const RETRY_MS = 50;
-const PATIENCE_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 
 /** Retries until a newly started server answers. */
 export async function untilItAnswers(ask: () => Promise<unknown>): Promise<void> {
-  const giveUpAt = performance.now() + PATIENCE_MS;
+  const giveUpAt = performance.now() + TIMEOUT_MS;
   for (;;) {
     try {
       await ask();

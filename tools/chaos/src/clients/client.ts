@@ -10,7 +10,7 @@ export interface RedisAddress {
 }
 
 /** The timeout after which an operation's outcome counts as unknown. */
-const PATIENCE_MS = 1_000;
+const TIMEOUT_MS = 1_000;
 
 /** The delay after a failed connection attempt. */
 const PAUSE_MS = 50;
@@ -60,8 +60,8 @@ export class Client {
       ...this.#address,
       lazyConnect: true,
       protocol: 2,
-      connectTimeout: PATIENCE_MS,
-      commandTimeout: PATIENCE_MS,
+      connectTimeout: TIMEOUT_MS,
+      commandTimeout: TIMEOUT_MS,
       // Never resend: a command may already have taken effect, so a retry would be a second operation.
       retryStrategy: null,
       autoResendUnfulfilledCommands: false,

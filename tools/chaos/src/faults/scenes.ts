@@ -8,7 +8,7 @@ export const FAULT_KINDS = ['kill', 'pause', 'partition', 'disk', 'lying-disk'] 
 /** A kind of fault. */
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
-/** The default faults: all that a correct system must survive. */
+/** By default, use every fault that a correct system must survive. */
 export const DEFAULT_FAULTS: readonly FaultKind[] = ['kill', 'pause', 'partition', 'disk'];
 
 /** A short sequence of faults that is likely to expose bugs. The faults are healed afterwards. */
@@ -23,23 +23,23 @@ export interface Scene {
 const ELECTION_MS = 3_000;
 
 /** Enough time for clients to notice a fault, and to write and read. */
-const A_WHILE_MS = 1_000;
+const SETTLE_MS = 1_000;
 
 async function killLeader(stage: Stage): Promise<void> {
   stage.kill(stage.leader ?? stage.other());
-  await stage.wait(A_WHILE_MS);
+  await stage.wait(SETTLE_MS);
 }
 
 async function killOneAfterTheOther(stage: Stage): Promise<void> {
   for (const id of stage.servers) {
     stage.kill(id);
-    await stage.wait(stage.random.integer(100, A_WHILE_MS));
+    await stage.wait(stage.random.integer(100, SETTLE_MS));
   }
 }
 
 async function killAll(stage: Stage): Promise<void> {
   stage.kill(...stage.servers);
-  await stage.wait(A_WHILE_MS);
+  await stage.wait(SETTLE_MS);
 }
 
 /** Pauses the leader until another is elected, so that two servers think they are the leader. */
@@ -47,46 +47,46 @@ async function pauseLeader(stage: Stage): Promise<void> {
   const sleeper = stage.leader ?? stage.other();
   stage.pause(sleeper);
   await stage.until(() => stage.leader !== sleeper, ELECTION_MS);
-  await stage.wait(stage.random.integer(0, A_WHILE_MS));
+  await stage.wait(stage.random.integer(0, SETTLE_MS));
   stage.resume(sleeper);
-  await stage.wait(A_WHILE_MS);
+  await stage.wait(SETTLE_MS);
 }
 
-/** Partitions the leader together with some clients, while other clients write through the next leader. */
+/** Cuts off the leader and some clients from the rest. The other clients write through the next leader. */
 async function isolateLeader(stage: Stage): Promise<void> {
   const old = stage.leader ?? stage.other();
   const [frontEnd = ''] = stage.frontEnds;
   stage.isolate(old, frontEnd);
   await stage.until(() => stage.leader !== old, ELECTION_MS);
-  await stage.wait(2 * A_WHILE_MS);
+  await stage.wait(2 * SETTLE_MS);
 }
 
 async function isolateOther(stage: Stage): Promise<void> {
   stage.isolate(stage.other(stage.leader));
-  await stage.wait(2 * A_WHILE_MS);
+  await stage.wait(2 * SETTLE_MS);
 }
 
 /** Cuts the link between the leader and one server. A third server can still reach both. */
 async function bridge(stage: Stage): Promise<void> {
   const leader = stage.leader ?? stage.other();
   stage.part(leader, stage.other(leader));
-  await stage.wait(2 * A_WHILE_MS);
+  await stage.wait(2 * SETTLE_MS);
 }
 
 async function failDisk(stage: Stage): Promise<void> {
   const faults: readonly DiskFault[] = ['fails', 'full', 'tears'];
   const id = stage.random.integer(0, 1) === 0 ? stage.other() : (stage.leader ?? stage.other());
   stage.disk(id, faults[stage.random.integer(0, faults.length - 1)] ?? 'fails');
-  await stage.wait(A_WHILE_MS);
+  await stage.wait(SETTLE_MS);
 }
 
 /** Kills a leader whose disk is far behind its memory. */
 async function killWithSlowDisk(stage: Stage): Promise<void> {
   const id = stage.leader ?? stage.other();
   stage.disk(id, 'slow');
-  await stage.wait(stage.random.integer(100, A_WHILE_MS));
+  await stage.wait(stage.random.integer(100, SETTLE_MS));
   stage.kill(id);
-  await stage.wait(A_WHILE_MS);
+  await stage.wait(SETTLE_MS);
 }
 
 /**
@@ -105,19 +105,19 @@ async function forgetVote(stage: Stage): Promise<void> {
   await stage.until(() => stage.knowsUp(voter), 3 * ELECTION_MS);
   stage.resume(first);
   await stage.until(() => stage.leader !== candidate, ELECTION_MS);
-  await stage.wait(A_WHILE_MS);
+  await stage.wait(SETTLE_MS);
   const next = stage.leader ?? first;
   stage.heal();
-  // Pause the next leader, or it would repair the candidate's log before the candidate leads.
+  // Pause the next leader. Otherwise it would repair the candidate's log before the candidate is elected.
   if (next !== candidate) stage.pause(next);
   await stage.until(() => stage.leader === candidate, ELECTION_MS);
-  await stage.wait(A_WHILE_MS);
+  await stage.wait(SETTLE_MS);
   stage.resume(next);
-  await letLead(stage, candidate);
+  await forceElectionOf(stage, candidate);
 }
 
 /** Pauses leaders until this server is elected, for up to five elections. */
-async function letLead(stage: Stage, id: string): Promise<void> {
+async function forceElectionOf(stage: Stage, id: string): Promise<void> {
   for (let attempt = 0; attempt < 5; attempt++) {
     await stage.until(() => stage.isWhole, ELECTION_MS);
     const leader = stage.leader;
@@ -125,16 +125,16 @@ async function letLead(stage: Stage, id: string): Promise<void> {
     stage.pause(leader);
     await stage.until(() => stage.leader !== leader, ELECTION_MS);
     stage.resume(leader);
-    await stage.wait(A_WHILE_MS / 4);
+    await stage.wait(SETTLE_MS / 4);
   }
 }
 
-/** Kills all servers while their disks lie, which loses committed entries. */
-async function killLiars(stage: Stage): Promise<void> {
+/** Kills all servers while their disks only pretend to sync. This loses committed entries. */
+async function killWithLyingDisks(stage: Stage): Promise<void> {
   for (const id of stage.servers) stage.disk(id, 'lies');
-  await stage.wait(A_WHILE_MS);
+  await stage.wait(SETTLE_MS);
   stage.kill(...stage.servers);
-  await stage.wait(A_WHILE_MS);
+  await stage.wait(SETTLE_MS);
 }
 
 /** All scenes. */
@@ -149,7 +149,7 @@ const SCENES: readonly Scene[] = [
   { needs: ['disk'], weight: 2, play: failDisk },
   { needs: ['disk', 'kill'], weight: 1, play: killWithSlowDisk },
   { needs: ['disk', 'kill', 'pause', 'partition'], weight: 4, play: forgetVote },
-  { needs: ['lying-disk', 'kill'], weight: 4, play: killLiars },
+  { needs: ['lying-disk', 'kill'], weight: 4, play: killWithLyingDisks },
 ];
 
 /** Picks a random scene that uses only the given kinds of faults. */

@@ -7,11 +7,11 @@ export type CountedFault = 'kill' | 'stop' | 'cut' | 'disk fault';
 /** Receives a short description of each action, and its kind if it was a fault. */
 export type Note = (what: string, fault?: CountedFault) => void;
 
-/** The parts of a stage. */
+/** What a {@link Stage} needs to know about its cluster. */
 export interface StageParts {
   /** The servers of each replica group. */
   readonly groups: ReadonlyMap<string, readonly NodeId[]>;
-  /** The front ends, as keys. */
+  /** The front ends, by id. Only the ids are used. */
   readonly frontEnds: ReadonlyMap<NodeId, unknown>;
   readonly random: Random;
   readonly controls: FaultControls;
@@ -26,7 +26,7 @@ export class Stage {
   readonly #up = new Set<NodeId>();
   readonly #paused = new Set<NodeId>();
   readonly #disks = new Map<NodeId, DiskFault>();
-  /** The processes that each process is partitioned from. The relation is symmetric. */
+  /** For each process, the processes that it can't reach. A cut always applies in both directions. */
   readonly #cuts = new Map<NodeId, ReadonlySet<NodeId>>();
   readonly #groups: StageParts['groups'];
   readonly #frontEnds: StageParts['frontEnds'];
@@ -46,7 +46,10 @@ export class Stage {
 
   // ---- Cluster events ----
 
-  /** Sends a restarted process its faults. Its disk fault is cleared, or it could never start. */
+  /**
+   * Reapplies the faults of a process that has restarted. Disk faults are cleared, because they could keep it from
+   * starting.
+   */
   started(id: NodeId): void {
     this.#disks.delete(id);
     this.#order(id);
@@ -115,7 +118,7 @@ export class Stage {
     return true;
   }
 
-  /** All servers of all groups are up, and each group has a leader. */
+  /** True if all servers are up and every group has a leader. */
   get isWhole(): boolean {
     return this.#leaders.size === this.#groups.size && this.#all().every((id) => this.#up.has(id));
   }

@@ -5,7 +5,7 @@ export type IsTranslated = (text: string, dictionary: 'program' | 'page') => boo
 
 const PLACEHOLDER = /\{\d+\}/;
 
-/** Lists the texts that people read and that have no translation, each once. */
+/** Lists the user-facing texts that have no translation, without duplicates. */
 export function missingTexts(texts: readonly Text[], isTranslated: IsTranslated): string[] {
   const missing = texts.filter(
     ({ text, dictionary }) =>
@@ -16,7 +16,9 @@ export function missingTexts(texts: readonly Text[], isTranslated: IsTranslated)
   );
 }
 
-/** Reports whether a template gives `key` when its values are themselves parts of sentences. */
+/**
+ * Reports whether a template can produce `key`. A placeholder may stand for any text, including part of a sentence.
+ */
 export function canProduce(template: string, key: string): boolean {
   const pieces = template.split(PLACEHOLDER).map((piece) => piece.replace(/[^\w ]/g, (c) => `\\${c}`));
   return new RegExp(`^${pieces.join('.*')}$`, 's').test(key);

@@ -4,11 +4,14 @@ import ts from 'typescript';
 export interface Literal {
   readonly text: string;
   readonly line: number;
-  /** The code passes it to a function that translates it. */
+  /** True if the string is passed to a function that translates it. */
   readonly isTranslated: boolean;
 }
 
-/** The functions and classes that translate a text: their first argument if that is a string, else their last. */
+/**
+ * The functions and classes that translate a text. The text is their first argument if that is a string, and their
+ * last argument otherwise.
+ */
 const TRANSLATORS = /(?:^|\.#?)(?:said|say|UsageError|BrokenWork)$/;
 
 /** Lists the strings of a source file. Strings joined with `+` count as one. */

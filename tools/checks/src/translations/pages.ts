@@ -10,7 +10,10 @@ interface Section {
   readonly line: number;
   readonly title: string;
   readonly depth: number;
-  /** The items of each kind. Their order is ignored, since word order differs between languages. */
+  /**
+   * The section's commands, numbers, links and so on, by kind. Their order is ignored, since word order differs
+   * between languages.
+   */
   readonly features: ReadonlyMap<string, string[]>;
 }
 
@@ -71,12 +74,14 @@ function differences(name: string, wanted: readonly Section[], found: readonly S
       const [lacks, adds] = surplus(original.get(kind) ?? [], section.features.get(kind) ?? []);
       const said = [
         ...(lacks.length === 0 ? [] : [`lacks ${lacks.join(', ')}`]),
-        ...(adds.length === 0 ? [] : [`has ${adds.join(', ')} besides`]),
+        ...(adds.length === 0 ? [] : [`has extra ${adds.join(', ')}`]),
       ];
       const title = wanted[i]?.title ?? '';
       return said.length === 0
         ? []
-        : [`${name}:${section.line}  Of the ${kind} of "${title}", it ${said.join(' and ')}.`];
+        : [
+            `${name}:${section.line}  Check the ${kind} in "${title}": the translation ${said.join(' and ')}.`,
+          ];
     });
   });
 }

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { placeholdersIn } from '../../../cli/src/language/translate.ts';
 import type { Translations } from '../../../cli/src/language/translations.ts';
 
-/** Tables of sentences, by their names and then by the ids of the sentences. */
+/** All sentence tables, keyed by table name and then by sentence id. */
 export type Tables = Translations['tables'];
 
 /** The files with English tables, apart from those of the labs. */

@@ -13,7 +13,7 @@ export interface Text {
   readonly text: string;
   /** Where to find it: `file:line`, a test id or a command. */
   readonly place: string;
-  /** `program` and `page` name the dictionary that must have it. For `none`, a translation is optional. */
+  /** The dictionary that must contain the text. With `none`, a translation is optional. */
   readonly dictionary: 'program' | 'page' | 'none';
 }
 

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 
 /**
- * English texts whose translations are stored under a name: pages and the sentences of a `words.ts`. Only a
- * recorded hash can show that such a text has changed since it was translated.
+ * The English text of each page and of each sentence in a `words.ts`. Their translations are stored by name, not by
+ * wording. So we record a hash to notice when the English changes.
  */
 export type Originals = ReadonlyMap<string, string>;
 

@@ -10,7 +10,7 @@ export function addBackup(program: Command, io: Io, settle: Settle): void {
   program
     .command('backup')
     .description(
-      'Back up a running cluster to one file. The backup is a consistent snapshot with a checksum.',
+      'Back up a running cluster to a single file. The backup is a consistent snapshot with a checksum.',
     )
     .argument('<file>', 'the backup file; an existing file is replaced only once the new one is complete')
     .addOption(new Option('--port <port>', "the cluster's port").default(6379).argParser(parsePort))
@@ -32,8 +32,8 @@ export function addBackup(program: Command, io: Io, settle: Settle): void {
   program
     .command('standby')
     .description(
-      'Keep a folder in sync with a running cluster until you press Ctrl-C. To take over, use "lockstep ' +
-        'run" on that folder.',
+      'Keep a folder in sync with a running cluster until you press Ctrl-C. If the cluster fails, use ' +
+        '"lockstep run" on that folder to take over.',
     )
     .addOption(new Option('--port <port>', "the cluster's port").default(6379).argParser(parsePort))
     .option('--host <address>', "the cluster's address", '127.0.0.1')

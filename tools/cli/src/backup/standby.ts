@@ -16,7 +16,7 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
   const folder = shortPath(data);
   let system: string | undefined;
   let answersSince: boolean | undefined;
-  const tell = (answers: boolean, text: string): void => {
+  const report = (answers: boolean, text: string): void => {
     if (answers !== answersSince) io.out(text);
     answersSince = answers;
   };
@@ -28,9 +28,9 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
         signal,
         followed: ({ kind }) => {
           system = kind.system;
-          tell(true, `${folder} follows ${where}  ${dim('Ctrl-C stops')}`);
+          report(true, `${folder} follows ${where}  ${dim('Ctrl-C stops')}`);
         },
-        lost: (reason) => tell(false, `${where} is not responding, retrying: ${reason}`),
+        lost: (reason) => report(false, `${where} is not responding, retrying: ${reason}`),
       }),
     );
   } catch (error) {

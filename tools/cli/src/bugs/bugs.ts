@@ -23,7 +23,7 @@ export interface BugsOptions {
   readonly bug?: readonly string[];
   /** The number of seeds on which every test runs. */
   readonly seeds: number;
-  /** The total number of seeds. On seeds beyond `seeds`, tests run only until one fails. */
+  /** The total number of seeds. On each extra seed, tests run only until one of them fails. */
   readonly rate?: number;
   readonly jobs?: number;
   /** Runs only the general tests, and stops at the first failure of any kind. */
@@ -129,7 +129,10 @@ function seedsOf({ seeds, rate = 0 }: BugsOptions): { matrix: string[]; rate: st
   return { matrix: first(seeds), rate: first(rate) };
 }
 
-/** Reports whether the bug was caught for the reasons it declares and, with `--rate`, often enough. */
+/**
+ * Reports whether the tests caught the bug, and only through properties that its file lists. With `--rate`, they must
+ * also catch it often enough.
+ */
 function isGood({ seedsCaught, chanceAtLeast, caughtBy }: BugReport, { rate }: BugsOptions): boolean {
   if (seedsCaught === 0 || caughtBy.some(({ isStated }) => !isStated)) return false;
   return rate === undefined || chanceAtLeast >= WANTED_CHANCE;

@@ -7,22 +7,22 @@ import type { BugsOptions } from './bugs.ts';
 export function addBugs(program: Command, io: Io, settle: (status: number) => void): void {
   program
     .command('bugs')
-    .description("Run the suite on the lab's catalogue of bugs, and show which tests catch each bug.")
+    .description("Run the suite on every bug in the lab's catalogue, and show which tests catch each one.")
     .argument('<lab>', 'the lab, e.g. raft')
     .option('--bug <id>', 'test only this bug; may be repeated', collect)
     .addOption(new Option('--seeds <n>', 'run every test with seeds 1 to n').default(3).argParser(parseCount))
     .option(
       '--rate <n>',
-      'estimate from n seeds how likely grading is to catch each bug; each extra seed runs until a test ' +
-        'fails',
+      'try n seeds to estimate how likely the grader is to catch each bug; extra seeds stop at the first ' +
+        'failing test',
       parseCount,
     )
-    .option('--general', 'run only the general tests, which target no particular bug')
+    .option('--general', "run only the general tests, which aren't written for a specific bug")
     .option('--jobs <n>', 'number of parallel processes (default: one per core)', parseCount)
     .option('--json', 'print JSON (lockstep-bugs/2, see docs/results-schema.md)')
     .option(
       '--refresh',
-      'update bug files that no longer apply to the reference, with a three-way merge; runs no tests',
+      'merge recent changes to the reference into the bug files, without running any tests',
     )
     .action(async (lab: string, options: BugsOptions) => {
       const { bugs } = await import('./bugs.ts');

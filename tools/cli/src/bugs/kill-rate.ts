@@ -20,13 +20,13 @@ export interface Trial {
   readonly matrixRuns: readonly Row[];
   /** All seeds, including `matrixSeeds`. On the extra seeds, tests ran only until one failed. */
   readonly seeds: readonly string[];
-  /** The seeds on which a test reported a property that the bug declares it breaks. */
+  /** The seeds on which a test reported one of the properties listed in the bug's file. */
   readonly caught: ReadonlySet<string>;
   /** All failing runs. */
   readonly failures: readonly Row[];
 }
 
-/** Reports whether a run violated a property that the bug declares it breaks. */
+/** Reports whether a run violated one of the properties listed in the bug's file. */
 export function isStated(bug: Bug, { verdict }: Pick<Row, 'verdict'>): boolean {
   return verdict.status === 'fail' && bug.breaks.includes(verdict.property);
 }
@@ -50,9 +50,9 @@ export async function findBug(
 }
 
 /**
- * Runs all tests on the `matrix` seeds. On each extra `rate` seed, runs tests only until one catches the bug, since
- * that is all grading needs. Tests that caught the bug most often go first, with ties going to the cheaper test, so
- * an extra seed usually costs one run. The order doesn't affect the result.
+ * Runs all tests on the `matrix` seeds. On each extra `rate` seed, it stops at the first test that catches the bug,
+ * since grading needs only one. The tests that have caught the bug most often run first, and cheaper tests win ties.
+ * An extra seed therefore usually costs one run. The order doesn't affect the result.
  */
 export async function tryBug(
   bug: Bug,

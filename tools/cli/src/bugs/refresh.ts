@@ -72,7 +72,10 @@ function carryOver(bug: Bug, current: Sources, earlier: Sources | undefined): Bu
   return changes.length === 0 ? 'the bug is now empty, because the reference does the same thing.' : changes;
 }
 
-/** Bug files name a library's files with the library as a prefix, and the reference's own files without one. */
+/**
+ * Resolves the file names in a bug file. A library's files have the library's name as a prefix. The reference's own
+ * files have no prefix.
+ */
 function pathsOf({ reference, libraries }: LabInfo): PathOf {
   return (name) => {
     const library = Object.entries(libraries).find(([prefix]) => name.startsWith(`${prefix}/`));

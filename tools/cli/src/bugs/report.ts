@@ -13,11 +13,11 @@ const bugReport = z.strictObject({
   seeds: z.int().describe('The number of seeds tried.'),
   seedsCaught: z
     .int()
-    .describe('The number of seeds on which a test reported a property that the bug declares.'),
+    .describe("The number of seeds on which a test reported a property listed in the bug's file."),
   chance: z
     .number()
     .describe('The estimated probability that grading with the default number of seeds catches the bug.'),
-  chanceAtLeast: z.number().describe('The same probability, from the lower end of the 95 % Wilson interval.'),
+  chanceAtLeast: z.number().describe('A lower bound for that probability, from the 95 % Wilson interval.'),
   changesNoRun: z
     .literal(true)
     .exactOptional()
@@ -34,7 +34,7 @@ const bugReport = z.strictObject({
         property: z.string(),
         message: z.string().describe('The message from the first failing seed.'),
         phrase: phraseSchema.exactOptional(),
-        isStated: z.boolean().describe('Whether the bug declares that it breaks this property.'),
+        isStated: z.boolean().describe("True if the bug's file lists this property."),
       }),
     )
     .describe('The tests that failed, with one entry for each violated property.'),
@@ -97,7 +97,9 @@ export function reportOf(trial: Trial, tests: readonly string[], changesNoRun = 
   };
 }
 
-/** The probability that at least one of the grader's seeds catches a bug, if each does with probability `p`. */
+/**
+ * The probability that at least one of the grader's seeds catches a bug. `p` is the probability for a single seed.
+ */
 function chanceToBeCaught(p: number): number {
   let missed = 1;
   for (let i = 0; i < GRADER_SEEDS; i++) missed *= 1 - p;

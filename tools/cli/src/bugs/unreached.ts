@@ -2,8 +2,8 @@ import type { Row } from '@lockstep/test-harness/runner';
 import type { RunTests, Trial } from './kill-rate.ts';
 
 /**
- * Detects bugs that no test reaches: every run has the same trace hash as the reference's. The reference runs only
- * once, when the first bug goes uncaught.
+ * Detects bugs that no test reaches. With such a bug, every run has the same trace hash as the reference's. The
+ * reference runs only once, the first time that a bug isn't caught.
  */
 export class ReferenceRuns {
   readonly #run: RunTests;

@@ -9,7 +9,7 @@ import type { BugReport } from './report.ts';
 export const WANTED_CHANCE = 0.95;
 
 /** With fewer seeds, the confidence interval is too wide to be worth showing. */
-const TELLING_SEEDS = 50;
+const MIN_SEEDS_FOR_INTERVAL = 50;
 
 /** Prints which tests catch which bug, and a summary. */
 export function showBugs(io: Io, reports: readonly BugReport[], general?: true): void {
@@ -40,8 +40,8 @@ export function isHeldOut(id: string): boolean {
 
 function headOf(io: Io, { id, seeds, seedsCaught, chanceAtLeast, changesNoRun }: BugReport): string[] {
   const { bold, red, yellow } = io.colors;
-  const chance = seeds < TELLING_SEEDS ? '' : `≥ ${percent(chanceAtLeast)}`;
-  const isWeak = seeds >= TELLING_SEEDS && chanceAtLeast < WANTED_CHANCE;
+  const chance = seeds < MIN_SEEDS_FOR_INTERVAL ? '' : `≥ ${percent(chanceAtLeast)}`;
+  const isWeak = seeds >= MIN_SEEDS_FOR_INTERVAL && chanceAtLeast < WANTED_CHANCE;
   const missed = red(said(io, changesNoRun === true ? 'not reached: no run differs' : 'not caught'));
   const remark = seedsCaught === 0 ? missed : isWeak ? yellow(said(io, 'weak')) : '';
   return [bold(id), outOf(io, seedsCaught, seeds), chance, remark];
@@ -66,14 +66,14 @@ function summaryOf(reports: readonly BugReport[]): string[] {
   const unreached = reports.filter(({ changesNoRun }) => changesNoRun === true).length;
   const rest = unreached === 0 ? '' : ` ${unreached} changed no run, because no test reaches the code.`;
   const first = `${caught} of ${count(reports.length, 'bug')} caught, with ${count(seeds, 'seed')}.${rest}`;
-  if (seeds < TELLING_SEEDS) return [first];
+  if (seeds < MIN_SEEDS_FOR_INTERVAL) return [first];
   const good = reports.filter(({ chanceAtLeast }) => chanceAtLeast >= WANTED_CHANCE).length;
   const rates = reports.map((report) => report.seedsCaught / report.seeds).sort((a, b) => a - b);
   const median = rates[Math.floor(rates.length / 2)] ?? 0;
   return [
     first,
-    `${good} of ${reports.length} bugs are caught by grading with ${GRADER_SEEDS} seeds with a ` +
-      `probability of at least ${percent(WANTED_CHANCE)} (lower end of the 95 % interval).`,
+    `Grading with ${GRADER_SEEDS} seeds catches ${good} of ${reports.length} bugs with a probability of ` +
+      `at least ${percent(WANTED_CHANCE)} (lower end of the 95 % interval).`,
     `A single seed catches the median bug with a probability of ${percent(median)}.`,
   ];
 }

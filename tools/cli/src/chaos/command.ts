@@ -26,10 +26,16 @@ export function addChaos(program: Command, io: Io, settle: Settle): void {
         .default('log'),
     )
     .option('--faults <kinds>', 'kill, pause, partition, disk, lying-disk (default: all but the last)')
-    .option('--seed <n>', 'the seed for the order of faults; timing still varies (default: random)')
+    .option(
+      '--seed <n>',
+      'the seed that picks the order of the faults; their timing still varies (default: random)',
+    )
     .option('--redis <host:port>', 'test your own Redis-compatible server, without injecting faults')
     .option('--password-file <file>', "read that server's password from the first line of this file")
-    .option('--out <folder>', 'folder for the history, faults and picture (default: .lockstep/chaos)')
+    .option(
+      '--out <folder>',
+      'the folder for the history, the list of faults and the diagram (default: .lockstep/chaos)',
+    )
     .action(async (lab: string, options: ChaosCommandOptions) => {
       const { chaos } = await import('./chaos.ts');
       settle(await chaos(io, lab, options));

@@ -37,7 +37,7 @@ type History = readonly Operation<unknown, unknown>[];
 
 /** How much of a file is read at once. */
 const PIECE_BYTES = 1 << 20;
-/** The search's memory limit per key. It is about a gigabyte, which every Node version allows. */
+/** Limits the search to about a gigabyte of memory per key. Every version of Node allows that much. */
 const MAX_CONFIGURATIONS = 10_000_000;
 /** An unknown outcome is never a pass. */
 const STATUS = { linearizable: EXIT.ok, violated: EXIT.failed, unknown: EXIT.unknown } as const;

@@ -8,11 +8,15 @@ export function addCheck(program: Command, io: Io, settle: (status: number) => v
   program
     .command('check')
     .description('Check whether a recorded history is linearizable.')
-    .argument('<history.jsonl>', 'one JSON object per line (see docs/histories.md), or - for standard input')
+    .argument(
+      '<history.jsonl>',
+      'a file with one JSON object per line (see docs/histories.md), or - for standard input',
+    )
     .addOption(
-      new Option('--model <name>', 'the data type that the history uses; see docs/histories.md').default(
-        'kv',
-      ),
+      new Option(
+        '--model <name>',
+        'the data type to check the history against; see docs/histories.md',
+      ).default('kv'),
     )
     .option('--limit-ms <n>', 'give up after this many milliseconds and report "unknown"', parseCount)
     .option('--html <file>', 'draw the history in a self-contained HTML file')

@@ -32,21 +32,21 @@ export interface CompareOptions {
   readonly json?: true;
 }
 
-/** Two tests that the compared labs share: one to measure, and one to show on the pages. */
+/** Two tests that all compared labs have. One is measured, and the other is shown on the pages. */
 interface Arena {
   readonly measured: string;
   readonly shown: string;
   readonly legend: string;
 }
 
-/** From the suite that all replicated logs share. */
+/** Replicated logs are compared on tests from their shared suite. */
 const LOGS: Arena = {
   measured: 'E/costs',
   shown: 'B/rejoin',
   legend: 'A call is a request and its reply. Times are in simulated milliseconds.',
 };
 
-/** A demo that every store with shopping carts has. */
+/** Stores are compared on the shopping cart demo. */
 const STORES: Arena = {
   measured: 'Z/carts',
   shown: 'Z/carts',
@@ -114,8 +114,8 @@ async function loadLogs(labs: readonly LabInfo[], asked: readonly LabInfo[]): Pr
   if (arena === undefined)
     throw new UsageError('None of the installed labs has the shared tests for replicated logs.');
   const chosen = asked.length === 0 ? labs.filter(({ contract }) => contract === arena.contract) : asked;
-  const stranger = chosen.find(({ contract }) => contract !== arena.contract);
-  if (stranger !== undefined) throw new UsageError(`${stranger.title} isn't a replicated log.`);
+  const notALog = chosen.find(({ contract }) => contract !== arena.contract);
+  if (notALog !== undefined) throw new UsageError(`${notALog.title} isn't a replicated log.`);
   const shelf = new ReferenceShelf(engine, labs);
   return Promise.all(
     chosen.map(async (lab) => {
@@ -190,6 +190,6 @@ async function writePages(
   }
   const index = join(folder, 'index.html');
   writeWhole(resolve(index), renderComparisonPage({ figures, runs, about }));
-  const tell = json === true ? io.err : io.out;
-  tell(said(io, `To see the pages, open ${shortPath(resolve(index))}`));
+  const report = json === true ? io.err : io.out;
+  report(said(io, `To see the pages, open ${shortPath(resolve(index))}`));
 }

@@ -59,7 +59,7 @@ function readManifest(target: string): CourseManifest {
   return existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8')) as CourseManifest) : {};
 }
 
-/** Lists the labs whose references students get, from this command and from earlier ones. */
+/** Lists the labs whose references are given to students, including those added by earlier commands. */
 function givenReferences(target: string, { reference }: CourseOptions): string[] {
   return [...new Set([...(readManifest(target).lockstep?.references ?? []), ...wordsOf(reference ?? '')])];
 }

@@ -8,17 +8,17 @@ export function addExplore(program: Command, io: Io, settle: (status: number) =>
   program
     .command('explore')
     .description(
-      'Look for failures that no test covers: try every crash point and many delivery orders in tiny ' +
-        'scenarios, or search random runs with --minutes.',
+      'Look for failures that the tests miss. By default, try every crash point and many message orders in ' +
+        'small scenarios. With --minutes, search random runs instead.',
     )
     .argument('<lab>', 'the lab, e.g. raft')
     .option(
       '--minutes <n>',
-      'search for this long instead, by varying the settings and faults of runs that did something new',
+      'search random runs for this many minutes, building on runs that show new behavior',
       parseMinutes,
     )
     .option('--scenario <name>', 'explore only this scenario; may be repeated', collect)
-    .option('--max-schedules <n>', 'the most runs per scenario', parseCount, 1000)
+    .option('--max-schedules <n>', 'the maximum number of runs per scenario', parseCount, 1000)
     .option('--impl <folder>', 'the implementation to explore (default: the reference)')
     .option('--patch <file>', 'explore the reference with this bug file applied')
     .option(

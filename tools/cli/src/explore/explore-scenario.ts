@@ -23,8 +23,8 @@ export interface ExploringOptions {
 /** Progress is printed after this many schedules. */
 const SCHEDULES_BETWEEN_LINES = 500;
 
-/** To find all violations, run every schedule, even if earlier ones killed their process. */
-const EACH_COUNTS: Partial<Limits> = {
+/** To find all violations, run every schedule, even if earlier schedules crashed the child process. */
+const NO_SKIPPING: Partial<Limits> = {
   lostRuns: Number.MAX_SAFE_INTEGER,
   lostMs: Number.MAX_SAFE_INTEGER,
 };
@@ -47,7 +47,7 @@ export async function exploreOne(
     maxSchedules,
     stopAtFirst: all !== true && (isWanted ?? true),
     run: (schedules) =>
-      runSchedules(loaded, scenario, seed, schedules, jobs, all === true ? EACH_COUNTS : {}, signal),
+      runSchedules(loaded, scenario, seed, schedules, jobs, all === true ? NO_SKIPPING : {}, signal),
     onProgress: (progress) => {
       if (progress.schedules - saidAt < SCHEDULES_BETWEEN_LINES) return;
       saidAt = progress.schedules;

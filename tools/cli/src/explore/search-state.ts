@@ -16,7 +16,7 @@ const schema = z.strictObject({
   code: z.string(),
   runs: count,
   news: count,
-  /** Each feature, with the number of runs that had it. */
+  /** For each feature, the number of runs that showed it. */
   features: z.array(z.tuple([count, count])),
   kept: z.array(
     z.strictObject({

@@ -114,7 +114,7 @@ async function searchForBugs(
 }
 
 function describeState({ runs, news }: SearchState): string {
-  return `${count(runs, 'run')}, ${news} with something new`;
+  return `${count(runs, 'run')}, ${news} with new behavior`;
 }
 
 /** Hashes everything that a run depends on, apart from its plan. */

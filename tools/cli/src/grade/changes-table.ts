@@ -3,10 +3,10 @@ import { visibleText } from '@lockstep/test-harness/text';
 import { said, type Io } from '../shared/io.ts';
 import { count, formatPoints, renderTable } from '../shared/table.ts';
 
-/** How many names to print for a cause that many students share. */
+/** If many students' points changed for the same reason, print only this many names. */
 const SHOWN = 3;
 
-/** Prints whose points differ from an earlier grading, and why. */
+/** Lists the students whose points differ from an earlier grading, with the reasons. */
 export function showChanges(io: Io, before: Results, after: Results): void {
   const changes = comparePoints(before, after);
   io.out('');

@@ -9,7 +9,7 @@ import { Pace } from './pace.ts';
 
 const BAR_EVERY_MS = 1000;
 
-/** The time between log lines: at the start, and once grading has run for a long time. */
+/** The interval between log lines. It's short at first, and longer once grading has run for a while. */
 const LINE_EVERY_MS = [10_000, 60_000] as const;
 
 /**

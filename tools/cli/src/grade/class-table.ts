@@ -68,7 +68,7 @@ function showNotes(io: Io, submissions: readonly SubmissionResult[]): void {
     io.out(said(io, `${count(names.size - SHOWN.notes, 'further note')} in the report`));
 }
 
-/** Prints in full why students get no score, because the table cuts long reasons short. */
+/** Prints the full reason for each student who gets no score, because the table truncates long reasons. */
 function showReviews(io: Io, submissions: readonly SubmissionResult[]): void {
   const names = new Map<string, string[]>();
   for (const { name, status, labs } of submissions) {

@@ -8,15 +8,17 @@ export function addGrade(program: Command, io: Io, settle: (status: number) => v
   const command = program
     .command('grade')
     .description(
-      'Grade submissions: folders or archives (.zip, .tgz, .tar.gz) with an entry file such as raft.ts.',
+      'Grade submissions. Each is a folder or an archive (.zip, .tgz, .tar.gz) that contains an entry file ' +
+        'such as raft.ts.',
     )
     .argument(
       '<path...>',
-      'submissions, or class folders such as an unpacked export from Canvas, Moodle or Gradescope',
+      'single submissions, or a folder with a whole class, such as an unpacked Canvas, Moodle or ' +
+        'Gradescope export',
     )
     .option(
       '--config <file>',
-      'the grading.yaml with points, late policy, secret and roster (see docs/grading.md)',
+      'the grading.yaml file that sets the points, late policy, secret and roster (see docs/grading.md)',
     )
     .option('--lab <lab>', 'grade this lab (default: every lab that was handed in); repeatable', collect)
     .option('--seeds <n>', `seeds per test (default: ${GRADER_SEEDS}, or the value in --config)`, parseCount)
@@ -42,10 +44,10 @@ export function addGrade(program: Command, io: Io, settle: (status: number) => v
     )
     .option(
       '--dry-run',
-      'list what is ready, missing, late or refused, and estimate the time, without grading',
+      "don't grade; list ready, missing, late and refused submissions, and estimate the grading time",
     )
     .option('--sources <folder>', 'also copy all sources to this folder, for JPlag or Dolos')
-    .option('--fresh', 'repeat every run, including those stored in the --out folder');
+    .option('--fresh', 'run everything again, even if the --out folder has stored runs');
   addResultOptions(command).action(async (paths: string[], options: GradeOptions) => {
     const { grade } = await import('./grade.ts');
     settle(await grade(io, paths, options));
@@ -68,17 +70,20 @@ function addResultOptions(command: Command): Command {
     .addOption(
       new Option(
         '--hardest-first <results.json>',
-        'after the first seed, run the seeds that failed most often in these results; implies --until-decided',
+        'try the seeds that failed most often in these results early on; implies --until-decided',
       ).implies({ untilDecided: true }),
     )
     .addOption(
       new Option(
         '--below <which>',
-        "run each lab on the reference layers or the student's own, unless grading.yaml chooses",
+        "which lower layers to run on, the references or the student's own; grading.yaml overrides this",
       )
         .choices(['reference', 'own'])
         .default('reference'),
     )
-    .option('--compare <results.json>', 'show whose points differ from these earlier results, and why')
+    .option(
+      '--compare <results.json>',
+      'list the students whose points differ from these earlier results, with the reasons',
+    )
     .option('--expect <file>', 'compare with a file of expected scores (lockstep-expected/1)');
 }

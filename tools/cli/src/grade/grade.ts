@@ -45,7 +45,7 @@ import { showChanges } from './changes-table.ts';
 import { ClassProgress } from './class-progress.ts';
 import { showClass } from './class-table.ts';
 import { showPreview } from './preview-table.ts';
-import { wallsHere, withRunsWhere } from './with-queue.ts';
+import { describeSandbox, withRunsWhere } from './with-queue.ts';
 
 /** The options of `lockstep grade`. */
 export interface GradeOptions {
@@ -207,7 +207,7 @@ async function run(
     ),
   );
   // With a queue, each worker prints its own sandbox.
-  if (options.queue === undefined) progress.line(said(io, wallsHere()));
+  if (options.queue === undefined) progress.line(said(io, describeSandbox()));
   for (const note of grading.notes) io.err(visibleText(said(io, note)));
   if (submissions.length > 1)
     io.err(said(io, `results so far: ${join(options.out, 'unfinished/report.html')}`));

@@ -1,6 +1,6 @@
 import type { GradeProgress } from '@lockstep/grader';
 
-/** An estimate is unreliable until runs have been going for this long. */
+/** Don't estimate the remaining time until grading has run for this long. */
 const LEAST_MS = 3000;
 
 interface UnderWay {
@@ -56,8 +56,8 @@ export class Pace implements GradeProgress {
   }
 
   /**
-   * Estimates the remaining time in ms from the pace so far. Stored runs take no time, so the estimate is too high if
-   * some are still to come.
+   * Estimates the remaining time in ms from the pace so far. The estimate is too high if some of the remaining runs
+   * are stored, because those take no time.
    */
   leftMs(): number | undefined {
     const passedMs = this.#clock() - (this.#firstMadeAt ?? Infinity);

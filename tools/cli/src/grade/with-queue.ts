@@ -10,7 +10,7 @@ export type RunsWhere = readonly [
   pace: Pick<FolderOptions, 'jobs' | 'cores' | 'watchJobs' | 'walls'>,
 ];
 
-/** Where to grade: on this machine, or on the workers of a queue. */
+/** The options that choose between grading locally and using a queue. */
 export interface Where {
   readonly queue?: string;
   readonly jobs?: number;
@@ -29,7 +29,7 @@ export async function withRunsWhere<T>(
   }
   // The Redis client is large, so load it only when it's needed.
   const { queuedEngine } = await import('@lockstep/queue');
-  const queued = await sayWhatIsWrongWithQueue(() => queuedEngine(engine, { url: queue, labs, onNote }));
+  const queued = await withQueueErrors(() => queuedEngine(engine, { url: queue, labs, onNote }));
   const watchJobs = (onChange: (jobs: number) => void): void => queued.watchJobs(onChange);
   const walls = (): readonly string[] => queued.walls();
   try {
@@ -43,7 +43,7 @@ export async function withRunsWhere<T>(
 }
 
 /** Turns queue errors that the user can fix into usage errors. */
-export async function sayWhatIsWrongWithQueue<T>(work: () => Promise<T>): Promise<T> {
+export async function withQueueErrors<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
@@ -53,7 +53,7 @@ export async function sayWhatIsWrongWithQueue<T>(work: () => Promise<T>): Promis
 }
 
 /** Lists the sandbox layers that this machine's operating system provides. */
-export function wallsHere(): string {
+export function describeSandbox(): string {
   const walls = osWalls();
   return `operating system sandbox: ${walls.length === 0 ? 'none on this machine' : walls.join(', ')}`;
 }

@@ -23,7 +23,7 @@ export interface GuestRunOptions {
 
 /**
  * Runs a program until it halts the machine, and prints its output. Returns 0 if the program's exit code was 0. The
- * official instruction tests work too: they store the number of the failed test to `tohost`.
+ * official RISC-V instruction tests work too. They report a failure by writing the test's number to `tohost`.
  */
 export async function runGuest(io: Io, file: string, options: GuestRunOptions): Promise<number> {
   const machine = load(file, options.memory);

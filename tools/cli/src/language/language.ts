@@ -5,8 +5,8 @@ export const LANGUAGES = ['en', 'zh-CN'] as const;
 export type Language = (typeof LANGUAGES)[number];
 
 /**
- * Returns the language of the terminal, or English if Lockstep doesn't have that language. Windows doesn't set the
- * POSIX variables, so there the system's locale is the fallback.
+ * Returns the terminal's language, or English if Lockstep doesn't support it. Windows doesn't set the POSIX
+ * variables, so we fall back on the system's locale there.
  */
 export function languageOf(
   { LC_ALL, LC_MESSAGES, LANG }: Readonly<Record<string, string | undefined>>,

@@ -7,17 +7,17 @@ import { CHINESE } from './zh-cn/index.ts';
 /** The translations of every language except English. */
 const TRANSLATIONS: Readonly<Record<Exclude<Language, 'en'>, Translations>> = { 'zh-CN': CHINESE };
 
-/** Returns the labels of the page that shows a run, keyed by the English text. */
+/** Returns the translated labels for the page that shows a run, keyed by the English text. */
 export function pageWords(language: Exclude<Language, 'en'>): Readonly<Record<string, string>> {
   return TRANSLATIONS[language].page;
 }
 
-/** The texts of the site's page, by their English wording. */
+/** Returns the translated texts for the site, keyed by the English text. */
 export function siteWords(language: Language): Readonly<Record<string, string>> {
   return language === 'en' ? {} : TRANSLATIONS[language].site;
 }
 
-/** Makes commands and pages use a language. */
+/** Returns the functions that translate the output of commands and pages. */
 export function speech(language: Language): Speech {
   if (language === 'en') return {};
   return { say: (text) => translate(text, language), page: { tag: language, words: pageWords(language) } };
@@ -31,7 +31,7 @@ export function translate(given: string | Sentence, language: Language): string 
   const text = String(given);
   if (language === 'en') return text;
   const { texts, counted, sentences } = TRANSLATIONS[language];
-  const known = typeof given === 'string' ? texts.get(text) : tell(given, language);
+  const known = typeof given === 'string' ? texts.get(text) : translatePhrase(given, language);
   if (known !== undefined) return known;
   const [, figure = '', noun = ''] = /^([\d.,]+) ([a-z]+(?: [a-z]+)?)$/.exec(text) ?? [];
   const name = counted.get(noun) ?? counted.get(noun.replace(/s$/, ''));
@@ -41,13 +41,17 @@ export function translate(given: string | Sentence, language: Language): string 
 
 /** Marks the edges of an inserted value until the sentence is complete. */
 const SEAM = '\0';
-/** Matches those marks. Between two Chinese characters, it also matches the space that a Latin value would need. */
+/**
+ * Matches those marks. Between two Chinese characters it also matches the space next to the mark, which only Latin
+ * text needs.
+ */
 const SEAMS = /(?<=\p{Script=Han}) \0+(?=\p{Script=Han})|(?<=\p{Script=Han})\0+ (?=\p{Script=Han})|\0/gu;
 
 /**
- * Translates a phrase. Returns `undefined` if any part has no translation, as with another version or a custom lab.
+ * Translates a phrase. Returns `undefined` if any part has no translation, for example because it comes from another
+ * version or a custom lab.
  */
-function tell({ id, values }: Phrase, language: Exclude<Language, 'en'>): string | undefined {
+function translatePhrase({ id, values }: Phrase, language: Exclude<Language, 'en'>): string | undefined {
   // This phrase wraps plain text, such as a suite's message.
   if (id === 'world/text' && typeof values['text'] === 'string') return translate(values['text'], language);
   const words = wordsOf(id, TRANSLATIONS[language]);
@@ -56,7 +60,7 @@ function tell({ id, values }: Phrase, language: Exclude<Language, 'en'>): string
     return undefined;
   let isWhole = true;
   const text = fill(words, values, (value) => {
-    const part = typeof value === 'object' ? tell(value, language) : String(value);
+    const part = typeof value === 'object' ? translatePhrase(value, language) : String(value);
     isWhole &&= part !== undefined;
     return `${SEAM}${part ?? ''}${SEAM}`;
   });

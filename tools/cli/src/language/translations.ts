@@ -18,6 +18,6 @@ export interface Translations {
   readonly sentences: readonly Pattern[];
   /** The labels of the page that shows a run, keyed by the English text. */
   readonly page: Readonly<Record<string, string>>;
-  /** The texts of the site's page, by their English wording. */
+  /** The texts of the site, keyed by the English text. */
   readonly site: Readonly<Record<string, string>>;
 }

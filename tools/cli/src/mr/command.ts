@@ -38,7 +38,7 @@ function addRun(mr: Command, io: Io, settle: Settle): void {
     .option('--split <bytes>', 'input size per map task, e.g. 16MB (default: 32 MiB)', parseBytes)
     .option(
       '--encoding <name>',
-      'encoding of non-Unicode inputs, e.g. windows-1252; utf-8 tolerates invalid bytes',
+      "the encoding of inputs that aren't Unicode, e.g. windows-1252; pass utf-8 to tolerate invalid bytes",
       parseEncoding,
     )
     .addOption(

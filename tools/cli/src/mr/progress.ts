@@ -6,7 +6,7 @@ import { formatBytes } from './bytes.ts';
 /** The interval between progress lines when there is no terminal. */
 const LINE_EVERY_MS = 5_000;
 
-/** The assumed share of the map phase, for the progress bar and the time estimate. */
+/** The progress bar and the time estimate assume that the map phase is this fraction of the job. */
 const MAP_SHARE = 0.85;
 
 const STEPS = 1_000;
@@ -58,7 +58,7 @@ export class MrProgress {
     else this.#bar.start(STEPS, Math.round(share * STEPS), { what });
   }
 
-  /** An infinite loop in the application looks as if the workers were gone. */
+  /** Warns if no worker responds. An infinite loop in the application is the likely cause. */
   #watchWorkers({ workers, state }: JobProgress, now: number): void {
     this.#aloneSince = workers > 0 || state !== 'running' ? undefined : (this.#aloneSince ?? now);
     if (this.#hasSaidAlone || this.#aloneSince === undefined || now - this.#aloneSince < ALONE_AFTER_MS)
@@ -83,7 +83,7 @@ export class MrProgress {
 /** How much of the work is done, from 0 to 1. */
 function shareDone({ map, reduce, inputBytes }: JobProgress): number {
   const part = (done: number, total: number): number => (total === 0 ? 0 : done / total);
-  // Bytes are more accurate than tasks, because a file's last split may be short.
+  // Count bytes rather than tasks, because a file's last split may be short.
   const mapped = inputBytes.total === 0 ? part(map.done, map.total) : part(inputBytes.done, inputBytes.total);
   return MAP_SHARE * mapped + (1 - MAP_SHARE) * part(reduce.done, reduce.total);
 }

@@ -18,14 +18,18 @@ export function addMutants(program: Command, io: Io, settle: (status: number) =>
     .option('--sample <n>', 'test a sample of n mutants, the same ones each time', parseCount)
     .option(
       '--file <path>',
-      "mutate only this file, relative to the library's src folder or like @lockstep/rsm/rsm.ts; may be " +
-        'repeated',
+      "mutate only this file, given relative to the library's src folder or as @lockstep/rsm/rsm.ts; may " +
+        'be repeated',
       collect,
     )
     .option('--operator <name>', 'make only this kind of change, e.g. "left out"; may be repeated', collect)
-    .option('--again <file>', 'retest only the unexplained survivors in this --json file from an earlier run')
+    .option(
+      '--again <file>',
+      "retest only the mutants that survived an earlier run without an explanation; pass that run's --json " +
+        'file',
+    )
     .option('--part <letter>', 'run only the tests of this part', join)
-    .option('--general', 'run only the general tests, which target no particular bug')
+    .option('--general', "run only the general tests, which aren't written for a specific bug")
     .option('--jobs <n>', 'number of parallel processes (default: one per core)', parseCount)
     .option('--json <file>', 'write the outcomes as JSON (lockstep-mutants/1, see docs/results-schema.md)')
     .addHelpText('after', `\n${closing}`)

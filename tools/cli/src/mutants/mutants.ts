@@ -39,9 +39,9 @@ const mutantReport = z.strictObject({
   file: z.string(),
   line: z.int(),
   operator: z.string().describe('The kind of change.'),
-  before: z.string().describe('The changed lines before the change, with white space collapsed.'),
+  before: z.string().describe('The original lines, with white space collapsed.'),
   after: z.string(),
-  occurrence: z.int().describe('Tells identical lines in the file apart.'),
+  occurrence: z.int().describe('Distinguishes identical lines in the same file.'),
   fate: z
     .enum(['killed', 'survived', 'unreached', 'unbuilt'])
     .describe(
@@ -114,7 +114,7 @@ export async function mutants(io: Io, labId: string, options: MutantsOptions): P
       ...given,
       base: { lab, layers: below },
       isExpected: explains(groups),
-      onOutcome: (outcome) => tell(progress, outcome),
+      onOutcome: (outcome) => reportOutcome(progress, outcome),
     });
     return { outcomes: found, isInterrupted: signal.aborted };
   });
@@ -126,8 +126,11 @@ export async function mutants(io: Io, labId: string, options: MutantsOptions): P
   return result.unexplained.length + result.refuted.length === 0 ? EXIT.ok : EXIT.failed;
 }
 
-/** Reports a mutant once its outcome is final. One that survives the first seed still has other seeds to face. */
-function tell(progress: Progress, { mutant, fate, isFinal }: Outcome): void {
+/**
+ * Reports a mutant once its outcome is final. A mutant that survives the first seed still has to be run on the
+ * others.
+ */
+function reportOutcome(progress: Progress, { mutant, fate, isFinal }: Outcome): void {
   if (!isFinal) return;
   progress.tick(`${mutant.file}:${mutant.line}`);
   if (fate === 'survived' || fate === 'unreached')

@@ -3,7 +3,10 @@ import { displayWidth, wrap } from '@lockstep/test-harness/trace';
 /** The line width of our sources. */
 const COLUMNS = 110;
 
-/** Matches a comment and the spaces before it. No starter or contract has a string that looks like a comment. */
+/**
+ * Matches a comment and the spaces before it. A regular expression is enough, because no string in a starter or
+ * contract looks like a comment.
+ */
 const COMMENT = /( *)(?:\/\/.*|\/\*[^]*?\*\/)/g;
 
 /** Translates the comments in source code. `say` gets each comment as one line, and may return several lines. */

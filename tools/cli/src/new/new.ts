@@ -38,7 +38,7 @@ export async function makeSuite(io: Io, labId: string, folder = `suites/${labId}
   return EXIT.ok;
 }
 
-/** Inside a checkout, work goes below its root. Elsewhere it goes below the current folder. */
+/** Inside a checkout, work folders go in the checkout's root. Elsewhere they go in the current folder. */
 function workRoot(): string {
   return IS_CHECKOUT && isInside(REPO_ROOT, process.cwd()) ? REPO_ROOT : '.';
 }
@@ -82,7 +82,7 @@ function translatedFiles(io: Speech, folder: string): Files {
   return Object.fromEntries(filesIn(folder).map((path) => [path, read(path)]));
 }
 
-/** Functions that write files, keyed by path. */
+/** For each path, a function that writes the file. */
 type Makers = Readonly<Record<string, (file: string) => void>>;
 
 /** Writes the files that don't exist yet. */
@@ -155,7 +155,7 @@ function showWritten(io: Io, target: string, { added, kept }: Written): void {
 function showNext(io: Io, lab: LabInfo, target: string): void {
   const path = shortPath(target);
   const part = lab.firstSteps?.id ?? lab.parts[0]?.id ?? 'A';
-  const what = lab.firstSteps === undefined ? `write ${join(path, lab.entry)}` : 'take its first steps';
+  const what = lab.firstSteps === undefined ? `write ${join(path, lab.entry)}` : 'follow its first steps';
   const handout = join('labs', lab.id, 'README.md');
   // A course keeps its handouts outside the installed package.
   const shown = existsSync(handout) ? handout : shortPath(join(lab.folder, 'README.md'));

@@ -14,7 +14,7 @@ export function addResults(program: Command, io: Io, settle: (status: number) =>
     .option('--to <file>', 'the file to write (default: the terminal)')
     .option('--student <id>', 'export only this student (name, id or email); repeatable', collect)
     .option('--roster <file>', 'the gradebook you downloaded from the platform')
-    .option('--column <name>', 'the gradebook column that gets the points')
+    .option('--column <name>', 'the gradebook column to fill in')
     .option('--lab <lab>', 'export only this lab\'s points, or "all" for the total; repeatable', collect)
     .option('--encoding <name>', "the gradebook's encoding, if it isn't Unicode")
     .action(async (format: string | undefined, options: ExportOptions) => {

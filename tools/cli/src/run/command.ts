@@ -10,8 +10,8 @@ export function addRun(program: Command, io: Io, settle: Settle): void {
   program
     .command('run')
     .description(
-      'Run a system as real processes with disks, for redis-cli and other Redis clients. Press Ctrl-C to ' +
-        'stop; the data is kept for the next run.',
+      'Run a system as real processes with real disks, and connect to it with redis-cli or any other Redis ' +
+        'client. Press Ctrl-C to stop; the data is kept for the next run.',
     )
     .argument('<lab>', 'the system to run: kv, shardkv, dynamo, or a bare log (raft, paxos, zab)')
     .addOption(new Option('--servers <n>', 'number of servers per group (default: 3)').argParser(parseCount))
@@ -24,15 +24,15 @@ export function addRun(program: Command, io: Io, settle: Settle): void {
       'the address to listen on; a non-local address requires a password',
       '127.0.0.1',
     )
-    .option('--password-file <file>', 'require the password in the first line of this file')
+    .option('--password-file <file>', 'require clients to send the password on the first line of this file')
     .option('--data <folder>', "folder for the servers' disks (default: .lockstep/run/LAB)")
     .option('--embedded', 'run all servers in this process; they start faster, but crash together')
-    .option('--node <name>', "this node's name in a cluster on several machines; run the command on each")
+    .option(
+      '--node <name>',
+      "this node's name, if the cluster spans several machines; run the command on each machine",
+    )
     .addOption(
-      new Option(
-        '--peers <n1=host:port,…>',
-        'all nodes and the addresses that they use to reach each other',
-      ).argParser(parsePeers),
+      new Option('--peers <n1=host:port,…>', 'the name and address of every node').argParser(parsePeers),
     )
     .option('--secret-file <file>', "read the nodes' shared secret from the first line of this file")
     .action(async (lab: string, options: RunOptions) => {

@@ -100,7 +100,7 @@ function readMachines({ node, peers, secretFile, servers }: RunOptions): Machine
   return { node, peers, ...secret };
 }
 
-/** Converts an implementation and its lower layers for `runCluster`. */
+/** Converts an implementation and its lower layers to the format that `runCluster` expects. */
 export function codeOf(id: string, { bundle, source, layers }: Loaded): Record<string, Code> {
   const own = source.kind === 'folder' ? source.path : undefined;
   // A bare log fills the `raft` layer, whatever its algorithm.

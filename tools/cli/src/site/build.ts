@@ -11,10 +11,10 @@ import { sitePrograms } from './programs.ts';
 import { bugFile, ShownRuns } from './shown-runs.ts';
 
 /**
- * Makes the files of the site, by their paths. It has the references that this edition has: in a course's repository,
- * none of the labs that the students write.
+ * Builds the site's files, keyed by path. The site includes only the references that this edition has. So a site
+ * built in a course's repository has no solutions to the students' labs.
  *
- * @param ids the labs, to which those below them are added; all labs if empty.
+ * @param ids the labs to include, along with their lower layers. If empty, all labs are included.
  */
 export async function buildSite(ids: readonly string[]): Promise<Map<string, string>> {
   const all = await engine.discoverLabs();
@@ -34,7 +34,7 @@ export async function buildSite(ids: readonly string[]): Promise<Map<string, str
   return assembleSite(sitePrograms(labs), data);
 }
 
-/** A reference with a bug, which may be in a layer below. */
+/** Builds a reference with a bug applied. The bug may be in a lower layer. */
 async function faultyCode(labs: readonly LabInfo[], lab: LabInfo, bug: string): Promise<object> {
   const built = await buildWithBug(labs, lab, bugFile(lab, bug), {});
   const layers: Record<string, Code> = {};

@@ -3,7 +3,7 @@ import type { Io } from '../shared/io.ts';
 import { parsePort } from '../shared/options.ts';
 import type { SiteOptions } from './site.ts';
 
-/** Browsers keep saved work by address, so the port stays the same from one start to the next. */
+/** The port is fixed, because browsers store saved work separately for each address. */
 const PORT = 5840;
 
 /** Adds `lockstep site`. */
@@ -11,10 +11,10 @@ export function addSite(program: Command, io: Io, settle: (status: number) => vo
   program
     .command('site')
     .description('Open the course in a browser: handouts, editor, tests and timelines in one tab.')
-    .option('--out <folder>', "write static files for any web server, and don't serve them")
-    .option('--labs <ids>', 'only these labs, separated by commas (default: all)')
+    .option('--out <folder>', 'write the site as static files to this folder, instead of serving it')
+    .option('--labs <ids>', 'include only these labs, separated by commas (default: all)')
     .addOption(
-      new Option('--port <number>', 'the port on this machine')
+      new Option('--port <number>', 'the local port to serve the site on')
         .argParser(parsePort)
         .default(PORT)
         .conflicts('out'),

@@ -16,7 +16,7 @@ import { said } from '../shared/io.ts';
 import { submissionCompilerOptions } from '../shared/submission-types.ts';
 import type { ShownRuns } from './shown-runs.ts';
 
-/** The site's texts in one language, by the names of their files. */
+/** Returns the site's texts in one language, keyed by file name. */
 export function textsIn(language: Language, labs: readonly LabInfo[], shown: ShownRuns): Map<string, object> {
   const io = speech(language);
   const say = (text: string): string => said(io, text);
@@ -72,7 +72,7 @@ function firstThere(paths: readonly string[]): string | undefined {
   return paths.find((path) => existsSync(path));
 }
 
-/** One of TypeScript's libraries of declarations, with all that it refers to. */
+/** Returns one of TypeScript's built-in declaration files, along with the files that it references. */
 function declarationsOf(library: string): Record<string, string> {
   const files: Record<string, string> = {};
   const names = new Set([library]);

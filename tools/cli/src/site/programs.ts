@@ -8,7 +8,7 @@ const TRANSLATOR: Program = {
   options: { format: 'esm' },
 };
 
-/** All programs of a site with these labs, by the names of their files. */
+/** Returns the programs that a site needs for these labs, keyed by file name. */
 export function sitePrograms(labs: readonly LabInfo[]): Record<string, Program> {
   const workers = labs.map((lab) => [`lab-${lab.id}.js`, labProgram(lab)] as const);
   return { ...SITE_PROGRAMS, 'translate.js': TRANSLATOR, ...Object.fromEntries(workers) };

@@ -18,7 +18,10 @@ export function bugFile({ folder }: LabInfo, bug: string): string {
   return join(folder, 'bugs', `${bug}.json`);
 }
 
-/** Turns the commands in documents into runs for the site, and remembers the bugs that those need. */
+/**
+ * Turns the commands in the documents into runs that the site can start. It also collects the bugs that those runs
+ * need.
+ */
 export class ShownRuns {
   readonly #labs: readonly LabInfo[];
   readonly #bugs = new Map<string, readonly [LabInfo, string]>();
@@ -38,7 +41,7 @@ export class ShownRuns {
   }
 
   /**
-   * What the page can do in place of a command.
+   * Returns the action that replaces a command on the site, if there is one.
    *
    * @param command the words after `npx lockstep`.
    * @param page the id of the lab whose handout has the command.

@@ -32,8 +32,8 @@ export async function site(io: Io, { out, labs = '', port }: SiteOptions): Promi
   }
   const server = await serveSite(files, port).catch((error: NodeJS.ErrnoException) => {
     throw new UsageError(
-      `Can't use port ${port} (${error.code}). If the site is running already, use that one. ` +
-        `Otherwise choose another --port, where the browser won't find work that you saved before.`,
+      `Can't use port ${port} (${error.code}). If the site is already running, open it there. You can ` +
+        "choose another --port, but your saved work won't be available on it.",
     );
   });
   const url = `http://127.0.0.1:${port}/`;
@@ -58,7 +58,7 @@ function checkFolder(folder: string): void {
 function write(folder: string, files: ReadonlyMap<string, string>): void {
   try {
     for (const [path, text] of files) writeWhole(join(folder, path), text);
-    // An older build may have published a reference that this one must not.
+    // Delete the files of older builds. They may contain a reference that must no longer be published.
     for (const name of readdirSync(join(folder, ASSETS)))
       if (!files.has(`${ASSETS}/${name}`) && /-[0-9a-f]{12}\.js(on)?$/.test(name))
         rmSync(join(folder, ASSETS, name));

@@ -1,4 +1,4 @@
-/* This module runs in the site's page, which loads it for readers of another language. */
+/* This module runs in the browser. The site loads it only if the reader's language isn't English. */
 import type { RunTranslator } from '@lockstep/site/formats';
 import { languageNamed } from '../language/language.ts';
 import { speech } from '../language/translate.ts';

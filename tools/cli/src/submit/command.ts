@@ -10,7 +10,8 @@ export function addSubmit(program: Command, io: Io, settle: (status: number) => 
     .argument('<lab>', 'the lab, e.g. raft')
     .argument(
       '[folder]',
-      'your work (default: the current folder, work/<lab> or src, whichever has the entry file)',
+      'the folder with your work (default: the current folder, work/<lab> or src, whichever has the entry ' +
+        'file)',
     )
     .option('--out <file>', 'the archive to write (default: <lab>-submission.zip)')
     .action(async (lab: string, folder: string | undefined, options: SubmitOptions) => {

@@ -17,7 +17,7 @@ export function addView(program: Command, io: Io, settle: (status: number) => vo
     .option('--impl <folder>', 'the code to run (default: the folder that the failure came from)')
     .option('--seed <seed>', 'the seed to use with a test id (default: 1)')
     .option('--out <page.html>', 'write the page to this file instead of opening it')
-    .option('--serve', 'serve the page, so that you can try "what if" changes in it')
+    .option('--serve', 'serve the page, so that you can experiment with "what if" changes')
     .option('--recorded', 'run the code as it was when it failed, instead of the current code')
     .addHelpText('after', `\n${closing}`)
     .action(async (file: string, options: ViewOptions) => {

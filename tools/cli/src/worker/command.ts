@@ -8,7 +8,8 @@ export function addWorker(program: Command, io: Io, settle: (status: number) => 
   program
     .command('worker')
     .description(
-      'Run tests for "lockstep grade --queue" until Ctrl-C. Start workers on as many machines as you like.',
+      'Run tests for "lockstep grade --queue" until you press Ctrl-C. Start workers on as many machines as ' +
+        'you like.',
     )
     .requiredOption(
       '--queue <redis://…>',

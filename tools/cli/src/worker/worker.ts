@@ -1,5 +1,5 @@
 import { visibleText } from '@lockstep/test-harness/trace';
-import { sayWhatIsWrongWithQueue, wallsHere } from '../grade/with-queue.ts';
+import { withQueueErrors, describeSandbox } from '../grade/with-queue.ts';
 import { EXIT } from '../shared/exit.ts';
 import { engine } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
@@ -18,9 +18,9 @@ export async function worker(io: Io, { queue, jobs = defaultJobs() }: WorkerOpti
   const { work } = await import('@lockstep/queue');
   const labs = await engine.discoverLabs();
   const say = (sentence: string): void => io.err(`lockstep: ${visibleText(said(io, sentence))}`);
-  say(wallsHere());
+  say(describeSandbox());
   await interruptible((signal) =>
-    sayWhatIsWrongWithQueue(() =>
+    withQueueErrors(() =>
       work(engine, {
         url: queue,
         labs,

@@ -25,8 +25,9 @@ export interface BackupCommandParts extends Pick<CutSource, 'groups' | 'settle'>
 const PIECE_WITHIN_MS = 10_000;
 
 /**
- * Lets clients take a backup through the normal port. `LOCKSTEP BACKUP` makes the servers pin their data, or only the
- * entries after the positions given as JSON. `LOCKSTEP READ server id offset` then reads it piece by piece.
+ * Lets clients take a backup through the normal port. `LOCKSTEP BACKUP` makes the servers pin their data. If the
+ * client passes log positions as JSON, they pin only the later entries. `LOCKSTEP READ server id offset` then reads
+ * the data piece by piece.
  */
 export function backupCommand(
   { host, history, ...source }: BackupCommandParts,

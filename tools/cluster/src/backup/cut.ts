@@ -29,25 +29,25 @@ const WITHIN = { timeoutMs: 1_000 };
 /** Pinning a large store takes longer. */
 const PIN_WITHIN = { timeoutMs: 10_000 };
 
-/** The delay between attempts, and their number. */
+/** The delay between attempts, and the maximum number of attempts. */
 const PAUSE_MS = 200;
 const ATTEMPTS = 40;
 
 type Sightings = ReadonlyMap<NodeId, Sighting>;
 
 /**
- * Pins a consistent cut of a cluster. It has every acknowledged write, and looks to clients like the state after a
- * crash.
+ * Pins a consistent cut of a cluster. The cut contains every acknowledged write, and looks to clients like the state
+ * after a crash.
  *
- * For one group, any long enough prefix of its log will do. Several groups depend on each other, so no server may
- * apply anything between the first pin and the last. Every server must be up, too: a missing one may have sent
- * another group a result that its own group hasn't applied yet.
+ * With one group, any long enough prefix of its log is a consistent cut. Several groups depend on each other, so no
+ * server may apply anything between the first pin and the last. Every server must also be up. A missing server may
+ * have sent another group a result that its own group hasn't applied yet.
  */
 export class Cuts {
   readonly #source: CutSource;
   /**
-   * The boots that were up when the groups last settled. The others have since applied anything that a dead boot
-   * revealed.
+   * The server processes that were up when the groups last settled. Whatever an earlier process revealed before it
+   * died has been applied since.
    */
   #settled: Sightings = new Map();
 
@@ -117,7 +117,7 @@ export class Cuts {
     return pins.every((pin) => pin !== undefined) ? pins : undefined;
   }
 
-  /** Asks all servers, and returns the replies that arrive. */
+  /** Calls every server, and returns the replies of those that respond. */
   async #ask<T>(
     servers: readonly NodeId[],
     ask: (server: Client<BackupRpc>) => Promise<T | undefined>,
@@ -137,7 +137,10 @@ export class Cuts {
   }
 }
 
-/** True if the same boots replied. A boot that died in between may have acknowledged writes that the others lack. */
+/**
+ * True if the same server processes replied both times. A process that died in between may have acknowledged writes
+ * that the others lack.
+ */
 function areSame(before: Sightings, now: Sightings): boolean {
   return [...before].every(([id, { boot }]) => now.get(id)?.boot === boot);
 }

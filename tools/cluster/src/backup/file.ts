@@ -27,8 +27,8 @@ export interface BackupPart {
 }
 
 /*
- * A backup file has this line, a JSON header line, each group's bytes, and a final line with the SHA-256 of all that
- * in hex.
+ * The first line of a backup file. It's followed by a line with the JSON header, and then by each group's data. The
+ * last line is the SHA-256 of everything before it, in hex.
  */
 const FIRST_LINE = 'lockstep-backup/1\n';
 const SUM_BYTES = 65;

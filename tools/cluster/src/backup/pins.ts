@@ -1,9 +1,12 @@
 import { concatenate } from './entries.ts';
 
-/** The most recordings that a server keeps at a time. */
+/** The maximum number of recordings that a server keeps at a time. */
 const MAX_PINS = 64;
 
-/** Together, recordings may use this many times the memory of the largest one, or the minimum below. */
+/**
+ * Together, the recordings may use this many times as much memory as the largest one. They may always use
+ * `MIN_BUDGET_BYTES`.
+ */
 const MAX_COPIES = 3;
 const MIN_BUDGET_BYTES = 1_048_576;
 
@@ -17,8 +20,9 @@ interface Kept {
 }
 
 /**
- * The recordings that a server keeps for backup readers. Recordings share their pieces with each other and with the
- * log, so they cost little until a snapshot replaces the log. Over the limits, the least recently used one is dropped.
+ * The recordings that a server keeps while backups are being read. Recordings share memory with each other and with
+ * the log, so they cost little until a snapshot replaces the log. If a limit is exceeded, the least recently used
+ * recording is dropped.
  */
 export class Pins {
   readonly #now: () => number;

@@ -10,18 +10,18 @@ export interface Position {
 
 /** The messages that a service had applied at one moment. */
 export interface Recording extends Position {
-  /** The last command that is left out, or 0 if none is. */
+  /** The recording starts after this command. It's 0 if the recording is complete. */
   readonly from: number;
-  /** The last snapshot, if any, and all later commands; or only the commands after `from`. */
+  /** The last snapshot, if any, and all later commands. If `from` isn't 0, only the commands after it. */
   readonly pieces: readonly Uint8Array[];
 }
 
 const START: Position = { index: 0, term: 0 };
 
 /**
- * Sits between any replicated log and the service above it. It keeps the messages since the last snapshot, so a
- * backup is possible at any time. It also lets a service resume from a backup on a fresh log, by shifting indexes and
- * terms so that the service sees one continuous log.
+ * Sits between a replicated log and the service above it. It keeps all messages since the last snapshot, so a backup
+ * can be taken at any time. It also lets a service resume from a backup on a fresh log. To do so, it shifts indexes
+ * and terms so that the service sees one continuous log.
  */
 export class Recorder {
   /** The end of the restored data. To the service, the fresh log starts here. */

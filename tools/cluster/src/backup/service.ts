@@ -3,7 +3,10 @@ import { randomUUID } from 'node:crypto';
 import { Pins } from './pins.ts';
 import type { Position, Recorder } from './recorder.ts';
 
-/** A server's position, and the boot that reported it. A later boot may have lost that position. */
+/**
+ * A server's log position, and the id of the boot that reported it. After a restart, the server may be further
+ * behind.
+ */
 export interface Sighting extends Position {
   readonly boot: string;
 }
@@ -11,7 +14,7 @@ export interface Sighting extends Position {
 /** A recording that a server keeps for a reader. */
 export interface Pin extends Position {
   readonly id: number;
-  /** The last command that is left out, or 0 if the recording is complete. */
+  /** The recording starts after this command. It's 0 if the recording is complete. */
   readonly from: number;
   readonly bytes: number;
 }
@@ -43,7 +46,7 @@ export interface BackupRpc {
 /** The RPC scope for backups. */
 export const BACKUP = 'backup';
 
-/** A piece fits into one message and one reply to a client. */
+/** The size of a piece. It must fit into one message between servers, and into one reply to a client. */
 export const PIECE_BYTES = 1_048_576;
 
 /** The longest that a backup can pause a server, even if the backup client crashes. */

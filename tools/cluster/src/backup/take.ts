@@ -83,7 +83,7 @@ export class BackupSource {
   }
 }
 
-/** Translates a server's error for the user. */
+/** Rewords a server's error for the user. */
 function explained({ message }: Error): Error {
   if (/unknown command/i.test(message)) return new Error('that server was not started by "lockstep run"');
   if (message.startsWith('NOAUTH')) return new Error('it requires a password');

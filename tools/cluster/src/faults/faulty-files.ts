@@ -122,7 +122,9 @@ function systemError(code: string, why: string): Error {
   return Object.assign(new Error(`${code}: ${why} (injected fault)`), { code });
 }
 
-/** Applies the faults that the parent orders, including those that arrive before the Host has started. */
+/**
+ * Applies the faults that the parent process requests, including requests that arrive before the Host has started.
+ */
 export class TakenFaults {
   #files: FaultyFiles | undefined;
   #running: RunningHost | undefined;
@@ -140,7 +142,7 @@ export class TakenFaults {
     return this.#files;
   };
 
-  /** Applies the pending orders to the Host that has just started. */
+  /** Applies the pending faults to the Host that has just started. */
   started(running: RunningHost): void {
     this.#running = running;
     running.cutOff(this.#cutOff);

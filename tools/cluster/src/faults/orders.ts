@@ -18,7 +18,7 @@ export type DiskFault =
 /** How long `fsync` takes on a slow disk. */
 export const SLOW_SYNC_MS = 700;
 
-/** The faults of a process. They replace its previous faults. */
+/** The faults to inject into a process. They replace any earlier ones. */
 export interface FaultOrder {
   /** The processes that it is partitioned from. */
   readonly cutOff: readonly NodeId[];

@@ -1,4 +1,4 @@
-/** A request timed out. If it was a write, it may still take effect. */
+/** Thrown when a request times out. A write may still take effect. */
 export class Unanswered extends Error {
   override readonly name = 'Unanswered';
 }

@@ -48,9 +48,9 @@ const CLUSTER: readonly (readonly [arity: number, names: string])[] = [
 /** The state of one connection, and the commands that affect only that state. */
 export class Connection {
   protocol: Protocol = 2;
-  /** The client has quit, or must not get any more replies. */
+  /** True if the client has quit, or must not get any more replies. */
   isOver = false;
-  /** The client may use the store. */
+  /** True if the client is allowed to use the store. */
   isTrusted: boolean;
   readonly #id: number;
   readonly #parts: ConnectionParts;

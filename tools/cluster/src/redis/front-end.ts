@@ -79,7 +79,7 @@ export class FrontEnd {
     finish(socket);
   }
 
-  /** Reads only after replying, which applies backpressure to a client that only sends. */
+  /** Reads more input only after sending the replies. This slows down a client that sends without reading. */
   async #converse(socket: Socket, session: Session): Promise<void> {
     const { connection } = session;
     const reader = new RequestReader();
@@ -89,7 +89,8 @@ export class FrontEnd {
       reader.push(chunk as Uint8Array);
       for (;;) {
         reader.isTrusted = connection.isTrusted;
-        // Parse one command at a time until the client is authenticated, because that changes the size limits.
+        // Parse one command at a time until the client is authenticated, because authentication raises the size
+        // limits.
         const requests = reader.take(connection.isTrusted ? batchSize : 1);
         if (requests.length === 0) break;
         const bytes = await this.#send(socket, session.answers(requests, hasMore));

@@ -4,15 +4,15 @@ import type { SentCommand } from './store.ts';
 import type { Keyspace, StringCommand } from './string-commands.ts';
 
 /**
- * In the underlying store, every key holds a string, and missing keys hold "". So existing values get this prefix.
- * Each character after it is one byte.
+ * The underlying store returns "" for a missing key. To distinguish that from an empty value, every stored value gets
+ * this prefix. Each character after the prefix stands for one byte.
  */
 const PRESENT = '=';
 
 /**
  * The prefix for long non-ASCII values, which are stored as Base64. Servers convert each value to and from UTF-8
- * several times. That is a hundred times slower for non-ASCII text, and a leader that is busy for that long looks
- * dead.
+ * several times, and that is a hundred times slower for non-ASCII text. The other servers would take such a busy
+ * leader for dead.
  */
 const PRESENT_AS_BASE64 = '*';
 
@@ -32,10 +32,10 @@ export function fromStored(stored: string): string | undefined {
   return stored.startsWith(PRESENT) ? stored.slice(1) : undefined;
 }
 
-/** A command needs the value of a key that wasn't read. */
+/** Thrown when a command needs the value of a key that wasn't read. */
 class NotRead extends Error {}
 
-/** The values that were read, overlaid with the commands' writes. */
+/** The keys as the commands see them: the values that were read, plus the commands' own writes. */
 export class WorkingKeys implements Keyspace {
   readonly #read: ReadonlyMap<string, string | undefined>;
   /** The values to write. A write counts even if it doesn't change the value. */

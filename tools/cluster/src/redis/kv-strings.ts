@@ -26,8 +26,8 @@ interface KeyTask {
 const REASON = 'this store has no atomic multi-key operations; use shardkv';
 
 /**
- * String commands on the key/value store, whose operations have one key each. A read-modify-write uses a conditional
- * put, and retries if another client changed the key.
+ * Implements string commands on the key/value store, where each operation has a single key. A read-modify-write uses
+ * a conditional put, and retries if another client changed the key.
  */
 export class KvStrings implements Store<StringCommand> {
   readonly commands = STRING_COMMANDS;

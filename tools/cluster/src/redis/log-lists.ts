@@ -6,7 +6,7 @@ import { eachOf, inSteps, partition } from './steps.ts';
 import { toError, type SentCommand, type Store, type StoreCommand } from './store.ts';
 import { readInteger } from './string-commands.ts';
 
-/** A list command. Without `read`, it is `RPUSH`. */
+/** A list command. The only one without a `read` function is `RPUSH`. */
 interface ListCommand extends StoreCommand {
   readonly read?: (clerk: LogClerk, args: Request) => Promise<Reply>;
 }
@@ -88,7 +88,7 @@ async function lengthOf(clerk: LogClerk, key: string): Promise<number> {
   return (await clerk.read({ key, first: 1, last: 0 })).length;
 }
 
-/** An index too large for an exact number is out of range anyway. */
+/** An index that is too large to represent exactly is out of range anyway. */
 function toPlace(text: string): number {
   return Number(readInteger(text));
 }

@@ -9,7 +9,7 @@ import { toError } from './store.ts';
 import type { SentCommand, Store, StoreCommand } from './store.ts';
 import { readInteger } from './string-commands.ts';
 
-/** A command on a mergeable key. If it takes several keys, it runs on each, and the replies are added up. */
+/** A command on a mergeable key. A command with several keys runs once per key, and the replies are added up. */
 interface MergedCommand extends StoreCommand {
   /** The type that the key must have if it exists. */
   readonly on?: 'string' | 'set';
@@ -47,7 +47,7 @@ const COMMANDS: Readonly<Record<string, MergedCommand>> = {
 export class MergedData implements Store<MergedCommand> {
   readonly commands = COMMANDS;
   readonly #store: MergingStore | undefined;
-  /** A command takes several steps, so the commands of one server on one key must not interleave. */
+  /** A command takes several steps, so this server runs only one command per key at a time. */
   readonly #queues = new KeyQueues();
 
   constructor(store: Dynamo) {

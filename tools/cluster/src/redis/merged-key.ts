@@ -61,7 +61,7 @@ export class MergedKey {
     return this.#body.members;
   }
 
-  /** The string value. Increments don't apply to a concurrent SET of something other than a number. */
+  /** The string value. If a concurrent SET stored something other than a number, increments are ignored. */
   get text(): string | undefined {
     const { value } = this.#head;
     const { count } = this.#body;
@@ -109,7 +109,7 @@ export class MergedKey {
 async function readHead(store: MergingStore, name: string): Promise<Head> {
   const { value: text } = await store.read(headKey(name));
   if (text === undefined) {
-    // A register of an earlier version occupies the body of generation 0.
+    // Earlier versions stored a register in the body of generation 0.
     const { value } = await store.read(name);
     return { generation: value === undefined ? 0 : 1, value };
   }

@@ -1,6 +1,6 @@
 /*
- * Strings are bytes here: each character is one byte from the client (Latin-1). So binary data and text in any
- * encoding come back unchanged.
+ * In this module, a string holds bytes: each character is one byte from the client (Latin-1). That way, binary data
+ * and text in any encoding come back unchanged.
  */
 
 /** A simple string reply, such as `OK`. */

@@ -43,9 +43,9 @@ export class Session {
   /** The commands queued since MULTI. */
   #queue: Found[] | undefined;
   #queuedBytes = 0;
-  /** A command that the transaction relies on was rejected, so EXEC must fail. */
+  /** True if EXEC must fail, because a command that the transaction relies on was rejected. */
   #mustAbort = false;
-  /** The client has sent a write since it last had all its replies. */
+  /** True if the client has sent a write since the last time that all its requests were answered. */
   #hasWrite = false;
   readonly #own: Readonly<Record<string, OwnCommand>> = {
     multi: { arity: 1, run: () => this.#multi() },
@@ -69,8 +69,8 @@ export class Session {
    */
   async *answers(requests: readonly Request[], hasMore = (): boolean => false): AsyncGenerator<string> {
     const { connection } = this;
-    // go-redis resends a whole pipeline, writes included, after an error that it can retry. The requests that
-    // haven't been parsed yet may be writes, too.
+    // After an error that it can retry, go-redis resends the whole pipeline, including its writes. The requests that
+    // we haven't parsed yet may also be writes.
     this.#hasWrite ||= requests.some(
       ([word = '']) => this.#findOnData(word.toLowerCase(), [])?.command.isWrite,
     );
@@ -92,7 +92,10 @@ export class Session {
     }
   }
 
-  /** Call this when every request has been answered. A later MULTI comes from a client that saw its WATCH fail. */
+  /**
+   * Call this when every request has been answered. If the client sends MULTI after that, it already knows that its
+   * WATCH failed.
+   */
   caughtUp(): void {
     if (this.#queue !== undefined) return;
     this.#mustAbort = false;
@@ -211,7 +214,10 @@ export class Session {
     return queue;
   }
 
-  /** Rejects WATCH. The client may already have sent a transaction that relies on it, which must not run. */
+  /**
+   * Rejects WATCH. The client may already have sent a transaction that relies on it, and that transaction must not
+   * run.
+   */
   async #watch(): Promise<Reply> {
     if (this.#queue !== undefined) throw new RedisError('ERR WATCH inside MULTI is not allowed');
     this.#mustAbort = true;

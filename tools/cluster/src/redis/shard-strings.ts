@@ -23,9 +23,9 @@ export class ShardStrings implements Store<StringCommand> {
   }
 
   /**
-   * Groups don't order requests among each other, so consecutive reads, or consecutive writes, become one
-   * transaction. Read-modify-writes don't, because conflicts with other clients could make the transaction retry
-   * forever.
+   * Requests to different groups aren't ordered. To keep a pipeline's order, consecutive reads are combined into one
+   * transaction, and so are consecutive writes. Read-modify-writes aren't combined, because conflicts with other
+   * clients could make the transaction retry forever.
    */
   run(commands: readonly Sent[]): Promise<Reply>[] {
     const kinds = new Map(commands.map((sent) => [sent, kindOf(sent)]));

@@ -33,7 +33,7 @@ export function eachOf(commands: readonly unknown[], answers: Promise<readonly R
   return commands.map(async (_, place) => (await answers)[place] ?? null);
 }
 
-/** Splits a list into runs, starting a new run at each item that doesn't go with the current one. */
+/** Splits a list into groups of consecutive items. An item that doesn't fit the current group starts a new one. */
 export function partition<T>(
   items: readonly T[],
   goesWith: (item: T, group: readonly T[]) => boolean,

@@ -7,7 +7,7 @@ import type { Request } from './request-reader.ts';
 export interface StoreCommand {
   /** The number of words, including the name. A negative number is a minimum. */
   readonly arity: number;
-  /** The distance between its keys, or 0 if it has only one. */
+  /** The number of arguments from one key to the next, or 0 if the command has only one key. */
   readonly keyStep: 0 | 1 | 2;
   /** True if it can write. */
   readonly isWrite: boolean;

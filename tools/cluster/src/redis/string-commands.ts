@@ -12,7 +12,7 @@ export interface Keyspace {
 
 /** A string command. It is a pure function, so it can be retried with other values. */
 export interface StringCommand extends StoreCommand {
-  /** Its reply is the sum of the replies for the individual keys. */
+  /** True if the reply is the sum of the replies for the individual keys. */
   readonly isSum?: true;
   /** @param args the words after the command's name. */
   readonly run: (keyspace: Keyspace, args: Request) => Reply;

@@ -14,8 +14,8 @@ export function platformOfArchive(path: string): string | undefined {
 }
 
 /**
- * True if the folder is the unpacked zip. It must contain all of the zip's files, unless the zip is a class export:
- * teachers delete files from those.
+ * True if the folder is the unpacked zip. Normally it must contain all of the zip's files. A class export is the
+ * exception, because teachers may delete files from it.
  */
 export function isUnpacked(zip: string, folder: string): boolean {
   const files = filesIn(zip).filter(({ name }) => !name.endsWith('/'));

@@ -12,7 +12,7 @@ import { isUnpacked } from './class-archive.ts';
 /** One student's files and folders in the class folder, as absolute paths. */
 interface Pile {
   readonly name: string;
-  /** The parsed platform name of each item. */
+  /** Each item's name, parsed in the platform's format. */
   readonly exports: ExportName[];
   readonly folders: string[];
   readonly archives: string[];
@@ -117,7 +117,7 @@ export class ClassFolder {
     }
     const others = [...pile.typed, ...pile.others].map((path) => [basename(path), path] as const);
     const sources = [...pile.files].flatMap(([file, [path = '']]) => [[file, path] as const]);
-    // The other files aren't read. They give a student without sources a path that no other student has.
+    // The other files are never read. We list them so that a student without source files still has a unique path.
     const files = new Map(sources.length > 0 ? sources : others);
     return { handin: { name, path: this.#folder, files }, ...why };
   }
@@ -134,7 +134,10 @@ function emptyPile(name: string): Pile {
   return { name, ...lists, files: new Map<string, string[]>() };
 }
 
-/** Explains why a student's files can't be graded. If they are ambiguous, we report it and never guess. */
+/**
+ * Explains why a student's files can't be graded. If it's unclear which files count, we report that instead of
+ * guessing.
+ */
 function problemOf({ exports, folders, archives, files, typed, others }: Pile): string | undefined {
   const sources = [...files.values()].flat();
   const everything = [...folders, ...archives, ...sources];

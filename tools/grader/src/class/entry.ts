@@ -10,7 +10,7 @@ export function workFolder({ id }: Pick<LabInfo, 'id'>): string {
   return `work/${id}`;
 }
 
-/** The part of a submission that belongs to a lab, or why there is nothing to grade. */
+/** The part of a submission that belongs to a lab, or the reason why there is nothing to grade. */
 export interface Located {
   /** The sources, with the entry file's folder as their root. */
   readonly sources?: Sources;
@@ -71,8 +71,8 @@ const BOILERPLATE =
   /(^|\/)(readme[^/]*|licen[cs]e[^/]*|thumbs\.db|desktop\.ini|[^/]*\.(config\.\w+|d\.ts|md|json|ya?ml|lock))$/i;
 
 /**
- * For a submission without the lab's entry file, names the files that may contain the work all the same: `raft.rar`,
- * `my-raft.ts`, or two `raft.ts`. Returns `undefined` if there are none.
+ * If a submission has no entry file for the lab, names the files that may still contain the work. Examples are
+ * `raft.rar`, `my-raft.ts`, or two files named `raft.ts`. Returns `undefined` if there are none.
  *
  * @param labs all labs. If the submission has work for another lab, most of its files belong to that lab.
  */

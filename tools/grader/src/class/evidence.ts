@@ -6,11 +6,11 @@ import { DAY_MS } from '../points/zones.ts';
 import { squeeze, tokensOf, withoutZeros, wordsOf } from './names.ts';
 
 /*
- * A student without a submission gets 0 only if nothing suggests that they handed something in, or still may. The
- * functions here look for such evidence and describe it in a sentence.
+ * A student without a submission gets 0 only if there is no sign that they handed something in and they have no time
+ * left to do so. The functions here look for such signs and describe each in a sentence.
  */
 
-/** Files that may well contain a student's work, in a format that we can't read. */
+/** Files that probably contain a student's work, but in a format that we can't read. */
 export const UNREADABLE_WORK = /\.(rar|7z|zipx|gz|xz|bz2|zst|txz|tbz2?|ipynb|[mc]?js|tsx|ts\.\w+)$/i;
 
 /** Returns what the class list says about a submission of this student, if anything. */
@@ -30,7 +30,7 @@ export function evidenceInList({
   return hasTypedScore === true ? 'There is no submission, but a teacher has entered a score.' : undefined;
 }
 
-/** How a status begins if there is a submission, in the languages of the roster's headers. */
+/** Matches a status that means "submitted", in every language that we support for rosters. */
 const SUBMITTED = new RegExp(
   '^(?:(?:yes|y|x|true|1|ja|oui|sí|是|✓)$|submitted|draft|graded|ungraded|needs grading|late|on time|turned in|' +
     'handed in|zur bewertung|abgegeben|entwurf|remis|brouillon|enviado|entregado|borrador|rascunho|tramès|' +

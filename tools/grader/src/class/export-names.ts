@@ -2,10 +2,10 @@ import { lstatSync } from 'node:fs';
 import { basename } from 'node:path';
 
 /*
- * A platform names each exported file with its own data about the student, followed by the student's file name. We
- * trust only the first part, so each pattern ends that part as early as it can. A student's file name can also
- * imitate another platform or another student. We therefore parse all names in an export with the one format that
- * fits them all.
+ * The name of an exported file starts with the platform's data about the student, and ends with the file name that
+ * the student chose. We trust only the first part, so each pattern matches as little of the name as it can. A student
+ * could also choose a name that imitates another platform or another student. We therefore look for one format that
+ * fits every name in the export.
  */
 
 /** The parts of an exported file or folder name. */

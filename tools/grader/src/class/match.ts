@@ -24,9 +24,9 @@ export interface Identity {
 export interface Absent {
   readonly name: string;
   readonly identity: Identity;
-  /** Why the student may have handed something in after all. */
+  /** A reason to think that the student handed something in after all. */
   readonly evidence?: string;
-  /** The evidence is a file of theirs in a format that can't be graded. */
+  /** True if the evidence is a file in a format that can't be graded. */
   readonly isUnreadable?: true;
 }
 
@@ -34,7 +34,7 @@ export interface Absent {
 export interface MatchedClass {
   readonly identities: ReadonlyMap<Submission, Identity>;
   readonly absent: readonly Absent[];
-  /** Why any of the absent students may have handed something in after all. */
+  /** A reason to think that any of the absent students may have handed something in. */
   readonly doubt?: string;
 }
 
@@ -121,7 +121,7 @@ function rowsFor(files: readonly string[]): Absent[] {
 /** A submission that may belong to a student who seems to have none. */
 interface Clue {
   readonly submission: Submission;
-  /** The student whose number is on the submission, although it doesn't count for them. */
+  /** The student whose number is on the submission, if the submission doesn't count for that student. */
   readonly sender: RosterEntry | undefined;
   readonly isUnmatched: boolean;
 }
@@ -153,7 +153,7 @@ function evidenceFor(entry: RosterEntry, clues: readonly Clue[], missing: Roster
   return [entry, ...mates].map(evidenceInList).find((evidence) => evidence !== undefined);
 }
 
-/** Explains why the matching is too unreliable to give absent students 0. */
+/** If the matching is too unreliable to give absent students 0 points, returns the reason. */
 function doubtOf(
   identities: ReadonlyMap<Submission, Identity>,
   known: Groups,
@@ -177,7 +177,7 @@ function doubtOf(
     ([submission, { entries }]) =>
       known.membersOf(submission).length === 0 && isOfUnknownGroup(submission, entries),
   );
-  // Work under a student's full name is no group's. That student is held back for review anyway.
+  // A submission named after a student isn't group work. That student is flagged for review anyway.
   const isOfStudent = (submission: Submission): boolean => {
     const title = sortedWords(submission.students[0]?.name ?? submission.name);
     return missing.some(({ name }) => name !== undefined && sortedWords(name) === title);
@@ -310,7 +310,7 @@ class Groups {
     if (platform !== 'Canvas' || members.length === 0) return members;
     const sender = findInRoster(this.#roster, [students[0]?.id ?? '']);
     if (sender?.name === undefined || members.includes(sender)) return members;
-    // A student outside any group hands in under their own name, which a group may have too.
+    // A student without a group hands in under their own name, and a group might have the same name.
     return wordsOf(sender.name).every((word) => title.includes(word)) ? [] : members;
   }
 

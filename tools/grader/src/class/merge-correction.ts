@@ -7,15 +7,15 @@ import { followImports } from './plain-code.ts';
 import { earlierName } from './renamed-files.ts';
 
 /*
- * Students often send only the file that they fixed. Such a correction is laid over their earlier submission, so the
- * files and labs that they didn't send again keep counting.
+ * Students often send only the file that they fixed. We merge such a correction into their earlier submission, so the
+ * files and labs that they didn't send again still count.
  */
 
 /** The sources to grade, or a sentence that explains why the correction can't be applied. */
 export type Merged = { readonly sources: Sources } | { readonly problem: string };
 
 /**
- * Lays a correction over a student's earlier sources. A complete correction replaces them.
+ * Merges a correction into a student's earlier sources. A complete correction replaces them.
  *
  * @param earlier `undefined` if the student had no sources, or they can no longer be read.
  */
@@ -82,7 +82,7 @@ function replaceHelpers(earlier: Sources | undefined, correction: Sources, labs:
   return { sources: { ...correction, files } };
 }
 
-/** Files that the sources import but lack: the student may have forgotten to upload them. */
+/** Lists the files that are imported but missing. The student may have forgotten to upload them. */
 function missingImports(sources: Sources, labs: readonly LabInfo[]): string[] {
   return labs.flatMap((lab) => {
     const { sources: own, folder = '' } = locateEntry(lab, sources);
@@ -91,7 +91,10 @@ function missingImports(sources: Sources, labs: readonly LabInfo[]): string[] {
   });
 }
 
-/** The paths that a sent file may stand for. `log (1).ts`, `Log.ts` and `ann_log.ts` all stand for `log.ts`. */
+/**
+ * Lists the earlier files that a corrected file might replace. For example, `log (1).ts`, `Log.ts` and `ann_log.ts`
+ * all match `log.ts`.
+ */
 function counterparts(path: string, known: readonly string[]): string[] {
   const names = [path, earlierName(path) ?? path].map((name) => posix.basename(name).toLowerCase());
   const nameOf = (one: string): string => posix.basename(one).toLowerCase();
@@ -108,8 +111,9 @@ function counterparts(path: string, known: readonly string[]): string[] {
 const DEFAULT_EXPORT = /\bexport\s+default\b|\bexport\s*\{[^{}]{0,1000}\bdefault\b/;
 
 /**
- * A lone file such as `ann.ts` is normally read as the entry file. This gives it back its own name if it is a helper:
- * the earlier sources have a file of that name, or it has no default export.
+ * A single file such as `ann.ts` is normally treated as the entry file. This function restores its original name if
+ * it's really a helper. A file counts as a helper if the earlier sources have a file with that name, or if it has no
+ * default export.
  */
 export function withHelperNames(
   { files: paths }: Handin,

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import type { Results, SubmissionResult, Times } from '../results.ts';
 
-/** Matches strings and comments. Each may be unterminated, which keeps the matching time linear. */
+/** Matches strings and comments. It also accepts unterminated ones, so that matching takes linear time. */
 const STRING_OR_COMMENT = new RegExp(
   [
     String.raw`'(?:\\[^]|[^'\\\n]+)*'?`,
@@ -24,7 +24,7 @@ export function plainCode(text: string): string {
 
 const IMPORT = /\b(?:from|import)\s*(['"])(\.{1,2}\/[^'"\n]+)\1/g;
 
-/** The files that an entry file leads to. */
+/** The files that are reachable from an entry file. */
 interface Imports {
   /** The entry file and everything that it imports, directly or not. */
   readonly reached: readonly string[];
@@ -48,7 +48,7 @@ export function followImports(entry: string, files: ReadonlyMap<string, string>)
   return { reached: [...reached], missing: [...missing] };
 }
 
-/** Hashes the plain code of an entry file and its imports. Copies have the same hash. */
+/** Hashes an entry file and its imports, ignoring comments and whitespace. Copies have the same hash. */
 export function hashOfCode(entry: string, files: ReadonlyMap<string, string>): string {
   const code = followImports(entry, files).reached.map((path) => plainCode(files.get(path) ?? ''));
   return createHash('sha256').update(code.join('\n')).digest('hex').slice(0, 32);
@@ -63,7 +63,7 @@ interface IdenticalWork {
 /**
  * Finds submissions with the same sources. Untouched starters don't count.
  *
- * @param times has the hashes that also match code that differs only in comments and whitespace.
+ * @param times provides hashes that ignore comments and whitespace.
  */
 export function identicalWork({ labs, submissions }: Results, times?: Times): IdenticalWork[] {
   const codes = new Map(times?.submissions.map(({ name, code = {} }) => [name, code]));

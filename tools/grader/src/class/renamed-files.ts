@@ -3,8 +3,9 @@ import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 
 /*
- * When a student uploads a file name again, Canvas appends a number, or a random id from the eighth time on. Browsers
- * write `raft (1).ts`. But a student may also have chosen the name `log-2.ts`. The imports show which case it is.
+ * When a student uploads a file with the same name again, Canvas appends a number. From the eighth upload on, it
+ * appends a random id. Browsers write `raft (1).ts`. But a student may also have chosen a name like `log-2.ts`, so we
+ * check the imports to decide.
  */
 
 const RENAMED =

@@ -15,7 +15,7 @@ import { followImports, hashOfCode } from './plain-code.ts';
 import type { Submission } from './submission.ts';
 
 /*
- * A correction keeps counting when the class is graded again, until the student hands in new code. Its sources are
+ * A correction still counts when the class is graded again, until the student hands in new code. Its sources are
  * copied into the results folder, because the original file may be gone by then.
  */
 
@@ -69,7 +69,8 @@ export class Replacements {
     this.#labs = plans.map(({ lab }) => lab);
     this.#all = readRecords(folder);
     const shared = ({ labs }: Replacement): number => this.#labs.filter(({ id }) => labs.includes(id)).length;
-    // A correction still applies if the teacher adds or drops a lab. The closest fit comes last, and wins.
+    // A correction still applies if the teacher adds or drops a lab. The best match is sorted last, so it overwrites
+    // the others.
     const records = this.#all
       .filter((record) => shared(record) > 0)
       .sort((a, b) => shared(a) - shared(b) || b.labs.length - a.labs.length);
@@ -77,9 +78,10 @@ export class Replacements {
   }
 
   /**
-   * Returns the class with the stored corrections in place of the students' submissions.
+   * Replaces students' submissions with their stored corrections.
    *
-   * @param rows the names in the earlier results. Students who only ever sent a correction are added if they're here.
+   * @param rows the names in the earlier results. A student who sent only a correction is added to the class if
+   * listed here.
    */
   applyTo(submissions: readonly Submission[], rows: ReadonlySet<string>): readonly Submission[] {
     const places = new Set(submissions.map(({ handin }) => placeOf(handin)));
@@ -96,7 +98,7 @@ export class Replacements {
   }
 
   /**
-   * Lets new code in the class folder win over a stored correction, and adds a note that says so.
+   * If the class folder has new code, uses it instead of the stored correction and adds a note.
    *
    * @param applied the result of {@link applyTo} for `found`.
    */
@@ -183,7 +185,10 @@ export class Replacements {
     rmSync(join(this.#folder, folder), { recursive: true, force: true });
   }
 
-  /** A new correction overwrites the student's earlier one, unless that covers a lab that isn't being graded. */
+  /**
+   * A new correction overwrites the student's earlier one, unless the earlier one covers a lab that isn't being
+   * graded now.
+   */
   #folderFor(name: string): string {
     const ids = this.#labs.map(({ id }) => id);
     const own = this.#all.filter((record) => record.name === name);
@@ -240,7 +245,7 @@ export class Replacements {
     return { ...own, sources: merged, notes: [...(own.notes ?? []), note, ...hints] };
   }
 
-  /** Describes the student's other corrections that the applied one doesn't supersede. */
+  /** Writes a note for each of the student's other corrections, unless the applied correction supersedes it. */
   #passedOver(applied: Replacement): string[] {
     const matters = (other: Replacement, id: string): boolean =>
       other.labs.includes(id) &&
@@ -257,7 +262,7 @@ export class Replacements {
     return modifiedAt(join(this.#folder, folder, RECORD));
   }
 
-  /** Adds the corrected code of each lab that the newer submission didn't change. */
+  /** For each lab that the newer submission didn't change, keeps the corrected code. */
   #withUntouchedLabs(newer: Sources, stored: Sources, replaces: CodeHashes = {}): Sources {
     const hashes = this.#hashes(newer);
     const isChanged = ({ id }: LabInfo): boolean => hashes[id] !== undefined && hashes[id] !== replaces[id];
@@ -319,7 +324,10 @@ function readRecords(folder: string): Replacement[] {
   });
 }
 
-/** Finds a submission again from its {@link placeOf}. A single file leads to the student's other files. */
+/**
+ * Finds a submission from the path that {@link placeOf} returned. If the path is a single file, the student's other
+ * files are included.
+ */
 function handinAt(name: string, place: string, labs: readonly LabInfo[]): Handin | undefined {
   const stats = statSync(place, { throwIfNoEntry: false });
   if (stats === undefined) return undefined;
@@ -335,7 +343,10 @@ async function sourcesIn(engine: Reader, handin: Handin): Promise<Sources | unde
   return read.ok ? read.sources : undefined;
 }
 
-/** The files of a submission. A folder's own time doesn't change when a file in it is overwritten. */
+/**
+ * Lists the files of a submission. We need their times, because overwriting a file doesn't change the time of its
+ * folder.
+ */
 function pathsIn({ path, files }: Handin, sources: Sources | undefined): string[] {
   if (files !== undefined) return [...files.values()];
   const names = ARCHIVE_NAME.test(path) ? [] : [...(sources?.files.keys() ?? [])];

@@ -58,7 +58,7 @@ export function meantBy(
     const isMeant = only.isNamedAlone === true || isUnclaimed(only, roster, rows);
     return isMeant ? [assignTo(only, student, roster, rows)] : submissions;
   }
-  // Several loose files that match no student are the parts of one correction.
+  // If several single files match no student, treat them as parts of one correction.
   const isPart = (one: Submission): boolean =>
     one.handin.files !== undefined && isUnclaimed(one, roster, rows);
   if (rows.length === 0 || !submissions.every(isPart)) return submissions;

@@ -12,7 +12,10 @@ export interface Person {
 
 /** The work of one student or group. */
 export interface Submission {
-  /** Unique in the class: the student's id or the folder's name. If two are the same, their paths are used. */
+  /**
+   * The student's id or the folder's name, which is unique in the class. Submissions with the same name are named by
+   * their paths instead.
+   */
   readonly name: string;
   readonly handin: Handin;
   /** Sources to grade instead of reading `handin`: a correction merged with the student's other files. */
@@ -33,7 +36,7 @@ export interface Submission {
   readonly exportName?: string;
   /** Names of the files in the class folder that belong to no submission. The whole class shares one list. */
   readonly strays?: readonly string[];
-  /** The teacher named this submission directly, not its class folder. */
+  /** True if the teacher passed this submission on the command line, rather than its class folder. */
   readonly isNamedAlone?: true;
   /** Notes for the teacher. */
   readonly notes?: readonly string[];

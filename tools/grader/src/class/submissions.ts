@@ -85,7 +85,10 @@ function submissionsIn(path: string, labs: readonly LabInfo[]): Submission[] {
   return new ClassFolder(classWithin(absolute, labs), labs).submissions();
 }
 
-/** Completes a single file with the files that it imports and the student's other files in that folder. */
+/**
+ * Makes a submission from a single file. It includes the files that this file imports, and the student's other files
+ * in that folder.
+ */
 function singleFile(path: string, labs: readonly LabInfo[]): Submission {
   const folder = dirname(path);
   const isEntry = labs.some(({ entry }) => entry.toLowerCase() === basename(path).toLowerCase());
@@ -122,8 +125,8 @@ function isOfOneStudent(folder: string): boolean {
 }
 
 /**
- * Finds the class folder inside a wrapper. Teachers keep it next to their lists, and Gradescope wraps its export in a
- * folder. If the inner folder could also be one student's work, the teacher has to name it.
+ * Finds the class folder inside an outer folder. Teachers often keep it next to their lists, and Gradescope wraps its
+ * export in a folder. If the inner folder could also be one student's work, the teacher has to pass it explicitly.
  */
 function classWithin(folder: string, labs: readonly LabInfo[]): string {
   const items = classItems(folder);
@@ -144,7 +147,10 @@ function classWithin(folder: string, labs: readonly LabInfo[]): string {
   );
 }
 
-/** Describes a submission that the teacher named directly. Its platform name and metadata still apply. */
+/**
+ * Describes a submission that the teacher passed on the command line. The platform's file name and metadata are still
+ * used.
+ */
 function alone(path: string, work = path): Submission {
   const own = basename(path);
   const exported = readExportNames([own]).get(own);

@@ -21,7 +21,7 @@ export interface Grading {
   readonly credit: Credit;
   /** The default number of seeds per test. */
   readonly seeds: number;
-  /** Seeds are derived from a secret, so students can't predict them. */
+  /** True if the seeds are derived from a secret, so that students can't predict them. */
   readonly hasSecret: boolean;
   /** A fingerprint of the secret. */
   readonly secretCheck?: string;
@@ -52,9 +52,9 @@ export interface GradingInput {
   /** The lower layers of labs that don't set `layers`. Default: the references. */
   readonly below?: 'reference' | 'own';
   readonly env?: Readonly<Record<string, string | undefined>>;
-  /** The class's earlier results. The class keeps their tests. */
+  /** The class's earlier results. The class is graded on the same tests as before. */
   readonly before?: ResultsHeader | undefined;
-  /** The scores that will be checked. Replaced tests that they name are graded too. */
+  /** The expected scores. If they mention a replaced test, that test is graded too. */
   readonly expected?: Expected | undefined;
   /** Loads a lab with additional suite files. */
   readonly withSuites: (lab: LabInfo, suites: readonly string[]) => Promise<LabInfo>;
@@ -137,7 +137,7 @@ export function isShown(
   return showsHiddenFailures || (!hasSecret && !hidden.has(test));
 }
 
-/** Explains why one failing seed doesn't decide a test's effect on the grade, if that is so. */
+/** Returns the reason why a test can't stop at its first failing seed, if there is one. */
 function whyAllSeedsRun(config: GradingConfig, labs: readonly LabInfo[]): string | undefined {
   const { credit = 'all-seeds', safetyCeiling = 100 } = config;
   if (credit !== 'all-seeds') return `With "credit: ${credit}", every seed counts, so all of them are run.`;
@@ -174,7 +174,7 @@ function noteOnLeftOut({ lab, hidden }: LabPlan): string[] {
   ];
 }
 
-/** The release that first graded this lab for the class. */
+/** Returns the release of Lockstep that first graded this lab for the class. */
 function releaseOf(lab: string, before: ResultsHeader | undefined): number | undefined {
   const then = before?.labs.find(({ id }) => id === lab);
   return then === undefined ? undefined : (then.edition ?? 1);
@@ -195,7 +195,10 @@ async function testsBySuite(
   return tests;
 }
 
-/** If every seed must pass, one lost run decides a test, and code that loses runs in three tests is given up on. */
+/**
+ * If all seeds must pass, a test ends after one run that hangs or crashes. After such runs in three tests, we stop
+ * running the submission.
+ */
 function limitsOf(limits: GradingConfig['limits'] = {}, credit: Credit): Partial<Limits> {
   const isAllOrNothing = credit === 'all-seeds' && limits.lostRuns === undefined;
   return {

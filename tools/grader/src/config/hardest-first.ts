@@ -2,10 +2,10 @@ import type { Results } from '../results.ts';
 import type { LabPlan } from './plan.ts';
 
 /**
- * Reorders each test's seeds so that those that failed most often in an earlier grading come right after the first.
- * With `--until-decided`, failing submissions then finish sooner. The set of seeds is the same, so the points are
- * too. The first seed stays first: a submission must get the chance to pass the other tests before three lost runs
- * end its grading.
+ * Reorders each test's seeds, putting those that failed most often in an earlier grading near the front. With
+ * `--until-decided`, failing submissions then finish sooner. The set of seeds is the same, so the points are too. The
+ * first seed keeps its place, so that a submission has a chance to pass the other tests before three lost runs end
+ * its grading.
  */
 export function hardestFirst(plan: LabPlan, earlier: Results): LabPlan {
   const failures = countFailures(earlier, plan.lab.id);
@@ -26,7 +26,7 @@ export function hardestFirst(plan: LabPlan, earlier: Results): LabPlan {
   };
 }
 
-/** True if the results name a failing seed. They don't if everyone passed or the seeds are secret. */
+/** True if the results contain a failing seed. There is none if everyone passed or the seeds are secret. */
 export function namesSeeds({ submissions }: Results): boolean {
   const tests = submissions.flatMap(({ labs }) => labs).flatMap((lab) => lab.tests);
   return tests.some(({ failure }) => failure?.seed !== undefined);

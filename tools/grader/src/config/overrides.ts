@@ -13,7 +13,7 @@ export interface Override {
   readonly reason: string;
 }
 
-/** The accepted headers of each column, ours first. */
+/** The accepted headers for each column. The first one is the name that we document. */
 const COLUMNS = {
   student: ['student', ...ID, 'email', 'email address', 'name'],
   test: ['test', 'lab'],
@@ -60,8 +60,8 @@ export function readOverrides(file: string, encoding?: string): Override[] {
 }
 
 /**
- * Matches the overrides' spelling to the roster and the test ids. Spreadsheets strip leading zeros, and people write
- * `Total`.
+ * Corrects the spelling of students and tests in the overrides. Spreadsheets strip leading zeros from ids, and people
+ * write `Total` for `total`.
  */
 export function asNamed(
   overrides: readonly Override[],

@@ -19,7 +19,7 @@ export interface LabPlan {
   readonly late?: LatePolicy;
   /** The search, if any. Its row is in `lab`, after the tests. */
   readonly search?: SearchPlan;
-  /** The percentage of the lab's points that code with a safety violation can earn at most. */
+  /** The maximum percentage of the lab's points that code with a safety violation can earn. */
   readonly safetyCeiling?: number;
   /** The ids of the tests that students don't have. */
   readonly hidden: ReadonlySet<string>;
@@ -27,7 +27,10 @@ export interface LabPlan {
   readonly edition: number;
   /** Tests added after the class was first graded. They count only if the teacher lists them. */
   readonly laterTests: readonly string[];
-  /** Replaced tests that are graded because something names them, and that took their points back. */
+  /**
+   * Replaced tests that are graded because the teacher's settings mention them. They take their points back from
+   * their replacements.
+   */
   readonly restoredTests?: readonly string[];
   /** The additional suite files that define a test. */
   suitesOf(test: string): readonly string[];
@@ -49,7 +52,7 @@ export interface PlanInput {
   readonly config: LabConfig;
   /** The release whose tests the class is graded on. Default: the current one. */
   readonly release?: number | undefined;
-  /** Test ids that other files name: overrides and expected scores. */
+  /** The test ids that the overrides and the expected scores mention. */
   readonly namedTests?: readonly string[];
   /** The default number of seeds per test. */
   readonly seeds: number;
@@ -62,7 +65,7 @@ export function planLab(input: PlanInput): LabPlan {
   const patterns = config.tests ?? ['*'];
   const knownThen = RELEASES[release - 1]?.[input.lab.id]?.tests;
   const isListed = (id: string): boolean => patterns.some((pattern) => fitsPattern(id, pattern));
-  // An older class sees the tests of all later releases as later tests, even if they have been replaced since.
+  // For a class from an older release, every test added since then is a later test, even if it has been replaced.
   const released = RELEASES.slice(release - 1).flatMap((labs) => labs[input.lab.id]?.tests ?? []);
   const kept = (input.lab.replaced ?? []).filter(({ id }) => patterns.includes(id) || released.includes(id));
   const restored = namedReplacedTests(input, release).filter(
@@ -107,10 +110,10 @@ export function planLab(input: PlanInput): LabPlan {
   };
 }
 
-/** Up to this release, a pattern that matched any current test left the replaced tests out. */
+/** Up to this release, a pattern matched replaced tests only if it matched no current test. */
 const LAST_RELEASE_WITH_NARROW_PATTERNS = 3;
 
-/** The replaced tests that the configuration, the overrides or the expected scores name. */
+/** Lists the replaced tests that are mentioned in the configuration, the overrides or the expected scores. */
 function namedReplacedTests({ lab, config, namedTests = [] }: PlanInput, release: number): TestInfo[] {
   const current =
     RELEASES[LAST_RELEASE_WITH_NARROW_PATTERNS - 1]?.[lab.id]?.tests ?? testsOf(lab).map(({ id }) => id);
@@ -133,8 +136,8 @@ export function overrideTargets(plans: readonly LabPlan[]): string[] {
 }
 
 /**
- * Tests that match the patterns but are newer than the class's release. An existing pattern can't have meant them. A
- * pattern that matches no older test does mean them, so those tests count.
+ * Lists the tests that match a pattern only by accident, because they were added after the class was first graded. If
+ * a pattern matches no older test, the teacher must have meant the new ones, so they aren't listed.
  */
 function laterTests(
   all: ReadonlySet<string>,

@@ -6,8 +6,8 @@ import type { LabInfo, PartInfo, TestInfo } from '@lockstep/test-harness/runner'
  */
 
 /**
- * The replaced tests that a pattern names. A pattern that matches a whole part means the part as it is today, so it
- * names none of that part's replaced tests.
+ * Lists the replaced tests that a pattern matches. A pattern that matches a whole part refers to the part's current
+ * tests, so it doesn't match that part's replaced tests.
  *
  * @param matches true if the pattern matches a test id.
  */
@@ -31,7 +31,8 @@ export function restoreTests(lab: LabInfo, tests: readonly TestInfo[]): LabInfo 
 }
 
 /**
- * Takes back the points that replacement tests inherited, so that a part's total stays the same when old tests return.
+ * When replaced tests are restored, takes their points back from their replacements. Each part's total stays the
+ * same.
  *
  * @param lab a lab in which `tests` are already restored.
  * @param isPayer false for a test that isn't graded, and so has no points to give.
@@ -47,7 +48,8 @@ export function reclaimPoints(
     all.filter(({ id }) => id === replacedBy).flatMap((next) => [next, ...successors(next)]);
   const parts = lab.parts.map((part) => {
     const points = new Map(part.tests.map((test) => [test.id, test.points]));
-    // In Raft, several general tests share the points of the replaced ones. The others pay what the replacement can't.
+    // In Raft, several general tests share the points of the replaced tests. If the replacement has too few points,
+    // take the rest from the other general tests.
     const others = part.tests.filter((test) => test.general === true && !tests.includes(test)).reverse();
     for (const test of tests.filter((one) => isIn(lab, part, one))) {
       let owed = test.points;

@@ -1,9 +1,9 @@
 import { plainHeader } from './tables.ts';
 
 /*
- * Column headers used by Canvas, Moodle, Gradescope, GitHub Classroom, Classroom 50 and teachers' own lists. The
- * first header that a file has wins. Case and punctuation don't matter: `Handed in`, `handedIn` and `handed_in` are
- * the same.
+ * Column headers used by Canvas, Moodle, Gradescope, GitHub Classroom, Classroom 50 and teachers' own lists. If a
+ * file has several headers from one list, the first in the list is used. Case and punctuation don't matter: `Handed
+ * in`, `handedIn` and `handed_in` are the same.
  */
 
 /** Splits a comma-separated list of headers. */
@@ -45,7 +45,7 @@ export const EXTENDED_TO = headers('extended due date, extended to, extended unt
 export const GROUP = headers(`
   group, group name, team, team name, groups, gruppe, grupo, groupe, grup, gruppo, groep, grupp
 `);
-/** Gradescope's scores say how late the platform considers a submission, after extensions. */
+/** In Gradescope's scores, this column shows how late a submission is, taking extensions into account. */
 export const LATENESS = headers('lateness (h:m:s)');
 export const ROLE = headers('role');
 /** Moodle also puts the end of an extension in this column. */
@@ -69,7 +69,7 @@ export const MAXIMUM = headers(`
 export const PARTICIPANT =
   /^(?:participant|teilnehmer\/in|participante|partecipante|deelnemer|deltagare|участник|参与人|[\p{L}/]+(?= )) ?(\d+)$/iu;
 
-/** All known roster headers. They distinguish the header line from a title above it. */
+/** All known roster headers. We use them to distinguish the header line from a title above it. */
 export const ROSTER_HEADERS = [
   ID,
   EMAIL,

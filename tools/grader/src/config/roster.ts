@@ -20,7 +20,7 @@ export interface RosterEntry extends Person {
   readonly repository?: string;
   /** The platform's tag for the submission. Teammates have the same tag. */
   readonly submissionTag?: string;
-  /** The submission's status, as the list words it. */
+  /** The submission's status, exactly as the list has it. */
   readonly status?: string;
   /** The platform doesn't consider the submission late. */
   readonly isOnTime?: true;
@@ -173,13 +173,13 @@ function isNoStudent(row: TableRow, name: string, { role, keys }: Places): boole
   if (STAFF.test(cell(row, role))) return true;
   const isTest = /^(student, test|test student)$/i.test(name) || ids.some((id) => TEST_LOGIN.test(id));
   const isSum = ids.some((id) => SUM.test(id)) || SUM.test(name);
-  // A row without letters or digits is a hand-drawn divider.
+  // A row without letters or digits is just a divider.
   return isTest || isSum || ids.every((id) => !/[\p{L}\p{N}]/u.test(id));
 }
 
 function nameOf(row: TableRow, { name, first, last }: Places): string {
   const [whole, given] = [cell(row, name), cell(row, first)];
-  // Next to a first-name column, `Name` is the last name, unless it contains the first name.
+  // If there is a first-name column, `Name` holds the last name, unless it already includes the first name.
   const words = new Set(plainKey(whole).split(/[\s,]+/));
   const hasFirst = plainKey(given)
     .split(/\s+/)
@@ -221,10 +221,10 @@ function entryOf(where: string, row: TableRow, at: Places, index: number): Roste
   };
 }
 
-/** Classroom 50 adds a row with this tag when a teacher types a score. Its time is when the teacher typed it. */
+/** Classroom 50 adds a row with this tag when a teacher types a score. The row's time isn't a submission time. */
 const TYPED_SCORE = 'submit/manual-';
 
-/** Moodle's group labels for students who can't hand in as a team. */
+/** The labels that Moodle shows for students who aren't in a valid group. */
 const NO_GROUP = /^(not a member of any group|member of more than one group)/i;
 
 /** Placeholders for "no time", such as the dash that platforms write. */
@@ -261,8 +261,8 @@ function repositoryOf(row: TableRow, { repository }: Places): string {
 }
 
 /**
- * Merges two lines of one student, who may have two sections, submissions or extensions. It keeps the latest
- * submission and the extension on the later line.
+ * Merges two lines for the same student, who may have two sections, submissions or extensions. The result has the
+ * latest submission, and the extension from the later line.
  */
 function merged(where: string, one: RosterEntry, other: RosterEntry): RosterEntry {
   if (one.name !== undefined && other.name !== undefined && one.name !== other.name)
@@ -284,7 +284,7 @@ function extensionOf({ extraDays, extendedTo }: RosterEntry): string | undefined
   return extendedTo ?? extraDays?.toString();
 }
 
-/** Warns the teacher if two lines of one student disagree. */
+/** Warns the teacher if two lines for the same student disagree. */
 function conflicts(where: string, one: RosterEntry, other: RosterEntry): string[] {
   const differ = (a: string | undefined, b: string | undefined): boolean =>
     a !== undefined && b !== undefined && a !== b;
@@ -335,7 +335,7 @@ function cell(row: TableRow, header: string | undefined): string {
   return header === undefined ? '' : (row[header] ?? '');
 }
 
-/** Returns the student who has one of these names, ids or emails, if the match is unique. */
+/** Returns the student who has one of these names, ids or emails, if there is exactly one. */
 export function findInRoster(roster: Roster, names: readonly string[]): RosterEntry | undefined {
   for (const name of names) {
     const key = plainKey(name);

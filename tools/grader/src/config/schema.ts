@@ -16,8 +16,8 @@ const late = z.strictObject({
     .describe("The course's time zone, such as `Europe/Berlin`. Default: the offset of `due`."),
   graceMinutes: amount
     .exactOptional()
-    .describe('Minutes after the deadline that are still on time. Default 0.'),
-  freeDays: amount.exactOptional().describe('Late days without a penalty. Default 0.'),
+    .describe('The grace period after the deadline, in minutes. Default 0.'),
+  freeDays: amount.exactOptional().describe('The number of late days without a penalty. Default 0.'),
   penaltyPerDay: z
     .number()
     .min(0)
@@ -42,7 +42,9 @@ const labConfig = z.strictObject({
   parts: z
     .record(z.string(), amount)
     .exactOptional()
-    .describe("A part's total points, by its letter. Its tests are scaled in proportion."),
+    .describe(
+      "The total points of each part, keyed by its letter. The part's tests are scaled in proportion.",
+    ),
   tests: z.array(z.string()).exactOptional().describe('Grade only these tests: ids, or patterns with `*`.'),
   points: z.record(z.string(), amount).exactOptional().describe(`A test's points, ${pattern}.`),
   seeds: z.record(z.string(), countOf).exactOptional().describe(`A test's number of seeds, ${pattern}.`),
@@ -58,7 +60,9 @@ const labConfig = z.strictObject({
       points: amount.exactOptional().describe('Points awarded if the search finds nothing. Default 0.'),
     })
     .exactOptional()
-    .describe('A search that varies scenarios to find bugs that no test targets. It gets its own row.'),
+    .describe(
+      'Searches random scenarios for bugs that the tests miss. The search gets its own row in the results.',
+    ),
   safetyCeiling: safetyCeiling.exactOptional().describe("This lab's own safety ceiling. 100 turns it off."),
   layers: z
     .enum(['reference', 'own'])
@@ -80,15 +84,18 @@ const limits = z.strictObject({
   lostRuns: countOf
     .exactOptional()
     .describe(
-      'How many runs of a test may hang or crash their process. Its remaining seeds then count as failed ' +
-        'without running. Default 3, or 1 if every seed must pass.',
+      "How many runs of a test may hang or crash their process. After that, the test's remaining seeds " +
+        'fail without running. Default 3, or 1 if every seed must pass.',
     ),
   lostSeconds: amount
     .exactOptional()
-    .describe('Total wall time, in seconds, that a submission may spend in those runs. Default 180.'),
+    .describe(
+      'The total wall time, in seconds, that a submission may spend in runs that hang or crash. Default ' +
+        '180.',
+    ),
   seconds: amount
     .exactOptional()
-    .describe("Total wall time, in seconds, for a submission's runs in one lab. Default 3600."),
+    .describe('The total wall time, in seconds, that a submission may use for one lab. Default 3600.'),
 });
 
 /** The format of `grading.yaml`. */
@@ -118,23 +125,28 @@ export const gradingSchema = z.strictObject({
   hiddenFailures: z
     .enum(['shown', 'hidden'])
     .exactOptional()
-    .describe('Whether to show the failing seeds of hidden tests, and secret seeds. Default: hidden.'),
+    .describe(
+      "Whether students see a failing seed if it's secret or belongs to a hidden test. Default: hidden.",
+    ),
   roster: z
     .strictObject({
       file: z
         .union([z.string(), z.array(z.string()).min(1)])
-        .describe(
-          'One or more files. A later file adds to or replaces what earlier ones say about a student.',
-        ),
-      columns: columns.exactOptional().describe("The first file's column headers, if they are unusual."),
+        .describe('One or more files. Values in later files extend or replace those in earlier ones.'),
+      columns: columns
+        .exactOptional()
+        .describe("The column headers of the first file, if the grader doesn't recognize them."),
       groups: z
         .string()
         .exactOptional()
-        .describe("Another CSV file that lists the groups, such as Canvas's export of a group set."),
+        .describe('Another CSV file that lists the groups, such as a group set exported from Canvas.'),
     })
     .exactOptional()
-    .describe('The class list, as exported by the learning platform in CSV.'),
-  overrides: z.string().exactOptional().describe('CSV with the columns student, test, points, reason.'),
+    .describe('The class list, exported from the learning platform as CSV.'),
+  overrides: z
+    .string()
+    .exactOptional()
+    .describe('A CSV file with the columns student, test, points and reason.'),
   encoding: z
     .string()
     .exactOptional()

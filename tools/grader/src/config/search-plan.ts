@@ -13,7 +13,10 @@ export interface SearchPlan {
   readonly runs: number;
 }
 
-/** The id of a lab's search in results and overrides. The ids of searched tests start with it. */
+/**
+ * Returns the id of a lab's search, as used in results and overrides. It's also the prefix of the tests that the
+ * search runs.
+ */
 export function searchOf(lab: string): string {
   return `${lab}/${SEARCH_PART}`;
 }

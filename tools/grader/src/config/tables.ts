@@ -113,7 +113,10 @@ function knownIn(cells: readonly string[], known: ReadonlySet<string>): number {
   return cells.filter((cell) => known.has(plainHeader(cell))).length;
 }
 
-/** Removes invisible characters, and the `="…"` that stops a spreadsheet from reformatting a cell. */
+/**
+ * Removes invisible characters from a cell. Also unwraps `="…"`, which people write to stop a spreadsheet from
+ * reformatting a value.
+ */
 function plainCell(cell: string): string {
   const text = cell
     .replace(/[\0\u200b\u200e\u200f\u2060\ufeff]/g, '')

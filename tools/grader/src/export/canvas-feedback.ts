@@ -1,8 +1,8 @@
 import { gzipSync, strToU8, zipSync } from 'fflate/browser';
 
 /*
- * "Re-Upload Submissions" in Canvas finds a submission by the two numbers in a file's name. It then shows our file
- * under the name of the student's upload, whatever we called it. So the feedback must have the type of that upload.
+ * "Re-Upload Submissions" in Canvas finds a submission by the two numbers in a file's name. Canvas then renames our
+ * file to the name of the student's upload. So the feedback must have the same file type as that upload.
  */
 
 /** The earliest time that a zip can store. A fixed time keeps the bytes reproducible. */
@@ -17,7 +17,9 @@ export interface Feedback {
   readonly lines: readonly string[];
 }
 
-/** Packs feedback so that it opens under this file name. Returns `undefined` for a type that we can't write. */
+/**
+ * Packs the feedback in the format that this file name implies. Returns `undefined` if we can't write that format.
+ */
 export function feedbackAs(name: string, { html, lines }: Feedback): Uint8Array | undefined {
   const page = strToU8(html);
   if (/\.zip$/i.test(name)) return zipSync({ [PAGE]: page }, { mtime: EPOCH });

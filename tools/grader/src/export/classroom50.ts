@@ -4,7 +4,7 @@ import type { Results } from '../results.ts';
 import type { Exported, ExportInput } from './export-input.ts';
 import { explain, onlyRow, refuseUngraded, reportedTests } from './one-row.ts';
 
-/** Classroom 50 takes only integers, so points that may be fractional are multiplied by this. */
+/** Classroom 50 accepts only integers, so fractional points are multiplied by this factor. */
 const PARTS = 100;
 
 /** The environment variables in which the Classroom 50 runner describes a submission. */

@@ -5,11 +5,11 @@ import type { Results } from '../results.ts';
 
 type Lab = Results['labs'][number];
 
-/** A gradebook column that is to receive points. */
+/** The gradebook column that gets the points. */
 export interface Column {
   /** The assignment's name. */
   readonly title: string;
-  /** Its points possible, or 0 if the gradebook doesn't say. */
+  /** The column's maximum points, or 0 if the gradebook doesn't have them. */
   readonly possible: number;
   /** The titles of the gradebook's other assignments. */
   readonly others: readonly string[];
@@ -23,8 +23,8 @@ export function namesLab(column: string, { id, title }: Lab): boolean {
 }
 
 /**
- * Decides whether a column is for one of several labs. Returns that lab if the column's title and points both say so,
- * and `undefined` if the column seems to be for the total.
+ * Decides whether a column is for a single lab or for the total. Returns the lab if both the column's title and its
+ * points match that lab. Returns `undefined` if the column seems to be for the total.
  *
  * @throws {@link BadGrading} if the column could be for either.
  */

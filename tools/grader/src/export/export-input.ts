@@ -9,9 +9,12 @@ export interface ExportInput {
   readonly roster?: string;
   /** The column that gets the points. Required if the gradebook has several assignments. */
   readonly column?: string;
-  /** Export only these labs, or `['all']` for the total. By default, a gradebook's column decides. */
+  /**
+   * Export only these labs, or `['all']` for the total. By default, the labs are inferred from the gradebook's
+   * column.
+   */
   readonly labs?: readonly string[];
-  /** `results` holds some students of a larger class. */
+  /** True if `results` has only some of the students in the class. */
   readonly isExcerpt?: boolean;
   readonly encoding?: string;
   /** The language of the students' pages. The default is English. */

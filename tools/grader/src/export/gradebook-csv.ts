@@ -8,8 +8,8 @@ import type { ExportInput } from './export-input.ts';
 const MARK = '\ufeff';
 
 /**
- * Matches where a spreadsheet may see the start of a formula: at the start of a cell, or after a character that some
- * locales use as the separator.
+ * Matches text that a spreadsheet could treat as a formula. A formula can start at the beginning of a cell, or after
+ * a character that some locales use as the separator.
  */
 const FORMULA = /(^|[;|\t\r\n])(?=["\s]*[=+\-@＝＋－＠])/g;
 

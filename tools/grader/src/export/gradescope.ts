@@ -49,7 +49,7 @@ function testOf(row: SubmissionResult, test: ReportedTest): object {
 /** Students don't see the actual reason, because it may name hidden tests. */
 const NOT_GRADED = "This couldn't be graded, and it's not your fault. Please contact the course staff.";
 
-/** Summarizes a row for its student: the total, penalties, overrides, and why a lab didn't run. */
+/** Summarizes a row for the student: the total, any penalties and overrides, and the reason if a lab didn't run. */
 export function summaryOf(row: SubmissionResult): string {
   return [
     row.status === 'graded'

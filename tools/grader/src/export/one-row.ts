@@ -6,8 +6,8 @@ import type { ExportInput } from './export-input.ts';
 import type { Results, SubmissionResult, TestResult } from '../results.ts';
 
 /**
- * Returns the only row of the results, for a format that needs a score. An autograder gives 0 for a file that it can't
- * read, because the student sees the reason at once and can hand in again.
+ * Returns the only row of the results, for a format that needs a score. An autograder gives 0 for an unreadable file,
+ * because the student sees the reason immediately and can resubmit.
  *
  * @throws {@link BadGrading} unless there is exactly one row, or if the teacher still has to review that row.
  */

@@ -30,7 +30,7 @@ const CANVAS_STUDENT = [
   'Root Account',
   'Section',
 ].map(plainHeader);
-/** What platforms write in a cell that has no points yet. */
+/** The placeholders that platforms write in a cell without points. */
 const NO_POINTS = /^[-–—]?$/;
 /** A number in any locale. `EX` (excused), `N/A` and letter grades don't match. */
 const POINTS = /^[+-]?\d[\d.,'’ ]*%?$/;
@@ -125,7 +125,7 @@ class ClassList {
     this.#roster = readRoster(file, {}, encoding).roster;
   }
 
-  /** The rows that describe the columns: those above the first student, and the points possible. */
+  /** Returns the rows that aren't students: everything above the first student, and the "Points Possible" row. */
   otherRows(): readonly Row[] {
     const id = headerFor(this.table.headers, ID) ?? '';
     const first = this.#roster[0]?.rows[0] ?? 0;
@@ -253,8 +253,8 @@ class ClassList {
       );
     if (contradicted.length > 0) {
       notes.push(
-        `Left unchanged: ${contradicted.join(', ')}. The results have no work of theirs, but the gradebook shows ` +
-          'points or a submission.',
+        `Left unchanged: ${contradicted.join(', ')}. The grader found no work from them, but the gradebook ` +
+          'shows points or a submission.',
       );
     }
     return { rows, notes: [...notes, ...notesOnUngraded(results)], changes };
@@ -267,7 +267,7 @@ function isAbsent({ status, labs, override, exportName }: SubmissionResult): boo
   return status === 'graded' && override === undefined && exportName === undefined && isEmpty;
 }
 
-/** Chooses between two results of one student. If either is still open, the gradebook gets no score. */
+/** Chooses between two results for the same student. If either isn't graded, the gradebook gets no score. */
 function oneOf(first: SubmissionResult | undefined, second: SubmissionResult): SubmissionResult {
   if (first === undefined || second.status === 'not-graded') return second;
   if (first.status === 'not-graded' || first.points === second.points) return first;

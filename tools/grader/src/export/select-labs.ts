@@ -22,8 +22,9 @@ export function selectLabs(results: Results, ids: readonly string[]): Results {
 }
 
 /**
- * True if all labs share the late policy. Earlier releases recorded a lab's lateness only if it had its own due date.
- * In their results, a second due date may show only as a daily penalty that varies or isn't a round number.
+ * True if all labs have the same late policy. Earlier releases recorded a lab's lateness only if the lab had its own
+ * due date. In their results, the only sign of a second due date may be a daily penalty that varies or isn't a round
+ * number.
  */
 function hasOneDueDate({ submissions }: Results): boolean {
   if (submissions.some(({ labs }) => labs.some(({ late }) => late !== undefined))) return false;

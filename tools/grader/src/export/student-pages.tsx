@@ -40,7 +40,7 @@ export function toStudentPages({ results, speech }: ExportInput): Exported {
   };
 }
 
-/** The name of the student's upload in a Canvas export. A folder is a zip that the teacher has unpacked. */
+/** Returns the name of the student's upload in a Canvas export. If it's a folder, the teacher has unpacked a zip. */
 function canvasUpload({ exportName = '' }: SubmissionResult): string | undefined {
   const name = exportName.replace(/(\.zip)?\/$/i, '.zip');
   return readExportNames([name]).get(name)?.platform === 'Canvas' && !name.includes('_assignsubmission_')

@@ -15,16 +15,17 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { BadGrading } from '../config/bad-grading.ts';
 
 /*
- * Only one grading at a time may update a results folder. A contender creates a file with a unique name and then lists
- * the folder. It holds the lock if it sees no other live file; otherwise it deletes its own and retries. Names are
- * never reused, so deleting a dead holder's file can't delete the file of its successor.
+ * Only one grading at a time may update a results folder. To take the lock, a process creates a file with a unique
+ * name and then lists the folder. If it sees no file of another live process, it has the lock. Otherwise it deletes
+ * its file and retries. Names are never reused, so cleaning up after a dead process can't delete the file of the next
+ * lock holder.
  */
 
 const LOCK_NAME = /^\.lock-(?<pid>\d+)-[0-9a-f]{8}-(?<host>.*)$/;
 const HOST = hostname().replace(/[^\w.-]/g, '_');
 
 const HEARTBEAT_MS = 5000;
-/** A holder on another machine, or a suspended one, loses the lock after this long without a heartbeat. */
+/** A process that is suspended or on another machine loses the lock after this long without a heartbeat. */
 const STALE_MS = 60_000;
 const RETRY_MS = { least: 50, most: 250 };
 
@@ -58,7 +59,7 @@ export async function lockFolder(
     if (holder === undefined) return hold(folder, name, isNewFolder);
     rmSync(join(folder, name), { force: true });
     if (signal?.aborted === true) return undefined;
-    // The first attempt may only have collided with another contender.
+    // The first attempt may have failed only because another process tried at the same time.
     if (attempt === 2)
       onWait?.(`Waiting for another grading (${holder}) that is writing to the same folder.`);
     await sleep(randomInt(RETRY_MS.least, RETRY_MS.most));
@@ -74,7 +75,7 @@ function create(folder: string, name: string): void {
   }
 }
 
-/** Describes a live holder or contender, and deletes the files of dead ones. */
+/** Describes another live process that holds or wants the lock. Deletes the files of dead processes. */
 function otherHolder(folder: string, own: string): string | undefined {
   const modified = (name: string): number =>
     statSync(join(folder, name), { throwIfNoEntry: false })?.mtimeMs ?? 0;

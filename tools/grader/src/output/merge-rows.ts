@@ -6,7 +6,7 @@ import type { Results, SubmissionResult } from '../results.ts';
 /** The identity of a row. */
 export type RowKey = Pick<SubmissionResult, 'name' | 'students'>;
 
-/** The results without their rows, which leaves the grading's settings. */
+/** The results without their rows. What remains is the grading's settings. */
 export type ResultsHeader = Omit<Results, 'submissions'>;
 
 /**
@@ -56,7 +56,8 @@ export function mergeRows(
   now: readonly SubmissionResult[],
 ): SubmissionResult[] {
   const names = new Set(now.map(({ name }) => name));
-  // A student may have several submissions, so a row with another name replaces only a row without work.
+  // A student may have several submissions. So a row with a different name replaces an old row only if the old row
+  // has no work.
   const isReplaced = (row: SubmissionResult): boolean =>
     names.has(row.name) || (!hasWork(row) && now.some((own) => isSameRow(row, own)));
   const kept = before.filter((row) => !isReplaced(row));

@@ -5,7 +5,7 @@ import { roundPoints, shortPoints } from './credit.ts';
 import type { TestScore } from './score.ts';
 
 /*
- * Only a few tests see a rare safety bug, so an unsafe implementation can keep nearly all of its points. With
+ * Only a few tests catch a rare safety bug, so an unsafe implementation can keep nearly all of its points. With
  * `safetyCeiling`, one violation in any run caps the lab's points.
  */
 
@@ -16,7 +16,8 @@ export type Ceiling = NonNullable<LabResult['ceiling']>;
 const API_MISUSE = 'contract';
 
 /**
- * The ceiling that these runs trigger, if any. It names a public test where possible, because students can rerun those.
+ * Returns the ceiling that these runs trigger, if any. It cites a public test where possible, because students can
+ * rerun those.
  *
  * @param rows all runs, not just the failure that each test reports.
  */
@@ -38,7 +39,7 @@ export function findCeiling(
   return ceilings.find(({ test }) => !hidden.has(test)) ?? ceilings[0];
 }
 
-/** Caps the lab's points. The result keeps its `ceiling` only if that lowers them. */
+/** Caps the lab's points. If they are already below the cap, the result has no `ceiling`. */
 export function applyCeiling({ ceiling, ...lab }: LabResult): LabResult {
   if (ceiling === undefined) return lab;
   const most = roundPoints((lab.possible * ceiling.percent) / 100);

@@ -63,7 +63,7 @@ function whyUnclear(time: string): string {
   return /^\d{5}([.,]\d+)?$/.test(time) ? ' (a spreadsheet date serial number)' : '';
 }
 
-/** Two overrides can apply to one submission through a group, or through two names of one student. */
+/** Two overrides can apply to the same submission if they name members of one group, or one student in two ways. */
 function refuseContradiction(overrides: readonly Override[]): void {
   for (const { student, target, points } of overrides) {
     const other = overrides.find((one) => one.target === target && one.points !== points);
@@ -79,7 +79,10 @@ export function overridesOf({ keys }: Identity, { overrides }: Grading): Overrid
   return overrides.filter(({ student }) => keys.has(plainKey(student)));
 }
 
-/** Any late policy, from the class or a lab. They all use the course's time zone. */
+/**
+ * Returns one of the late policies of the class or its labs. Any will do, because they all use the course's time
+ * zone.
+ */
 export function anyPolicy({ late, plans }: Grading): LatePolicy | undefined {
   return late ?? plans.find((plan) => plan.late !== undefined)?.late;
 }

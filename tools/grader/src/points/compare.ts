@@ -88,7 +88,7 @@ function causesOf(before: SubmissionResult, after: SubmissionResult): string[] {
   return causes;
 }
 
-/** Releases may round sums differently in the last decimals. */
+/** Compares points with a tolerance, because different releases may round sums differently. */
 function isSame(before: number, after: number): boolean {
   return shortPoints(before) === shortPoints(after);
 }

@@ -5,7 +5,7 @@ export const CREDIT_POLICIES = ['all-seeds', 'share', 'share-confident'] as cons
 export type Credit = (typeof CREDIT_POLICIES)[number];
 
 /**
- * The fraction of a test's points, from 0 to 1, for passing `passed` of `total` seeds.
+ * Returns the fraction of a test's points, from 0 to 1, for passing `passed` of `total` seeds.
  *
  * - `all-seeds`: all or nothing.
  * - `share`: the pass rate.
@@ -44,8 +44,8 @@ export interface Interval {
 const Z = 1.959963984540054;
 
 /**
- * The 95 % Wilson score interval of a proportion (E. B. Wilson, 1927). It stays accurate for few trials and for
- * proportions near 0 or 1, where the normal approximation collapses or leaves [0, 1].
+ * Returns the 95 % Wilson score interval of a proportion (E. B. Wilson, 1927). Unlike the normal approximation, it
+ * stays accurate for small samples and for proportions near 0 or 1.
  */
 export function wilson95(successes: number, trials: number): Interval {
   if (trials === 0) return { low: 0, high: 1 };

@@ -16,7 +16,10 @@ const expectation = z.strictObject({
   fails: z
     .record(z.string(), z.array(z.string()))
     .exactOptional()
-    .describe('Tests that must fail, by id, each with the accepted kinds or properties of failure.'),
+    .describe(
+      'The tests that must fail, by id. Each lists the kinds of failure or the properties that it may fail ' +
+        'with.',
+    ),
   passes: z.array(z.string()).exactOptional().describe('Tests that must pass, by id.'),
   reason: z
     .string()
@@ -29,7 +32,10 @@ export const expectedSchema = z.strictObject({
   version: z.literal(EXPECTED_VERSION),
   submissions: z
     .record(z.string(), z.record(z.string(), expectation))
-    .describe('By submission name, then by lab. Every submission in the class must be listed.'),
+    .describe(
+      'The expected scores, keyed by submission name and then by lab. Every submission in the class must ' +
+        'be listed.',
+    ),
 });
 
 /** See {@link expectedSchema}. */

@@ -32,7 +32,7 @@ const OFFSET = /(Z|UTC|GMT|[+-]\d{2}:?\d{2})$/i;
 /** A zone's name after the time, with or without the brackets of RFC 9557. */
 const ZONE_NAME = /\s*\[([^\]]+)\]$|\s+([A-Za-z]+\/[\w/+-]+)$/;
 
-/** Parses a due date. A zone name in the text wins over `named`. Throws {@link BadGrading}. */
+/** Parses a due date. A zone name in the text takes precedence over `named`. Throws {@link BadGrading}. */
 export function parseDue(text: string, named?: string): { dueMs: number; zone: string } {
   const [, bracketed, bare] = ZONE_NAME.exec(text) ?? [];
   const time = text.replace(ZONE_NAME, '');
@@ -49,7 +49,8 @@ export function parseDue(text: string, named?: string): { dueMs: number; zone: s
 }
 
 /**
- * The deadline of a student or group, in ms since 1970: the latest due date of any member, plus the most extra days.
+ * Returns the deadline of a student or group, in ms since 1970. A group gets the latest due date and the longest
+ * extension of any member.
  */
 export function deadlineOf(entries: readonly RosterEntry[], policy: LatePolicy): number {
   const own = entries.flatMap(({ extendedTo = '' }) => parseExtension(extendedTo, policy) ?? []);
@@ -58,8 +59,8 @@ export function deadlineOf(entries: readonly RosterEntry[], policy: LatePolicy):
 }
 
 /**
- * If the policy has only a fixed offset, the offset of a submission time can show that the clocks have changed since
- * the due date. Returns the policy with a zone that has this change.
+ * Adjusts a policy that has only a fixed offset. If the submission time has a different offset, the clocks may have
+ * changed since the due date. The returned policy then has a zone with that change.
  */
 export function withClockChange(policy: LatePolicy, handedIn: string): LatePolicy {
   const [ms, offsetMs] = [parseMoment(handedIn, policy.zone), localOffsetIn(handedIn)];

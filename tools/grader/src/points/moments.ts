@@ -1,9 +1,9 @@
 import { DAY_MS, fromLocal, offsetAt, toLocal } from './zones.ts';
 
 /*
- * Parses times from platforms, spreadsheets and people, in the languages that Moodle is used in. Ambiguous dates are
- * rejected: `10/2/2026` could be in October or February, unless other dates in its column settle it. Date libraries
- * guess in such cases, and a wrong guess would cost a student points.
+ * Parses the times that platforms, spreadsheets and people write, in the languages that Moodle is used in.
+ * `10/2/2026` could be in October or February, so it's rejected unless other dates in its column show the order. Date
+ * libraries guess in such cases, and a wrong guess would cost a student points.
  */
 
 /** Which number comes first in a numeric date. */
@@ -31,7 +31,10 @@ export function parseMoment(text: string, zone: string): number | undefined {
   return offsetMs === undefined ? fromLocal(dayMs + timeMs, zone) : dayMs + timeMs - offsetMs;
 }
 
-/** The offset that a time spells out, in ms. `Z` and `UTC` don't count: they say nothing about local clocks. */
+/**
+ * Returns the explicit offset of a time, in ms. `Z` and `UTC` don't count, because they say nothing about the local
+ * time.
+ */
 export function localOffsetIn(text: string): number | undefined {
   return /(Z|UTC|GMT)$/i.test(text.trim()) ? undefined : read(text)?.offsetMs;
 }
@@ -100,7 +103,7 @@ function timeOf(hour: number, minute: number, second: number, half: string | und
   return Math.round(((hours * 60 + minute) * 60 + second) * 1000);
 }
 
-/** Returns whether the day or the month comes first in `one/two/2026`, if the numbers settle it. */
+/** Returns whether the day or the month comes first in a date like `13/2/2026`, if only one order is possible. */
 function orderOf(one: string, mark: string, two: string): DayOrder | undefined {
   if (mark === '.' || Number(one) > 12 || Number(one) === Number(two)) return 'day';
   return Number(two) > 12 ? 'month' : undefined;
@@ -128,7 +131,10 @@ export function withPlainDates(column: readonly string[]): string[] {
 const ENGLISH = 'january february march april may june july august september october november december'.split(
   ' ',
 );
-/** Other languages whose month names we know. Croatian is left out: it uses Polish names for different months. */
+/**
+ * The other languages whose month names we recognize. Croatian is left out, because it has the same names as Polish
+ * for different months.
+ */
 const LANGUAGES = 'de fr es ca gl it pt nl sv da nb fi pl cs sk hu ro el tr ru uk bg lt lv et sl'.split(' ');
 let months: ReadonlyMap<string, number> | undefined;
 

@@ -6,7 +6,7 @@ import { avoidedNote, isAvoidable, isVoid, missedSituations, type ScoredRun } fr
 
 export { isVoid, type ScoredRun };
 
-/** A failure for reports. It comes from one run, or from all of a test's runs together. */
+/** A failure as reports show it. It comes from a single run, or from all of a test's runs together. */
 export interface ScoredFailure {
   /** `not-reached`: every run passed, but the runs missed the situation that the test is about. */
   readonly kind: 'safety' | 'liveness' | 'budget' | 'crash' | 'hang' | 'not-reached';
@@ -25,8 +25,9 @@ export interface ScoredFailure {
 export interface TestScore {
   readonly id: string;
   /**
-   * `pass`: all points. `fail`: a run failed, or too few counted. `suite-fault`: the reference misses the test's
-   * situations too, so the test counts for no one.
+   * `pass`: the test earns all its points.
+   * `fail`: a run failed, or too few runs counted.
+   * `suite-fault`: the reference misses the test's situations too, so the test doesn't count for anyone.
    */
   readonly status: 'pass' | 'fail' | 'suite-fault';
   /** Not rounded, so that the points of all tests add up. */
@@ -38,7 +39,7 @@ export interface TestScore {
   readonly failed: number;
   /** Runs that passed but missed a required situation. They count as neither passed nor failed. */
   readonly void: number;
-  /** Runs skipped because earlier ones killed their process. They count as failed. */
+  /** Runs that were skipped because earlier runs crashed their process. They count as failed. */
   readonly skipped: number;
   /** The 95 % interval of the pass rate over all seeds, estimated from these runs. */
   readonly interval: Interval;
@@ -55,7 +56,7 @@ export interface Evidence {
   /** The requested number of seeds. */
   readonly asked: number;
   readonly credit: Credit;
-  /** All runs so far, in seed order. Once a run is charged without executing, no more seeds are drawn. */
+  /** All runs so far, in seed order. Once a run has been skipped and counted as failed, no more seeds are drawn. */
   readonly runs: readonly ScoredRun[];
   /** The reference's runs on the same seeds, once {@link assess} has asked for them. */
   readonly reference?: readonly ScoredRun[] | undefined;
@@ -71,13 +72,14 @@ export type Assessment =
 const MOST_TIMES = 4;
 
 /**
- * Scores one test under the partial-credit policy, or says which runs it still needs.
+ * Scores one test under the partial-credit policy, or returns the runs that it still needs.
  *
- * A passing run that misses an `always` situation is void, and another seed replaces it. If a situation is required
- * in k of n seeds and too few runs reach it, more seeds are drawn, up to 4n. That is skipped once a run has failed,
- * because failing runs end early. A situation that is still missing counts against the submission only if the
- * reference reaches it on the same seeds, and never if it is avoidable. `dividePoints` then splits the points of
- * general tests.
+ * A passing run that misses an `always` situation is void, and another seed replaces it. Other situations must be
+ * reached in k of n seeds. If too few runs reach one, we draw more seeds, up to 4n. We don't draw more once a run has
+ * failed, because failing runs end early.
+ *
+ * A situation that is still missing counts against the submission only if the reference reaches it on the same seeds.
+ * An avoidable situation never does. Afterwards, `dividePoints` splits the points of general tests.
  */
 export function assess(evidence: Evidence): Assessment {
   const { test, runs, credit, costs = [] } = evidence;
@@ -106,7 +108,7 @@ export function assess(evidence: Evidence): Assessment {
   return done(evidence, judgement ?? { status: 'pass' }, evidence.asked);
 }
 
-/** The first failing run. For a general test, the first among the most costly failures. */
+/** Returns the first failing run. For a general test, it prefers the failures that cost the most points. */
 function failureToShow({ test, runs, costs = [] }: Evidence): ScoredRun | undefined {
   const failed = runs.filter(({ verdict }) => verdict.status === 'fail');
   const made = failed.filter(({ notRun }) => notRun !== true);
@@ -115,7 +117,7 @@ function failureToShow({ test, runs, costs = [] }: Evidence): ScoredRun | undefi
   return first('safety') ?? first('progress') ?? made[0] ?? failed[0];
 }
 
-/** True if the runs lack a situation that no correct design avoids. */
+/** True if the runs missed a situation that every correct design reaches. */
 function lacksRequired(evidence: Evidence): boolean {
   return missingSituations(evidence, evidence.runs).some(({ name }) => !isAvoidable(evidence.test, name));
 }
@@ -123,12 +125,15 @@ function lacksRequired(evidence: Evidence): boolean {
 interface Missing {
   readonly name: string;
   readonly rule: 'always' | 'some';
-  /** How many counted runs reached the situation, and how many had to. */
+  /** How many valid runs reached the situation, and how many were required to. */
   readonly reached: number;
   readonly wanted: number;
 }
 
-/** True if a passing run should be replaced by another seed. Avoidable situations count too: they may hide a bug. */
+/**
+ * True if a passing run should be replaced by another seed. This includes avoidable situations, because a run that
+ * misses one may hide a bug.
+ */
 function missesSituation(test: Evidence['test'], run: ScoredRun): boolean {
   return missedSituations(test, run).length > 0;
 }
@@ -242,7 +247,9 @@ function failedJudgement({ seed, verdict, notRun }: ScoredRun): Judgement {
   return { status: 'fail', failure };
 }
 
-/** @param atLeast the minimum denominator of the pass rate, so that void runs caused by the code count against it. */
+/**
+ * @param atLeast the minimum denominator of the pass rate. It makes void runs count against code that caused them.
+ */
 function done(
   evidence: Evidence,
   { isWorthless, countsAvoided, ...judgement }: Judgement,

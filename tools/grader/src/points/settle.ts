@@ -89,8 +89,8 @@ class Settlement {
   }
 
   /**
-   * The full points of a test, a lab or the total. Overrides are out of this number, even if a broken test was
-   * dropped from the student's own total.
+   * Returns the maximum points of a test, a lab or the total. An override is relative to this maximum, even if a
+   * broken test was dropped from the student's own total.
    */
   #worth(target: string): number {
     const tests = this.#grading.plans.flatMap(({ lab }) =>
@@ -158,7 +158,9 @@ class Settlement {
     };
   }
 
-  /** A personal deadline applies if it is later. A group gets its members' latest deadline. */
+  /**
+   * A student's own deadline applies if it's later than the class's. A group gets the latest deadline of any member.
+   */
   #latenessBy(policy: LatePolicy | undefined): Lateness | undefined {
     if (policy === undefined || this.#time === undefined) return undefined;
     const { entries } = this.#identity;
@@ -210,7 +212,7 @@ function reviewed(lab: LabResult): LabResult {
   return { ...rest, status: lab.status === 'not-graded' ? 'missing' : lab.status };
 }
 
-/** Round only after adding up, so that three thirds of 100 points make 100. */
+/** Round only after adding up, so that three thirds of 100 points still add up to 100. */
 function roundTest(test: TestResult): TestResult {
   const { override } = test;
   const before =

@@ -3,8 +3,9 @@ import { creditFor, type Credit } from './credit.ts';
 import { isVoid, type ScoredRun } from './situations.ts';
 
 /*
- * A general test judges safety, progress and cost in every run, so one small fault would take all of its points.
- * This file divides those points, and makes sure that a cost bound takes points from one test only.
+ * A general test checks safety, progress and cost in every run, so one small mistake could cost all of its points.
+ * This file divides the points among those three. It also makes sure that an exceeded cost bound loses points in only
+ * one test.
  */
 
 /** How a general test's points are divided. */
@@ -16,12 +17,12 @@ export type Aspect = keyof typeof SHARES;
 /** See `Lab.costs`. */
 export type Costs = NonNullable<LabInfo['costs']>;
 
-/** The simulator's limits on a run that goes on without getting anywhere. */
+/** The simulator's limits that stop a run that is busy but makes no progress. */
 const RUNAWAY: readonly string[] = ['bounded work', 'bounded traffic', 'bounded timers'];
 
 /**
- * The first share that a run loses; it loses the later ones too. A crash, a hang or a wrong answer loses all three.
- * Returns `undefined` for a run that passed.
+ * Returns the first share that a run loses, or `undefined` if it passed. The run loses the later shares too. A crash,
+ * a hang or a wrong answer loses all three.
  */
 export function failedAspect({ verdict, notRun }: ScoredRun, costs: Costs): Aspect | undefined {
   if (verdict.status === 'pass') return undefined;
@@ -32,7 +33,7 @@ export function failedAspect({ verdict, notRun }: ScoredRun, costs: Costs): Aspe
   return costOf(verdict.property, costs) === undefined ? 'safety' : 'cost';
 }
 
-/** The first of a cost bound's names, which identifies it across tests. */
+/** A cost bound may have different names in different tests. Its first name identifies it. */
 function costOf(name: string, costs: Costs): string | undefined {
   return costs.find((names) => names.includes(name))?.[0];
 }
@@ -46,17 +47,18 @@ export interface UndividedScore {
   readonly points: number;
 }
 
-/** The points of a general test that failed and still earns some, with the reason. */
+/** The partial points of a failed general test, with an explanation. */
 export interface DividedScore {
   readonly points: number;
   readonly note: string;
 }
 
 /**
- * Divides the points of the general tests among `scores`, which are in the order of the suite. Returns the tests whose
- * points rise, by id.
+ * Divides the points of the general tests in `scores`, which must be in the suite's order. Returns the tests that
+ * gain points, keyed by id.
  *
- * A cost bound is charged by a special test if one fails on it, and otherwise by the first general test that does.
+ * An exceeded cost bound loses points in the special test that fails on it. If there is none, it loses points in the
+ * first general test that does.
  */
 export function dividePoints(
   scores: readonly UndividedScore[],
@@ -94,7 +96,7 @@ function divide(
     counted.filter((run) => failedAspect(run, costs) === aspect).length;
   const passed = count(undefined);
   const live = passed + count('cost');
-  // Code that does nothing is safe, so safety earns points only beside a run that made progress.
+  // Code that does nothing is safe, so safety earns points only if at least one run made progress.
   if (live === 0 || passed === counted.length) return undefined;
   const chargers = counted.flatMap((run) => {
     const cost = exceededCost(run, costs);

@@ -1,6 +1,6 @@
 import type { Row, TestInfo } from '@lockstep/test-harness/runner';
 
-/** The facts of a run that scoring needs. */
+/** The parts of a run that are needed for scoring. */
 export type ScoredRun = Pick<Row, 'seed' | 'verdict' | 'reached' | 'notRun'>;
 
 type Situations = Pick<TestInfo, 'situations' | 'avoidable'>;

@@ -39,7 +39,10 @@ export function toLocal(ms: number, zone: string): number {
   return ms + offsetAt(ms, zone);
 }
 
-/** Converts local time to ms since 1970. A time that occurs twice means the first; a skipped one moves forward. */
+/**
+ * Converts local time to ms since 1970. If the time occurs twice, the first occurrence is used. A time that the
+ * clocks skip is moved forward.
+ */
 export function fromLocal(localMs: number, zone: string): number {
   const [before, after] = [-DAY_MS, DAY_MS].map((shift) => localMs - offsetAt(localMs + shift, zone));
   const fitting = [before, after].find((ms) => ms !== undefined && toLocal(ms, zone) === localMs);

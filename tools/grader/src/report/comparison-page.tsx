@@ -11,7 +11,7 @@ export interface Comparison {
   readonly about: string;
 }
 
-/** Renders a page that compares algorithms: their costs for the same tasks, and a sample run of each. */
+/** Renders a page that compares algorithms. It shows their costs on the same tasks, and a sample run of each. */
 export function renderComparisonPage(comparison: Comparison): string {
   const title = `${comparison.runs.map((run) => run.title).join(', ')} compared`;
   return renderDocument(title, <Page title={title} {...comparison} />, { hasFrames: true });

@@ -31,7 +31,7 @@ export function say(text: string | Sentence): string {
   return speech?.say(text) ?? String(text);
 }
 
-/** `3 of 5`, or `of 5`. Other languages get `3/5`, which needs no grammar. */
+/** Formats `3 of 5` or `of 5`. Other languages use `3/5`, which needs no translation. */
 export function outOf(all: string | number, n?: string | number): string {
   if (speech !== undefined) return `${n ?? ''}/${all}`;
   return n === undefined ? `of ${all}` : `${n} of ${all}`;

@@ -5,8 +5,8 @@ import { renderToString } from 'preact-render-to-string';
 export const LARGE_CLASS = 60;
 
 /**
- * Wraps markup in an HTML comment, which costs the browser nothing until our script expands it. Double dashes could
- * end the comment, so they become entities.
+ * Wraps markup in an HTML comment, so that the browser skips it until our script expands it. Double dashes are
+ * escaped, because they could end the comment.
  */
 export function later(content: VNode): string {
   return `<!--${renderToString(content).replaceAll('--', '&#45;&#45;')}-->`;

@@ -15,7 +15,10 @@ import { isOfRelease } from '../stored-runs/stored-runs.ts';
 /** How many runs one job records. Recordings are large, and a job holds all of its recordings until it ends. */
 const BATCH = 4;
 
-/** The wall-time limit for recording runs that kill their process, in ms. Each needs a new process and may hang. */
+/**
+ * The time limit in ms for recording runs that crash their process. Each of these runs needs a new process and may
+ * hang.
+ */
 const RETRACE_MS = 15_000;
 
 /** The result of {@link recordFailures}. */
@@ -39,8 +42,8 @@ export interface RecordOptions {
 
 /**
  * Creates failure files by repeating each failing run with recording on. If a run hung or overflowed its stack, the
- * recording shows what happened up to that point. Other runs that killed their process aren't repeated and have no
- * trace.
+ * recording shows what happened up to that point. A run that crashed its process in another way isn't repeated, and
+ * has no trace.
  */
 export async function recordFailures(
   engine: Engine,
@@ -89,7 +92,8 @@ export async function recordFailures(
     }
     const asReleased = { ...row, overrides: { ...row.overrides, ...SHARED_DEVICE_SITES } };
     if (isOfRelease(row)) {
-      // The first releases drew device delays differently. If the run still differs, it counts but has no file.
+      // The first releases drew device delays differently, so try their way. If the trace still differs, the failure
+      // counts but gets no file.
       const [old] = await record(engine, loaded, [asReleased], { signal });
       if (old?.traceHash === row.traceHash) add(old, asReleased);
       continue;
@@ -102,7 +106,10 @@ export async function recordFailures(
   return { failures };
 }
 
-/** Yields each run with its recording. All runs share one child, since most take less time than starting one. */
+/**
+ * Yields each run with its recording. All runs share one child process, because starting a process takes longer than
+ * most runs.
+ */
 async function* recordEach(
   engine: Engine,
   loaded: Loaded,
@@ -142,7 +149,7 @@ function retrace(
   );
 }
 
-/** Adds what the repetition revealed to a lost run: its events, and the loop it hung in. */
+/** Adds the recording to a run that crashed its process: the events, and the loop in which it hung. */
 function withRecording(row: Row, { trace, verdict }: Row): Row {
   const stack = verdict.status === 'fail' ? verdict.stack : undefined;
   return {
@@ -170,7 +177,10 @@ async function record(
   return rows;
 }
 
-/** Marks a run that `inspect()` changes. The original verdict counts, but the nodes' internal state isn't shown. */
+/**
+ * Marks a run whose trace changes when `inspect()` is called. The original verdict counts, but the nodes' internal
+ * state isn't shown.
+ */
 export function changedByLooks(row: Row): Row {
   if (row.verdict.status === 'pass') return row;
   const message =

@@ -10,7 +10,7 @@ import type {
   RunJobOptions,
 } from '@lockstep/test-harness/runner';
 
-/** The harness functions that the grader calls. Tests and the queue substitute their own. */
+/** The harness functions that the grader calls. Tests and the queue provide their own implementations. */
 export interface Engine {
   discoverLabs(): Promise<readonly LabInfo[]>;
   /** Reads a submission's files. */
@@ -19,7 +19,9 @@ export interface Engine {
   buildSources(sources: Sources, lab: LabInfo): Promise<BuildOutcome>;
   /** Bundles the lab's reference, optionally with a bug file applied. */
   buildReference(lab: LabInfo, patchFile?: string): Promise<BuildOutcome>;
-  /** A hash of the simulator, judges and suites. With the implementation, test and seed, it determines a run. */
+  /**
+   * A hash of the simulator, judges and suites. Together with the implementation, test and seed, it determines a run.
+   */
   runIdentity(lab: LabInfo, suites: readonly string[]): Promise<string>;
   runJob(
     job: Job,

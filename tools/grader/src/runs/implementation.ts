@@ -16,7 +16,7 @@ export interface Loaded {
   readonly suites: readonly string[];
 }
 
-/** A lower layer. Without a path, it is a reference. */
+/** A lower layer. If it has no path, it's a reference implementation. */
 export interface LoadedLayer {
   readonly bundle: Bundle;
   readonly path?: string;

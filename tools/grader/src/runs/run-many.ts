@@ -12,7 +12,7 @@ export interface RunRequest {
 export interface RunsOutcome {
   /** The runs that were executed. */
   readonly rows: readonly Row[];
-  /** Runs that count as failed without executing, because earlier runs killed the process or used up the time. */
+  /** Runs that were skipped and count as failed, because earlier runs crashed the process or used up the time. */
   readonly charged: readonly Row[];
   /** Wall time that the runs took, in ms. */
   readonly spentMs: number;
@@ -28,7 +28,7 @@ export interface RunManyOptions {
   /** How many child processes to use. Default 1. */
   readonly parallel?: number | undefined;
   readonly signal?: AbortSignal | undefined;
-  /** Called with each row, whether executed or charged. */
+  /** Called with each row, including those of skipped runs. */
   readonly onRow?: ((row: Row) => void) | undefined;
   /** Stop as soon as a run fails. */
   readonly bail?: boolean;
@@ -39,12 +39,12 @@ export interface RunManyOptions {
 }
 
 /**
- * If every seed must pass, one run that kills its process decides the test, and each further run would cost seconds.
- * Once that has happened in three tests, we also give up on tests that haven't passed any run.
+ * If every seed must pass, one run that crashes its process decides the test. Each further run would cost seconds, so
+ * we skip them. Once that has happened in three tests, we also skip the tests that haven't passed any run.
  */
 const ALL_SEEDS_COUNT: Partial<Limits> = { lostRuns: 1, lostTests: 3 };
 
-/** Executes runs in child processes. Limits that the job omits default to those for all-or-nothing credit. */
+/** Executes runs in child processes. If the job omits a limit, it gets the default for `all-seeds` credit. */
 export async function runMany(
   engine: Engine,
   base: Omit<Job, 'runs'>,

@@ -3,7 +3,7 @@ import { shrink, type Candidate, type Shrunk, type ShrinkProgress } from '@locks
 import type { Failure } from '@lockstep/test-harness/trace';
 import { jobBase, type Loaded } from './implementation.ts';
 
-/** The most runs that one shrink may use. */
+/** The maximum number of runs for shrinking one failure. */
 const MAX_RUNS = 4_000;
 
 /** The event budget stops runs that grow too long. This wall-time limit catches code that never yields. */
@@ -100,8 +100,8 @@ async function runPart(
   // After an interrupt, we can't tell which rows are missing.
   if (signal?.aborted === true) return candidates.map(() => undefined);
   if (rows.length === runs.length) return [...rows];
-  // A test throws on a plan it can't follow, and that run has no row. Run the candidates singly to match rows to
-  // candidates.
+  // A test throws if it can't follow a plan, and that run has no row. Run the candidates one at a time to find out
+  // which row belongs to which.
   if (candidates.length === 1) return [undefined];
   const single: (Row | undefined)[] = [];
   for (const candidate of candidates)

@@ -3,18 +3,19 @@ import type { Engine, EngineOutcome } from './engine.ts';
 import { keyOf } from './run-many.ts';
 
 /*
- * At the end of a class, or with a single submission, some cores have nothing to do. They become helpers, which work
- * backwards from the end of a job while the job itself goes on as usual. The job stops once the helpers have made all
- * of its remaining runs. A run is a pure function, so it doesn't matter who made it.
+ * When fewer submissions than cores are left, some cores have nothing to do. They become helpers, which work backward
+ * from the end of a job while the job continues as usual. The job stops once the helpers have finished all of its
+ * remaining runs.
  *
- * That isn't true once a run kills its process, because what is skipped then depends on the order of the runs. In that
- * case the helpers' rows are discarded.
+ * A run is a pure function, so it doesn't matter which process executes it. That changes once a run crashes its
+ * process, because the order of the runs then determines which ones are skipped. In that case, the helpers' rows are
+ * discarded.
  */
 
 /** How many runs a helper takes at a time. The job may repeat these when it catches up. */
 const BATCH = 4;
 
-/** A new child is slow at first, so it's only worth starting if the runs that no one has taken need this long. */
+/** A new child process is slow at first, so we start a helper only if the remaining runs need at least this long. */
 const LEAST_LEFT_MS = 2000;
 
 /** Counts the cores that no submission and no helper is using. */
@@ -90,7 +91,7 @@ class SharedJob {
 
   #advance(row: Row): void {
     const { runs } = this.#job;
-    // A run in which the test throws has no row, so this may move on by more than one.
+    // A run in which the test throws has no row, so we may have to skip several runs.
     while (this.#next < runs.length) {
       const run = runs[this.#next++];
       if (run?.test === row.test && run.seed === row.seed) break;
@@ -102,7 +103,9 @@ class SharedJob {
     if (isWanted && this.#cores.spare() > this.#cores.helping) this.#helpers.push(this.#help());
   }
 
-  /** Stops the helpers if this row is of a lost run, and the job if the helpers have made the rest. */
+  /**
+   * Stops the helpers if this run crashed its process. Stops the job if the helpers have finished all remaining runs.
+   */
   #review(row: Row): void {
     if (isLost(row)) this.#stopHelpers.abort();
     if (this.#stopHelpers.signal.aborted || this.#next < this.#taken) return;

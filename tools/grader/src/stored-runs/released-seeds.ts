@@ -3,12 +3,12 @@ import type { LabResult, Results } from '../results.ts';
 import { RELEASES } from './releases.ts';
 import { Shelf } from './shelf.ts';
 
-/** Submissions to look at. One usually decides. */
+/** How many submissions to check. One is usually enough. */
 const SAMPLE = 5;
 
 /**
- * True if the runs that a release stored for these results have other seeds than the plans draw. The first three
- * releases didn't write `secretCheck`, so this is the only way to notice a different secret.
+ * True if the stored runs of these results used different seeds from the current plans. The first three releases
+ * didn't write `secretCheck`, so this is the only way to detect a different secret.
  */
 export function hasOtherSeeds(
   runsFolder: string,
@@ -25,7 +25,7 @@ export function hasOtherSeeds(
   return matches.length > 0 && !matches.includes(true);
 }
 
-/** For each test with stored runs: whether one of them has the plan's first seed. */
+/** Reports, for each test that has stored runs, whether one of them used the plan's first seed. */
 function firstSeedsFound(folder: string, { lab, hash = '', tests }: LabResult, plan: LabPlan): boolean[] {
   return RELEASES.flatMap((release) => {
     const identity = release[lab]?.runs?.identity;

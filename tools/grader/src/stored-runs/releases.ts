@@ -1,6 +1,6 @@
 /*
- * A class that a released version graded keeps that version's tests and stored runs. Add each release here before you
- * change the simulator, a suite or a reference. `--fresh` repeats all runs with the current version.
+ * A class that was graded with an earlier release keeps that release's tests and stored runs. Add each release here
+ * before you change the simulator, a suite or a reference. `--fresh` repeats all runs with the current version.
  */
 
 /** One lab in a released version. */
@@ -318,8 +318,8 @@ export const RELEASES: readonly Release[] = CHANGES.map((release, number) =>
 );
 
 /**
- * The tests that a search varies for a class of any of these releases. Further tests would change every search, and
- * with it the points of students who changed nothing.
+ * The tests that a search uses for a class from any of these releases. Adding tests would change every search, and
+ * could change the points of students whose code is the same.
  */
 export const RELEASED_SEARCHES: readonly string[] = Object.entries({
   dynamo: 'storm quorums',

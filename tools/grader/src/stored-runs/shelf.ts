@@ -18,7 +18,7 @@ const lineSchema = z.strictObject({
   traceHash: z.string(),
   simulatedMs: z.number(),
   wallMs: z.number(),
-  /** For a run that was charged without executing: the limits and the other tests of its job. */
+  /** If the run was skipped and counted as failed, this identifies the limits and the other tests of its job. */
   limits: z.string().exactOptional(),
   /** Present if this line is the result of a search. */
   search: z
@@ -67,7 +67,7 @@ export class Shelf {
     this.#runs = new Map(readLines(this.#file, lineSchema).map((run) => [run.key, run]));
   }
 
-  /** Returns a stored run. A run that was only charged is valid only under the same circumstances. */
+  /** Returns a stored run. A run that was skipped is reused only if the limits and the other tests are the same. */
   get(
     { test, seed }: { readonly test: string; readonly seed: string },
     circumstances: readonly string[],

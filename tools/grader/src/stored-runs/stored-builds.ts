@@ -17,7 +17,7 @@ export class StoredBuilds {
   readonly #folder: string;
   readonly #isReadOnly: boolean;
   #hashes: Map<string, string> | undefined;
-  /** Deferred builds of the bundles that have no code yet. */
+  /** For each bundle that has no code yet, a function that builds it. */
   readonly #pending = new WeakMap<Bundle, () => Promise<BuildOutcome>>();
 
   constructor(engine: Engine, folder: string, isReadOnly: boolean) {

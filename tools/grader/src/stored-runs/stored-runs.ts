@@ -27,7 +27,7 @@ export interface StoredRunsOptions {
   readonly onMade?: () => void;
 }
 
-/** How many implementations' runs stay in memory between jobs. */
+/** The maximum number of implementations whose runs stay in memory between jobs. */
 const MOST_OPEN = 4;
 
 /** Wraps an engine so that it reuses the runs stored in a folder, and stores new runs there. */
@@ -55,7 +55,7 @@ export function isOfRelease(row: Row): row is ReleasedRow {
   return 'isOfRelease' in row;
 }
 
-/** A run that a release stored, unless this version may judge it differently. */
+/** Returns a run that an earlier release stored, unless this version may judge it differently. */
 function stillValid(row: Row, job: Job): ReleasedRow | undefined {
   return isCorrected(row, job) ? undefined : { ...row, isOfRelease: true };
 }
@@ -92,7 +92,7 @@ class StoredRuns {
   async runMissing(job: Job, onRow: (row: Row) => void, how: RunOptions): Promise<EngineOutcome> {
     const { isReadOnly, onMade } = this.#options;
     const limits = JSON.stringify(job.limits ?? {});
-    // A run may be charged because of another test, so the charge holds only for the same set of tests. Older
+    // A run may be skipped because of another test, so that result is valid only for the same set of tests. Older
     // releases stored just the limits.
     const circumstances = `${limits} ${digest([...new Set(job.runs.map(({ test }) => test))].sort())}`;
     const valid = [circumstances, limits];
@@ -124,7 +124,7 @@ class StoredRuns {
     return { ...outcome, rows: [...known, ...outcome.rows] };
   }
 
-  /** Stores only a search's result. Its many runs all follow from its seed. */
+  /** Stores only the result of a search, because its seed determines all of its runs. */
   async search(
     job: Job,
     search: NonNullable<Job['search']>,
@@ -148,7 +148,8 @@ class StoredRuns {
   }
 
   /**
-   * Returns a lookup of each test's shelves: the current one, then those of releases. They stay open during the job.
+   * Opens each test's stored runs, first those of this version and then those of earlier releases. They stay open
+   * during the job.
    */
   #shelvesFor(job: Job): (test: string) => Promise<readonly Shelf[]> {
     const own = new Map<string, Promise<readonly Shelf[]>>();
@@ -180,7 +181,8 @@ class StoredRuns {
     const current = { lab, identity, implementation, below: belowOf(job) };
     const { released = RELEASES } = this.#options;
     const isReference = await this.#isReference(job);
-    // Newest first: if several releases made a run, the class's current points come from the last one.
+    // Try the newest release first. If several releases stored a run, the class's current points come from the
+    // newest.
     const earlier = released.toReversed().flatMap((labs) => {
       const own = suites.length === 0 ? labs[lab]?.runs : undefined;
       if (own === undefined) return [];

@@ -7,17 +7,17 @@ import { checkLowered } from './lower.ts';
 import { SITE_STYLE } from './style.ts';
 import TOURS from './tours.json' with { type: 'json' };
 
-/** The folder of all files whose names contain a hash. */
+/** The folder for files whose names contain a content hash. */
 export const ASSETS = 'assets';
 
-/** Marks a folder that we wrote and may write again. */
+/** Marks a folder as ours, so that a later build may overwrite it. */
 export const GENERATOR = '<meta name="generator" content="Lockstep">';
 
 /**
- * Makes all files of a site, by their paths.
+ * Builds all files of a site, keyed by path.
  *
- * @param programs by the names that the page loads them by.
- * @param data the content of the JSON files, by their names.
+ * @param programs the programs, keyed by the names that the page uses to load them.
+ * @param data the contents of the JSON files, keyed by name.
  */
 export async function assembleSite(
   programs: Readonly<Record<string, Program>>,
@@ -46,7 +46,8 @@ function hashOf(text: string, encoding: 'hex' | 'base64' = 'hex'): string {
 }
 
 function indexPage(paths: Readonly<Record<string, string>>): string {
-  // Sandboxed frames inherit this policy, so it must allow their script, `blob:` and `eval`. They add a stricter one.
+  // Sandboxed frames inherit this policy, so it must allow their script, `blob:` and `eval`. Each frame adds a
+  // stricter policy of its own.
   const scripts = `'self' 'sha256-${hashOf(FRAME_SCRIPT, 'base64')}' blob: 'unsafe-eval'`;
   const policy =
     `default-src 'none'; script-src ${scripts}; connect-src 'self'; ` +
@@ -72,8 +73,9 @@ ${GENERATOR}
 }
 
 /**
- * Keeps the whole site for use offline. The page comes from the network while there is one, so updates show at once. A
- * new version waits until no tab uses the old one, whose files the server may no longer have.
+ * Returns a service worker that caches the whole site for offline use. When online, the page itself comes from the
+ * network, so updates appear immediately. A new version waits until no tab uses the old one, because the server may
+ * no longer have the old files.
  */
 function serviceWorker(version: string, paths: readonly string[]): string {
   return `const PREFIX = 'lockstep ' + registration.scope + ' ';

@@ -4,7 +4,10 @@ import { simple } from 'acorn-walk';
 import type { Code } from '../formats.ts';
 import { WITHOUT_ASYNC } from './programs.ts';
 
-/** One of our own implementations for the site: lowered, minified, and without its source map. */
+/**
+ * Prepares one of our implementations for the site. It compiles async functions to generators, minifies the code and
+ * drops the source map.
+ */
 export async function publishedCode(bundle: Bundle): Promise<Code> {
   const { transform } = await import('esbuild');
   const module =
@@ -20,11 +23,11 @@ export async function publishedCode(bundle: Bundle): Promise<Code> {
 }
 
 /**
- * Returns the code if it has no async function. Such a function would use the browser's own job queue, and its run
- * would stall or go wrong.
+ * Returns the code unchanged, or throws if it has an async function. An async function would use the browser's own
+ * job queue, so the run would stall or go wrong.
  */
 export function checkLowered(name: string, js: string): string {
-  // Parsing takes long, and most programs don't contain the word at all.
+  // Parsing is slow, and most programs don't contain the word `async` at all.
   if (!/\basync\b/.test(js)) return js;
   simple(parse(js, { ecmaVersion: 'latest' }), {
     Function: ({ async, start }) => {

@@ -4,18 +4,18 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Action, Document } from '../formats.ts';
 
-/** The surroundings of a document on the site. */
+/** The context that is needed to render a document for the site. */
 export interface Setting {
   /** The document's own route, such as `#/lab/raft`. */
   readonly route: string;
-  /** The routes of other documents, by the folder or the name that links give them. */
+  /** The routes of other documents, keyed by the folder or file name that links use. */
   readonly routes: ReadonlyMap<string, string>;
-  /** What a command in the text can do in the page, if anything. */
+  /** Returns the action for a command's button, if the site can run the command. */
   actionOf(command: string): Action | undefined;
   say(text: string): string;
 }
 
-/** Renders a handout or the course page. A link to something that the site lacks becomes plain text. */
+/** Renders a handout or the course page. Links to pages that aren't on the site become plain text. */
 export function renderDocument(path: string, { route, routes, actionOf, say }: Setting): Document {
   const actions: Action[] = [];
   const buttons = (text: string): string =>
@@ -40,7 +40,7 @@ export function renderDocument(path: string, { route, routes, actionOf, say }: S
     codespan: ({ text }) => `<code>${markup(text)}</code>${buttons(text)}`,
     code: ({ text, lang }) =>
       `<pre tabindex="0"><code>${markup(text)}</code></pre>${lang === 'sh' ? buttons(text) : ''}`,
-    // A comment above a sample of output holds the command that printed it.
+    // The HTML comment above a sample of output contains the command that printed it.
     html: ({ text }) => (text.startsWith('<!--') ? buttons(text) : text),
     table(token) {
       return `<div class="table" tabindex="0">${Renderer.prototype.table.call(this, token)}</div>`;

@@ -2,7 +2,7 @@ import type { LabInfo, Program } from '@lockstep/runner';
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 
-/** The syntax that must be lowered for the simulator's own Promise. */
+/** The syntax that must be compiled away, so that the code uses the simulator's own Promise. */
 export const WITHOUT_ASYNC = { 'async-await': false, 'async-generator': false, 'for-await': false } as const;
 
 const SOURCES = './tools/site/src';
@@ -16,7 +16,7 @@ function script(name: string, path: string, options: Program['options'] = {}): P
   };
 }
 
-/** The programs of every site, by the names of their files. */
+/** The programs that every site needs, keyed by file name. */
 export const SITE_PROGRAMS: Readonly<Record<string, Program>> = {
   'page.js': script('page', 'page/main.tsx', { format: 'esm' }),
   'editor.js': script('editor', 'page/editor.ts', { format: 'esm' }),
@@ -26,7 +26,10 @@ export const SITE_PROGRAMS: Readonly<Record<string, Program>> = {
   'playground.js': script('playground', 'worker/playground.ts', { supported: WITHOUT_ASYNC }),
 };
 
-/** The worker of one lab: the simulator, the suite and the lab's demos. It contains no implementation. */
+/**
+ * Returns the worker program for one lab. It contains the simulator, the suite and the lab's demos, but no
+ * implementation.
+ */
 export function labProgram({ id, folder }: Pick<LabInfo, 'id' | 'folder'>): Program {
   const own = `./labs/${basename(folder)}`;
   const hasDemos = existsSync(join(folder, 'src/demos.ts'));

@@ -11,7 +11,7 @@ const TYPES: Readonly<Record<string, string>> = {
 /**
  * Serves a site's files to this machine only. Rejects if the port is taken.
  *
- * @param base the path that the site is under; it ends with a slash.
+ * @param base the site's path prefix, which ends with a slash.
  */
 export async function serveSite(
   files: ReadonlyMap<string, string>,

@@ -1,4 +1,4 @@
-/** The site's look. It builds on the viewer's style, which defines the colours for light and dark. */
+/** The site's style sheet. It builds on the viewer's, which defines the colours for light and dark mode. */
 export const SITE_STYLE = `
 :root { --keyword: #8a2ba8; --string: #14733b; --number: #a05a00; --type: #0b6e7a; --selected: #cfe0fa; }
 @media (prefers-color-scheme: dark) {

@@ -2,13 +2,13 @@ import { hasOldDecorators, resolveImport } from '@lockstep/runner/browser';
 import ts from 'typescript';
 import { LOOP_CHECK, type Code, type Files, type Module } from '../formats.ts';
 
-/** Why code can't be run. The message begins with the file and the line. */
+/** Thrown if the code can't be compiled. The message begins with the file and the line. */
 export class CompileError extends Error {
   override readonly name = 'CompileError';
 }
 
 const OPTIONS: ts.CompilerOptions = {
-  // The newest target that lowers async functions, and `**` as the grader does.
+  // This is the newest target that compiles async functions to generators. Like the grader, it also replaces `**`.
   target: ts.ScriptTarget.ES2015,
   module: ts.ModuleKind.CommonJS,
   useDefineForClassFields: true,
@@ -16,7 +16,7 @@ const OPTIONS: ts.CompilerOptions = {
 };
 
 /**
- * Compiles an entry file and what it imports, under the grader's rules for imports. Type errors don't matter here.
+ * Compiles an entry file and its imports, following the grader's rules for imports. Type errors are ignored.
  *
  * @throws {@link CompileError}
  */
@@ -54,7 +54,7 @@ function compileModule(path: string, sources: ReadonlyMap<string, string>): Modu
     reason: () => undefined,
     library: () => undefined,
   };
-  // Imports of types alone are gone by now, so they may lead anywhere.
+  // Type-only imports have already been removed, so they aren't checked.
   const link = (specifier: string): void => {
     const found = resolveImport(specifier, path, names);
     if (found.to === 'refusal')
@@ -78,7 +78,8 @@ function compileModule(path: string, sources: ReadonlyMap<string, string>): Modu
   const error = diagnostics.find(({ file }) => file !== undefined);
   if (error !== undefined)
     refuse(error.start ?? 0, ts.flattenDiagnosticMessageText(error.messageText, ' ').replace(/\.$/, ''));
-  // The first line, "use strict", maps to nothing, so the worker can put a function's head before it.
+  // The first line is "use strict" and isn't in the source map. So the worker can add a function header to that line
+  // without shifting any position.
   return { js: outputText.replace(/\/\/# sourceMappingURL=.*$/, ''), map: sourceMapText, imports };
 }
 
@@ -89,7 +90,7 @@ function everyNode(change: (node: ts.Node) => ts.Node): ts.TransformerFactory<ts
   };
 }
 
-/** Refuses what the grader refuses. */
+/** Rejects the same syntax as the grader. */
 function checked(node: ts.Node, refuse: (position: number, why: string) => never): ts.Node {
   if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword)
     refuse(node.end, "uses import(), which a submission can't");
@@ -103,7 +104,7 @@ function checked(node: ts.Node, refuse: (position: number, why: string) => never
   return node;
 }
 
-/** Finds the imports that are left, guards each loop, and restores object spread. */
+/** Resolves the remaining imports, adds a check to each loop, and restores object spread syntax. */
 function linked(node: ts.Node, link: (specifier: string) => void): ts.Node {
   const { factory } = ts;
   if (ts.isIterationStatement(node, false)) {
@@ -124,7 +125,7 @@ function linked(node: ts.Node, link: (specifier: string) => void): ts.Node {
     ts.isStringLiteral(first)
   )
     link(first.text);
-  // TypeScript lowers a spread to Object.assign, which calls the setter for a key named `__proto__`.
+  // TypeScript compiles a spread to Object.assign, which would call the setter for a key named `__proto__`.
   if (
     callee.pos < 0 &&
     ts.isPropertyAccessExpression(callee) &&

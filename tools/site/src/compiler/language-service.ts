@@ -14,14 +14,14 @@ export interface Explanation {
   readonly comment: string;
 }
 
-/** A name that fits at the cursor. `rank` is 0 for the likeliest. */
+/** A completion for the name at the cursor. The most likely ones have `rank` 0. */
 export interface Completion {
   readonly name: string;
   readonly kind: string;
   readonly rank: number;
 }
 
-/** A place in the code. Each question brings all files, so the service never answers for an older text. */
+/** A position in the code. Each request includes all files, so the service never works on outdated text. */
 export interface Place {
   readonly files: Files;
   readonly path: string;
@@ -43,7 +43,7 @@ export class LanguageService {
         [...Object.keys(this.#own).filter((path) => /\.m?ts$/.test(path)), `${API_FOLDER}/globals.d.ts`].map(
           (path) => `/${path}`,
         ),
-      // Equal texts are equal versions.
+      // Use the text itself as the version, so that the version changes exactly when the text does.
       getScriptVersion: (path) => read(path) ?? '',
       getScriptSnapshot: (path) => {
         const text = read(path);
@@ -75,7 +75,7 @@ export class LanguageService {
     return entries.map(({ name, kind, sortText }) => ({ name, kind, rank: Number.parseInt(sortText) || 0 }));
   }
 
-  /** Explains the name at this place, or the completion called `name`. */
+  /** Describes the name at this position, or the completion called `name`. */
   explain(place: Place, name?: string): Explanation | undefined {
     const path = this.#open(place);
     const found =

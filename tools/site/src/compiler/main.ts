@@ -7,7 +7,7 @@ import { LanguageService } from './language-service.ts';
 /** The methods of the compiler's worker. */
 export interface Compiler extends Pick<LanguageService, 'problems' | 'completions' | 'explain'> {
   compile: typeof compile;
-  /** Must come before any question about types. */
+  /** Call this before any request that needs types. */
   useTypes(types: Types): void;
 }
 

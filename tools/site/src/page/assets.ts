@@ -1,6 +1,6 @@
 import { say } from '@lockstep/viewer/page/words';
 
-/** The path of each file of the site, by its name. Paths contain a hash of the content. */
+/** Maps the name of each file to its path. The paths contain a content hash. */
 const PATHS: Readonly<Record<string, string>> = JSON.parse(
   document.getElementById('assets')?.textContent ?? '{}',
 );
@@ -36,7 +36,7 @@ export async function loadJson<T>(name: string): Promise<T> {
   return JSON.parse(await loadText(name)) as T;
 }
 
-/** Imports a module that isn't part of the first page. */
+/** Imports a module that the home page doesn't load up front. */
 export function loadModule<T>(name: string): Promise<T> {
   return import(urlOf(name)) as Promise<T>;
 }

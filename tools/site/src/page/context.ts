@@ -4,10 +4,10 @@ import { messageOf } from '../channel.ts';
 import type { Catalogue, RunTranslator, ShownRun } from '../formats.ts';
 import { hasAsset, loadModule } from './assets.ts';
 
-/** What all parts of the page share. */
+/** The state that all parts of the page share. */
 export interface Site extends Catalogue {
   readonly language: string;
-  /** Opens a run of one of our systems above the page. */
+  /** Opens a dialog that shows a run of one of our systems. */
   show(run: ShownRun): void;
 }
 
@@ -25,13 +25,13 @@ export function useSite(): Site {
   return useContext(SiteContext);
 }
 
-/** A value that is being loaded: neither member is set until that ends. */
+/** A value that is being loaded. Neither field is set until loading ends. */
 export interface Loading<T> {
   readonly value?: T;
   readonly error?: string;
 }
 
-/** Loads a value, and again when one of `inputs` changes. */
+/** Loads a value, and reloads it whenever one of `inputs` changes. */
 export function useLoaded<T>(load: () => Promise<T>, inputs: readonly unknown[]): Loading<T> {
   const [state, setState] = useState<Loading<T>>({});
   useEffect(() => {
@@ -52,7 +52,7 @@ const ENGLISH: RunTranslator = {
   text: (text) => text,
 };
 
-/** Loads the tables that translate runs. They are large, so the first page doesn't wait for them. */
+/** Loads the tables that translate runs. They are large, so the home page doesn't wait for them. */
 export async function loadTranslator(language: string): Promise<RunTranslator> {
   if (language === 'en' || !hasAsset('translate.js')) return ENGLISH;
   const { translatorFor } = await loadModule<{ translatorFor(tag: string): RunTranslator }>('translate.js');

@@ -1,4 +1,7 @@
-/* The editor: CodeMirror, joined to TypeScript's language service. A module of its own, which a lab's page loads. */
+/*
+ * The editor is CodeMirror, connected to TypeScript's language service. It's a separate module, so that only lab
+ * pages have to load it.
+ */
 import { autocompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete';
 import { indentWithTab } from '@codemirror/commands';
 import { javascript } from '@codemirror/lang-javascript';
@@ -15,17 +18,17 @@ import type { Files } from '../formats.ts';
 
 /** The editor's link to the page. */
 export interface EditorHost {
-  /** Resolves when the compiler knows the types. */
+  /** Resolves once the compiler has loaded the types. */
   readonly compiler: Promise<Remote<Compiler>>;
   files(): Files;
   onChange(path: string, text: string): void;
   onRun(): void;
 }
 
-/** Marks a change that came from the page, and so is saved already. */
+/** Marks a change that came from the page rather than from typing. It's already saved. */
 const FROM_PAGE = Annotation.define<true>();
 
-/** TypeScript's kinds of names that CodeMirror has other words for. */
+/** Maps TypeScript's completion kinds to CodeMirror's, where the names differ. */
 const KINDS: Readonly<Record<string, string>> = {
   const: 'constant',
   let: 'variable',

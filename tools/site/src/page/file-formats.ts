@@ -1,4 +1,4 @@
-/* A module of its own, because the first page needs none of this. */
+/* This is a separate module, because the home page doesn't need any of it. */
 export { parseFailure } from '@lockstep/simulator/failure';
 export { viewOfFailure } from '@lockstep/viewer/view-of';
 export { archiveOf, readWork } from '../archive.ts';

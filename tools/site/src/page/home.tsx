@@ -4,7 +4,7 @@ import { Playground } from './playground.tsx';
 import { say } from '@lockstep/viewer/page/words';
 import { VERSIONS } from './work.ts';
 
-/** The first page: the playground, the labs and the demos. */
+/** The home page, with the playground, the labs and the demos. */
 export function Home(): VNode {
   const { labs, demos, show } = useSite();
   const first = labs.find(({ id }) => id === 'raft') ?? labs[0];

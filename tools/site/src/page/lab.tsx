@@ -25,14 +25,19 @@ interface Props {
   readonly anchor: string | undefined;
 }
 
-/** What to run: a part or all of them, the number of seeds, and whether the layers below are the student's own. */
+/**
+ * The student's choice of what to run: one part or all, how many seeds, and whether to use their own lower layers.
+ */
 interface Choice {
   readonly part: string;
   readonly seeds: number;
   readonly isOnOwn: boolean;
 }
 
-/** A wide window shows the code at all times, beside the handout or the run. A narrow one shows one of the three. */
+/**
+ * Which panes are visible. A wide window always shows the code, next to the handout or the run. A narrow window shows
+ * only one of the three.
+ */
 interface Panes {
   readonly side: 'handout' | 'run';
   readonly isOnCode: boolean;
@@ -41,7 +46,7 @@ interface Panes {
 const ALL = '*';
 const SEEDS = [1, 5, 20, 100];
 
-/** The page of one lab: the handout or a run, beside the code and its tests. */
+/** The page of one lab. It shows the handout or a run, next to the code and its tests. */
 export function LabPage({ lab, anchor }: Props): VNode {
   const { language } = useSite();
   const load = (id: string): Promise<LabContent> => loadJson(`${language}/${id}.json`);
@@ -50,7 +55,7 @@ export function LabPage({ lab, anchor }: Props): VNode {
   return <Workbench lab={lab} anchor={anchor} contents={value} />;
 }
 
-/** The content of a lab, followed by that of each layer below it. */
+/** The content of a lab, followed by the content of each lower layer. */
 type Contents = readonly [LabContent, ...LabContent[]];
 
 function Workbench({ lab, anchor, contents }: Props & { readonly contents: Contents }): VNode {
@@ -228,13 +233,13 @@ function partsOf(parts: readonly Part[], { part }: Choice): Part[] {
   return parts.filter(({ id }) => (part === ALL ? id !== '0' : id === part));
 }
 
-/** The part after the last one that the student has ever passed. */
+/** Returns the part that follows the furthest one that the student has passed. */
 function nextPart(lab: LabSummary, parts: readonly Part[]): string {
   const passed = new Set(VERSIONS.list(lab.id).flatMap((version) => version.passed));
   return parts[parts.findLastIndex(({ id }) => passed.has(id)) + 1]?.id ?? ALL;
 }
 
-/** The student's work on the labs below, where they chose it or the site has no reference. */
+/** Returns the student's code for the lower layers. It's used if they chose it, or if the site has no reference. */
 function ownLayers(lab: LabSummary, below: readonly LabContent[], { isOnOwn }: Choice): Subject['layers'] {
   const own = lab.layers
     .map((id, i) => [id, VERSIONS.list(id)[0]?.files ?? below[i]?.starter ?? {}] as const)

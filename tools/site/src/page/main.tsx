@@ -12,10 +12,10 @@ import { say, setWords } from '@lockstep/viewer/page/words';
 import { Picker } from './work-menu.tsx';
 
 const LANGUAGES: Readonly<Record<string, string>> = { en: 'English', 'zh-CN': '简体中文' };
-/** The service worker downloads the whole site. It waits this long, so that the first page comes first. */
+/** The service worker downloads the whole site. It starts after this delay, so that the current page loads first. */
 const OFFLINE_AFTER_MS = 2_000;
 
-/** The language in the address, or else the browser's. */
+/** Returns the language in the URL, or else the browser's language. */
 function firstLanguage(): string {
   const asked = new URLSearchParams(location.search).get('lang') ?? navigator.language;
   return Object.keys(LANGUAGES).find((tag) => tag.slice(0, 2) === asked.slice(0, 2).toLowerCase()) ?? 'en';
@@ -71,7 +71,7 @@ function App(): VNode {
   );
 }
 
-/** Routes are in the hash, so any static server can host the site, at any path. */
+/** Routes are in the URL's fragment, so any static server can host the site at any path. */
 function Route({ hash, file }: { readonly hash: string; readonly file: File | undefined }): VNode {
   const { labs } = useSite();
   const [, page, name, anchor] = hash
@@ -98,7 +98,7 @@ function CoursePage({ anchor }: { readonly anchor: string | undefined }): VNode 
 const root = document.getElementById('site') ?? document.body;
 root.replaceChildren();
 render(<App />, root);
-// Without HTTPS there are no service workers. Then the site works online only.
+// Service workers need HTTPS. Without it, the site works only online.
 setTimeout(
   () => void navigator.serviceWorker?.register('service-worker.js').catch(() => undefined),
   OFFLINE_AFTER_MS,

@@ -10,7 +10,7 @@ import { Waiting } from './run-pane.tsx';
 import { startSandbox, type Sandbox } from './sandbox.ts';
 import { say } from '@lockstep/viewer/page/words';
 
-/** Each click runs the whole script again, so it must stay short. */
+/** Each click reruns the whole script, so we limit its length. */
 const MAX_STEPS = 200;
 const FIRST_STEPS: readonly Step[] = [{ kind: 'wait' }];
 const LINKS = [
@@ -18,14 +18,14 @@ const LINKS = [
   ['n1', 'n3'],
   ['n2', 'n3'],
 ] as const;
-/** The centre of each server, in percent of the picture. */
+/** The centre of each server, as a percentage of the picture's size. */
 const PLACES: Readonly<Record<string, readonly [x: string, y: string]>> = {
   n1: ['50%', '18%'],
   n2: ['20%', '82%'],
   n3: ['80%', '82%'],
 };
 
-/** Three Raft servers to play with. A site without our Raft plays recordings instead. */
+/** Three Raft servers to experiment with. If the site doesn't include our Raft, it plays recordings instead. */
 export function Playground(): VNode {
   return hasAsset(referenceAsset('raft')) ? <Live /> : <Recorded />;
 }

@@ -42,7 +42,7 @@ export function Reading({ text, anchor, onPart, onContract }: Props): VNode {
   );
 }
 
-/** A run of one of our systems, above the text that mentions it. */
+/** A dialog that shows a run of one of our systems. */
 export function RunDialog({
   shown,
   onClose,

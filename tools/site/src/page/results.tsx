@@ -8,7 +8,7 @@ import { say } from '@lockstep/viewer/page/words';
 
 interface Props {
   readonly parts: readonly Part[];
-  /** The last run, which is shown if it was of these parts. */
+  /** The last test run. It's shown only if it covered these parts. */
   readonly run: TestRun | undefined;
   /** The code as it is now. */
   readonly files: Files;
@@ -113,7 +113,7 @@ function Row(
   );
 }
 
-/** A text in which each `file.ts:12` opens that line. */
+/** Renders a text, turning each `file.ts:12` into a link to that line. */
 function WithPlaces({ text, onOpen }: { readonly text: string; readonly onOpen: Props['onOpen'] }): VNode {
   const pieces = text.split(/((?<![^\s(])[^\s(]+\.(?:m?ts|json):\d+)/).map((piece, i) => {
     const [path = '', line] = piece.split(':');

@@ -11,20 +11,20 @@ import { startSandbox } from './sandbox.ts';
 import type { ViewerFrame, ViewerHost } from './viewer.ts';
 import { say } from '@lockstep/viewer/page/words';
 
-/** The runs to choose from: the pane shows the first that fails, or else the first. */
+/** The runs to choose from. The pane shows the first that fails, or the first one if all pass. */
 export interface Wanted {
   readonly subject: Subject;
   readonly runs: readonly AskedRun[];
   /** The name of the code, if it isn't a reference. */
   readonly name?: string;
-  /** The hash that the run had for the person who shared it. */
+  /** The run's trace hash on the machine of the person who shared it. */
   readonly traceHash?: string | undefined;
 }
 
 /** A run as it is on the screen, with all "what if" changes. */
 type Current = AskedRun & { readonly traceHash: string };
 
-/** Makes a run with a full recording, and shows its page with "what if" and a way to share it. */
+/** Records a run and shows its page, with controls for "what if" changes and for sharing. */
 export function RunPane({ wanted }: { readonly wanted: Wanted }): VNode {
   const { labs } = useSite();
   const [current, setCurrent] = useState<Current>();
@@ -71,7 +71,7 @@ async function firstFailing(runner: Runner, runs: readonly AskedRun[]): Promise<
   return first;
 }
 
-/** Stands in for content that is being loaded, or says why it can't be. */
+/** A placeholder for content that is still loading. If loading fails, it shows the error. */
 export function Waiting({ error }: { readonly error?: string | undefined }): VNode {
   return (
     <p class={error === undefined ? 'soft padded' : 'notice'} role="status">
@@ -120,7 +120,7 @@ function Share({ subject, current }: { readonly subject: Subject; readonly curre
       return download(`${run.test}-${run.seed}.run.json`.replace(/[^\w.-]+/g, '-'), JSON.stringify(run));
     const made = linkTo(location.href, run);
     setLink(made);
-    // A page without HTTPS has no clipboard. Then the field is enough.
+    // Without HTTPS there is no clipboard, but the user can still copy the link from the field.
     await navigator.clipboard?.writeText(made).then(
       () => setStatus(say('Copied.')),
       () => undefined,

@@ -14,16 +14,19 @@ import { hasAsset, loadJson, loadText, urlOf } from './assets.ts';
 import { startSandbox, type Sandbox } from './sandbox.ts';
 import { say } from '@lockstep/viewer/page/words';
 
-/** The code to run: somebody's files, or our reference with or without a bug. */
+/** The code to run. It's either a student's files or our reference, optionally with a bug. */
 export interface Subject {
   readonly lab: string;
   readonly files?: Files | undefined;
   readonly bug?: string | undefined;
-  /** The layers below that aren't references. */
+  /** The student's own code for lower layers. */
   readonly layers?: Readonly<Record<string, Files>> | undefined;
 }
 
-/** Seconds without a sign of life after which a worker is ended. Its own watchdog catches loops much sooner. */
+/**
+ * A worker is terminated after this many seconds without a heartbeat. Its own watchdog catches infinite loops much
+ * sooner.
+ */
 const SILENCE_S = 15;
 
 let compiler: Promise<Remote<Compiler>> | undefined;
@@ -31,7 +34,7 @@ let compiler: Promise<Remote<Compiler>> | undefined;
 /** The compiler's worker, which starts on first use. */
 export function loadCompiler(): Promise<Remote<Compiler>> {
   const start = async (): Promise<Remote<Compiler>> => {
-    // A worker that can't load its script doesn't say why, so fetch the script first.
+    // A worker that can't load its script doesn't report the reason, so fetch the script first.
     await loadText('compiler.js').catch((error: unknown) => {
       compiler = undefined;
       throw error;
@@ -43,7 +46,7 @@ export function loadCompiler(): Promise<Remote<Compiler>> {
   return (compiler ??= start());
 }
 
-/** Compiles or loads all code that runs of the subject need. Rejects with a sentence for the user. */
+/** Compiles or loads the subject's code and its lower layers. Rejects with a message for the user. */
 export async function stackOf(subject: Subject, labs: readonly LabSummary[], name: string): Promise<Stack> {
   const labOf = (id: string): LabSummary => {
     const lab = labs.find((one) => one.id === id);
@@ -67,7 +70,9 @@ export async function stackOf(subject: Subject, labs: readonly LabSummary[], nam
   return { implementation: faulty.implementation, layers: { ...layers, ...faulty.layers }, references };
 }
 
-/** Runs one stack of code in a sandbox, one run at a time. A run that kills the worker gets the next run a new one. */
+/**
+ * Runs an implementation in a sandbox, one run at a time. If a run kills the worker, the next run starts a new one.
+ */
 export class Runner {
   readonly #lab: string;
   readonly #stack: Stack;
@@ -83,7 +88,7 @@ export class Runner {
     this.#stack = stack;
   }
 
-  /** Rejects if the worker falls silent, or if the runner is closed meanwhile. */
+  /** Rejects if the worker stops responding, or if the runner is closed during the run. */
   run(asked: AskedRun, record: boolean): Promise<Outcome> {
     const running = this.#queue.then(() => this.#runNow(asked, record));
     this.#queue = running.catch(() => undefined);
@@ -99,7 +104,7 @@ export class Runner {
     const program = await loadText(`lab-${this.#lab}.js`);
     if (this.#isClosed) throw new Error(say('Stopped.'));
     this.#silentS = 0;
-    // It counts ticks and not time, so a computer that slept doesn't blame the code.
+    // Count timer ticks rather than elapsed time, so that the code isn't blamed when the computer sleeps.
     const watch = setInterval(() => {
       if (++this.#silentS < SILENCE_S) return;
       this.#end(

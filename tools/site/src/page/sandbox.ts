@@ -2,16 +2,17 @@ import { FRAME_HTML } from '../frame.ts';
 
 /** A program in a sandboxed frame. */
 export interface Sandbox {
-  /** Two ports, whose other ends the program gets. */
+  /** Two ports for talking to the program. */
   readonly ports: readonly [MessagePort, MessagePort];
   /** Ends the program at once, even in an endless loop. */
   close(): void;
 }
 
 /**
- * Starts a program in a frame that has no origin and no network. It can't read what the page has saved.
+ * Starts a program in a frame that has no origin and no network. The program can't read the page's saved data.
  *
- * @param shown the place and title of a visible frame. Without it, the program runs in a worker of a hidden frame.
+ * @param shown the position and title of a visible frame. Without it, the program runs in a worker inside a hidden
+ * frame.
  */
 export function startSandbox(
   program: string,

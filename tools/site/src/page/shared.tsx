@@ -7,10 +7,10 @@ import { useLoaded } from './context.ts';
 import { RunPane, Viewer, Waiting } from './run-pane.tsx';
 import { say } from '@lockstep/viewer/page/words';
 
-/** A larger file is no run. */
+/** A file larger than this can't be a run. */
 const MAX_BYTES = 64 << 20;
 
-/** The page of a run from a link or a file. It never touches the reader's own work. */
+/** The page for a run from a link or a file. It never touches the reader's own work. */
 export function SharedPage({ source }: { readonly source: string | File }): VNode {
   const { value, error } = useLoaded(() => read(source), []);
   if (value === undefined) return <Waiting error={error} />;
@@ -59,7 +59,7 @@ export function SharedPage({ source }: { readonly source: string | File }): VNod
   );
 }
 
-/** Reads a shared run, or the recording in a failure file of the command line. */
+/** Reads a shared run, or the recording in a failure file from the command line. */
 async function read(source: string | File): Promise<SharedRun | RunView> {
   const { parseFailure, parseLink, parseSharedRun, viewOfFailure } = await loadFormats();
   const name = typeof source === 'string' ? say('This link') : source.name;

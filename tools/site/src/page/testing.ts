@@ -4,16 +4,16 @@ import type { AskedRun, LabSummary, Outcome, Part } from '../formats.ts';
 import { Runner, stackOf, type Subject } from './runner.ts';
 import { say } from '@lockstep/viewer/page/words';
 
-/** More workers than this gain little, and each holds a whole simulator. */
+/** More workers wouldn't be much faster, and each one loads a whole simulator. */
 const MAX_WORKERS = 4;
 
-/** One press of "Run tests". */
+/** The state of the tests after the student presses "Run tests". */
 export interface TestRun {
-  /** The code as it was at that moment. */
+  /** The code as it was when the tests started. */
   readonly subject: Subject;
   readonly parts: readonly Part[];
   readonly seeds: number;
-  /** By test: the outcomes of seeds 1, 2, … so far. */
+  /** The outcomes so far for each test, in seed order. */
   readonly outcomes: ReadonlyMap<string, readonly Outcome[]>;
   readonly isRunning: boolean;
   readonly tookMs?: number;
@@ -88,7 +88,10 @@ export function passedParts(run: TestRun): string[] {
   return run.parts.filter(({ tests }) => tests.every(({ id }) => hasPassed(run, id))).map(({ id }) => id);
 }
 
-/** The first failure in the handout's order. Code that isn't written yet calls for the handout, not for a timeline. */
+/**
+ * Returns the first failure in the handout's order. If that code isn't written yet, it returns nothing, because the
+ * handout is more useful than a timeline.
+ */
 export function failureToShow({ parts, outcomes }: TestRun): AskedRun | undefined {
   for (const { id: test } of parts.flatMap(({ tests }) => tests)) {
     const index = firstFailure(outcomes.get(test));

@@ -1,4 +1,7 @@
-/* The program of the frame that shows a run. The run comes from code under test, so this frame is sandboxed, too. */
+/*
+ * This program runs in the frame that shows a run. The run comes from the code under test, so this frame is sandboxed
+ * too.
+ */
 import { pack } from '@lockstep/viewer/columns';
 import { mount } from '@lockstep/viewer/mount';
 import type { RunView } from '@lockstep/viewer/run-view';

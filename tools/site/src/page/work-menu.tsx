@@ -37,7 +37,7 @@ export function Picker(props: {
   );
 }
 
-/** Downloads and opens a student's work, and says whether it is saved. */
+/** The menu for downloading and opening a student's work. It also shows whether the work is saved. */
 export function WorkMenu({ lab, work, starter }: Props): VNode {
   const [error, setError] = useState<string>();
   const [hasHistory, setHistory] = useState(false);
@@ -58,7 +58,7 @@ export function WorkMenu({ lab, work, starter }: Props): VNode {
       read: async () => new Uint8Array(await file.arrayBuffer()),
     }));
     const files = await (await loadFormats()).readWork(picked, lab.entry);
-    // Single source files join the others. A folder or an archive replaces them.
+    // Single source files are added to the existing files. A folder or an archive replaces them.
     const areSingle = picked.every(({ path }) => /^[^/]+\.(ts|mts|json)$/i.test(path));
     if (!areSingle && !Object.hasOwn(files, lab.entry))
       throw new Error(say('There is no {1} in what you opened. Your code is unchanged.', lab.entry));

@@ -29,14 +29,14 @@ addEventListener('beforeunload', (event) => {
 /** A student's files for one lab. */
 export interface Work {
   readonly lab: string;
-  /** The files as they are now, even between a change and the next rendering. */
+  /** Returns the current files, including changes that haven't been rendered yet. */
   files(): Files;
-  /** Saves a change. With `isNew`, the files before it stay in the history. */
+  /** Saves a change. With `isNew`, the previous files stay in the history. */
   save(files: Files, isNew?: boolean): void;
   markPassed(files: Files, parts: readonly string[]): void;
 }
 
-/** The work on a lab. It follows changes that another tab makes. */
+/** Returns the student's work on a lab, and picks up changes from other tabs. */
 export function useWork(lab: string, starter: Files): Work {
   const [, setChanges] = useState(0);
   const [work] = useState((): Work & { refresh(): void } => {

@@ -11,14 +11,14 @@ type Evaluate = (...globals: readonly unknown[]) => void;
 
 const MAX_FRAMES = 12;
 
-/** An indirect call, so that the code sees no variable of ours. */
+/** Calling `eval` indirectly hides our local variables from the code. */
 // oxlint-disable-next-line no-eval -- this worker exists to evaluate code
 const evaluate: (text: string) => unknown = globalThis.eval;
 
 /**
- * Prepares code for runs. Each module is compiled once and evaluated again for each boot, so nodes share no variables.
+ * Prepares code for runs. Each module is compiled once but evaluated at every boot, so nodes share no variables.
  *
- * @param label tells the implementations of one run apart in stack traces.
+ * @param label distinguishes the implementations of one run in stack traces.
  */
 export function implementationOf(code: Code, label: string, watchdog: Watchdog): Implementation {
   const frames = frameReader(code, label);
@@ -63,7 +63,7 @@ export function implementationOf(code: Code, label: string, watchdog: Watchdog):
           const target = code.modules[path]?.imports?.[specifier];
           return target === undefined ? api : load(target);
         };
-        // TypeScript's helpers look for replacements in `this`.
+        // TypeScript's generated code looks in `this` for replacements of its helper functions.
         compile(path).call({ __rest: rest }, module.exports, module, require, ...given);
         return module.exports;
       };
@@ -72,7 +72,7 @@ export function implementationOf(code: Code, label: string, watchdog: Watchdog):
   };
 }
 
-/** `const { a, ...others } = source`. TypeScript's own helper loses a key called `__proto__`. */
+/** Implements `const { a, ...others } = source`. TypeScript's own helper would drop a key named `__proto__`. */
 function rest(source: object, taken: readonly PropertyKey[]): object {
   const others = { ...source };
   for (const key of taken) Reflect.deleteProperty(others, key);
@@ -83,7 +83,10 @@ function urlOf(label: string, path: string): string {
   return `lockstep:${label}/${encodeURIComponent(path).replace(/['()]/g, escape)}`;
 }
 
-/** Reads the frames of an error that are in this code: V8's `at name (url:1:2)`, or other engines' `name@url:1:2`. */
+/**
+ * Extracts the stack frames that belong to this code. V8 writes them as `at name (url:1:2)`, and other engines as
+ * `name@url:1:2`.
+ */
 function frameReader(code: Code, label: string): (error: unknown) => { name: string; place: string }[] {
   const frame = new RegExp(String.raw`^(?:\s+at (?:(.*) \()?|(.*)@)lockstep:${label}/(\S+):(\d+):(\d+)\)?$`);
   const maps = new Map<string, TraceMap>();

@@ -1,12 +1,12 @@
 /*
- * Turns a worker into the place that a node runs in: the language of the grader, our Promise, and nothing of the
- * browser. Import this first, so that all later modules see the result.
+ * Sets up a worker so that nodes can run in it. They get the same globals as in the grader and our own Promise, but
+ * no browser APIs. Import this module first, so that all other modules see these changes.
  */
 import '@lockstep/runner/language';
 import { localeCompare } from '@lockstep/runner/browser';
 import { SimPromise } from '@lockstep/simulator/browser';
 
-/** The globals of ES2023 that the grader's compartment has, too. */
+/** The ES2023 globals that the grader's compartment also provides. */
 export const LANGUAGE: readonly string[] = (
   'AggregateError Array ArrayBuffer BigInt BigInt64Array BigUint64Array Boolean DataView Error EvalError Infinity ' +
   'Int16Array Int32Array Int8Array JSON Map NaN Number Object Promise Proxy RangeError ReferenceError Reflect RegExp ' +
@@ -15,14 +15,14 @@ export const LANGUAGE: readonly string[] = (
   'undefined unescape'
 ).split(' ');
 
-/** The harness needs these. Nodes get their own versions, or none. */
+/** The harness needs these globals. Nodes get either a replacement or nothing. */
 const HARNESS =
   'Date Float32Array Float64Array Function Math TextDecoder TextEncoder atob eval globalThis'.split(' ');
 
 /** Real time in ms. */
 export const realNow: () => number = performance.now.bind(performance);
 
-/** Calls `start` with the ports that the page sends, and removes the browser's globals before that. */
+/** Removes the browser's globals, and then calls `start` with the ports that the page sends. */
 export function onConnect(start: (ports: readonly MessagePort[]) => void): void {
   addEventListener('message', ({ ports }: MessageEvent) => {
     const kept = new Set([...LANGUAGE, ...HARNESS]);

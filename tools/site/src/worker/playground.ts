@@ -12,7 +12,10 @@ export interface PlaygroundWorker {
   play(raft: Code, steps: readonly Step[]): readonly Scene[];
 }
 
-/** Our own Raft needs no globals, stack traces or watchdog, and the first page loads less without them. */
+/**
+ * Loads our own Raft directly. It doesn't need the replaced globals, stack traces or the watchdog, and leaving them
+ * out keeps the home page small.
+ */
 function referenceOf({ name, entry, modules }: Code): Implementation {
   const module = { exports: {} };
   // oxlint-disable-next-line typescript/no-implied-eval -- this worker exists to evaluate code

@@ -12,12 +12,12 @@ import { Watchdog } from './watchdog.ts';
 
 /** The methods of a lab's worker. */
 export interface LabWorker {
-  /** Sets the code of all later runs. */
+  /** Sets the code for all later runs. */
   load(stack: Stack): void;
   run(asked: AskedRun, record: boolean): Outcome;
 }
 
-/** Serves the runs of a lab, and of further parts such as its demos. */
+/** Handles requests to run a lab's tests, and any extra parts such as its demos. */
 export function serveLab(own: Lab, ...further: readonly Part<unknown>[]): void {
   const lab = defineLab({ ...own, parts: [...own.parts, ...further] });
   onConnect(([calls, beats]) => {
@@ -79,7 +79,7 @@ function describe(lab: Lab, row: RunResult, name: string): Outcome {
 }
 
 function view({ id: lab, contract }: Lab, row: RunResult, test: RunView['test'], name: string): RunView {
-  // The page needs the failure's causes. The facts about files and Node stay empty.
+  // The page needs only the causes of the failure, so the fields about files and Node stay empty.
   const failure = makeFailure(row, {
     lab,
     contract,

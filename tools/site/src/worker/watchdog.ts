@@ -3,35 +3,38 @@ import type { RunOptions, RunPosition, RunResult, Violation } from '@lockstep/si
 import type { AskedRun } from '../formats.ts';
 import { realNow } from './platform.ts';
 
-/** A loop is endless if virtual time stands still for this much real time. A thousand events usually take 10 ms. */
+/**
+ * A loop counts as infinite if virtual time doesn't advance for this much real time. A thousand events usually take
+ * 10 ms.
+ */
 const STILL_MS = 2_000;
-/** Memory that the code may allocate in bulk during a slice. */
+/** How much memory the code may allocate in large blocks during one slice. */
 const SLICE_MIB = 512;
-/** Iterations of loops between two looks at the clock. */
+/** The number of loop iterations between checks of the clock. */
 const ITERATIONS = 1_024;
 
 const BUFFERS = ['ArrayBuffer', 'Uint8Array', 'Uint32Array', 'Int32Array'] as const;
 
 /**
- * Stops code that loops without end or fills the memory, and finds the place. Code could catch an exception, so the
- * watchdog reports the failure and then waits for the page to end the worker.
+ * Stops code that loops forever or uses too much memory, and reports where it was. The code could catch an exception,
+ * so the watchdog doesn't throw. It reports the failure and then waits for the page to terminate the worker.
  *
- * A worker can't measure its heap. So the watchdog counts the calls that allocate much at once, and catches slower
- * growth as a loop.
+ * A worker can't measure its heap, so the watchdog counts only large allocations. Code that grows more slowly is
+ * caught as an infinite loop.
  */
 export class Watchdog {
-  /** Constructors of buffers that count what they allocate. */
+  /** Replacements for the buffer constructors that count the allocated bytes. */
   readonly buffers: Readonly<Record<string, unknown>>;
   readonly #report: (row: RunResult) => void;
   readonly #beat: () => void;
   readonly #stacks: ((error: unknown) => string)[] = [];
   #slice: { readonly run: AskedRun; readonly position: () => RunPosition } | undefined;
-  /** When to look at the virtual time next, and what it was at the last look. */
+  /** When to check the virtual time next, and its value at the last check. */
   #look = { dueMs: Infinity, atMs: NaN };
   #iterations = 0;
   #bytes = 0;
 
-  /** @param beat shows the page that the worker is alive. */
+  /** @param beat sends the page a heartbeat. */
   constructor(report: (row: RunResult) => void, beat: () => void) {
     this.#report = report;
     this.#beat = beat;
@@ -47,7 +50,7 @@ export class Watchdog {
     Array.from = this.#counted(Array.from);
   }
 
-  /** Adds an implementation whose frames a report may show. */
+  /** Registers an implementation, so that reports can show its stack frames. */
   watch(describeStack: (error: unknown) => string): void {
     this.#stacks.push(describeStack);
   }
@@ -71,7 +74,7 @@ export class Watchdog {
     const { node = '', atMs } = this.#slice.position();
     if (atMs === this.#look.atMs)
       this.#stop(broken('yields control/node', { node, limit: STILL_MS / 1000 }, { kind: 'hang' }));
-    // The run advances, so the machine is only slow.
+    // Virtual time has advanced, so the machine is just slow.
     this.#look = { dueMs: realNow() + STILL_MS, atMs };
     this.#beat();
   };
@@ -87,7 +90,7 @@ export class Watchdog {
   }
 
   #allocated(bytes: number): void {
-    // Small arrays are mostly garbage, which the engine frees at once.
+    // Most small arrays are short-lived, and the engine frees them quickly.
     if (bytes < 0x10000) return;
     this.#bytes += bytes;
     if (this.#bytes > SLICE_MIB << 20)

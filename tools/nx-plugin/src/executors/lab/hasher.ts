@@ -26,14 +26,20 @@ export async function hashLab(task: Task, context: HasherContext): Promise<Hash>
   return { ...inputs, value: digest(JSON.stringify([inputs.value, code])).slice(0, 32) };
 }
 
-/** Lists the paths in `--impl PATH` and `--with LAYER=PATH`, as Nx has them before it applies the schema. */
+/**
+ * Lists the paths in `--impl PATH` and `--with LAYER=PATH`. At this point, Nx hasn't applied the schema to the
+ * options yet.
+ */
 export function codePaths(options: { readonly impl?: unknown; readonly with?: unknown }): string[] {
   const texts = (value: unknown): string[] => [value ?? []].flat().map(String);
   const layers = texts(options.with).flatMap((list) => list.split(','));
   return [...texts(options.impl), ...layers.map((layer) => layer.slice(layer.indexOf('=') + 1))];
 }
 
-/** Hashes an archive or a folder. A source file stands for its folder, because it may import its neighbours. */
+/**
+ * Hashes an archive or a folder. For a single source file, it hashes the whole folder, because the file may import
+ * its neighbours.
+ */
 export function hashCode(path: string): string {
   return hashEntry(/\.[cm]?[jt]sx?$/i.test(path) ? dirname(path) : path, new Set());
 }

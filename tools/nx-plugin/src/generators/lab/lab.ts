@@ -5,7 +5,8 @@ import { workspaceRoot } from 'nx/src/utils/workspace-root';
 import { format, type FormatConfig } from 'oxfmt';
 import { namesOf, render, type Names } from './names.ts';
 
-// Nx loads this file as CommonJS on Node 20 and as an ES module on Node 24, so it can't ask for its own path.
+// Nx loads this file as CommonJS on Node 20 and as an ES module on Node 24. There is no way to get its own path that
+// works in both.
 const TEMPLATES = join(workspaceRoot, 'tools/nx-plugin/src/generators/lab/files');
 const CONTRACTS = 'libs/api/src/index.ts';
 
@@ -24,7 +25,7 @@ export async function lab(tree: Tree, options: { readonly name: string }): Promi
   return () => console.log(nextSteps(names));
 }
 
-/** Rejects a name that clashes with a package, or with a type of the language, the API or a template. */
+/** Rejects a name that is already used by a package, or by a type in TypeScript, the API or a template. */
 function refuseTaken(tree: Tree, { name, Name }: Names): void {
   const folders = ['labs/', 'libs/', 'tools/', 'test-harness/', ''].map((group) => `${group}${name}`);
   for (const taken of [...folders, `libs/api/src/${name}.ts`]) {
