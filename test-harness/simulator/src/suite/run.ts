@@ -48,8 +48,9 @@ export interface RunOptions {
   /** Records every choice, for exploration and shrinking. This costs memory. */
   readonly recordChoices?: boolean;
   /**
-   * Wraps each synchronous slice of the simulation, which is a thousand events. It may call `slice` several times, as
-   * long as that returns true. The runner uses it for a watchdog that throws if slices take too much real time.
+   * Wraps each synchronous slice of the simulation, which is at most a thousand events. It may call `slice` several
+   * times, as long as that returns true. The runner uses it for a watchdog that throws if slices take too much real
+   * time.
    */
   readonly guard?: (slice: () => boolean, position: () => RunPosition) => void;
   /** Called before each event of a node, so that a debugger can stop there. It must not affect the run. */

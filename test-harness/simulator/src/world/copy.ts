@@ -25,6 +25,9 @@ const REFUSED = new NotPlainData('not plain data');
 /** The size and hash of the value that {@link copyPlain} copied last. The next copy overwrites them. */
 export const lastCopy = { bytes: 0, hash: 0 };
 
+/** The size of all copies so far. It measures the simulator's own work, and never affects a run. */
+export const allCopies = { bytes: 0 };
+
 /** Like {@link copyPlain}, but returns the size and hash together with the copy. */
 export function copyValue(value: unknown, what: string): Copied {
   const copy = copyPlain(value, what);
@@ -47,6 +50,7 @@ export function copyPlain(value: unknown, what: string): unknown {
     const copy = walk(value, 0);
     lastCopy.bytes = bytes;
     lastCopy.hash = hash;
+    allCopies.bytes += bytes;
     return copy;
   } catch (error) {
     if (error !== REFUSED) throw error;

@@ -11,7 +11,7 @@ import { TraceHash } from '../trace/hash.ts';
 import { boundedViolation } from '../suite/verdict.ts';
 import type { Violation } from '../suite/verdict.ts';
 import { broken } from '../suite/words.ts';
-import { copyValue } from './copy.ts';
+import { allCopies, copyValue } from './copy.ts';
 import { MAX_TIE, EventHeap } from './event-heap.ts';
 import { SITE } from './chooser.ts';
 import type { Chooser } from './chooser.ts';
@@ -22,6 +22,9 @@ import type { Network } from './network.ts';
 import type { Incarnation, SimNode } from './node.ts';
 import type { Novelty } from './novelty.ts';
 import type { EventWaits, Overlap, Waits } from './waits.ts';
+
+/** A slice ends once it has copied this much. That takes about as long as a thousand small events. */
+const SLICE_BYTES = 1_000_000;
 
 /** When a node's code crashed. Each value has its own `no crash` sentence. */
 export type CrashTime = 'running' | 'starting' | 'loading' | 'rejected' | 'rejected at its start';
@@ -211,9 +214,13 @@ export class World {
     this.#heap.push(atUs, tie, event);
   }
 
-  /** Runs up to `count` events. Returns false when the run is over. */
+  /**
+   * Runs up to `count` events, or fewer if they copy a lot of data. The watchdog times each slice, and must not take
+   * large messages for an endless loop. Returns false when the run is over.
+   */
   runSlice(count: number): boolean {
-    for (let left = count; left > 0; left--) {
+    const lastByte = allCopies.bytes + SLICE_BYTES;
+    for (let left = count; left > 0 && allCopies.bytes < lastByte; left--) {
       if (this.ending !== undefined) return false;
       if (this.#next()) continue;
       this.fail(broken('progress/nothing left', {}, { kind: 'liveness' }));
