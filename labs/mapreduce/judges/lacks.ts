@@ -4,6 +4,9 @@ import { hashOf } from '../src/sequential.ts';
 import { broken, say } from '../src/words.ts';
 import type { MappedRecords } from './mapped-records.ts';
 
+/** How many input files a message names. */
+const MAX_FILES = 5;
+
 /**
  * Collects outputs whose only fault is missing lines. Whether those lines are in another output is known only when
  * the job ends.
@@ -42,7 +45,9 @@ export class Lacks {
     const from = Object.keys(job.records).filter((file) =>
       job.records[file]?.some((it) => it.includes(keyOf(line))),
     );
-    const why = isOfTheSign ? say('hashes below 0', {}) : say('mapped from', { files: from });
+    const why = isOfTheSign
+      ? say('hashes below 0', {})
+      : say('mapped from', { files: from.length > MAX_FILES ? [...from.slice(0, MAX_FILES), '…'] : from });
     return broken('output/nowhere', { ...values, why }, { node: by });
   }
 }

@@ -44,6 +44,7 @@ export function output(): Judge<Seen> {
       if (!job.isTagged && lacks.take(seen, expected)) return undefined;
       return (
         mapped.blame(job, seen) ??
+        misplacedKey(seen, job, parts, actual) ??
         repeatedKey(seen, actual, expected) ??
         difference({ path, node: by }, actual, expected)
       );
@@ -71,6 +72,29 @@ function misplaced(
   const [line = '', home = ''] = [lines[at], homes.get(lines[at] ?? '')];
   if (at < 0) return undefined;
   return broken('output/misplaced', { path, line: at + 1, given: line.slice(0, SHOWN), home }, { node: by });
+}
+
+/** Reports the first key that a sequential run writes only to another output. */
+function misplacedKey(
+  { path, by }: FileChanged,
+  { output: folder }: JobPosted,
+  parts: readonly string[],
+  actual: string,
+): Violation | undefined {
+  const homes = new Map<string, string>();
+  for (const [task, text] of parts.entries())
+    for (const key of countKeys(text).keys()) {
+      // If a word starts lines in two outputs, this application's lines don't start with their keys.
+      if (homes.has(key)) return undefined;
+      homes.set(key, outputPath(folder, task));
+    }
+  const key = [...countKeys(actual).keys()].find((one) => (homes.get(one) ?? path) !== path);
+  if (key === undefined) return undefined;
+  return broken(
+    'output/key misplaced',
+    { path, key: key.slice(0, SHOWN), home: homes.get(key) ?? '' },
+    { node: by },
+  );
 }
 
 /** Reports the first key that has several lines, although a sequential run writes one. */

@@ -1,6 +1,7 @@
 import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
-import type { Seen } from '../src/seen.ts';
+import type { JobPosted, Seen } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
+import { MappedRecords } from './mapped-records.ts';
 
 /**
  * Explains a wrong output by the first call of reduce that got too few or too many values. It's advisory, because only
@@ -9,6 +10,9 @@ import { broken, say } from '../src/words.ts';
 export class ReduceInput implements Judge<Seen> {
   readonly property = 'reduce input';
   readonly advisory = true;
+  readonly #mapped = new MappedRecords();
+  #job: JobPosted | undefined;
+  #hasSkippedRecord = false;
   #expected: ReadonlyMap<string, number> = new Map();
 
   /** Sets how many values map emits for each key of the next job. Pass an empty map if a combiner may merge them. */
@@ -17,10 +21,20 @@ export class ReduceInput implements Judge<Seen> {
   }
 
   observe(seen: Seen, { node = '' }: Pick<Moment, 'node'>): Violation | undefined {
-    if (seen.kind !== 'reduce-input') return undefined;
+    if (seen.kind === 'job-posted') {
+      this.#job = seen;
+      this.#mapped.clear();
+      this.#hasSkippedRecord = false;
+    }
+    if (seen.kind === 'mapping') this.#mapped.add(seen);
+    if (seen.kind !== 'reduce-input' || this.#hasSkippedRecord) return undefined;
     const { key, count } = seen;
     const expected = this.#expected.get(key) ?? count;
     if (count === expected) return undefined;
+    // The output judge names a record that was never mapped, which is closer to the cause.
+    this.#hasSkippedRecord =
+      this.#job !== undefined && this.#mapped.blame(this.#job, { path: '', by: node }) !== undefined;
+    if (this.#hasSkippedRecord) return undefined;
     const where = say(count < expected ? 'values lost' : 'values repeated', {});
     return broken('reduce input/count', { node, key: key.slice(0, 60), count, expected, where }, { node });
   }

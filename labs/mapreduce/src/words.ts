@@ -40,7 +40,8 @@ const ENGLISH = {
   'output/other pairs': [
     '{path} has {given} in line {line}, but a sequential run has {wanted} ({lines} lines; {expected} expected). ',
     'Its keys are in the right file and order, so reduce probably got the wrong pairs. Check that each record is ',
-    'mapped once, and that reduce reads all the output of every map task, including tasks that had to run again.',
+    'mapped once, and that reduce reads all the output of every map task, including tasks that had to run again. ',
+    'If there is a combiner, check that you keep its result as one more value.',
   ],
   'output/repeated key': [
     '{path} has {count} lines for the key "{key}", but a sequential run has one. Reduce must get all values of a key ',
@@ -55,11 +56,13 @@ const ENGLISH = {
   'reduce input/count':
     '{node} called reduce for "{key}" with values.length = {count}, but in a sequential run it is {expected}. {where}',
   'values lost':
-    'Reduce needs all values of a key in one call. Follow them from emit through your buffers, files and merge.',
+    'Reduce needs all values of a key in one call. Follow them from emit through partitions, files and the merge.',
   'values repeated': "A record was mapped twice, or a map task's output was read twice.",
   'last line': 'the last line',
   'some line': 'line {line}',
   'output/misplaced': '{path} has "{given}" in line {line}, but that line belongs in {home}',
+  'output/key misplaced':
+    '{path} has a line for the key "{key}", but that key belongs in {home}. Check your partition function.',
   'output/mixed':
     '{path} mixes two executions of map on record {record} of {file}. No sequential run does that.',
   'output/nowhere': [
@@ -69,7 +72,7 @@ const ENGLISH = {
   'hashes below 0':
     'Exactly the keys with a negative hash are missing. The default partition function ignores the sign.',
   'mapped from':
-    "Map emitted this key for {files and }. A map task must store all its pairs before it reports that it's done.",
+    "Map emitted this key for {files, }. A map task must store all its pairs before it reports that it's done.",
   nothing: 'nothing',
   'whole records/foreign': "map was called for {path}, which isn't an input of the job",
   'whole records/cut': 'map was called with "{line}", which isn\'t a line of {path}{cause}',
@@ -108,7 +111,7 @@ const ENGLISH = {
   stuck:
     ' {node} called {phase} for "{of}" at {at} ms. That call never returned, and no worker has repeated it.',
   'stuck, down':
-    ' {node} called {phase} for "{of}" at {at} ms and then crashed. No other worker has taken over its task.',
+    ' {node} called {phase} for "{of}" at {at} ms and then crashed. No other worker has repeated that call.',
   phase: '{done} of {total} {phase} tasks done, {running} running ({attempts} attempts)',
   // Timeline events.
   job: '{job}: {app}, {maps} map tasks, {reduces} reduce tasks',

@@ -131,6 +131,13 @@ describe('output', () => {
     expect(violation?.message).toContain('has "c 2" in line 2');
   });
 
+  it('names the output to which a key belongs, even if its value is wrong too', () => {
+    const violation = verdict(posted, file('w1', 'rename', 0, 'a 1\nc 7\n'));
+    expect(violation?.message).toContain(
+      'has a line for the key "c", but that key belongs in out/part-00001',
+    );
+  });
+
   it('names the output to which a line belongs', () => {
     const violation = verdict(posted, file('w1', 'rename', 0, 'a 1\nc 1\n'));
     expect(violation?.message).toMatch(/has "c 1" in line 2, but that line belongs in \S+part-00001/);
@@ -310,6 +317,17 @@ describe('the input of reduce', () => {
 
   it('may have as many values as in a sequential run, or any number if that is unknown', () => {
     expect([verdict('cat', 3), verdict('dog', 1)]).toEqual([undefined, undefined]);
+  });
+
+  it("isn't reported if a record was never mapped, because the output judge names that record", () => {
+    const judge = new ReduceInput();
+    judge.expect(new Map([['cat', 3]]));
+    const rows: Row[] = [
+      ['c', { ...job, records: { in: ['a', 'b'] } }],
+      ['n1', { kind: 'mapping', path: 'in', line: 'a' }],
+      ['n1', { kind: 'reduce-input', key: 'cat', count: 2 }],
+    ];
+    expect(verdictOf(judge, rows)).toBeUndefined();
   });
 
   it('is reported if values were lost or repeated', () => {

@@ -5,7 +5,13 @@ import { CallHistory, type CallHeader, type RecordedCall } from './call-history.
 import { DiskHistory, type Finding, type Write } from './disk-history.ts';
 import { bytesOf, describeDisk, kindOfKey } from './footprint.ts';
 import { explainMisplaced, explainTorn, explainUnprovoked } from './recent-calls.ts';
-import { explainMissing, explainRejected, explainRepeated, explainUnseen } from './requests.ts';
+import {
+  explainLateCopy,
+  explainMissing,
+  explainRejected,
+  explainRepeated,
+  explainUnseen,
+} from './requests.ts';
 import { describeCallsTo, describeStall } from './stall.ts';
 import { Traffic, type Item } from './traffic.ts';
 import { say } from './words.ts';
@@ -37,18 +43,15 @@ export class Evidence {
     this.#world = world;
   }
 
-  /** A node sends a message. */
-  sent(message: Item): void {
-    this.#traffic.add(message);
-  }
-
   /** A node sends a request that starts with `text`. `call` identifies it later. */
-  called(call: RecordedCall, header: CallHeader, text: string): void {
+  called(call: RecordedCall, header: CallHeader, text: string, bytes: number): void {
+    this.#count('request', header, bytes);
     this.#calls.sent(call, header, text, this.#nowMs);
   }
 
   /** A node sends a reply that starts with `text`. */
-  answered(call: RecordedCall, text: string): void {
+  answered(call: RecordedCall, header: CallHeader, text: string, bytes: number): void {
+    this.#count('reply', header, bytes);
     this.#calls.answered(call, text, this.#nowMs);
   }
 
@@ -116,7 +119,7 @@ export class Evidence {
     const records = { calls: this.#calls, disks: this.#history, boots: this.#boots, crashes: this.#crashes };
     switch (lead.kind) {
       case 'lost': {
-        const finding = explainMissing(records, lead.text, lead.name ?? lead.text, node);
+        const finding = explainMissing(records, lead.text, lead.name ?? lead.text, node, this.#nowMs);
         const calls =
           lead.awaited === undefined ? undefined : describeCallsTo(records, lead.awaited, this.#nowMs);
         if (calls === undefined || finding === undefined) return finding ?? withoutEvents(calls);
@@ -127,7 +130,11 @@ export class Evidence {
       case 'unseen':
         return explainUnseen(records, lead.text, lead.read);
       case 'repeated':
-        return explainRejected(records, lead.rejected ?? []) ?? explainRepeated(records, lead.texts);
+        return (
+          explainRejected(records, lead.rejected ?? []) ??
+          explainRepeated(records, lead.texts) ??
+          explainLateCopy(records, lead.rejected ?? [])
+        );
       case 'stall':
         return describeStall(records, lead, this.#nowMs);
       case 'unprovoked':
@@ -143,6 +150,10 @@ export class Evidence {
 
   get #nowMs(): number {
     return this.#world.nowUs / 1000;
+  }
+
+  #count(kind: Item['kind'], { from: node, to, scope, method: name }: CallHeader, bytes: number): void {
+    this.#traffic.add({ kind, node, to, scope, name, bytes });
   }
 
   #noteTrigger(sentence: Sentence): void {

@@ -12,6 +12,9 @@ interface Arrival extends Exchange {
   readonly atMs: number;
 }
 
+/** How long a write may plausibly take, in ms. */
+const WRITE_MS = 100;
+
 /** Only the latest candidates are searched, because each search reads all disk writes. */
 const MAX_CANDIDATES = 8;
 
@@ -21,6 +24,7 @@ export function explainMissing(
   text: string,
   value: string,
   node: NodeId | undefined,
+  nowMs: number,
 ): Finding | undefined {
   const finding = disks.explainLost(text, value);
   // If a write or a crash lost the value, that is the cause.
@@ -45,9 +49,28 @@ export function explainMissing(
       method,
       arrivalsMs: [atMs = 0],
     } = request;
-    parts.push(say('got it in a request', { node, at: formatMs(atMs), method, from }));
+    // A node needs some time to write what it has received.
+    const id = nowMs - atMs < WRITE_MS ? 'got it just now' : 'got it in a request';
+    parts.push(say(id, { node, at: formatMs(atMs), method, from }));
   } else if (copy === undefined && neverReached(calls, text, node)) parts.push(say('never got it', { node }));
-  return { sentence: say('sentences', { parts }), events: [] };
+  const early = copy === undefined ? describeEarlyReply({ calls, disks }, text, value, node) : [];
+  return { sentence: say('sentences', { parts: [...parts, ...early] }), events: [] };
+}
+
+/** Says so if a node's last reply came from a node that wrote the value only afterwards. */
+function describeEarlyReply(
+  { calls, disks }: Pick<Records, 'calls' | 'disks'>,
+  text: string,
+  value: string,
+  node: NodeId,
+): Sentence[] {
+  const [last] = calls.exchanges
+    .filter(({ from, returnedMs }) => from === node && returnedMs !== undefined)
+    .sort((a, b) => (b.returnedMs ?? 0) - (a.returnedMs ?? 0));
+  const storedMs = last && disks.copyOn(last.to, Infinity, text)?.write.atMs;
+  if (last?.reply === undefined || storedMs === undefined || storedMs <= last.reply.sentMs) return [];
+  const times = { at: formatMs(last.reply.sentMs), stored: formatMs(storedMs) };
+  return [say('answered too early', { from: last.to, method: last.method, value, ...times })];
 }
 
 /** True if messages carried a text, and it is certain that none of them reached this node. */
@@ -78,6 +101,33 @@ export function explainRejected(
       { node, atMs },
     ];
     return { sentence: say('rejected in doubt', { client, value, node, ...times }), events };
+  }
+  return undefined;
+}
+
+/** Finds a rejected write that a server stored afterwards, when a copy of its request arrived. */
+export function explainLateCopy(
+  { calls, disks }: Records,
+  rejected: readonly { readonly text: string; readonly atMs: number }[],
+): Finding | undefined {
+  for (const { text: value, atMs: reportedMs } of rejected) {
+    const late = arrivalsOf(calls, value).find(
+      ({ to, atMs }) => atMs > reportedMs && disks.wroteAt(to, atMs, value),
+    );
+    if (late === undefined) continue;
+    const { from: client, to: node, atMs } = late;
+    return {
+      sentence: say('rejected, then stored', {
+        value,
+        node,
+        reported: formatMs(reportedMs),
+        at: formatMs(atMs),
+      }),
+      events: [
+        { node: client, atMs: reportedMs },
+        { node, atMs },
+      ],
+    };
   }
   return undefined;
 }

@@ -48,11 +48,33 @@ export function describeStall(
     isSilent && silent.length > 0 ? say('no calls from', { ...span, nodes: silent.sort() }) : undefined,
     blocked.length > 0 ? say('blocked', { parts: blocked.map(describeRequest) }) : undefined,
     loops.length > 0 ? say('repeated calls', { ...span, parts: loops }) : undefined,
+    describeFutileCalls(settled, { boots, crashes }, (sinceMs + nowMs) / 2),
     (text === undefined ? undefined : describeTransfer(relevant, text, boots)) ??
       describeAbandoned(during, nowMs),
   ].filter((part) => part !== undefined);
   const events = blocked.map(({ to: node, arrivalsMs: [atMs = 0] }) => ({ node, atMs }));
   return parts.length === 0 ? undefined : { sentence: say('sentences', { parts }), events };
+}
+
+/** Describes the most frequent call to a node that is down. The caller may never look for another node. */
+function describeFutileCalls(
+  exchanges: readonly Exchange[],
+  { boots, crashes }: Pick<Records, 'boots' | 'crashes'>,
+  halfwayMs: number,
+): Sentence | undefined {
+  const downSince = new Map(crashes.map(({ node, atMs }) => [node, atMs]));
+  for (const node of downSince.keys()) if (isUp(node, boots, crashes)) downSince.delete(node);
+  const futile = exchanges.filter(({ to, sentMs }) => sentMs >= (downSince.get(to) ?? Infinity));
+  // A call that other nodes get too, such as a heartbeat or a clerk's search for the leader, isn't stuck on this node.
+  const delivered = new Set(exchanges.filter(({ to }) => !downSince.has(to)).map(contentOf));
+  const [loop = []] = groupBy(futile, ({ to, method }) => `${to} ${method}`)
+    .filter((calls) => persists(calls, halfwayMs) && !calls.some((one) => delivered.has(contentOf(one))))
+    .sort((a, b) => b.length - a.length);
+  const [first] = loop;
+  if (first === undefined) return undefined;
+  const { to, method } = first;
+  const from = [...new Set(loop.map((one) => one.from))].sort();
+  return say('futile calls', { from, to, method, count: loop.length, at: formatMs(downSince.get(to) ?? 0) });
 }
 
 function isUp(node: NodeId, boots: Records['boots'], crashes: Records['crashes']): boolean {

@@ -38,6 +38,12 @@ export const EVIDENCE = sentences('evidence', {
   'got it in a reply':
     '{node} received it at {at}, in the reply to {method} from {from}, and did not use it.',
   'got it in a request': '{node} received it at {at}, in {method} from {from}, but has not stored it.',
+  'got it just now': '{node} received it at {at}, in {method} from {from}.',
+  'answered too early': '{from} answered its last {method} at {at}, but wrote {value} only at {stored}.',
+  'rejected, then stored': [
+    'The write of {value} was rejected at {reported}. A copy of that request reached {node} at {at}, and {node} ',
+    'stored it. Check that servers remember rejections too.',
+  ],
   'rejected in doubt':
     '{client} reported {value} as rejected at {reported}, but not in response to a reply. {node} stored it at {at}.',
   // A request that took effect twice.
@@ -83,6 +89,7 @@ export const EVIDENCE = sentences('evidence', {
   'calls answered alike': '{from, } sent {count} × {method} to {to, }, and the last reply was {reply}',
   'calls unanswered': '{from, } sent {count} × {method} to {to, }, and the handler never replied',
   'calls lost': '{from, } sent {count} × {method} to {to, } that never arrived',
+  'futile calls': '{from, } kept sending {method} to {to} ({count} times), which has been down since {at}.',
   'not retried':
     'At {at}, {method} {request} from {from} to {to} was lost, and {from} never sent it to {to} again.',
   carried: 'Servers last passed on {value} at {at}, in {method} from {from} to {to}{outcome}.',

@@ -129,19 +129,11 @@ function transmit(
   from.account.bytes += bytes;
   scopeAccount.messages++;
   scopeAccount.bytes += bytes;
-  world.evidence?.sent({
-    kind: message.isRequest ? 'request' : 'reply',
-    node: from.id,
-    to: to.id,
-    scope: call.scope,
-    name: call.name,
-    bytes,
-  });
   if (world.evidence !== undefined && world.recorder !== undefined) {
-    const { start } = message.textIn(world.recorder);
     const header = { from: from.id, to: to.id, scope: call.scope, method: call.name };
-    if (message.isRequest) world.evidence.called(call, header, start);
-    else world.evidence.answered(call, start);
+    const { start } = message.textIn(world.recorder);
+    if (message.isRequest) world.evidence.called(call, header, start, bytes);
+    else world.evidence.answered(call, header, start, bytes);
   }
   checkBudget(world, from);
   world.hash.add(from.index * MAX_NODES + to.index, CODE.send, message.hash ^ bytes);

@@ -21,27 +21,23 @@ class Run {
   }
 
   /** Makes a call such as `c1 n1 kv.put`. The callee writes `stores`, and answers if there is a `reply`. */
-  call(header: string, request: unknown, fate: Fate = {}): this {
-    const [from = '', to = '', method = ''] = header.split(' ');
+  call(line: string, request: unknown, fate: Fate = {}): this {
+    const [from = '', to = '', method = ''] = line.split(' ');
     const call = { name: method };
-    this.wait().#evidence.called(
-      call,
-      { from, to, method, scope: method.split('.')[0] ?? '' },
-      textOf(request),
-    );
+    const header = { from, to, method, scope: method.split('.')[0] ?? '' };
+    this.wait().#evidence.called(call, header, textOf(request), 1);
     if (fate.isLost === true) return this;
     if (fate.delayMs !== undefined) this.wait(fate.delayMs);
     this.#evidence.received(call, from, true);
     if (fate.stores !== undefined) this.#write(to, fate.stores, request);
     if (!('reply' in fate)) return this;
-    this.#evidence.answered(call, textOf(fate.reply));
+    this.#evidence.answered(call, { ...header, from: to, to: from }, textOf(fate.reply), 1);
     this.#evidence.received(call, to, false);
     return this;
   }
 
   send(node: string, to: string): this {
-    this.#evidence.sent({ kind: 'request', node, to, scope: '', name: 'sync', bytes: 1 });
-    return this;
+    return this.call(`${node} ${to} sync`, 0, { isLost: true });
   }
 
   write(node: string, key: string, value: unknown): this {
@@ -138,6 +134,17 @@ describe('a wait that timed out', () => {
     expect(new Run().call('c1 n1 kv.put', V).crash('n1').wait(600).explain(STALL)).toBeUndefined();
   });
 
+  it('names calls that keep going to a node that is down, however many other calls there are', () => {
+    const run = new Run().crash('n2');
+    for (let round = 0; round < 6; round++) {
+      for (const method of ['a', 'b', 'c']) run.call(`n1 n3 ${method}`, 0, { reply: 1 });
+      run.call('n1 n2 fetch', 0, { isLost: true }).wait(600);
+    }
+    expect(run.explain({ kind: 'stall', sinceMs: 0 })).toContain(
+      'n1 kept sending fetch to n2 (6 times), which has been down since 1.0 ms.',
+    );
+  });
+
   it('quotes the calls in which servers wait for each other', () => {
     const run = new Run().call('n1 n2 kv.prepare', 'a').call('n2 n1 kv.prepare', 'b').wait(600);
     expect(run.explain(STALL)).toBe(
@@ -212,6 +219,13 @@ describe('a write that took effect twice', () => {
     );
   });
 
+  it('may be a late copy of a write that the servers had rejected', () => {
+    const run = new Run().call('c1 n1 kv.put', V, { reply: false }).call('c1 n1 kv.put', V, { stores: 'k' });
+    expect(run.explain({ kind: 'repeated', texts: [], rejected: [{ text: V, atMs: 1 }] })).toMatch(
+      /^The write of <v7> was rejected at 1.0 ms. A copy of that request reached n1 at 2.0 ms/,
+    );
+  });
+
   it('may be a write that the client reported as rejected without a reply', () => {
     const run = new Run().call('c1 n1 kv.put', V, { stores: 'k', reply: false });
     const lead = (atMs: number): Lead => ({ kind: 'repeated', texts: [], rejected: [{ text: V, atMs }] });
@@ -272,8 +286,16 @@ describe('a node that is missing a value', () => {
     expect(run.call('n1 n3 raft.snapshot', 'x'.repeat(999)).explain(LOST, 'n3')).not.toContain('No request');
   });
 
+  it('may have asked a node that stored it only later', () => {
+    const run = new Run().write('n1', 'k', V).call('n3 n2 read', 'k', { reply: [] }).write('n2', 'k', V);
+    expect(run.explain(LOST, 'n3')).toContain(
+      'n2 answered its last read at 2.0 ms, but wrote <v7> only at 3.0 ms.',
+    );
+  });
+
   it('may have ignored it in a request or a reply', () => {
-    expect(stored().call('n1 n3 raft.append', [V]).explain(LOST, 'n3')).toContain(
+    expect(stored().call('n1 n3 raft.append', [V]).explain(LOST, 'n3')).toMatch(/in raft.append from n1\.$/);
+    expect(stored().call('n1 n3 raft.append', [V]).wait(600).explain(LOST, 'n3')).toContain(
       'n3 received it at 3.0 ms, in raft.append from n1, but has not stored it.',
     );
     expect(

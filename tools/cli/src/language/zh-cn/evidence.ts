@@ -35,6 +35,10 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'never got it': '{node} 收到的请求和回复里都没有它。',
   'got it in a reply': '{node} 在 {at} 从 {from} 对 {method} 的回复里收到过它，却没有采用。',
   'got it in a request': '{node} 在 {at} 从 {from} 发来的 {method} 里收到过它，却没有存下。',
+  'got it just now': '{node} 在 {at} 从 {from} 发来的 {method} 里收到了它。',
+  'answered too early': '{from} 在 {at} 回复了它最后一次 {method}，但到 {stored} 才写入 {value}。',
+  'rejected, then stored':
+    '写入 {value} 在 {reported} 被拒绝。这个请求的副本在 {at} 到达 {node}，并被存了下来。请检查服务器是否也记住了被拒绝的请求。',
   'rejected in doubt':
     '{client} 在 {reported} 报告 {value} 被拒绝，但当时并没有收到回复。{node} 在 {at} 存下了这个值。',
   exchange: '{from} 向 {to} 发送 {method} {request}{outcome}',
@@ -77,6 +81,7 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'calls answered': '{from、} 向 {to、} 发了 {count} 次 {method}，回复是 {reply}',
   'calls unanswered': '{from、} 向 {to、} 发了 {count} 次 {method}，处理函数一直没有返回',
   'calls lost': '{from、} 向 {to、} 发了 {count} 次 {method}，都没有送达',
+  'futile calls': '{to} 从 {at} 起一直停机，{from、} 却不断向它发送 {method}（共 {count} 次）。',
   'not retried': '{from} 在 {at} 发给 {to} 的 {method} {request} 丢失了，之后没有再向 {to} 重发。',
   calls: '{from} 到 {to} 之间的调用：{parts；}。',
   messages: '{from} 到 {to} 之间的消息：{parts；}。',
