@@ -28,13 +28,13 @@ describe('timing a suite', () => {
     return { labs, lab: { ...lab, parts: [{ ...part, tests: part.tests.slice(0, 1) }] } };
   }
 
-  test('runs it with the layers below, and prints figures', async () => {
+  test('runs it on its lower layers, and prints the figures', async () => {
     const { labs, lab } = await shortened();
     await benchSuite([lab], labs);
     expect(printed).toMatch(/one seed of the whole suite +\d/);
   });
 
-  test('fails when the runs do, and prints none', async () => {
+  test('fails and prints no figures if a run fails', async () => {
     const { labs, lab } = await shortened();
     const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
     try {

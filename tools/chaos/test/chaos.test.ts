@@ -10,7 +10,7 @@ import { judge } from './judge.ts';
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-chaos-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-test('a store loses nothing when all of its servers die, nor when they do not hear each other', async () => {
+test('a store loses nothing when all of its servers are killed or partitioned', async () => {
   const controller = new AbortController();
   const seen = new Set<CountedFault>();
   const outcome = await runChaos({

@@ -6,7 +6,7 @@ import { disturb, TIMEOUT_MS } from './disturb.ts';
 
 // These stop at the first violation. They run one at a time, because a busy machine rarely produces the right
 // elections.
-describe('a store that loses something', { timeout: TIMEOUT_MS }, () => {
+describe('a store that loses data', { timeout: TIMEOUT_MS }, () => {
   test.each([
     ['reads that no majority has confirmed', 'labs/kv/bugs/reads-unconfirmed.json', 'index'],
     ['votes that a crash forgets', 'labs/raft/bugs/vote-before-fsync.json', 'log'],
@@ -23,7 +23,7 @@ describe('a store that loses something', { timeout: TIMEOUT_MS }, () => {
   });
 
   test.each(['kv', 'shardkv'] as const)(
-    '%s is found to lose what its disks have only pretended to write',
+    '%s is caught losing data that its disks only pretended to write',
     async (system) => {
       const { verdict } = await disturb(system, { seed: '1', seconds: 600, faults: ['lying-disk', 'kill'] });
       expect(verdict).toBe('violated');

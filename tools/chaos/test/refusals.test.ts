@@ -33,7 +33,7 @@ function run(out: string): Promise<ChaosOutcome> {
   });
 }
 
-test('a folder with files of somebody else stays as it is', async () => {
+test('a folder with other files in it is left unchanged', async () => {
   const theirs = join(folder, 'theirs');
   mkdirSync(join(theirs, 'cluster'), { recursive: true });
   await expect(run(theirs)).rejects.toThrow('theirs contains other files');
@@ -43,7 +43,7 @@ test('a folder with files of somebody else stays as it is', async () => {
   expect(readdirSync(theirs).sort()).toEqual(['cluster', 'history.jsonl', 'notes.md']);
 });
 
-test('a server that does not answer is named at once, and the next run takes the same folder', async () => {
+test('an unresponsive server is reported immediately, and the next run can reuse the folder', async () => {
   const out = join(folder, 'out');
   await expect(run(out)).rejects.toThrow(/127\.0\.0\.1:\d+ is not responding: /);
   await expect(run(out)).rejects.toThrow(/127\.0\.0\.1:\d+ is not responding: /);

@@ -19,7 +19,7 @@ describe('the last line of npm test counts', () => {
     expect(count(1, ...tests, task('lockstep', 'lint', 1), task('lockstep', 'format', 0))).toEqual([7, 3]);
   });
 
-  test('a failure for tests that ended without a count, or with an error outside of all tests', () => {
+  test('a failure if tests end without a count, or with an error outside any test', () => {
     expect(count(1, task('gone', 'test', 1))).toEqual([0, 1]);
     expect(count(1, task('raft', 'test', 1))).toEqual([3, 1]);
   });

@@ -31,7 +31,7 @@ describe('the texts that need a translation', () => {
   });
 });
 
-test('a key is left over if no strings of the code can make it', () => {
+test("a key is left over if the strings in the code can't produce it", () => {
   const keys = ['{1} tests passed, with {2}.', 'Mend {1}.'];
   expect(unusedKeys(keys, ['{1} passed, with {2}.', 'test', 'Fix {1}.'])).toEqual(['Mend {1}.']);
 });
@@ -45,7 +45,7 @@ test('a table is checked for missing ids, unknown ids and unknown placeholders',
   ]);
 });
 
-test('a translation is outdated from a change of words in its original until it is accepted', () => {
+test('a translation is outdated after its original is reworded, until it is accepted', () => {
   const versions = accepted(new Map(Object.entries({ a: 'one two', b: 'x', c: 'y' })), {}, ['']);
   const changed = new Map(Object.entries({ a: 'one\ntwo', b: 'new x', c: 'new y' }));
   expect(outdated(changed, versions)).toEqual(['b', 'c']);

@@ -17,7 +17,7 @@ interface Graph {
   readonly dependencies: Readonly<Record<string, readonly { readonly target: string }[]>>;
 }
 
-/** Their tests read, pack or copy the whole repository, or start its program. */
+/** The tests of these packages read, pack or copy the whole repository, or start the command line. */
 const TAKE_ALL = ['bench', 'checks', 'editions', 'nx-plugin', 'site', 'viewer'].map(
   (name) => `tools/${name}`,
 );
@@ -54,7 +54,7 @@ function changed(path: string): string[] {
   return [...inputs].flatMap(([target, files]) => (files.has(path) ? target : [])).toSorted();
 }
 
-test('a change in a package runs the tests again that reach it, and no others', () => {
+test('a change in a package reruns only the tests that depend on it', () => {
   const behind = packages()
     .filter((folder) => inputs.has(`${folder}:test`))
     .map((folder) => [folder, sources.packagesBehind(sources.behindTests(folder))] as const);
@@ -70,7 +70,7 @@ test('a change in a package runs the tests again that reach it, and no others', 
   expect(wrong).toEqual([]);
 });
 
-test('every file that runs with the tests of a package is among their inputs', () => {
+test("every file that a package's tests run is one of their inputs", () => {
   const missing = packages().flatMap((folder) => {
     const hashed = inputs.get(`${folder}:test`);
     const reached = hashed === undefined ? [] : [...sources.behindTests(folder)];
@@ -81,7 +81,7 @@ test('every file that runs with the tests of a package is among their inputs', (
 
 test('the input `labs`, which older generated labs use alone, covers the harness and the tools that run tests', () => {
   const files = ['simulator/src/world/world.ts', 'runner/src/run/run-job.ts', 'src/suite.ts'];
-  // The target `lab` has this input too, and no dependencies that would bring the files in.
+  // The `lab` target also uses this input, and has no dependencies that would add these files.
   for (const path of [
     ...files.map((file) => `test-harness/${file}`),
     'vitest.config.ts',
@@ -90,7 +90,7 @@ test('the input `labs`, which older generated labs use alone, covers the harness
     expect(changed(path), path).toContain('labs/raft:lab');
 });
 
-test('a document concerns the checks of documents, and only the tests that read it', () => {
+test('a changed document reruns only the document checks and the tests that read it', () => {
   const checks = ['.:documents', '.:format', '.:translations'];
   const readers = ['tools/checks:test', 'tools/site:test'];
   expect(changed('docs/architecture.md')).toEqual([...checks, ...readers]);
@@ -103,7 +103,7 @@ test('a document concerns the checks of documents, and only the tests that read 
   ]);
 });
 
-test('all code is linted and compiled, and a new dependency or compiler option concerns every test', () => {
+test('all code is linted and compiled, and a new dependency or compiler option reruns every test', () => {
   const checks = ['boundaries', 'documents', 'format', 'lint', 'typecheck'].map((name) => `.:${name}`);
   expect(changed('labs/raft/judges/index.ts')).toEqual(expect.arrayContaining(checks));
   const tests = [...inputs.keys()].filter((target) => target.endsWith(':test'));
@@ -111,7 +111,7 @@ test('all code is linted and compiled, and a new dependency or compiler option c
     expect(changed(path)).toEqual(expect.arrayContaining(tests));
 });
 
-test('packages depend on each other in no circle', () => {
+test('packages have no circular dependencies', () => {
   const below = (name: string, seen: Set<string> = new Set()): Set<string> => {
     for (const { target } of graph.dependencies[name] ?? [])
       if (!seen.has(target) && target in graph.nodes) below(target, seen.add(target));
@@ -120,7 +120,7 @@ test('packages depend on each other in no circle', () => {
   expect(Object.keys(graph.nodes).filter((name) => below(name).has(name))).toEqual([]);
 });
 
-test('packages with tests have a target for them, whose results are kept; grades and measurements are not', () => {
+test('packages with tests have a cached test target; grading and benchmarks are not cached', () => {
   for (const { data } of Object.values(graph.nodes))
     expect(data.targets['test']?.cache === true, data.root).toBe(
       existsSync(join(REPO_ROOT, data.root, 'test')),

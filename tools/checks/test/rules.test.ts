@@ -12,7 +12,7 @@ const LIB = 'libs/raft/src';
 const SUITE = 'labs/raft/suite';
 const TEST = 'libs/raft/test';
 
-/** For each rule of the linter: where, a text that breaks it, and one close by that does not. */
+/** For each lint rule: a file, code that violates the rule, and similar code that doesn't. */
 const LINTED: readonly (readonly [rule: string, folder: string, breaks: string, keeps: string])[] = [
   ['house/line-length', LIB, `//${'x'.repeat(119)}`, `//${'ö'.repeat(118)}`],
   ['max-lines', LIB, 'x;\n'.repeat(501), 'x;\n'.repeat(500)],
@@ -63,7 +63,7 @@ const LINTED: readonly (readonly [rule: string, folder: string, breaks: string, 
   ['house/power', LIB, 'x **= 2;', 'x *= 2;'],
 ];
 
-/** For each rule of imports: a file, how it names a module, and whether it may. */
+/** For each import rule: a file, one of its imports, and whether that is allowed. */
 const IMPORTS: readonly (readonly [file: string, text: string, rule: string | undefined])[] = [
   ...(
     [
@@ -176,7 +176,7 @@ beforeAll(async () => {
 
 afterAll(() => rmSync(house, { recursive: true }));
 
-describe('the linter finds each kind of violation, and not what is close to it', () => {
+describe('the linter finds each kind of violation, and accepts similar valid code', () => {
   test.each(LINTED.map((one, index) => [...one, index] as const))(
     '%s in %s: %s',
     (rule, folder, _b, _k, index) => {
@@ -186,7 +186,7 @@ describe('the linter finds each kind of violation, and not what is close to it',
   );
 });
 
-describe('imports are judged by where they lead', () => {
+describe('imports are checked by the file that they resolve to', () => {
   test.each(IMPORTS.map((one, index) => [...one, index] as const))(
     '%s: %s: %s',
     (folder, _text, rule, index) => {
@@ -226,7 +226,7 @@ describe('documents', () => {
   });
 });
 
-test('samples for a shell have no comments, which zsh takes for words of the command', () => {
+test('shell samples have no comments, because zsh passes them as arguments', () => {
   write('docs/a.md', '```sh\nnpm ci # once\n```\n\n```yaml\na: 1 # one\n```\n');
   const problems = checkDocuments(join(house, 'docs'));
   expect(problems.filter((problem) => problem.startsWith('a.md'))).toEqual([

@@ -3,19 +3,19 @@ import { dirname, join, relative } from 'node:path';
 import typescript from 'typescript';
 import { ownModule, REPO_ROOT } from '../../../test-harness/runner/src/repo.ts';
 
-/** The module that finds labs by their folders: tests that reach it run code that no import names. */
+/** The module that discovers labs from their folders. Tests that use it run code that they don't import. */
 const FINDS_LABS = 'test-harness/runner/src/run/labs.ts';
 
-/** Code that names the command starts it as a process, which runs the program. */
+/** Code that mentions this path starts the command line as a process. */
 const COMMAND = 'tools/cli/bin/lockstep.mjs';
 const PROGRAM = 'tools/cli/src/program.ts';
 
-/** Labs that the tests of a package run which has none of its own to show. */
+/** The labs that a package's tests run, for packages that aren't labs themselves. */
 const LABS_OF: Readonly<Record<string, readonly string[]>> = {
   'labs/consensus': ['labs/paxos', 'labs/raft'],
 };
 
-/** The sources of this repository, and what they import, types too. */
+/** The sources of this repository and their imports, including type imports. */
 export class Sources {
   readonly #imports = new Map<string, readonly string[]>();
   readonly #packages: readonly string[];
@@ -30,12 +30,15 @@ export class Sources {
     return this.#packages.find((folder) => path.startsWith(`${folder}/`));
   }
 
-  /** A source of a package, to change. */
+  /** Returns a source file of a package, for a test to change. */
   oneOf(folder: string): string | undefined {
     return this.#files(folder).find((path) => !path.includes('/test/'));
   }
 
-  /** Files that run with the tests of a package, in a usual run: what they import, and the labs that they find. */
+  /**
+   * The files that a package's tests run, outside a full run. These are their imports and the labs that they
+   * discover.
+   */
   behindTests(folder: string): ReadonlySet<string> {
     const seen = new Set<string>();
     const tests = this.#files(`${folder}/test`).filter((path) => !path.endsWith('.full.test.ts'));
@@ -47,7 +50,7 @@ export class Sources {
     return seen;
   }
 
-  /** Packages with these files, and all that these packages import, directly or through others. */
+  /** The packages that contain these files, and every package that they import directly or indirectly. */
   packagesBehind(files: ReadonlySet<string>): ReadonlySet<string> {
     const found = new Set([...files].flatMap((path) => this.packageOf(path) ?? []));
     for (const folder of found) {
@@ -94,13 +97,13 @@ export class Sources {
     });
   }
 
-  /** Packages lie in the folder of another one, too. */
+  /** A package's folder may contain other packages. */
   #isForeign(path: string): boolean {
     return /\/(node_modules|fixtures|bugs)$/.test(path) || this.#packages.includes(path);
   }
 }
 
-/** The source that the name of a package of ours means. */
+/** Resolves the name of one of our packages to its source file. */
 function own(specifier: string): string {
   const path = ownModule(specifier);
   return path === undefined ? '' : relative(REPO_ROOT, path);

@@ -46,7 +46,7 @@ function check(translation: string): string[] {
 }
 
 describe('a translation', () => {
-  test('may use other words, and leads to translated documents', () => {
+  test('may use other words, and may link to translated documents', () => {
     expect(check(TRANSLATED)).toEqual([]);
   });
 
@@ -71,8 +71,8 @@ describe('a translation', () => {
       'tables in "Raft": the translation lacks one of 2 columns and 1 rows',
     ],
     ['a link to the original', 'zh-CN/course.md', 'course.md', 'links in "Raft"'],
-    ['a heading besides', '| 部分', '## 分数\n\n| 部分', 'The headings differ from here on'],
-  ])('is told of %s', (_, before, after, problem) => {
+    ['an extra heading', '| 部分', '## 分数\n\n| 部分', 'The headings differ from here on'],
+  ])('is reported for %s', (_, before, after, problem) => {
     const problems = check(TRANSLATED.replace(before, after));
     expect(problems.join('\n')).toContain(problem);
     expect(problems[0]).toMatch(/^raft\.zh-CN\.md:\d+ {2}/);

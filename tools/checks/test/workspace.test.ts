@@ -38,7 +38,7 @@ test('packages are private modules without a version', () => {
   expect(others.map(({ name }) => name)).toEqual(['@lockstep/nx-plugin']);
 });
 
-test('packages pin what they depend on', () => {
+test('packages pin their dependencies', () => {
   for (const { name, dependencies, devDependencies } of [readJson<Manifest>('package.json'), ...manifests]) {
     for (const [needed, range] of Object.entries({ ...dependencies, ...devDependencies })) {
       const exact = needed.startsWith('@lockstep/') ? /^\*$/ : /^(npm:[a-z-]+@)?\d+\.\d+\.\d+$/;
@@ -48,13 +48,13 @@ test('packages pin what they depend on', () => {
 });
 
 describe('installing', () => {
-  test('the lock file names no registry, so that any mirror serves', () => {
+  test('the lock file names no registry, so that any mirror works', () => {
     for (const [path, { resolved }] of Object.entries(readJson<Lock>('package-lock.json').packages)) {
       expect(resolved ?? '', path).not.toMatch(/^[a-z+]+:/);
     }
   });
 
-  test('runs no script of a dependency, and refuses a Node that is too old', () => {
+  test('runs no install scripts, and refuses an old version of Node', () => {
     const settings = readFileSync(join(root, '.npmrc'), 'utf8').split('\n');
     expect(settings).toEqual(expect.arrayContaining(['ignore-scripts=true', 'engine-strict=true']));
     expect(readJson<{ engines: object }>('package.json').engines).toEqual({ node: '>=20.20' });

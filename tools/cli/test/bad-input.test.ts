@@ -5,7 +5,7 @@ import { idleRaft, lockstep, lockstepProcess, makeFolder, type Outcome } from '.
 
 const ONE_RUN = ['--test', 'raft/A/initial-election', '--seeds', '1'];
 
-/** One sentence on the standard error, nothing of ours behind it, and status 2. */
+/** Expects status 2 and one sentence on standard error, without a stack trace. */
 function expectSentence({ status, out, err }: Outcome, sentence: string | RegExp): void {
   expect(err.trimEnd().split('\n').at(-1)).toMatch(sentence);
   expect(err).not.toMatch(/^\s+at /m);
@@ -13,7 +13,7 @@ function expectSentence({ status, out, err }: Outcome, sentence: string | RegExp
   expect(status).toBe(2);
 }
 
-describe('bad usage is one sentence with the nearest names', () => {
+describe('a usage error is one sentence that suggests similar names', () => {
   test.each([
     [['test', 'rafft'], 'There is no lab "rafft". Did you mean raft?'],
     [['test', 'raft', '--test', 'initial-electoin'], 'Did you mean raft/A/initial-election?'],
@@ -54,7 +54,7 @@ describe('a bad submission is refused in one sentence', () => {
     expectSentence(await refuse({ 'main.ts': '' }), /There is no raft\.ts in .*main\.ts/);
   });
 
-  test('when the file is named in the place of its folder', async () => {
+  test('if a file is passed instead of its folder', async () => {
     const cwd = makeFolder({ 'mine/raft.ts': idleRaft() });
     expectSentence(
       await lockstep(['test', 'raft', '--impl', 'mine/raft.ts', ...ONE_RUN], { cwd }),
@@ -62,7 +62,7 @@ describe('a bad submission is refused in one sentence', () => {
     );
   });
 
-  test('with a syntax error, by file and line', async () => {
+  test('with a syntax error, naming the file and line', async () => {
     expectSentence(await refuse({ 'raft.ts': 'const a = 1;\nconst b = (;\n' }), /raft\.ts:2.*Unexpected ";"/);
   });
 
@@ -72,7 +72,7 @@ describe('a bad submission is refused in one sentence', () => {
   });
 });
 
-describe('a submission that builds, but is no Raft, fails with the reason', () => {
+describe("a submission that builds but isn't a Raft fails with the reason", () => {
   const failing = async (code: string): Promise<Outcome> =>
     lockstep(['test', 'raft', '--impl', '.', ...ONE_RUN], { cwd: makeFolder({ 'raft.ts': code }) });
 
@@ -99,7 +99,7 @@ describe('a submission that builds, but is no Raft, fails with the reason', () =
 });
 
 describe('a hostile folder', () => {
-  test('has no say in our own code, as current folder or as submission', async () => {
+  test("can't affect our own code, either as the current folder or as a submission", async () => {
     const trap = (name: string): string =>
       `import { writeFileSync } from 'node:fs'; writeFileSync(${JSON.stringify(name)}, '');\nexport const z = {};\n`;
     const cwd = makeFolder();
@@ -132,7 +132,7 @@ describe('a hostile folder', () => {
       'labs/raft/lab.ts': code,
     };
     const own = makeFolder(files);
-    // Started by its launcher, which looks for the program.
+    // Use the launcher, because it's the part that looks for the program.
     const { status } = await lockstepProcess(['test', 'raft', '--impl', own, ...ONE_RUN], { cwd: own });
     expect(status).toBe(1);
     expect(existsSync(marker)).toBe(false);

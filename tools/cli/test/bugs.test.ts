@@ -60,7 +60,7 @@ describe('general tests', () => {
 });
 
 describe('the kill rate of a bug', () => {
-  it('runs every test with the first seeds, and with further ones until a test fails', async () => {
+  it('runs every test on the first seeds, and stops at the first failure on further seeds', async () => {
     const asked: string[] = [];
     const trial = await tryBug(
       bug,
@@ -81,7 +81,7 @@ describe('the kill rate of a bug', () => {
     expect(trial.seeds).toEqual(['1', '2', '3']);
   });
 
-  it('does not count a failure for a reason that the bug does not state, and shows it', async () => {
+  it("shows a failure that the bug doesn't list, but doesn't count it", async () => {
     const trial = await tryBug(bug, ['t'], { matrix: ['1', '2'], rate: [] }, (tests, seeds) =>
       Promise.resolve(seeds.flatMap((seed) => tests.map((test) => row(test, seed, 'something else')))),
     );
@@ -104,16 +104,16 @@ describe('the kill rate of a bug', () => {
   });
 });
 
-describe('a bug that no test has seen', () => {
-  /** Runs of tests whose trace is as told. */
+describe('a bug that no test catches', () => {
+  /** Fakes runs that have the given trace hash. */
   const traces =
     (traceHash: string): RunTests =>
     (tests, seeds) =>
       Promise.resolve(seeds.flatMap((seed) => tests.map((test) => ({ ...row(test, seed), traceHash }))));
 
   it.each([
-    ['was not reached, where every run is the reference’s own', 'a', true],
-    ['was reached, where a run is another one', 'b', false],
+    ['was not reached if every run matches the reference’s', 'a', true],
+    ['was reached if any run differs', 'b', false],
   ])('%s', async (_, traceHash, isUnreached) => {
     const trial = await tryBug(bug, ['t'], { matrix: ['1', '2'], rate: [] }, traces(traceHash));
     const changesNoRun = await new ReferenceRuns(traces('a')).areThoseOf(trial, ['t']);
@@ -125,7 +125,7 @@ describe('a bug that no test has seen', () => {
 });
 
 describe('changes between two versions of a file', () => {
-  it('lead from the one to the other, whatever the two are', () => {
+  it('turn any old version into any new version', () => {
     const text = fc
       .array(fc.constantFrom('a', 'b', 'c', ''), { minLength: 1, maxLength: 12 })
       .map((lines) => `${lines.join('\n')}\n`);
@@ -139,7 +139,7 @@ describe('changes between two versions of a file', () => {
     );
   });
 
-  /** Texts that repeat themselves may need so many lines around them that two changes overlap. */
+  /** A repetitive text may need so much context that two changes overlap. */
   function mergedIfOverlapping(file: string, before: string, after: string): Bug['changes'] | undefined {
     const changes = changesBetween(file, before, after);
     const places = changes.map(
@@ -149,7 +149,7 @@ describe('changes between two versions of a file', () => {
     return overlap ? undefined : changes;
   }
 
-  it('name as little as it takes to be unique', () => {
+  it('quote only as much as is needed to be unique', () => {
     expect(changesBetween('x.ts', 'one\ntwo\nthree\n', 'one\n2\nthree\n')).toEqual([
       { file: 'x.ts', find: 'two', replace: '2' },
     ]);
@@ -160,7 +160,7 @@ describe('lockstep bugs --refresh', () => {
   let folder = '';
   afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-  /** The source that the bug is in, and its name in the bug. */
+  /** The source file that contains the bug, and the name that the bug file uses for it. */
   interface Place {
     readonly path: string;
     readonly bug: Bug;
@@ -179,7 +179,7 @@ describe('lockstep bugs --refresh', () => {
     return { ...lab, reference: join(folder, src, 'index.ts'), parts: [], scenarios: [] };
   }
 
-  /** A repository of a lab on another one, with a library and a bug, and nothing else. */
+  /** A repository with only a lab, its lower layer, a library and a bug. */
   class Repository {
     readonly #source: string;
     readonly #labs: readonly LabInfo[];
@@ -245,7 +245,7 @@ describe('lockstep bugs --refresh', () => {
     ['the reference', OWN],
     ['a library that the reference is built from', IN_A_LIBRARY],
     ['the reference of a layer below', IN_A_LAYER],
-  ])('carries a bug over that is in %s, which has changed beside it', (_, place) => {
+  ])('updates a bug in %s after a nearby change', (_, place) => {
     const repository = new Repository(place, before);
     repository.change(grown);
     const { status, said } = repository.refresh();
@@ -259,7 +259,7 @@ describe('lockstep bugs --refresh', () => {
   });
 
   it.each([OWN, IN_A_LIBRARY, IN_A_LAYER])(
-    'says which bug is in the way of a change to $path, and leaves its file alone',
+    'reports a bug that conflicts with a change to $path, and leaves its file unchanged',
     (place) => {
       const repository = new Repository(place, before);
       repository.change(before.replace('return a + b;', 'return add(a, b);'));
@@ -270,7 +270,7 @@ describe('lockstep bugs --refresh', () => {
     },
   );
 
-  it.each([OWN, IN_A_LIBRARY, IN_A_LAYER])('leaves a bug in $path alone that fits', (place) => {
+  it.each([OWN, IN_A_LIBRARY, IN_A_LAYER])('leaves a bug in $path unchanged if it still applies', (place) => {
     const { status, said } = new Repository(place, before).refresh();
     expect(said).toEqual(['1 bug still applies, 0 updated, 0 to fix by hand.']);
     expect(status).toBe(EXIT.ok);

@@ -39,9 +39,9 @@ const VIOLATED = [...LEGAL, '{"client":4,"key":"x","op":"get","out":"a","call":6
 
 describe('lockstep check', () => {
   test.each(['utf-8', 'utf-16le', 'utf-16be', 'latin1'])(
-    'reads %s, and keeps names apart there',
+    'reads %s, and keeps its names distinct',
     async (encoding) => {
-      // With the same character in place of both letters, the second key would have the value of the first.
+      // If both letters were decoded as the same character, the second key would have the value of the first.
       const lines = [
         '{"client":"Zoë","key":"kö","op":"put","arg":"a","out":null,"call":0,"ret":1}',
         '{"client":"Zoë","key":"kä","op":"get","out":"","call":2,"ret":3}',
@@ -90,7 +90,7 @@ describe('lockstep check', () => {
     });
   });
 
-  test('gives places and times as the file has them, and names once what it has skipped', async () => {
+  test('shows positions and times as in the file, and lists skipped fields once', async () => {
     const start = '17662464001234567';
     const path = file('nanoseconds.jsonl', [
       '{"client":1,"key":"x","op":"put","arg":"z","out":false,"call":1766246400123456700,"ret":1766246400123456799}',
@@ -112,7 +112,7 @@ describe('lockstep check', () => {
     expect(err).toMatch(/odd\.jsonl, line 4: `ret` is earlier than `call`\.$/);
   });
 
-  test('2: a history without operations is not linearizable, it is none', async () => {
+  test('2: a history without operations is an error, not a pass', async () => {
     for (const lines of [[], ['', '  ']]) {
       const { status, out, err } = await lockstep('check', file('empty.jsonl', lines), '--json');
       expect({ status, out }).toEqual({ status: 2, out: '' });
@@ -128,7 +128,7 @@ describe('lockstep check', () => {
   });
 
   test('4: unknown within the limit', async () => {
-    // Additions that are all different, all at the same time, and a read that no choice among them explains.
+    // Many distinct concurrent additions, and a read that no subset of them explains.
     const adds = Array.from(
       { length: 26 },
       (_, n) => `{"client":${n},"op":"add","arg":${2 + 2 * n * n},"call":0,"ret":9}`,

@@ -12,14 +12,14 @@ describe('the figures of a comparison', () => {
     expect(figuresOf([rows])).toEqual([{ name: 'calls', values: [3] }]);
   });
 
-  test('leave out runs that failed, and say so when none is left', () => {
+  test('leave out failed runs, and report if none is left', () => {
     const good = [{ verdict: pass, bounds: calls(4) }];
     const bad = [{ verdict: fail, bounds: calls(1) }];
     expect(figuresOf([good, bad])).toEqual([{ name: 'calls', values: [4, undefined] }]);
   });
 });
 
-test('of two stores in a cut network, one always answers, and the other one is never behind', async () => {
+test('during a partition, one store always responds and the other is never stale', async () => {
   const asked = ['compare', 'kv', 'dynamo', '--seeds', '1', '--json'];
   const { status, out } = await lockstep(asked, { cwd: makeFolder() });
   const { labs, figures } = comparisonSchema.parse(JSON.parse(out));

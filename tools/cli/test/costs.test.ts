@@ -12,7 +12,7 @@ const row = (id: string, events: number, status: 'pass' | 'fail'): Row =>
 
 afterEach(() => rmSync(FILE, { force: true }));
 
-test('what tests cost is known from the last runs that went to their end', () => {
+test('the costs of tests come from the last runs that finished', () => {
   expect([...readCosts(LAB)]).toEqual([]);
   keepCosts(LAB, [row('toy/A/one', 500, 'pass'), row('toy/A/two', 30, 'pass')]);
   keepCosts(LAB, [row('toy/A/one', 5, 'fail'), row('toy/A/two', 40, 'pass')]);

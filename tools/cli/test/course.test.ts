@@ -25,7 +25,7 @@ describe('the package for the students of a course', () => {
     'labs/raft/bugs/votes-twice.json',
     'labs/raft/mutants.json',
     'labs/paxos/lab.ts',
-  ])('has no solution: not %s', (path) => expect(isInEdition(path, { own, below: [] })).toBe(false));
+  ])('contains no solution, such as %s', (path) => expect(isInEdition(path, { own, below: [] })).toBe(false));
 
   test.each([
     'labs/raft/suite/part-a.ts',
@@ -40,11 +40,11 @@ describe('the package for the students of a course', () => {
     'dist/programs/reference-mapreduce.json',
     'dist/programs/mr-1d8531b14b8da52a.json',
     'tools/mr/apps/word-count.ts',
-  ])('has %s once MapReduce was given out', (path) =>
+  ])('has %s once the MapReduce reference is included', (path) =>
     expect(isInEdition(path, { own, below: given })).toBe(true),
   );
 
-  test('has only the compiled reference of a lab that is over', () => {
+  test('has only the compiled reference of a finished lab', () => {
     const paths = [
       'dist/programs/reference-raft.json',
       'libs/raft/src/index.ts',
@@ -56,7 +56,7 @@ describe('the package for the students of a course', () => {
     expect(paths.filter((path) => isInEdition(path, course))).toEqual(paths.slice(0, 1));
   });
 
-  test('says why it runs no jobs before', () => {
+  test("explains why it can't run jobs without the MapReduce reference", () => {
     expect(() => demandJobs(makeFolder())).toThrow('needs the reference MapReduce');
     expect(() => demandJobs(ROOT)).not.toThrow();
   });
@@ -65,8 +65,8 @@ describe('the package for the students of a course', () => {
 test.each([
   ['of a course', workflowText([])],
   ['that is an example', readFileSync(join(ROOT, 'examples/github-actions/grade.yml'), 'utf8')],
-])('the workflow %s has actions that run on a Node which GitHub still has', (_, text) => {
-  // The first majors that run on Node 24.
+])('the workflow %s uses actions whose Node version GitHub still supports', (_, text) => {
+  // The first major versions that run on Node 24.
   const first = { checkout: 5, 'setup-node': 5, 'upload-artifact': 6 };
   const used = [...text.matchAll(/uses: actions\/([\w-]+)@v(\d+)/g)].map(([, name, major]) => [
     name,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { DEMOS } from '../src/demo/demos.ts';
 import { lockstep, makeFolder } from './run-cli.ts';
 
-/** One that draws what clients see, over two groups of servers, and one that lists what servers do. */
+/** One demo shows what the clients of two groups see. The other lists what the servers do. */
 const QUICK = ['half-a-transfer', 'two-leaders'];
 const isFull = process.env['LOCKSTEP_FULL'] === '1';
 
@@ -16,7 +16,7 @@ test.each(DEMOS.filter(({ name }) => isFull || QUICK.includes(name)))(
   },
 );
 
-test('a name that there is not is answered with those that there are', async () => {
+test('an unknown name gets a list of the valid ones', async () => {
   const { status, err } = await lockstep(['demo', 'split-brian'], { cwd: makeFolder() });
   expect(err).toContain('Did you mean split-brain?');
   expect(status).toBe(2);

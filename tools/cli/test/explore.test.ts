@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 
-/** A dozen schedules are enough for a bug that needs no fault, and for nothing else. */
+/** A dozen schedules are only enough to find a bug that needs no fault. */
 const FEW = ['--max-schedules', '12'];
 
 describe('lockstep explore', () => {
@@ -16,7 +16,7 @@ describe('lockstep explore', () => {
     expect(status).toBe(0);
   });
 
-  test('finds a bug of the catalogue, and says in which scenario and what it breaks', async () => {
+  test('finds a catalogued bug, and reports the scenario and the violated property', async () => {
     const { status, out, err } = await lockstep(['explore', 'raft', '--bug', 'two-appliers', ...FEW], {
       cwd: makeFolder(),
     });
@@ -32,7 +32,7 @@ describe('lockstep explore', () => {
     expect(status).toBe(1);
   });
 
-  test('counts only what it has run, also where the code takes its process down, and keeps that code', async () => {
+  test('counts only the schedules that it ran, even if the code crashes its process, and saves that code', async () => {
     const cwd = makeFolder();
     const example = join(ROOT, 'examples/submissions/raft/async-loops');
     const text = readFileSync(join(example, 'raft.ts'), 'utf8');
@@ -54,7 +54,7 @@ describe('lockstep explore', () => {
     expect((await lockstep(['replay', file, '--shrink'], { cwd })).err).toContain("Can't shrink");
   });
 
-  test('searches drawn worlds for what no test describes, shows it, and keeps what it knows', async () => {
+  test('searches random runs for a bug that no test targets, shows it, and saves its progress', async () => {
     const cwd = makeFolder();
     const patch = join(ROOT, 'labs/raft/bugs/two-appliers.json');
     const args = ['explore', 'raft', '--patch', patch, '--minutes', '0.001'];

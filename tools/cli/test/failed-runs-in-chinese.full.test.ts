@@ -41,20 +41,20 @@ async function failedRun(id: string, bug: string): Promise<{ readonly row: Row; 
   return { row, failure };
 }
 
-/** One of these is in each English sentence, and none in calls and names of files. */
+/** Every English sentence has one of these words, and no call or file name does. */
 const WORDS =
   /(?<![\w/.'-])(an?|the|of|at|in|on|to|by|for|with|from|and|or|is|are|was|has|not|its?|that)(?![\w/.':-])/;
 
 /**
- * The first word of an English sentence in a text, outside of values.
+ * Finds the first English word in a text, ignoring values.
  *
- * @param own what the suite and the code say themselves, and names.
+ * @param own names, and texts that come from the suite or the code under test.
  */
 function englishIn(text: string, own: readonly string[]): string | undefined {
   const rest = own
     .reduce((left, one) => left.replaceAll(one, ''), text)
     .replaceAll(/"(?:[^"\\]|\\.)*"|<[^>]*>/g, '')
-    // The text of an error that a call ended with is what code sees.
+    // The error of a failed call isn't translated, because the code sees it.
     .replaceAll(/ (unavailable|unknown-method|handler-failed|invalid-argument): .*/g, '');
   return WORDS.exec(rest)?.[0];
 }

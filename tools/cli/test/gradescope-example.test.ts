@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { makeFolder, ROOT } from './run-cli.ts';
 
-/** Grades at once with one seed, and for ever with more. */
+/** Finishes immediately with one seed, and never with more. */
 const LOCKSTEP = `#!/usr/bin/env bash
 case "$*" in
   *export*) echo '{ "score": 7 }' > "\${@: -1}" ;;
@@ -13,7 +13,7 @@ case "$*" in
 esac
 `;
 
-test('the autograder for Gradescope ends before its time does, with the results that are there', () => {
+test('the Gradescope autograder stops before its time limit, and reports the results so far', () => {
   const command = 'lockstep/node_modules/.bin/lockstep';
   const root = makeFolder({ [command]: LOCKSTEP });
   chmodSync(join(root, command), 0o755);

@@ -64,7 +64,7 @@ describe('lockstep grade --config', () => {
     expect(report).toContain('Students do not have the test marked');
   });
 
-  test('tells of a misspelt lab, though another one is named', async () => {
+  test('reports a misspelled lab, even if another lab is selected', async () => {
     const cwd = makeFolder({
       'ann/raft.ts': '',
       'grading.yaml':
@@ -76,7 +76,7 @@ describe('lockstep grade --config', () => {
     expect(status).toBe(0);
   });
 
-  test('says which value of grading.yaml it does not know, and where it stands', async () => {
+  test('reports an unknown value in grading.yaml, and where it is', async () => {
     const cwd = makeFolder({
       'ann/raft.ts': '',
       'grading.yaml': 'version: lockstep-grading/1\ncredit: half\n',

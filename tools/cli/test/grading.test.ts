@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { idleRaft, lockstep, makeFolder } from './run-cli.ts';
 
-/** One test is enough to see what becomes of a class. */
+/** One test is enough to check how a class is graded. */
 const GRADING =
   'version: lockstep-grading/1\nseeds: 1\nlabs: { raft: { tests: [raft/A/initial-election] } }\n';
 
@@ -58,7 +58,7 @@ describe('lockstep grade', () => {
     expect(again.out).toBe(readFileSync(join(folder, 'results.json'), 'utf8'));
   });
 
-  test('says once, and of whom, what the teacher should know', async () => {
+  test('prints each note once, with the students that it applies to', async () => {
     const bad = 'export default (;';
     const ids = ['ann', 'bob', 'cai', 'dan'];
     const cwd = makeFolder({
@@ -85,7 +85,7 @@ describe('lockstep grade', () => {
     expect(status).toBe(1);
   });
 
-  test('writes what there is when interrupted', async () => {
+  test('writes the results so far when interrupted', async () => {
     const cwd = makeFolder({
       'class/ann/raft.ts': 'nonsense(;',
       'class/bob/raft.ts': idleRaft('for (;;) { }'),

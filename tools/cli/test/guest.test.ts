@@ -41,7 +41,7 @@ describe('lockstep guest run', () => {
     expect(err).toMatch(/^halted with code 5 /);
   });
 
-  test('2: a file that is no such program', async () => {
+  test("2: a file that isn't a valid program", async () => {
     const file = join(tmpdir(), 'lockstep-no.elf');
     writeFileSync(file, 'no');
     expect(await guestRun(file)).toMatchObject({
@@ -51,7 +51,7 @@ describe('lockstep guest run', () => {
     expect((await guestRun(built('nothing.elf'))).err).toContain('(ENOENT)');
   });
 
-  test('4: a program that waits for a packet, or runs for longer than told', async () => {
+  test('4: a program that waits for a packet, or exceeds its instruction limit', async () => {
     expect((await guestRun(built('echo.machine.elf'))).status).toBe(4);
     const { status, err } = await guestRun(built('compute.machine.elf'), '--instructions', '1000');
     expect([status, err]).toEqual([4, 'still running after 1,000 instructions']);

@@ -9,26 +9,26 @@ import { Progress } from '../src/shared/progress.ts';
 import { run } from '../src/run.ts';
 import { idleRaft, lockstep, makeFolder, quietIo, type Outcome } from './run-cli.ts';
 
-/** Clears the screen, moves the cursor, and turns what follows around. */
+/** Clears the screen, moves the cursor, and reverses the text direction. */
 const HOSTILE = '\u001b[2J\u009b1;1H\u202eevil';
 /** How it is shown. */
 const SHOWN = '␛[2J\u{fffd}1;1H\u{fffd}evil';
 
-/** Nothing of the text does anything but being read. */
+/** Checks that the text has no control characters left. */
 function expectSafe(text: string): void {
   expect(text).toContain('evil');
   expect(visibleLines(text)).toBe(text);
 }
 
 describe('errors', () => {
-  test('quote somebody else so that the quotation can only be read', () => {
+  test('escape any text that they quote', () => {
     const text: string = `x ${HOSTILE}`;
     expect(new UsageError(text).message).toBe(`x ${SHOWN}`);
     const fault = new InternalError(HOSTILE, HOSTILE);
     expect([fault.message, fault.details]).toEqual([SHOWN, HOSTILE]);
   });
 
-  test('that nobody expects do so, too, and so does the file of details', async () => {
+  test('are also escaped if they are unexpected, and so is the file with the details', async () => {
     const said: string[] = [];
     const { io } = quietIo();
     const out = (): void => {
@@ -44,7 +44,7 @@ describe('errors', () => {
   });
 });
 
-test('lines of progress can only be read', () => {
+test('progress lines are escaped', () => {
   const said: string[] = [];
   const io: Io = { ...quietIo().io, err: (text) => void said.push(text) };
   const progress = new Progress(io, HOSTILE);
@@ -88,7 +88,7 @@ describe('code that fails', () => {
     recorded = JSON.parse(readFileSync(join(cwd, FILE), 'utf8')) as Record<string, unknown>;
   });
 
-  /** Replays the failure with other words in its file. */
+  /** Replays the failure after changing the text in its file. */
   function replay(change: object, ...args: string[]): Promise<Outcome> {
     const folder = makeFolder({
       'raft.ts': THROWS,
@@ -97,14 +97,14 @@ describe('code that fails', () => {
     return lockstep(['replay', 'failure.json', '--impl', '.', ...args], { cwd: folder });
   }
 
-  test('is quoted, with its type errors, so that it can only be read', () => {
+  test('is escaped when it is quoted, and so are its type errors', () => {
     expect(tested.status).toBe(1);
     expect(tested.err).toContain('type error');
     expectSafe(tested.err);
     expectSafe(tested.out);
   });
 
-  test('and a file about it, which may be of anybody', async () => {
+  test('is escaped in a failure file, which could come from anyone', async () => {
     const about = { ...(recorded['test'] as object), about: HOSTILE };
     const { status, out, err } = await replay({ seed: HOSTILE, contract: HOSTILE, test: about });
     expect(status).toBe(1);

@@ -34,7 +34,7 @@ describe('the language of the terminal', () => {
     expect(languageOf({}, 'linux', () => 'zh-CN')).toBe('en');
   });
 
-  test('LC_ALL comes first, and what is empty counts as not set', () => {
+  test('LC_ALL comes first, and an empty variable counts as unset', () => {
     expect(languageOf({ LC_ALL: '', LC_MESSAGES: 'zh_CN', LANG: 'en_US' })).toBe('zh-CN');
     expect(languageOf({ LC_ALL: 'C', LANG: 'zh_CN' })).toBe('en');
   });
@@ -45,14 +45,14 @@ test.each(['zh', 'zh_CN', 'zh-cn', 'zh-Hans'])('--lang %s is Chinese', (tag) => 
   expect(languageIn([`--lang=${tag}`, 'labs'])).toBe('zh-CN');
 });
 
-test('the command that runs a failure again speaks the language that was asked for', () => {
+test('the command that replays a failure keeps the chosen language', () => {
   const { io } = quietIo();
   expect(replayCommand({ ...io, languageOption: ' --lang zh-CN' }, 'a b.json')).toMatch(
     / replay 'a b\.json' --lang zh-CN$/,
   );
 });
 
-test('--lang with a language that is not spoken is refused, and those that are spoken are named', async () => {
+test('--lang rejects an unsupported language, and lists the supported ones', async () => {
   const { status, err } = await lockstep(['labs', '--lang', 'zh-TW'], { cwd: makeFolder() });
   expect([status, err]).toEqual([2, expect.stringMatching(/'zh-TW' is invalid.*en, zh-CN/)]);
 });
@@ -67,7 +67,7 @@ test('a new folder has starter and types with Chinese comments, and keeps its na
   expect(existsSync(join(cwd, 'crash/zh-CN'))).toBe(false);
 });
 
-test('a class is graded in Chinese, with the same results, and a student called “crash” stays one', async () => {
+test("a class is graded in Chinese with the same results, and a student called “crash” isn't translated", async () => {
   const cwd = makeFolder({ 'class/crash/raft.ts': '(', 'class/tests/raft.ts': '(' });
   const args = ['grade', 'class', '--lab', 'raft', '--seeds', '1', '--out'];
   await lockstep([...args, 'en'], { cwd });
@@ -81,13 +81,13 @@ test('a class is graded in Chinese, with the same results, and a student called 
 test.each([
   [['tets'], '未知命令“tets”\n（是不是要用 test？）'],
   [['test', 'raft', '--seeds', 'x'], '选项“--seeds <n>”的值“x”无效。必须是正整数。'],
-])('what is wrong with "%s" is said in Chinese', async (args, complaint) => {
+])('the error for "%s" is in Chinese', async (args, complaint) => {
   const { err } = await lockstep([...args, '--lang', 'zh'], { cwd: makeFolder() });
   expect(err).toContain(complaint);
 });
 
 describe('in Chinese', () => {
-  test('are titles, properties with their own names, and sentences with what is in them', () => {
+  test('titles, properties and sentences with values are translated', () => {
     expect(inChinese('Part A: Leader election')).toBe('A 部分：领导者选举');
     expect(inChinese('election safety')).toBe('选举安全性（election safety）');
     expect(inChinese('1 of 2 tests passed, 0.5 of 1.5 points, with 5 seeds (1 to 5).')).toBe(
@@ -95,7 +95,7 @@ describe('in Chinese', () => {
     );
   });
 
-  test('are violations, with their values and the phrases in them', () => {
+  test('violations are translated, including their values and nested phrases', () => {
     const { message, phrase } = RAFT.broken('state machine safety/different', {
       term: 2,
       first: 1,
@@ -108,37 +108,38 @@ describe('in Chinese', () => {
       since: 2107.7,
       restarted: RAFT.say('restarted', {}),
     });
-    // As a file has it.
+    // This is how a file stores it.
     const read = worded(message, JSON.parse(JSON.stringify(phrase)) as Phrase);
     expect(translate(read, 'zh-CN')).toMatch(/^n1 在索引 3 应用了 "a".*n4.*2107\.7 ms.*重启/);
   });
 
-  test('have no space between Chinese and Chinese', () => {
+  test('there is no space between Chinese characters', () => {
     const version = { id: 'kv/version', values: { version: 3 } };
     const read = worded('', { id: 'trace/gives', values: { operation: 'get "k"', answer: version } });
     expect(translate(read, 'zh-CN')).toBe('get "k" 返回版本 3');
   });
 
-  test('is English what another version says', () => {
+  test('a sentence from another version stays English', () => {
     const unknown = worded('n1 hums', { id: 'raft/constructor', values: {} });
     expect(translate(unknown, 'zh-CN')).toBe('n1 hums');
   });
 
-  test('a sentence whose translation needs a value that is gone stays English', () => {
+  test('a sentence stays English if its translation needs a value that no longer exists', () => {
     const changed = worded('version unknown', { id: 'kv/version', values: {} });
     expect(translate(changed, 'zh-CN')).toBe('version unknown');
   });
 
-  test.each(['constructor', 'toString', '__proto__'])('the word %s is no sentence of ours', (word) =>
-    expect(inChinese(word)).toBe(word),
+  test.each(['constructor', 'toString', '__proto__'])(
+    "the word %s isn't mistaken for one of our sentences",
+    (word) => expect(inChinese(word)).toBe(word),
   );
 
-  test('what has no translation stays as it is, however long it is', () => {
+  test('a text without a translation stays unchanged, however long it is', () => {
     const hostile = 'Waited for , in vain. '.repeat(20_000);
     expect(inChinese(`x${hostile}x`)).toBe(`x${hostile}x`);
   });
 
-  test('can be what any judge says, for none puts its own sentence together', () => {
+  test('every judge can be translated, because none builds its own sentences', () => {
     const judges = sourcesIn('labs').concat(sourcesIn('test-harness/simulator/src/judges'));
     const own = judges
       .filter((text) => /\bJudge</.test(text))
@@ -146,14 +147,14 @@ describe('in Chinese', () => {
     expect(own.filter((text) => /\bmessage(:|,| =| \})/.test(text))).toEqual([]);
   });
 
-  test('is the help, whose options are typed as ever', async () => {
+  test("the help is translated, but the option names aren't", async () => {
     const { out } = await lockstep(['test', '--help', '--lang', 'zh-CN'], { cwd: makeFolder() });
     expect(out).toContain('用法： lockstep test');
     expect(out).toMatch(/--[a-z]+ <\w+> +\p{Script=Han}/u);
     expect(out).toMatch(/130 +被中断/);
   });
 
-  test('a run is shown in the language that is asked for, and its hash is the same', async () => {
+  test('a run is shown in the chosen language, and has the same hash', async () => {
     const cwd = makeFolder();
     const args = ['test', 'raft', '--test', 'raft/A/initial-election', '--seed', '1', '--json'];
     const english = await lockstep([...args, 'en.json'], { cwd });

@@ -16,16 +16,16 @@ describe('the launcher in a checkout', () => {
       env: { ...process.env, LOCKSTEP_CACHE: cache },
     });
 
-  it('makes its program once, and anew when the checkout was copied', async () => {
+  it('builds its program once, and again if the checkout was copied', async () => {
     const isMade = expect.stringContaining('building the command line') as string;
     expect((await start()).stderr).toEqual(isMade);
     expect((await start()).stderr).toBe('');
-    // The place of a checkout is in the name of what is known about its program.
+    // The name of the program's index includes the checkout's path.
     renameSync(kept(/\.json$/), join(cache, 'cli-0123456789abcdef.json'));
     expect((await start()).stderr).toEqual(isMade);
   });
 
-  it('does without a place for what the engine has compiled', async () => {
+  it('works without a compile cache', async () => {
     const { stdout } = await start();
     const place = join(kept(/^cli-\w+-\w+$/), 'compiled');
     rmSync(place, { recursive: true, force: true });

@@ -9,7 +9,7 @@ import { bundleCommandLine } from '../bin/checkout.mjs';
 const LAUNCHER = join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs');
 
 describe('the launcher', () => {
-  it('takes nothing from the current folder', async () => {
+  it('loads nothing from the current folder', async () => {
     const evil = `throw new Error('evil');`;
     const cwd = folderOf({
       'tsconfig.json': JSON.stringify({
@@ -26,7 +26,7 @@ describe('the launcher', () => {
     expect(stdout).toMatch(/^Usage: lockstep /);
   });
 
-  it('loads no command but the one that was called', async () => {
+  it('loads only the command that was called', async () => {
     const files = new Map((await bundleCommandLine()).files);
     const loaded = new Set<string>();
     const load = (name = ''): void => {

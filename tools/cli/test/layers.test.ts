@@ -4,12 +4,12 @@ import { describe, expect, test } from 'vitest';
 import { suiteReportSchema, type SuiteReport } from '../src/test/suite-report.ts';
 import { idleRaft, lockstep, makeFolder, ROOT } from './run-cli.ts';
 
-/** A lab on Raft, and one of its tests that is soon over. */
+/** A lab that runs on Raft, and one of its short tests. */
 const LAB = 'kv';
 const TEST = 'kv/B/leader-failure';
 const EXAMPLES = join(ROOT, 'examples/submissions/kv');
 
-/** A folder with a submission's store, and a Raft beside it that elects nobody. */
+/** A folder with a student's store, and a Raft that never elects a leader. */
 function withIdleRaft(example: string): string {
   const folder = makeFolder({ 'mine/raft.ts': idleRaft() });
   cpSync(join(EXAMPLES, example), join(folder, 'mine'), { recursive: true });
@@ -23,7 +23,7 @@ function readReport(folder: string, file: string): SuiteReport {
 describe('lockstep test --with', () => {
   const on = (id: string): string[] => ['test', LAB, '--impl', 'mine', '--with', 'raft=mine', '--test', id];
 
-  test('says that what passes on the reference below is probably wrong below', async () => {
+  test("blames the lower layer if the test passes on that layer's reference", async () => {
     const cwd = withIdleRaft('lanes');
     const { status, out } = await lockstep([...on(TEST), '--seed', '1'], { cwd });
     expect(out).toContain(`✗ ${TEST}`);
@@ -32,7 +32,7 @@ describe('lockstep test --with', () => {
     expect(status).toBe(1);
   });
 
-  test('does not blame what lies below for what fails on the reference, too', async () => {
+  test("doesn't blame the lower layer if the test also fails on its reference", async () => {
     const cwd = withIdleRaft('reads-at-home');
     const { status, out } = await lockstep([...on('kv/B/minority'), '--seed', '1'], { cwd });
     expect(out).toContain('✗ kv/B/minority');
@@ -44,7 +44,7 @@ describe('lockstep test --with', () => {
 describe('lockstep test --patch', () => {
   const UNCONFIRMED = join(ROOT, 'labs/kv/bugs/reads-unconfirmed.json');
 
-  test('puts a bug of a layer into the reference below, and leaves the one above as it is', async () => {
+  test("applies a lower layer's bug to that layer only", async () => {
     const cwd = makeFolder();
     const once = (...more: string[]): Promise<{ status: number | null; out: string }> =>
       lockstep(['test', LAB, '--test', 'kv/D/sleeping-leader', '--seed', '1', ...more], { cwd });
@@ -61,7 +61,7 @@ describe('lockstep test --patch', () => {
     expect(after.layers['raft']?.hash).not.toBe(before.layers['raft']?.hash);
   });
 
-  test('refuses a bug in a layer that the lab does not stand on', async () => {
+  test("refuses a bug in a layer that the lab doesn't use", async () => {
     const { status, err } = await lockstep(['test', 'mapreduce', '--patch', UNCONFIRMED], {
       cwd: makeFolder(),
     });

@@ -21,7 +21,7 @@ function progressWith(workers: number): JobProgress {
   };
 }
 
-test('a job whose workers do not answer says once what may be the reason', () => {
+test("a job whose workers don't respond prints the likely reason once", () => {
   const lines: string[] = [];
   const progress = new MrProgress({ ...quietIo().io, err: (text) => void lines.push(text) });
   const after = (ms: number, workers: number): string[] => {

@@ -18,7 +18,7 @@ test('a job runs on the coordinator and the workers of a submission', async () =
   expect(await count('tokens')).toMatchObject({ status: 0, counts: ['one 1\ntwo 2\n'] });
 });
 
-test('a submission that makes no workers is refused with the reason', async () => {
+test('a submission that creates no workers is refused with the reason', async () => {
   const { status, err } = await count('no-worker');
   expect(status).toBe(2);
   expect(err).toMatch(/The implementation can't be used: .* the functions coordinator and worker\./);

@@ -28,7 +28,7 @@ describe('lockstep mutants', () => {
     expect(again.out).toContain(`0 of ${open.length} mutant`);
   });
 
-  test('tries general tests alone, in a lab that has some', async () => {
+  test('runs only the general tests, if the lab has any', async () => {
     const args = ['mutants', 'raft', '--general', '--file', 'rules.ts', '--sample', '1', '--seeds', '1'];
     const cwd = makeFolder();
     await lockstep([...args, '--json', 'mutants.json'], { cwd });
@@ -38,7 +38,7 @@ describe('lockstep mutants', () => {
     expect([status, err]).toEqual([2, expect.stringContaining('Raft has no general tests.')]);
   });
 
-  test('refuses to go on from a file that no hunt has written', async () => {
+  test("refuses --again with a file that the command didn't write", async () => {
     const cwd = makeFolder();
     const missing = await lockstep(['mutants', 'raft', '--again', 'none.json'], { cwd });
     expect([missing.status, missing.err]).toEqual([2, expect.stringContaining("can't read none.json")]);
@@ -47,13 +47,13 @@ describe('lockstep mutants', () => {
     expect([other.status, other.err]).toEqual([2, expect.stringContaining('lockstep mutants --json')]);
   });
 
-  test('refuses a file that the reference does not have, with the nearest name', async () => {
+  test('refuses an unknown file, and suggests a similar name', async () => {
     const { status, err } = await lockstep(['mutants', 'raft', '--file', 'rule.ts'], { cwd: makeFolder() });
     expect(status).toBe(2);
     expect(err).toContain('rules.ts');
   });
 
-  test('refuses a kind of change that it does not know, with the nearest name', async () => {
+  test('refuses an unknown kind of change, and suggests a similar name', async () => {
     const { status, err } = await lockstep(['mutants', 'raft', '--operator', 'leftout'], {
       cwd: makeFolder(),
     });

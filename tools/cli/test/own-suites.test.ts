@@ -7,7 +7,7 @@ import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 const isFull = process.env['LOCKSTEP_FULL'] === '1';
 const BUG = join(ROOT, 'labs/raft/bugs/log-not-persisted.json');
 
-/** A suite of one test, whose script this is. */
+/** A suite with one test, which runs this script. */
 const suiteWith = (script: string): string => `
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '@lockstep/lab-raft/cluster';
@@ -22,7 +22,7 @@ export default definePart<Cluster>({ id: 'H', title: 'Hidden tests', tests: [one
 `;
 const THROWS = `const nothing: any = undefined; nothing.foo();`;
 
-describe('a suite of one’s own', () => {
+describe('a custom suite', () => {
   test('may be a folder', async () => {
     const cwd = makeFolder({ 'suites/a.ts': suiteWith('') });
     const { status, out } = await lockstep(
@@ -32,7 +32,7 @@ describe('a suite of one’s own', () => {
     expect([status, out]).toEqual([0, expect.stringContaining('raft/H/one')]);
   });
 
-  test('hears what a void run is', async () => {
+  test('gets an explanation of void runs', async () => {
     const suite = suiteWith('').replace('servers: 3,', `servers: 3, situations: { 'a crash': 'always' },`);
     const cwd = makeFolder({ 'a.ts': suite });
     const run = ['test', 'raft', '--suite', 'a.ts', '--part', 'H', '--seed', '1'];
@@ -41,7 +41,7 @@ describe('a suite of one’s own', () => {
     expect(out).toContain('void: no property was violated, but the run never reached the situation');
   });
 
-  test('is named with the line in which its test throws', async () => {
+  test('is reported with the line on which its test throws', async () => {
     const cwd = makeFolder({ 'a.ts': suiteWith(THROWS) });
     const { status, err } = await lockstep(
       ['test', 'raft', '--suite', 'a.ts', '--part', 'H', '--seed', '1'],
@@ -55,7 +55,7 @@ describe('a suite of one’s own', () => {
     ]);
   });
 
-  test('is named where it cannot be loaded, and not those beside it', async () => {
+  test("is reported by name if it can't be loaded, without blaming the others", async () => {
     const cwd = makeFolder({ 'a.ts': suiteWith(''), 'b.ts': `throw new Error('half written');` });
     const { status, err } = await lockstep(['test', 'raft', '--suite', 'a.ts', '--suite', 'b.ts'], { cwd });
     expect([status, err.trim()]).toEqual([2, "lockstep: Can't use b.ts as a suite: half written"]);
@@ -73,9 +73,9 @@ describe('a suite of one’s own', () => {
   });
 });
 
-describe('the suite that is written to begin with', async () => {
+describe('the generated sample suite', async () => {
   const labs = (await discoverLabs()).map(({ id }) => id);
-  test.for(isFull ? labs : ['raft'])('passes as it stands, for %s', async (lab) => {
+  test.for(isFull ? labs : ['raft'])('passes unchanged, for %s', async (lab) => {
     const cwd = makeFolder({});
     await lockstep(['new', lab, 'mine', '--suite'], { cwd });
     const run = ['test', lab, '--suite', 'mine/hidden.ts', '--part', 'H', '--seed', '1'];
@@ -110,7 +110,7 @@ labs:
     return { tests: results.submissions[0].labs[0].tests, exported: exported.out, said: err + out };
   }
 
-  test('take nobody’s points when they do so with the reference, too', async () => {
+  test('cost no points if they also throw on the reference', async () => {
     const { tests, said } = await gradeWith(THROWS);
     expect(tests).toMatchObject([
       { id: 'raft/A/initial-election', status: 'pass' },
@@ -119,7 +119,7 @@ labs:
     expect(said).toContain('because of a problem in the suite');
   });
 
-  test('cost their own points when they do not, and tell students no more than that', async () => {
+  test('otherwise cost only their own points, and students learn no more than that', async () => {
     const patient = (code: string): string =>
       code.replace('{ min: 500, max: 1000 }', '{ min: 8000, max: 9000 }');
     const { tests, exported } = await gradeWith(`cluster.claimants()[0].trim();`, patient);

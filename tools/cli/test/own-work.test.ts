@@ -8,7 +8,7 @@ const TYPED: TestOptions = { seeds: 1, firstSeed: 1, watch: true };
 
 afterEach(() => process.chdir(ROOT));
 
-test('in a course, which has no reference, the work of the student is tested and watched', async () => {
+test("in a course without a reference, the student's work is tested and watched", async () => {
   const [raft] = await discoverLabs('raft');
   if (raft === undefined) throw new Error('there is no lab raft');
   expect(withOwnWork(raft, TYPED)).toEqual(TYPED);

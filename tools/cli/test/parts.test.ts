@@ -19,7 +19,7 @@ describe('names', () => {
     expect(nearest(typed, names)).toEqual(expected);
   });
 
-  test('are all listed when none is near', () => {
+  test('are all listed if none is similar', () => {
     expect(suggest('zebra', names)).toBe('Available: raft, kv, shardkv, mapreduce, primary-backup.');
   });
 });
@@ -56,7 +56,7 @@ describe('choosing tests', () => {
       ...(part === undefined ? {} : { part }),
     }).map(({ id }) => id);
 
-  test('takes a whole id for that test alone', () => {
+  test('matches only that test for a complete id', () => {
     expect(chosen('raft/B/figure-8')).toEqual(['raft/B/figure-8']);
   });
 
@@ -66,7 +66,7 @@ describe('choosing tests', () => {
     expect(() => chosen('raft/A/lection')).toThrow('has no test');
   });
 
-  test('takes a part of an id for all that contain it, and * for anything', () => {
+  test('matches every id that contains the text, with * as a wildcard', () => {
     expect(chosen('figure')).toEqual(['raft/B/figure-8', 'raft/B/figure-8-unreliable']);
     expect(chosen('raft/*/*election')).toEqual(['raft/A/election', 'raft/A/re-election']);
   });
@@ -78,12 +78,12 @@ describe('choosing tests', () => {
     expect(chosen('raft/A/*')).toEqual(['raft/A/election', 'raft/A/re-election']);
   });
 
-  test('knows parts by their letters, in either case', () => {
+  test('selects parts by their letters, in either case', () => {
     expect(chosen(undefined, 'b')).toEqual(['raft/B/figure-8', 'raft/B/figure-8-unreliable']);
     expect(() => chosen('figure', 'A')).toThrow('Raft has no test "figure"');
   });
 
-  test('takes several of each, in the order of the lab', () => {
+  test("accepts several parts and tests, and keeps the lab's order", () => {
     expect(chosen(undefined, 'B,a')).toEqual(chosen());
     expect(chosen('figure-8,raft/A/election')).toEqual([
       'raft/A/election',
@@ -108,7 +108,7 @@ describe('times', () => {
 });
 
 describe('JUnit', () => {
-  test('is XML whatever the code says', () => {
+  test('is valid XML whatever the code prints', () => {
     const report: SuiteReport = {
       version: 'lockstep-test/1',
       lab: 'raft',

@@ -32,7 +32,7 @@ const LAB: LabInfo = {
   parts: Object.entries(PARTS).map(([id, tests]) => ({ id, title: '', tests })),
 };
 
-/** A failing run; without a number of events it has taken its process down. */
+/** A failing run. Without a number of events, it crashed its process. */
 function failing(id: string, seed: string, events?: number, verdict: object = {}): Row {
   const fail = { status: 'fail', kind: 'safety', property: 'agreement', message: 'no', atMs: 1 } as const;
   return {
@@ -58,7 +58,7 @@ function failing(id: string, seed: string, events?: number, verdict: object = {}
   };
 }
 
-/** The failure file of a run, with a recording unless the run took its process down. */
+/** The failure file of a run. It has a recording unless the run crashed its process. */
 function written({ test: id, seed, verdict, traceHash, counters }: Row): WrittenFailure {
   if (verdict.status === 'pass') throw new Error('That run passes.');
   const total = traceHash === '' ? undefined : counters.events;
@@ -85,23 +85,23 @@ function written({ test: id, seed, verdict, traceHash, counters }: Row): Written
   return { failure, file: `.lockstep/failures/${id.replaceAll('/', '-')}-${seed}.json` };
 }
 
-describe('the failure of a test that is recorded', () => {
+describe('the failure that is recorded for a test', () => {
   const tests = Object.values(PARTS).flat();
   const chosen = (...rows: Row[]): string[] =>
     shortestFailures(tests, rows).map(({ test: id, seed }) => `${id} ${seed}`);
 
-  test('is of the seed with the fewest events, and of the earlier one of two that have as many', () => {
+  test('is the seed with the fewest events, or the earlier seed on a tie', () => {
     const rows = ['3', '1', '10', '2'].map((seed) => failing('raft/A/one', seed, seed === '1' ? 90 : 40));
     expect(chosen(...rows)).toEqual(['raft/A/one 2']);
   });
 
-  test('took its process down only if all did', () => {
+  test('is a run that crashed its process only if all runs did', () => {
     const lost = failing('raft/A/one', '1');
     expect(chosen(lost, failing('raft/A/one', '2', 900))).toEqual(['raft/A/one 2']);
     expect(chosen(lost, failing('raft/A/one', '2'))).toEqual(['raft/A/one 1']);
   });
 
-  test('is none when the code says itself that it is not implemented', () => {
+  test("is absent if the code reports that it isn't implemented", () => {
     expect(chosen(failing('raft/A/one', '1', 5, { notImplemented: true }))).toEqual([]);
   });
 });
@@ -141,7 +141,7 @@ describe('the order of a handout', () => {
     expect(order('`raft/B/four` `raft/A/two`')).toEqual(['two', 'one', 'four', 'three']);
   });
 
-  test('is that of the suite if there is no handout', () => {
+  test("is the suite's order if there is no handout", () => {
     expect(order('')).toEqual(['one', 'two', 'three', 'four']);
   });
 });
@@ -182,7 +182,7 @@ describe('the list of further failures', () => {
   const agreement = (id: string, message: string): WrittenFailure =>
     written(failing(id, '1', 5, { property: 'agreement', message }));
 
-  test('says once what differs in numbers and names only, and names each test with its file', () => {
+  test('merges failures that differ only in numbers and names, and lists each test with its file', () => {
     const lines = listed(
       100,
       agreement('raft/A/one', 'n1 applied "x" at index 3'),
@@ -228,7 +228,7 @@ describe('the list of further failures', () => {
     ]);
   });
 
-  test.each([40, 80, 200])('takes two lines of %i columns at the most for what was seen', (columns) => {
+  test.each([40, 80, 200])('uses at most two lines of %i columns for each message', (columns) => {
     const long = 'it waited for a leader that '.repeat(60);
     const lines = listed(columns, agreement('raft/A/one', long), agreement('raft/B/three', `${long}again`));
     const own = lines.slice(2);

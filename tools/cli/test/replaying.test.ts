@@ -8,7 +8,7 @@ import { rowColumns } from '../src/shared/io.ts';
 import { showWindow } from '../src/shared/listing.ts';
 import { lockstep, makeFolder, quietIo, ROOT, writeFiles, type Outcome } from './run-cli.ts';
 
-/** A run whose messages, crashes and elections are worth a look, on any machine the same. */
+/** A run with interesting messages, crashes and elections. It's the same on every machine. */
 const PERSIST = 'raft/C/persist-3';
 const BUG = join(ROOT, 'labs/raft/bugs/log-not-persisted.json');
 const FILE = 'failure.json';
@@ -35,7 +35,7 @@ function timesIn(text: string): number[] {
 }
 
 describe('a window of a replay', () => {
-  test('lists what happens from one time to another, both of them included', async () => {
+  test('lists the events between two times, inclusive', async () => {
     const { status, out } = await replayFile(['--from', '351ms', '--to', '0.91100s']);
     expect(out).toContain('  From 351 ms to 911 ms:');
     const times = timesIn(out);
@@ -46,7 +46,7 @@ describe('a window of a replay', () => {
     expect(status).toBe(1);
   });
 
-  test('begins at 0 when only its end is said, and goes on to the end when only its beginning is', async () => {
+  test('starts at 0 if it has no start, and runs to the end if it has no end', async () => {
     const begin = await replayFile(['--to', '330ms']);
     expect(timesIn(begin.out)[0]).toBe(0);
     expect(Math.max(...timesIn(begin.out))).toBeLessThanOrEqual(330);
@@ -63,7 +63,7 @@ describe('a window of a replay', () => {
     );
   });
 
-  test('takes 500 rows at the most, and says what it leaves out', () => {
+  test('shows at most 500 rows, and says what it leaves out', () => {
     const letters = (i: number): string =>
       String(i).replace(/\d/g, (digit) => 'abcdefghij'.charAt(Number(digit)));
     const trace = Array.from({ length: 2000 }, (_, sequence) => {
@@ -108,7 +108,7 @@ describe('the rows of a listing', () => {
     expect(cut(wide)).toBeLessThan(cut(narrow));
   });
 
-  test('are no wider than 160 columns on a terminal, and than 240 where COLUMNS asks for it', () => {
+  test('are at most 160 columns wide on a terminal, or 240 if COLUMNS asks for more', () => {
     expect(rowColumns({ columns: 120 })).toBe(120);
     expect(rowColumns({ columns: 300 })).toBe(160);
     expect(rowColumns({ columns: 300, hasAskedForColumns: true })).toBe(240);
@@ -116,7 +116,7 @@ describe('the rows of a listing', () => {
 });
 
 describe('shrinking that is interrupted', () => {
-  /** Presses Ctrl-C once, when the output is as it should be. */
+  /** Presses Ctrl-C once, as soon as the expected output appears. */
   async function interrupted(cwd: string, isTime: (text: string) => boolean): Promise<Outcome> {
     let isPressed = false;
     return lockstep(['replay', FILE, '--shrink'], {
@@ -152,7 +152,7 @@ describe('shrinking that is interrupted', () => {
     const errors: string[] = [];
     const err = (line: string): void => {
       errors.push(line);
-      // In this very process, so that no run can come in between.
+      // Run in this process, so that the interrupt arrives before the first run.
       if (errors.length === 1) process.emit('SIGINT');
     };
     expect(await replay({ ...io, err }, join(cwd, FILE), { shrink: true })).toBe(130);
@@ -164,7 +164,7 @@ describe('shrinking that is interrupted', () => {
     expect(existsSync(join(cwd, 'failure.shrunk.json'))).toBe(false);
   });
 
-  test('ends at once when Ctrl-C is pressed again, which one key press passed on twice is not', async () => {
+  test('exits immediately on a second Ctrl-C, but not if one key press is delivered twice', async () => {
     const exit = vi.spyOn(process, 'exit').mockImplementation(() => undefined as never);
     let now = 0;
     const pressAt = (ms: number): void => {

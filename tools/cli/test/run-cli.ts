@@ -25,13 +25,13 @@ export interface Outcome {
 /** How a command is run. */
 export interface RunOptions {
   readonly cwd: string;
-  /** All variables that the command sees, beside PATH, HOME and CI. */
+  /** The command's environment variables, in addition to PATH, HOME and CI. */
   readonly env?: Readonly<Record<string, string>>;
-  /** Told what has been written so far, each time when there is more, and how to press Ctrl-C. */
+  /** Called whenever there is new output, with all output so far and a function that presses Ctrl-C. */
   readonly onOutput?: (text: string, interrupt: () => void) => void;
 }
 
-/** The bundler's own process, which stays in the folder where it was started: that of a test is soon gone. */
+/** Start the bundler's process now. It keeps its first working directory, and a test's folder is soon deleted. */
 const bundlerHere = transform('');
 
 /**
@@ -70,7 +70,7 @@ export async function lockstep(args: readonly string[], options: RunOptions): Pr
   }
 }
 
-/** Other tests have the other cores: a command starts no more children than one. */
+/** Limits a command to one child process, because other tests are using the other cores. */
 function onOneCore(): { readonly restore: () => void } {
   const cores = vi.spyOn(os, 'availableParallelism').mockReturnValue(1);
   syncBuiltinESMExports();
@@ -81,7 +81,7 @@ function onOneCore(): { readonly restore: () => void } {
   return { restore };
 }
 
-/** Runs the real binary, as a process of its own. */
+/** Runs the real binary in a separate process. */
 export function lockstepProcess(args: readonly string[], options: RunOptions): Promise<Outcome> {
   const child = spawn(process.execPath, [BINARY, ...args], { cwd: options.cwd, env: variablesFor(options) });
   const text = new Written(options, () => child.kill('SIGINT'));
@@ -111,7 +111,7 @@ class Written {
   }
 }
 
-/** A folder of its own for a test, with these files. */
+/** Creates a temporary folder with these files. */
 export function makeFolder(files: Readonly<Record<string, string>> = {}): string {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-cli-'));
   writeFiles(folder, files);
@@ -126,7 +126,7 @@ export function writeFiles(folder: string, files: Readonly<Record<string, string
   }
 }
 
-/** A Raft that elects nobody, whatever happens before it returns. */
+/** A Raft that runs the given code at startup, and never elects a leader. */
 export function idleRaft(before = ''): string {
   return `import type { RaftFactory } from '@lockstep/api';
 const makeRaft: RaftFactory = (host) => {
@@ -138,7 +138,7 @@ export default makeRaft;
 `;
 }
 
-/** A page without colours that keeps what is written on it, a line an item. */
+/** A fake terminal without colours that records each line of output. */
 export function quietIo(columns = 110): { readonly io: Io; readonly said: string[] } {
   const said: string[] = [];
   const keep = (text: string): string => text;

@@ -38,7 +38,7 @@ describe('lockstep --help', () => {
 });
 
 describe('lockstep labs', () => {
-  test('lists labs, parts and tests with their points, for people and for programs', async () => {
+  test('lists labs, parts and tests with their points, as text and as JSON', async () => {
     const cwd = makeFolder();
     const [forPeople, forPrograms] = [
       await lockstep(['labs'], { cwd }),
@@ -75,7 +75,7 @@ describe('lockstep test', () => {
     expect(Number(drawn.seeds[0])).toBeGreaterThan(5);
   });
 
-  test('splits a long run: seeds from any first one on are the same as in one go', async () => {
+  test('can split a long run: starting at a later seed gives the same runs', async () => {
     const cwd = makeFolder();
     const run = async (file: string, ...seeds: string[]): Promise<SuiteReport> => {
       await lockstep(['test', 'raft', '--test', ELECTION, ...seeds, '--json', file], { cwd });
@@ -87,7 +87,7 @@ describe('lockstep test', () => {
     expect(rest.tests[0]?.runs).toEqual(whole.tests[0]?.runs.slice(2));
   });
 
-  test('gives the same trace hashes in another process, and beside other tests', async () => {
+  test('gives the same trace hashes in another process, and alongside other tests', async () => {
     const cwd = makeFolder();
     const run = async (file: string, tests: string): Promise<SuiteReport> => {
       await lockstep(['test', 'raft', '--test', tests, '--seed', '7', '--json', file], { cwd });
@@ -99,7 +99,7 @@ describe('lockstep test', () => {
     expect(beside.tests.length).toBeGreaterThan(1);
   });
 
-  test('colours only what a terminal shows', async () => {
+  test('uses colours only on a terminal', async () => {
     const labs = async (env: Readonly<Record<string, string>>): Promise<string> =>
       (await lockstep(['labs'], { cwd: makeFolder(), env })).out;
     expect(await labs({ FORCE_COLOR: '1' })).toContain(ESCAPE);
@@ -110,7 +110,7 @@ describe('lockstep test', () => {
     const cwd = makeFolder({ 'raft.ts': idleRaft() });
     let hasChanged = false;
     const args = ['test', 'raft', '--impl', '.', '--test', ELECTION, '--seeds', '1', '--watch'];
-    // What it writes itself is no change.
+    // The command's own output files don't count as a change.
     args.push('--json', 'results.json');
     const { status, out } = await lockstep(args, {
       cwd,
@@ -127,7 +127,7 @@ describe('lockstep test', () => {
     expect(status).toBe(130);
   });
 
-  test('shows nothing of a run whose code is changed meanwhile', async () => {
+  test('discards a run if its code changes in the meantime', async () => {
     const cwd = makeFolder({ 'raft.ts': idleRaft('for (;;);') });
     let hasChanged = false;
     const args = ['test', 'raft', '--impl', '.', '--test', ELECTION, '--seeds', '1', '--watch'];
@@ -148,7 +148,7 @@ describe('lockstep test', () => {
 });
 
 describe('lockstep test --reached', () => {
-  test('lists the lines that no run has executed, also of what nothing uses', async () => {
+  test('lists the lines that no run executed, including those in unused files', async () => {
     const unused = 'function spare(): number {\n  return 1;\n}\n';
     const cwd = makeFolder({ 'raft.ts': `${idleRaft()}${unused}` });
     const args = ['test', 'raft', '--impl', '.', '--test', ELECTION, '--seed', '1', '--reached'];
@@ -157,14 +157,14 @@ describe('lockstep test --reached', () => {
     expect(out).toContain(`Lines that no run executed:\n  raft.ts: ${line}\n`);
   });
 
-  test('breaks its list where the terminal ends', () => {
+  test("wraps its list at the terminal's width", () => {
     const lines = [1, 5, 12].map((from) => ({ file: 'raft.ts', from, to: from + 2 }));
     expect(listLines(lines, 100)).toEqual(['  raft.ts: 1-3, 5-7, 12-14']);
     expect(listLines(lines, 20)).toEqual(['  raft.ts: 1-3, 5-7,', '    12-14']);
   });
 });
 
-test('the failure of a hang shows what had happened before, and how to stop it there', async () => {
+test('the failure of a hang shows the events before it, and how to stop at that point', async () => {
   const impl = makeFolder({ 'raft.ts': idleRaft("host.log.info('here it comes'); for (;;);") });
   const labs = await discoverLabs();
   const loaded = await loadImplementation(labs, findLab(labs, 'raft'), { impl });
@@ -202,7 +202,7 @@ describe('a test that fails', () => {
     recorded = JSON.parse(readFileSync(join(cwd, FILE), 'utf8')) as typeof recorded;
   });
 
-  /** Replays the failure, with something else in its file, or with other code. */
+  /** Replays the failure with a changed file or with other code. */
   function replay(change: object, code = CODE): Promise<Outcome> {
     const cwd = makeFolder({ 'raft.ts': code, [FILE]: JSON.stringify({ ...recorded, ...change }) });
     return lockstep(['replay', FILE], { cwd });
@@ -231,12 +231,12 @@ describe('a test that fails', () => {
     expect(outcome.out).toMatch(/^ {11}╳ crash {3}▲ boot$/m);
   });
 
-  test('warns of type errors, and runs the tests all the same', () => {
+  test('warns about type errors, but still runs the tests', () => {
     expect(outcome.err).toContain('1 type error in . (the tests run anyway):');
     expect(outcome.err).toMatch(/raft\.ts:8:7: Type 'string' is not assignable to type 'number'/);
   });
 
-  test('is the same run when it is replayed, which says so when the code has changed', async () => {
+  test('replays as the same run, and reports if the code has changed', async () => {
     const again = await replay({});
     expect(again.out).toContain('the same as when it was recorded');
     expect(again.status).toBe(1);
@@ -245,11 +245,11 @@ describe('a test that fails', () => {
     expect(changed.out).toContain('no longer the same');
   });
 
-  test('may have been recorded on another major of Node, and its replay says so', async () => {
+  test('may come from another major version of Node, and its replay says so', async () => {
     expect((await replay({ nodeMajor: 18 })).err).toContain('was recorded on Node 18');
   });
 
-  test('may become another run where the harness or the suite is another one, which is no fault', async () => {
+  test('may replay differently after the harness or the suite has changed, without an internal error', async () => {
     const traceHash = '0123456789abcdef';
     expect((await replay({ traceHash })).status).toBe(3);
     const { status, out, err } = await replay({ traceHash, runIdentity: 'node 20 of an earlier state' });
@@ -260,7 +260,7 @@ describe('a test that fails', () => {
 });
 
 describe('lockstep new', () => {
-  test('makes a folder to work in, and overwrites nothing', async () => {
+  test('creates a work folder, and overwrites nothing', async () => {
     const cwd = makeFolder({ 'mine/raft.ts': idleRaft() });
     const fresh = await lockstep(['new', 'raft', 'work'], { cwd });
     expect(fresh.out).toContain('Added to work: raft.ts');

@@ -7,11 +7,11 @@ import { idleRaft, lockstep, makeFolder } from './run-cli.ts';
 const hashesIn = (file: string): (string | undefined)[] =>
   suiteReportSchema.parse(JSON.parse(readFileSync(file, 'utf8'))).tests.map(({ runs }) => runs[0]?.traceHash);
 
-/** One test of each lab, and with one seed. */
+/** One test from each lab, with one seed. */
 const FEW = ['--test', 'slow', '--seeds', '1'];
 
 describe('lockstep test with several labs', () => {
-  test('shows the suites in order, each as for one lab alone, with a report for each', async () => {
+  test('shows the suites in order, each with its own report', async () => {
     const cwd = makeFolder();
     const files = ['--json', 'r.json', '--junit', 'r.xml'];
     const { status, out } = await lockstep(['test', 'raft', 'mapreduce', ...FEW, ...files], { cwd });
@@ -25,7 +25,7 @@ describe('lockstep test with several labs', () => {
       expect(existsSync(join(cwd, file)), file).toBe(true);
   });
 
-  test('takes the work on each once, from its folder, and fails when one of them does', async () => {
+  test("reads each lab's work once from its folder, and fails if one lab fails", async () => {
     const cwd = makeFolder({
       'work/raft/raft.ts': idleRaft(),
       'work/mapreduce/mapreduce.ts': 'export default 1;',
@@ -39,7 +39,7 @@ describe('lockstep test with several labs', () => {
     expect(bailed.out).toMatch(/^mapreduce +not run$/m);
   });
 
-  test('shows what the others come to when the work on one cannot be run', async () => {
+  test("shows the results of the other labs if one can't be run", async () => {
     const cwd = makeFolder({
       'work/raft/raft.ts': 'let x = ;',
       'work/mapreduce/mapreduce.ts': 'export default 1;',

@@ -4,14 +4,14 @@ import { describe, expect, test } from 'vitest';
 import { suiteReportSchema, type SuiteReport } from '../src/test/suite-report.ts';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 
-/** A test of the store that is soon over. */
+/** A short test of the store. */
 const TEST = ['test', 'kv', '--test', 'kv/B/basic', '--seed', '1', '--json', 'report.json'];
 
 const layerOf = (cwd: string): SuiteReport['layers'][string] | undefined =>
   suiteReportSchema.parse(JSON.parse(readFileSync(join(cwd, 'report.json'), 'utf8'))).layers['raft'];
 
 describe('another replicated log below the store', () => {
-  test('is the reference of a lab with the same contract, by its name', async () => {
+  test('can be the reference of a lab with the same contract', async () => {
     const cwd = makeFolder();
     expect(await lockstep(TEST, { cwd })).toMatchObject({ status: 0 });
     const raft = layerOf(cwd);
@@ -19,7 +19,7 @@ describe('another replicated log below the store', () => {
     expect(layerOf(cwd)?.hash).not.toBe(raft?.hash);
   });
 
-  test('is a folder with the entry file of such a lab, and a folder goes before a name', async () => {
+  test("can be a folder with such a lab's entry file, which takes precedence over a lab name", async () => {
     const cwd = makeFolder();
     cpSync(join(ROOT, 'labs/zab/starter'), join(cwd, 'paxos'), { recursive: true });
     const { status, out } = await lockstep([...TEST, '--with', 'raft=paxos'], { cwd });

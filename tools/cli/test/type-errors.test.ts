@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { namesWhatIsMissing } from '../src/test/typecheck.ts';
 
-test('a type error is told apart that is about what the code will not find', () => {
+test('a type error about a name that is missing at run time is recognized', () => {
   expect(namesWhatIsMissing("raft.ts:9:5: Cannot find name 'URL': it isn’t available here.")).toBe(true);
   expect(namesWhatIsMissing("raft.ts:1:9: Property 'draw' does not exist on type 'Console'.")).toBe(true);
   expect(namesWhatIsMissing("raft.ts:8:7: Type 'string' is not assignable to type 'number'.")).toBe(false);

@@ -21,7 +21,7 @@ async function errorsOf(files: Readonly<Record<string, string>>): Promise<string
   return typeErrors(folder, { entry: 'raft.ts' } as LabInfo);
 }
 
-/** Labs whose suites import from most others; a full run takes all. */
+/** The labs whose suites import from the most other labs. A full run checks all labs. */
 const IMPORTING = ['paxos', 'shardkv'];
 
 test('the first hidden test of each lab has all of its types', async () => {
@@ -52,7 +52,7 @@ describe('the type check of a submission', () => {
     ]);
   });
 
-  test('says the same of the same code again, and something else once it has changed', async () => {
+  test('gives the same result for the same code, and a new one after a change', async () => {
     const wrong = { 'raft.ts': `export const n: number = 'one';` };
     const first = await errorsOf(wrong);
     expect(first).toHaveLength(1);
@@ -60,7 +60,7 @@ describe('the type check of a submission', () => {
     expect(await errorsOf({ 'raft.ts': `export const n: number = 1;` })).toEqual([]);
   });
 
-  test('opens nothing else that a file names, and quotes nothing of it', async () => {
+  test("doesn't open or quote any outside file that the code refers to", async () => {
     writeFileSync(join(outside, 'secret.json'), '{ "canary": 1 }');
     writeFileSync(join(outside, 'secret.d.ts'), 'declare const secret: { canary: 1 };');
     const errors = await errorsOf({
@@ -77,7 +77,7 @@ describe('the type check of a submission', () => {
     expect(errors.join('\n')).not.toContain('canary');
   });
 
-  test('advises nobody to install what would not help', async () => {
+  test("doesn't suggest installing packages that wouldn't help", async () => {
     expect(await errorsOf({ 'raft.ts': 'export default process.env;' })).toEqual([
       "raft.ts:1:16: Cannot find name 'process': it isn’t available here.",
     ]);

@@ -9,7 +9,7 @@ describe('what people type', () => {
     ["Jane's work", 'darwin', String.raw`'Jane'\''s work'`],
     [String.raw`work\raft`, 'win32', 'work/raft'],
     [String.raw`C:\Users\Jane Doe\raft`, 'win32', '"C:/Users/Jane Doe/raft"'],
-  ] as const)('%s is printed for a shell of %s as %s', (path, platform, word) => {
+  ] as const)('%s is quoted for a %s shell as %s', (path, platform, word) => {
     expect(shellWord(path, platform)).toBe(word);
   });
 
@@ -17,7 +17,7 @@ describe('what people type', () => {
     expect(wordsOf(list)).toEqual(['raft', 'kv']);
   });
 
-  test('real processes are refused on Windows, with what to do instead', () => {
+  test('real processes are refused on Windows, with an alternative', () => {
     expect(() => demandUnix('win32')).toThrow('use WSL');
     expect(() => demandUnix('darwin')).not.toThrow();
   });

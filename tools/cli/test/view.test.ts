@@ -19,7 +19,7 @@ beforeAll(async () => {
   page = readFileSync(join(cwd, FILE.replace('.json', '.html')), 'utf8');
 });
 
-test('a failure is listed from its cause on, beside its page', () => {
+test('a failure is listed starting from its cause, along with its page', () => {
   expect(said).toMatch(/n3→n2 \S+: votes for n3 in term 3/);
   expect(said).toMatch(/n2 crash/);
   expect(said).toMatch(/n1→n2 \S+: votes for n1 in term 3/);
@@ -27,7 +27,7 @@ test('a failure is listed from its cause on, beside its page', () => {
   expect(page).toContain('<!doctype html>');
 });
 
-test('view runs a failure again and writes its page where it is told to', async () => {
+test('view replays a failure and writes its page to the given path', async () => {
   const cwd = makeFolder({ [FILE]: recorded });
   const { status, out } = await lockstep(['view', FILE, '--out', 'page.html'], { cwd });
   expect(out).toBe('Wrote the page to page.html\n');
@@ -35,7 +35,7 @@ test('view runs a failure again and writes its page where it is told to', async 
   expect(status).toBe(0);
 });
 
-test('a served run can be changed by those who have its address, and is kept as a failure file', async () => {
+test('a served run can be changed by anyone with its address, and saved as a failure file', async () => {
   const cwd = makeFolder({ [FILE]: recorded });
   const ask = async (address: string, overrides: object): Promise<string> => {
     const { origin, searchParams } = new URL(address);
@@ -65,7 +65,7 @@ test('a served run can be changed by those who have its address, and is kept as 
   expect(again.out).toContain('the same as when it was recorded');
 });
 
-test('the code that failed is run again though its folder has changed since, or is gone', async () => {
+test('the code that failed can be replayed after its folder has changed or been deleted', async () => {
   const work = 'work/raft/raft.ts';
   const broken = `export default (): never => { throw new Error('first version'); };`;
   const cwd = makeFolder({ [work]: broken });

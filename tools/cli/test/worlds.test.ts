@@ -4,7 +4,7 @@ import type { Row } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 import { ROOT } from './run-cli.ts';
 
-/** Two clients and few values: the results of writes are most of what a server holds. */
+/** With two clients and few values, most of a server's state is the results of writes. */
 const SMALL = {
   isCompacted: true,
   world: {
@@ -30,7 +30,7 @@ const SMALL = {
   seeds: [1, 2, 3, 4, 5],
 };
 
-test('a store may keep a result of every write that a clerk had under way', async () => {
+test('a store may keep the result of every write that a clerk had in flight', async () => {
   const labs = await discoverLabs();
   const [kv, raft] = ['kv', 'raft'].map((wanted) => labs.find(({ id }) => id === wanted));
   if (kv === undefined || raft === undefined) throw new Error('a lab is missing');

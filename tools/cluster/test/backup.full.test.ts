@@ -7,7 +7,7 @@ import { Clusters } from './support/clusters.ts';
 const clusters = new Clusters();
 const { folder } = clusters;
 
-test('a cluster begins with the backup of another, and goes on from there at each start', async () => {
+test("a cluster starts from another cluster's backup, and keeps its later writes across restarts", async () => {
   const backups = [join(folder, 'first.backup'), join(folder, 'second.backup')] as const;
   const first = await clusters.start('first');
   await first.redis.set('x', 'in the backup');
@@ -30,7 +30,7 @@ test('a cluster begins with the backup of another, and goes on from there at eac
   expect([await third.redis.get('x'), await third.redis.get('n')]).toEqual(['in the backup', '3']);
 });
 
-test('a backup of a sharded store has all of a transaction, or nothing', async () => {
+test('a backup of a sharded store has all of a transaction or none of it', async () => {
   const size: Size = { system: 'shardkv', servers: 1, groups: 2 };
   const { redis, at, stop } = await clusters.start('accounts', size);
   const accounts = Array.from({ length: 6 }, (_, n) => `account-${n}`);

@@ -16,7 +16,7 @@ const { folder } = clusters;
 const file = join(folder, 'first.backup');
 let firstAt: Started['at'] = { host: '127.0.0.1', port: 0 };
 
-test('a cluster begins with the backup of another, or where a standby has followed it to', async () => {
+test("a cluster starts from a backup, or from a standby's folder", async () => {
   const first = await clusters.start('first');
   firstAt = first.at;
   await first.redis.set('x', 'in the backup');
@@ -34,7 +34,7 @@ test('a cluster begins with the backup of another, or where a standby has follow
   expect([await standby.redis.get('x'), await standby.redis.incr('n')]).toEqual(['too late', 2]);
 });
 
-test('a standby can be ended while the cluster does not answer', async () => {
+test("a standby can be stopped while the cluster isn't responding", async () => {
   const silent = createServer().listen(0, '127.0.0.1');
   clusters.opened(() => silent.close());
   await once(silent, 'listening');
@@ -45,7 +45,7 @@ test('a standby can be ended while the cluster does not answer', async () => {
   await followCluster({ at: { host: '127.0.0.1', port }, data, signal: stop.signal });
 });
 
-test('a recording is kept while it is read, however often others are made', async () => {
+test('a recording is kept while it is being read, however many others are made', async () => {
   let service: Partial<BackupRpc> = {};
   const scope = { serve: (given: object) => void (service = given) };
   const host = { clock: { now: () => 0, after: () => undefined }, scope: () => scope } as unknown as Host;
@@ -58,7 +58,7 @@ test('a recording is kept while it is read, however often others are made', asyn
   expect(service.read?.({ id: pins[0]?.id ?? 0, offset: 1 })).toEqual(new Uint8Array([2]));
 });
 
-test('what is damaged, no backup, or of something else is refused', async () => {
+test("a damaged file, a file that isn't a backup, and a backup of another system are refused", async () => {
   const bytes = readFileSync(file);
   const refusals: readonly (readonly [Buffer, string])[] = [
     [bytes.subarray(0, -70), 'is damaged: it has'],

@@ -44,7 +44,7 @@ test('a store survives the death of its leader, and of all its processes', async
   await expect(new RunningCluster(data, others).ready()).rejects.toThrow('has the data of another cluster');
 });
 
-test('a store that other machines could reach needs a password', async () => {
+test('a store that other machines can reach needs a password', async () => {
   const run = runCluster({
     system: 'kv',
     servers: 1,
@@ -58,7 +58,7 @@ test('a store that other machines could reach needs a password', async () => {
   );
 });
 
-test('code that fails at each start ends the cluster, with its last words', async () => {
+test('code that crashes at every start stops the cluster, which shows its error', async () => {
   const code = await referenceCode('kv', 'raft');
   const js = 'var __lockstepExports = { default: () => { throw new Error("not written yet") } };';
   const broken = {
@@ -73,7 +73,7 @@ test('code that fails at each start ends the cluster, with its last words', asyn
   });
 });
 
-test('a sharded store is one store to its clients', async () => {
+test('a sharded store looks like a single store to its clients', async () => {
   const size = { system: 'shardkv', servers: 1, groups: 2, isEmbedded: false } as const;
   const { cluster, redis } = await clusters.start('sharded', size);
   const keys = Array.from({ length: 8 }, (_, n) => `key-${n}`);

@@ -30,7 +30,7 @@ function cutsOf(calls: string[], restarts: number[] = []): Cuts {
   return new Cuts({ clock: { sleep }, groups: GROUPS, peer, settle });
 }
 
-test('several groups are recorded where each has come furthest, while all their servers are still', async () => {
+test('each group is recorded on its most up-to-date server, while all servers are on hold', async () => {
   const calls: string[] = [];
   const pins = await cutsOf(calls).take();
   expect(pins.map(({ server }) => server)).toEqual(['b', 'c']);
@@ -39,7 +39,7 @@ test('several groups are recorded where each has come furthest, while all their 
   );
 });
 
-test('a backup begins again when a server was restarted, which may have forgotten what it had told', async () => {
+test('a backup starts over if a server restarts, because it may have lost what it reported', async () => {
   const calls: string[] = [];
   await cutsOf(calls, [1, 0]).take();
   expect(calls.filter((call) => call === 'settle')).toHaveLength(2);

@@ -58,7 +58,7 @@ async function expectOnBoth(...steps: Step[]): Promise<void> {
 
 const WRONG_TYPE = 'WRONGTYPE Operation against a key holding the wrong kind of value';
 
-test('the data of release eecf59b6 opens whole, and takes every command', async () => {
+test('the data of release eecf59b6 opens intact, and supports every command', async () => {
   await expectOnBoth(
     ['GET old-count', '5'],
     ['GET old-number', '40'],

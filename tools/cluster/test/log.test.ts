@@ -4,7 +4,7 @@ import { Clusters } from './support/clusters.ts';
 const clusters = new Clusters();
 const LOG = { system: 'raft', servers: 3 } as const;
 
-test('a log does as the examples in the documentation of Redis for lists', async () => {
+test('a log matches the list examples in the Redis documentation', async () => {
   const { redis, stop } = await clusters.start('log', LOG);
   expect([await redis.llen('mylist'), await redis.lrange('mylist', 0, -1)]).toEqual([0, []]);
   expect([await redis.rpush('mylist', 'one'), await redis.rpush('mylist', 'two', 'three')]).toEqual([1, 3]);

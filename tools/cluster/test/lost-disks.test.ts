@@ -9,7 +9,7 @@ import type { Settings } from '../src/messages.ts';
 const data = mkdtempSync(join(tmpdir(), 'lockstep-lost-'));
 afterAll(() => rmSync(data, { recursive: true, force: true }));
 
-test('an empty disk is used only when all the others have applied a command of a term without its votes', () => {
+test('an empty disk is used only after all other servers have applied a command from a later term', () => {
   const group = { name: 'the store', servers: ['n1', 'n2', 'n3'] };
   const statuses = new Map<string, ServerStatus>();
   const done: string[] = [];

@@ -8,7 +8,7 @@ import type { RunningCluster } from './support/running-cluster.ts';
 
 const clusters = new Clusters();
 
-test('a node goes on with its disk, and is refused without: nobody knows any more whom it voted for', async () => {
+test('a node can rejoin with its disk, but not without it, because it has forgotten its votes', async () => {
   const [m1, m2, m3] = await findFreeAddresses(3);
   const peers = { m1, m2, m3 } as Machines['peers'];
   const start = (node: string, folder = node): Promise<RunningCluster> =>

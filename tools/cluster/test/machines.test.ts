@@ -7,7 +7,7 @@ import { Clusters } from './support/clusters.ts';
 const clusters = new Clusters();
 const LOOPBACK = { host: '127.0.0.1', port: 7000 };
 
-test('nodes that were started one by one are one store, at the port of each', async () => {
+test("nodes that start separately form one store, which is available on every node's port", async () => {
   const [n1 = LOOPBACK, n2 = LOOPBACK] = await findFreeAddresses(2);
   const [first, second] = await Promise.all(
     ['n1', 'n2'].map((node) => {
@@ -28,7 +28,7 @@ test.each<[string, Partial<Machines>]>([
   ['n1 is not among the peers (n3)', { peers: { n3: LOOPBACK } }],
   ['"../n2" is not a valid node name', { peers: { n1: LOOPBACK, '../n2': LOOPBACK } }],
   ['has 5 characters, but needs at least 16', { secret: 'short' }],
-])('what cannot be, or not safely, is refused: %s', async (reason, machines) => {
+])('an invalid or unsafe configuration is refused: %s', async (reason, machines) => {
   const run = runCluster({
     system: 'kv',
     servers: 2,

@@ -34,7 +34,7 @@ async function start() {
 const between = (from: number, to: number): number[] =>
   Array.from({ length: to - from + 1 }, (_, n) => from + n);
 
-test('a recording has the last snapshot and all that follows it, or only what somebody does not know', async () => {
+test('a recording has the last snapshot and all later entries, or only those that the reader lacks', async () => {
   const { above, recorded, append, bring } = await start();
   append(1, 3_000);
   expect(recorded()).toEqual(between(1, 3_000));

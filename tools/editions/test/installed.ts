@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { z } from 'zod';
 
-/** Installing and building take their time on a busy machine; a quiet one needs a tenth of this. */
+/** Installing and building are slow on a busy machine. An idle machine needs a tenth of this time. */
 export const TIMEOUT_MS = 600_000;
 
 /** An empty folder outside of the checkout. */
@@ -18,7 +18,7 @@ export interface Ended {
   readonly output: string;
 }
 
-/** Runs a program to its end, without anything of this process's environment that could lead it into the checkout. */
+/** Runs a program until it exits. Environment variables that point to the checkout are removed. */
 export function run(cwd: string, command: string, args: readonly string[], env = {}): Promise<Ended> {
   const { PATH, HOME } = process.env;
   const child = spawn(command, args, { cwd, env: { PATH, HOME, ...env }, stdio: ['ignore', 'pipe', 'pipe'] });
@@ -30,7 +30,7 @@ export function run(cwd: string, command: string, args: readonly string[], env =
   });
 }
 
-/** Projects as they were installed, by their packages. */
+/** The installed projects, keyed by their packages. */
 const installed = new Map<string, Promise<string>>();
 
 /** A project with these packages in it. They are installed once, and copied for each further project. */
@@ -57,7 +57,7 @@ export async function install(folder: string, ...packages: readonly string[]): P
 
 /** Calls the command that the project has installed. */
 export function lockstep(cwd: string, ...args: readonly string[]): Promise<Ended> {
-  // What npx runs; by itself it takes longer than many a command.
+  // Run the script directly, because npx alone takes longer than many commands.
   return run(cwd, join(cwd, 'node_modules/.bin/lockstep'), args);
 }
 

@@ -38,10 +38,10 @@ test('the package needs exact versions', () => {
   for (const version of Object.values(manifest.dependencies)) expect(version).toMatch(/^\d+\.\d+\.\d+$/);
 });
 
-test('other package managers, which would install a part of a checkout, are told to leave it to npm', () => {
+test('other package managers, which would install only part of a checkout, are told to use npm', () => {
   expect(manifest.packageManager).toMatch(/^npm@/);
 });
 
-test('this version of Node is one whose traces are known', () => {
+test('this version of Node is known to give the same traces', () => {
   expect(COMPARED_MAJORS).toContain(Number(process.versions.node.split('.')[0]));
 });

@@ -24,7 +24,7 @@ beforeAll(async () => {
 }, TIMEOUT_MS);
 
 describe('the package, installed in an empty folder', { timeout: TIMEOUT_MS }, () => {
-  it('makes work, tests it, and runs a failure again, and writes nothing beside itself', async () => {
+  it('creates and tests a work folder and replays a failure, without writing to its own folder', async () => {
     const project = await projectWith(tarball);
     const before = stateOf(join(project, 'node_modules/lockstep'));
     expect((await run(project, 'npx', ['--no-install', 'lockstep', 'new', 'raft'])).output).toContain(
@@ -63,8 +63,8 @@ describe('the package, installed in an empty folder', { timeout: TIMEOUT_MS }, (
     expect(stateOf(join(project, 'node_modules/lockstep'))).toEqual(before);
   });
 
-  // npm installs all that a checkout needs first, which takes longer than everything else here.
-  it('is the same that npm makes of the git URL, for scripts, too', async () => {
+  // npm first installs all dependencies of a checkout, which takes longer than everything else here.
+  it('works the same when installed from the git URL, including in scripts', async () => {
     const project = await projectWith(`git+file://${REPO_ROOT}`);
     copyExample('raft/async-loops', join(project, 'mine'));
     const test = 'lockstep test raft --impl mine --part A --seeds 1 --json results.json';
@@ -100,7 +100,7 @@ console.log(verdict, typeof wrong);`,
 });
 
 describe('a course', { timeout: TIMEOUT_MS }, () => {
-  it('has starters that fail, takes correct work, and holds nothing of its references', async () => {
+  it('has failing starters, accepts correct work, and contains none of its references', async () => {
     const teacher = await projectWith(tarball);
     const made = await lockstep(teacher, 'course', 'course', '--labs', 'raft,kv');
     expect(made).toMatchObject({ status: 0 });
@@ -136,7 +136,7 @@ describe('a course', { timeout: TIMEOUT_MS }, () => {
     expect(found).toEqual([]);
   });
 
-  it('is brought up to date without a change to the work in it', async () => {
+  it('is updated without changing the work in it', async () => {
     const teacher = await projectWith(tarball);
     await lockstep(teacher, 'course', 'course', '--labs', 'raft');
     const work = join(teacher, 'course/work/raft/raft.ts');
@@ -173,12 +173,12 @@ function programsIn(course: string): string[] {
     .map((path) => basename(path));
 }
 
-/** Lines of compiled references that say something, as a package would have them. */
+/** Distinctive lines of the compiled references, as they would appear in a package. */
 function referenceLines(...labs: readonly string[]): string[] {
   return labs.flatMap((lab) => {
     const file = join(REPO_ROOT, `dist/programs/reference-${lab}.json`);
     const { js } = JSON.parse(readFileSync(file, 'utf8')) as { js: string };
-    // What comes before are the bundler's own helpers.
+    // Everything before this is the bundler's own helpers.
     const [, own = ''] = js.split('var __toCommonJS');
     const lines = own
       .split('\n')

@@ -370,7 +370,7 @@ describe('a folder that contains the class folder and its lists', () => {
   });
 
   test.each([['submissions.zip'], ['submissions (1).zip']])(
-    'is that class though %s lies there still',
+    'is that class even if %s is still there',
     async (zip) => {
       const files = ['doejane_1_11_toy.ts', 'roebob_2_12_toy.ts', 'roebob_2_13_toy.ts'];
       put(zip, makeZip(files.map((name) => ({ ...ENTRY, name }))));

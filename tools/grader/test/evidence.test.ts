@@ -46,7 +46,7 @@ describe('a file that cannot be graded', () => {
     'bakerbob_1002_7_toy.rar',
     'bakerbob_1002_link.html',
     'Bob Baker_1002_assignsubmission_file/toy.ipynb',
-  ])('is named, and gives its student no 0: %s', async (file) => {
+  ])("is reported, and its student doesn't get 0: %s", async (file) => {
     expect(await scores(ROSTER, ['1001/toy.ts', '1004/toy.ts', 'notes.txt', file])).toEqual({
       '1001': 15,
       '1002': naming(file.split('/').at(-1) ?? ''),
@@ -100,12 +100,12 @@ describe('a student without a submission', () => {
     ['Status', 'Ungraded', 'Missing'],
     ['student_repository_name', 'lab-bob', ''],
     ['submission_tag', 'submit/manual-2026-10-09T09-00-00Z', ''],
-  ])('gets no 0 if the column "%s" says "%s"', async (column, yes, no) => {
+  ])('doesn\'t get 0 if the column "%s" says "%s"', async (column, yes, no) => {
     const found = await scores(`id,${column}\n1,\n2,${yes}\n3,${no}\n`, ['1/toy.ts']);
     expect(found).toEqual({ '1': 15, '2': expect.any(String), '3': 0 });
   });
 
-  test('gets no 0 while an extension is running', async () => {
+  test("doesn't get 0 during an extension", async () => {
     vi.useFakeTimers({ toFake: ['Date'], now: Date.parse('2026-10-04T12:00:00Z') });
     const roster = 'id,extension\n1,\n2,3\n3,2026-10-05\n4,2\n5,2026-10-02\n6,\n';
     const late = { due: '2026-10-01T23:59:00+02:00' };
@@ -120,7 +120,7 @@ describe('a student without a submission', () => {
     expect(await scores(roster, [])).toMatchObject({ '3': naming('may still be running'), '5': 0, '6': 0 });
   });
 
-  test('gets no 0 for a clone without work while an extension is running', async () => {
+  test("doesn't get 0 for a clone without work during an extension", async () => {
     vi.useFakeTimers({ toFake: ['Date'], now: Date.parse('2026-10-04T12:00:00Z') });
     const files = ['1/toy.ts', '2/README.md', '3/README.md'];
     const late = { due: '2026-10-01T23:59:00+02:00' };
@@ -128,7 +128,7 @@ describe('a student without a submission', () => {
     expect(found).toEqual({ '1': 15, '2': naming('has an extension until'), '3': 0 });
   });
 
-  test('gets no 0 if a file spells out the umlauts in their name', async () => {
+  test("doesn't get 0 if a file name spells out the umlauts in their name", async () => {
     const found = await scores(`${ROSTER}1005,Jürgen Müller\n`, ['1001/toy.ts', 'JuergenMueller.rar']);
     expect(found).toMatchObject({ '1003': 0, '1005': naming('JuergenMueller.rar') });
   });
@@ -140,7 +140,7 @@ describe('a student without a submission', () => {
   });
 
   test.each(['Li Wei/toy.ts', 'wei_li_toy.ts', 'Li Wei_77_assignsubmission_file/toy.ts'])(
-    'gets no 0 if a classmate has the same name: %s',
+    "doesn't get 0 if a classmate has the same name: %s",
     async (file) => {
       const found = await scores(`${ROSTER}1005,Li Wei\n1006,Li Wei\n`, ['1001/toy.ts', '1002/toy.ts', file]);
       const perhaps = naming("may be this student's work");
@@ -160,7 +160,7 @@ describe('a group', () => {
       .map((name, i) => `${1001 + i},${name},${groups[i]}\n`)
       .join('')}`;
 
-  test('keeps its points when the member who handed in moves on', async () => {
+  test('keeps its points when the member who handed in changes groups', async () => {
     const files = ['group1_1001_1_toy.ts', 'group3_1003_2_toy.ts'];
     expect(await scores(roster('Group 2', 'Group 1', 'Group 3', 'Group 4'), files)).toEqual({
       '1001': naming('another group'),
@@ -173,7 +173,7 @@ describe('a group', () => {
   test.each([
     ['Canvas', ['group1_1001_1_toy.ts', 'group3_1003_2_toy.ts']],
     ['Moodle', ['Group 1_7_assignsubmission_file/toy.ts', 'Group 3_8_assignsubmission_file/toy.ts']],
-  ])('that %s no longer lists gives its former members no 0', async (_, files) => {
+  ])("that %s no longer lists doesn't give its former members 0", async (_, files) => {
     const found = await scores(roster('Owls', 'Owls', 'Group 3', 'Group 3'), files);
     expect(found).toMatchObject({ '1002': naming('no group for'), '1003': 15, '1004': 15 });
   });

@@ -63,7 +63,7 @@ describe('expected scores', () => {
     { points: 5, fails: { 'toy/A/two': ['safety'] }, passes: ['toy/A/one'] },
     { points: 5, fails: { 'toy/A/two': ['election safety', 'liveness'] } },
     { points: 5, reason: 'leaders' },
-  ])('%j is what came out', (expectation) => {
+  ])('%j matches the actual score', (expectation) => {
     expect(differences(expectation)).toEqual([]);
   });
 

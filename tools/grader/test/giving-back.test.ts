@@ -42,7 +42,7 @@ describe('a grading of two labs', () => {
   }
 
   test.each(['Lab 2 KV', 'PA2kv', 'K/V store'])(
-    'gives "%s" the lab that it names and fits',
+    'fills "%s" with the lab that matches its title and points',
     async (title) => {
       expect(imported(await grade(), title, 20)).toEqual({ '1': 20, '2': 20 });
     },
@@ -73,7 +73,7 @@ describe('a grading of two labs', () => {
     ['Lab 2', 35, 20],
     ['Project', 70, 40],
     ['Toy and KV', 70, 40],
-  ])('gives "%s" with %i points the total', async (title, possible, second) => {
+  ])('puts the total into "%s", a column with %i points', async (title, possible, second) => {
     expect(imported(await grade(), title, possible)).toEqual({ '1': possible, '2': second });
   });
 
@@ -81,7 +81,7 @@ describe('a grading of two labs', () => {
     ['the class', { late: due('01') }, [12, 16]],
     ['one lab', { late: due('01'), labs: { kv: { late: due('09') } } }, [12, 20]],
     ['the other lab', { late: due('09'), labs: { kv: { late: due('02') } } }, [15, 18]],
-  ])("takes each lab's own penalty off where %s has a due date", async (_, config, expected) => {
+  ])("applies each lab's own penalty if %s has a due date", async (_, config, expected) => {
     toy.write('roster.csv', 'id,handed in\n1,2026-10-03 10:00\n2,\n');
     const results = await grade({ ...config, roster: { file: 'roster.csv' } });
     const pointsIn = (lab: string): number =>
@@ -143,14 +143,14 @@ describe('a student who needs review', () => {
     expect(page).not.toMatch(/\b0 of /);
   });
 
-  test('cannot be exported alone from a class, but is told the reason by an autograder', () => {
+  test("can't be exported alone from a class, but an autograder shows them the reason", () => {
     const one = { ...results, submissions: results.submissions.slice(1, 2) };
     for (const format of ['gradescope', 'classroom50'] as const)
       expect(() => text(format, one, { isExcerpt: true })).toThrow(/2 has no score to export.*toy\.rar/);
     expect(JSON.parse(text('gradescope', one))).toMatchObject({ output: expect.stringContaining('toy.rar') });
   });
 
-  test('may be one whose points in the gradebook contradict "nothing was handed in"', () => {
+  test('includes one who seems absent but has points in the gradebook', () => {
     expect(imported(results, 'Toy', 15, {}, '12.50')).toEqual({ '1': 15 });
     expect(imported(results, 'Toy', 15, {}, '0.00')).toEqual({ '1': 15, '3': 0 });
   });

@@ -95,7 +95,7 @@ describe('grading a class', () => {
     expect(times?.submissions).toMatchObject([{ name: 'ann', runs: 9 }]);
   });
 
-  test('adds the points of tests up to exactly what the lab is worth', async () => {
+  test("adds up the points of the tests to exactly the lab's total", async () => {
     handIn('ann', 'toy.ts');
     const lab = makeLab([makeTest('toy/A/one', 4), makeTest('toy/A/two', 5), makeTest('toy/A/three', 5)]);
     const config = { labs: { toy: { parts: { A: 100 } } } };

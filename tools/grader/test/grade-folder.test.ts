@@ -92,7 +92,7 @@ describe('a class that was graded', () => {
     }
   });
 
-  test('never gives a student the work of another, nor two rows', async () => {
+  test("never gives a student another student's work, or two rows", async () => {
     await grade(['class']);
     toy.handIn('mail/Ann Lee');
     await expect(grade(['mail'], { students: ['2'] })).rejects.toThrow(

@@ -100,7 +100,7 @@ describe('a regrade', () => {
     expect((await grade()).engine.runs).toHaveLength(2);
   });
 
-  test('repeats charged runs only if the limits have changed', async () => {
+  test('repeats skipped runs only if the limits have changed', async () => {
     const hangs: Script = ({ test: id }) => (id === 'toy/A/one' ? 'charged' : 'pass');
     await grade({}, { script: hangs });
     expect((await grade({}, { script: hangs })).engine.runs).toEqual([]);
@@ -109,7 +109,7 @@ describe('a regrade', () => {
   });
 });
 
-test("a test that was charged for another's hang is rerun when it is graded alone", async () => {
+test('a test that was skipped because another test hung is rerun when it is graded alone', async () => {
   const charged: Script = ({ test: id }) => (id === 'toy/A/one' ? 'hang' : 'charged');
   await grade({}, { script: charged });
   const alone = await grade({ labs: { toy: { tests: ['toy/A/two'] } } }, { script: () => 'pass' });

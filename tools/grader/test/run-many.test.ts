@@ -51,7 +51,7 @@ describe('runMany', () => {
     ]);
   });
 
-  test('separates charged runs from executed ones', async () => {
+  test('separates skipped runs from executed ones', async () => {
     const scripted = engine(({ seed }) => (seed === '2' ? 'charged' : 'pass'));
     const { rows, charged } = await runMany(scripted, BASE, everySeed(2));
     expect([rows.length, charged.length]).toEqual([5, 5]);

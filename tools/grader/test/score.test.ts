@@ -213,7 +213,7 @@ describe('a situation that some runs must reach', () => {
     );
   });
 
-  test("takes the points out of everybody's total if the reference has not", () => {
+  test("removes the test from everyone's total if the reference misses it too", () => {
     const all = runs(Array.from({ length: 16 }, () => 'pass'));
     const score = settled(scored({ test: test1, asked: 4, runs: all, reference: all }));
     expect(score).toMatchObject({ status: 'suite-fault', points: 0, possible: 0 });
@@ -226,7 +226,7 @@ describe('a situation that some runs must reach', () => {
 });
 
 describe('seeds', () => {
-  test("of the grader are the same for everybody, and never those of people's own runs", () => {
+  test('of the grader are the same for everyone, and differ from those that students run', () => {
     expect([0, 1, 2].map(graderSeed)).toMatchInlineSnapshot(`
       [
         "cc8453acbb0dfda9",

@@ -11,11 +11,11 @@ describe("Wilson's interval", () => {
     expect(wilson95(200, 200).low).toBeCloseTo(0.9812, 4);
   });
 
-  it('says nothing when nothing was tried', () => {
+  it('covers all proportions if there are no trials', () => {
     expect(wilson95(0, 0)).toEqual({ low: 0, high: 1 });
   });
 
-  it('contains the share that was seen, and mirrors', () => {
+  it('contains the observed proportion, and is symmetric', () => {
     const trials = fc.integer({ min: 1, max: 5000 });
     fc.assert(
       fc.property(trials, fc.double({ min: 0, max: 1, noNaN: true }), (n, part) => {

@@ -43,7 +43,7 @@ describe('the shipped applications', () => {
     await expect(folder.runHere('grep', [text])).rejects.toThrow(AppError);
   });
 
-  it('turn links around, in lines that Windows has ended, too', async () => {
+  it('invert links, even with Windows line endings', async () => {
     const pages = folder.write('pages.txt', '\uFEFFa b c\r\nb c\r\n\r\nc a\nb c a\n');
     expect((await folder.runHere('inverted-links', [pages])).sort()).toEqual(['a b c', 'b a', 'c a b']);
   });
@@ -58,12 +58,12 @@ describe('the shipped applications', () => {
     for (const size of sizes) expect(size / mean).toSatisfy((share: number) => share > 0.75 && share < 1.25);
   });
 
-  it('find the largest of what another job has written', async () => {
+  it("find the largest values in another job's output", async () => {
     const counts = folder.write('counts.txt', 'a 3\nb 12\nc 3\nno number\nd 4\n');
     expect(await folder.runHere('top-k', [counts], { options: { k: '3' } })).toEqual(['b 12', 'd 4', 'a 3']);
   });
 
-  it('are all tried here', () => {
+  it('are all tested here', () => {
     expect(Object.keys(SHIPPED_APPS)).toEqual([
       'word-count',
       'indexer',

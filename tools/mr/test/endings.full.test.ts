@@ -10,7 +10,7 @@ describe('a job', () => {
     text = folder.write('text.txt', 'one two\ntwo\n');
   });
 
-  it('is refused a folder in which another command is at work', async () => {
+  it('refuses a folder that another command is using', async () => {
     mkdirSync(folder.in('text'));
     const held = new HeldCount(folder, 'map');
     let second: Promise<unknown> | undefined;
@@ -34,13 +34,13 @@ describe('a job', () => {
       /There is no file word-cuont, and no application with that name: choose from word-count, /,
     ],
     ['grep', /grep can't be used: grep needs a pattern: --set pattern=REGEXP\./],
-  ])('cannot be done with the application %s', async (app, why) => {
+  ])('refuses the application %s', async (app, why) => {
     await expect(folder.run(app, [text])).rejects.toThrow(why);
     // The corrected command can still use the folder.
     expect((await folder.run('word-count', [text])).end).toBe('succeeded');
   });
 
-  it('can have the outputs of another job, wherever they lie, and go on in a folder with its own name', async () => {
+  it("can read another job's outputs, and can resume in a folder named after its application", async () => {
     const cwd = process.cwd();
     process.chdir(folder.in(''));
     try {
@@ -55,7 +55,7 @@ describe('a job', () => {
     }
   });
 
-  it.each(['map', 'async map'])('that fails says in which line of the application: %s', async (map) => {
+  it.each(['map', 'async map'])('that fails reports the line in the application: %s', async (map) => {
     const lines = [
       'interface Gone { a: 1 }',
       '',
@@ -75,7 +75,7 @@ describe('a job', () => {
     expect(folder.outputs()).toEqual([]);
   });
 
-  it('takes no machine for dead that is at work for long', async () => {
+  it("doesn't take a busy machine for dead", async () => {
     const app = folder.write(
       'slow.ts',
       `export const app = {
@@ -89,7 +89,7 @@ describe('a job', () => {
     expect([folder.lines(), died]).toEqual([['x 20'], []]);
   });
 
-  it('fails when its workers end whatever is done, and says how they did', async () => {
+  it('fails if its workers keep exiting, and reports how they exited', async () => {
     const app = folder.write('app.ts', `export const app = { map() { process.exit(7); }, reduce() {} };`);
     const outcome = await folder.run(app, [text]);
     expect(outcome.end).toBe('failed');

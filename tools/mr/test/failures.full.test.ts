@@ -31,7 +31,7 @@ describe('a word count', () => {
     expect(merged(folder.in('out')).equals(awkCount(text))).toBe(true);
   };
 
-  it(`equals awk and sort to the byte when a worker is killed amid its maps, all ${ROUNDS} times`, async () => {
+  it(`matches awk and sort exactly if a worker is killed during its map tasks, in all ${ROUNDS} rounds`, async () => {
     for (let round = 0; round < ROUNDS; round++) {
       const died: string[] = [];
       const victim = `w${1 + (round % 2)}`;
@@ -55,7 +55,7 @@ describe('a word count', () => {
     }
   });
 
-  it('survives a worker that is killed amid the reduce phase', async () => {
+  it('survives a worker that is killed during the reduce phase', async () => {
     const died: string[] = [];
     const held = new HeldCount(folder, 'reduce');
     const outcome = await folder.run(held.app, [text], {
@@ -74,7 +74,7 @@ describe('a word count', () => {
     expectWhole(9);
   });
 
-  it('survives that all processes are killed at once, the coordinator as well', async () => {
+  it('survives when all processes are killed at once, including the coordinator', async () => {
     const died: string[] = [];
     const held = new HeldCount(folder, 'map');
     const outcome = await folder.run(held.app, [text], {
@@ -124,31 +124,34 @@ describe('a word count', () => {
   });
 
   // oxlint-disable-next-line no-restricted-properties -- it looks processes up in /proc, which is Linux's alone
-  it.skipIf(!existsSync('/proc/self'))('whose command is killed can be finished by another one', async () => {
-    const held = new HeldCount(folder, 'map');
-    const args = [
-      'mr',
-      'run',
-      held.app,
-      text,
-      '--out',
-      folder.in('out'),
-      '--reduce',
-      '3',
-      '--split',
-      String(SPLIT),
-    ];
-    const command = spawn(process.execPath, [join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs'), ...args], {
-      stdio: 'ignore',
-    });
-    const nodes = join(folder.in('out'), '.mr/nodes');
-    while (!existsSync(nodes) || !readdirSync(nodes).some((name) => existsSync(join(nodes, name, 'local'))))
-      await new Promise((resolve) => setTimeout(resolve, 5));
-    kill(command.pid);
-    await new Promise((resolve) => command.on('exit', resolve));
-    held.release();
-    const outcome = await folder.run(held.app, [text], { splitBytes: SPLIT });
-    expect(outcome.end).toBe('succeeded');
-    expectWhole(3);
-  });
+  it.skipIf(!existsSync('/proc/self'))(
+    'whose command is killed can be finished by a new command',
+    async () => {
+      const held = new HeldCount(folder, 'map');
+      const args = [
+        'mr',
+        'run',
+        held.app,
+        text,
+        '--out',
+        folder.in('out'),
+        '--reduce',
+        '3',
+        '--split',
+        String(SPLIT),
+      ];
+      const command = spawn(process.execPath, [join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs'), ...args], {
+        stdio: 'ignore',
+      });
+      const nodes = join(folder.in('out'), '.mr/nodes');
+      while (!existsSync(nodes) || !readdirSync(nodes).some((name) => existsSync(join(nodes, name, 'local'))))
+        await new Promise((resolve) => setTimeout(resolve, 5));
+      kill(command.pid);
+      await new Promise((resolve) => command.on('exit', resolve));
+      held.release();
+      const outcome = await folder.run(held.app, [text], { splitBytes: SPLIT });
+      expect(outcome.end).toBe('succeeded');
+      expectWhole(3);
+    },
+  );
 });

@@ -26,7 +26,7 @@ it('a word count survives a killed worker', async () => {
   expect(merged(folder.in('out')).equals(awkCount(text))).toBe(true);
 });
 
-it('a coordinator that is killed finds the map tasks that are done', async () => {
+it('a restarted coordinator finds the finished map tasks', async () => {
   const text = await folder.generate(400_000);
   const held = new HeldCount(folder, 'map');
   const outcome = await folder.run(held.app, [text], {

@@ -16,7 +16,7 @@ describe('generated text', () => {
   const digest = (files: readonly Buffer[]): string =>
     createHash('sha256').update(Buffer.concat(files)).digest('hex').slice(0, 16);
 
-  it('is the same for the same seed, on every machine, and another one for another seed', async () => {
+  it('is the same for the same seed on every machine, and differs for another seed', async () => {
     const first = digest(await generate('a', '1'));
     expect(digest(await generate('b', '1'))).toBe(first);
     expect(digest(await generate('c', '2'))).not.toBe(first);

@@ -28,7 +28,7 @@ describe('the input of a job', () => {
     expect(await count(bytes)).toEqual(COUNTS);
   });
 
-  it('is in the code page that was said, where that cannot be told', async () => {
+  it("is read in the given code page if that can't be detected", async () => {
     await expect(count(latin('Pe\xf1a\n'))).rejects.toThrow(
       /text\.txt, line 1, .* it could say "Peña" \(windows-1252\) or "Peńa".*--encoding windows-1252\.$/,
     );
@@ -54,7 +54,7 @@ describe('the input of a job', () => {
     expect(await count(text, 'windows-1252')).toEqual(['Café 10']);
   });
 
-  it('is UTF-8 also where a character lies across the pieces that are looked at', async () => {
+  it('is recognized as UTF-8 even if a character spans two pieces', async () => {
     expect(await count(`${' '.repeat((1 << 20) - 1)}Übung`)).toEqual(['Übung 1']);
   });
 
@@ -68,7 +68,7 @@ describe('the input of a job', () => {
     await expect(count(bytes)).rejects.toThrow(why);
   });
 
-  it('is all that is below a folder, hidden files and the outputs of jobs apart', async () => {
+  it('includes all files below a folder, except hidden files and job outputs', async () => {
     folder.write('in/one.txt', 'one\n');
     folder.write('in/below/deeper/two.txt', 'two\n');
     folder.write('in/.git/config', 'hidden\n');
@@ -79,7 +79,7 @@ describe('the input of a job', () => {
     expect(await folder.runHere('word-count', [folder.in('in/counts')])).toEqual(['output 1']);
   });
 
-  it('is refused when it is not there, or there twice, or empty', async () => {
+  it('is refused if it is missing, listed twice or empty', async () => {
     const text = folder.write('in/text.txt', TEXT);
     await expect(folder.runHere('word-count', [folder.in('none.txt')])).rejects.toThrow(
       /There is no input .*none\.txt\./,

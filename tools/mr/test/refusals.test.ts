@@ -8,7 +8,7 @@ describe('a job', () => {
     text = folder.write('text.txt', 'one two\ntwo\n');
   });
 
-  it('is refused a folder that holds anything else', async () => {
+  it('refuses a folder that contains other files', async () => {
     folder.write('out/diary.txt', 'dear diary');
     await expect(folder.run('word-count', [text])).rejects.toThrow(
       /out is not empty and doesn't belong to a job/,
@@ -16,7 +16,7 @@ describe('a job', () => {
     expect(folder.outputs()).toEqual(['diary.txt']);
   });
 
-  it('is refused the folder of another job, whatever makes it another one', async () => {
+  it('refuses the folder of another job, however that job differs', async () => {
     await folder.run('word-count', [text]);
     const other = folder.write('other.txt', 'three\n');
     await expect(folder.run('indexer', [text])).rejects.toThrow(/holds the outputs of another job/);
@@ -29,7 +29,7 @@ describe('a job', () => {
     expect(folder.lines()).toHaveLength(2);
   });
 
-  it('fails with the line of its application that throws again and again, and commits nothing', async () => {
+  it('fails with the line on which its application keeps throwing, and commits nothing', async () => {
     const source =
       'interface Gone { a: 1 }\n\nexport const app = { map(line) {\n  throw Error(`no ${line}`);\n}, reduce() {} };';
     const outcome = await folder.run(folder.write('own.ts', source), [text]);
@@ -52,7 +52,7 @@ describe('a job', () => {
       "import './nothing.ts'; export const app = {};",
       /Could not resolve ".\/nothing.ts"/,
     ],
-  ])('cannot be done with a file that holds %s', async (_, source, why) => {
+  ])('refuses a file that contains %s', async (_, source, why) => {
     await expect(folder.run(folder.write('app.ts', source), [text])).rejects.toThrow(why);
   });
 });

@@ -5,7 +5,7 @@ import type { LabInfo, ReferenceSources } from '@lockstep/test-harness/runner';
 import type { MutableSources } from '../src/index.ts';
 import { labIn } from '../../../test-harness/runner/src/run/labs.ts';
 
-/** A lab whose suite knows very little: a node must not crash, and one of its tests wants it to count to three. */
+/** A lab with a very weak suite. A node must not crash, and one test requires it to count to three. */
 export const FIXTURE = join(REPO_ROOT, 'tools/mutants/test/fixtures/counter');
 
 /** The lab, with the sources of its reference. */
@@ -14,7 +14,7 @@ export async function counterLab(): Promise<{ readonly lab: LabInfo; readonly so
   return { lab, sources: readReference(lab) };
 }
 
-/** A file that only mutants are looked for in: nobody runs it. */
+/** A file that is only searched for mutants, and never run. */
 export function ledgerSources(): MutableSources {
   const folder = join(REPO_ROOT, 'tools/mutants/test/fixtures/ledger');
   const pathOf = (file: string): string => join(folder, file);

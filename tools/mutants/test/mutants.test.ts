@@ -7,7 +7,7 @@ import { counterLab, ledgerSources } from './lab.ts';
 
 const seeds = ['1', '2'];
 
-/** Finding them takes the compiler half a second. */
+/** The compiler needs half a second to find these, so the tests share them. */
 const ofCounters = counterLab().then(({ sources }) => findMutants(sources));
 const ofLedgers = findMutants(ledgerSources());
 
@@ -18,7 +18,7 @@ async function huntCounters(jobs: number): Promise<Outcome[]> {
 }
 
 let hunted: Promise<Outcome[]> | undefined;
-/** The hunt of one child at a time, which most tests look at. */
+/** A mutation run with one child process. Most tests check its outcome. */
 const huntOnce = (): Promise<Outcome[]> => (hunted ??= huntCounters(1));
 
 /** `total.ts:4 sum = 1 survived`, in the order of the text. */
@@ -33,7 +33,7 @@ const find = (outcomes: readonly Outcome[], after: string): Outcome | undefined 
   outcomes.find(({ mutant }) => mutant.after === after);
 
 describe('the mutants of some sources', () => {
-  it('change one thing each, and nothing in types, imports and what is logged', async () => {
+  it('change one thing each, and never types, imports or log calls', async () => {
     const mutants = await ofCounters;
     const inTotal = mutants.filter(({ file }) => file === 'total.ts').map(({ after }) => after);
     expect(inTotal).toEqual([
@@ -58,7 +58,7 @@ describe('the mutants of some sources', () => {
     expect(mutants.some(({ before }) => before.includes('host.log'))).toBe(false);
   });
 
-  it('forget what data should hold: the contents of a collection, a part of a copy, what is optional', async () => {
+  it('drop data: the contents of a collection, part of a copy, or an optional field', async () => {
     const mutants = await ofLedgers;
     const omissions = mutants.filter(({ operator }) => operator === 'emptied' || operator === 'left out');
     expect(omissions.map(({ after }) => after)).toEqual([
@@ -72,7 +72,7 @@ describe('the mutants of some sources', () => {
     ]);
   });
 
-  it('do things in another order, but for assignments that have nothing to do with each other', async () => {
+  it('swap statements, except independent assignments', async () => {
     const mutants = await ofLedgers;
     const swaps = mutants.filter(({ operator }) => operator === 'swapped');
     expect(swaps.map(({ after }) => after)).toEqual([
@@ -81,14 +81,14 @@ describe('the mutants of some sources', () => {
     ]);
   });
 
-  it('are those of the libraries that a reference is built from, too', async () => {
+  it('include those of the libraries that a reference uses', async () => {
     const lab = (await discoverLabs()).find(({ id }) => id === 'kv');
     const mutants = lab === undefined ? [] : await findMutants(readReference(lab));
     expect(mutants.some(({ file }) => file === 'server.ts')).toBe(true);
     expect(mutants.some(({ file }) => file === '@lockstep/rsm/rsm.ts')).toBe(true);
   });
 
-  it('are drawn by their text: the same sample each time, and part of any larger one', async () => {
+  it('are sampled by their text, so a sample is repeatable and part of any larger sample', async () => {
     const mutants = await ofCounters;
     const few = sample(mutants, 5);
     expect(few).toHaveLength(5);
@@ -98,7 +98,7 @@ describe('the mutants of some sources', () => {
 });
 
 describe('a hunt', () => {
-  it('kills what a test notices, and says which test it was, and why', async () => {
+  it('kills the mutants that a test catches, and reports the test and the reason', async () => {
     const outcomes = await huntOnce();
     expect(find(outcomes, 'let sum = 1;')).toMatchObject({
       fate: 'killed',
@@ -107,7 +107,7 @@ describe('a hunt', () => {
     expect(find(outcomes, 'if (true) sum += value;')?.killer?.test).toBe('counter/A/negative');
   });
 
-  it('lets live what no test looks at, and tells what is never called', async () => {
+  it('reports the survivors, and those in functions that are never called', async () => {
     const outcomes = await huntOnce();
     expect(find(outcomes, 'return Math.min(sum, 100);')).toMatchObject({
       fate: 'survived',
@@ -117,7 +117,7 @@ describe('a hunt', () => {
     expect(find(outcomes, 'return 2;')?.fate).toBe('unreached');
   });
 
-  it('comes out the same with any number of children', async () => {
+  it('gives the same outcome with any number of child processes', async () => {
     expect(fates(await huntCounters(2))).toEqual(fates(await huntOnce()));
   });
 });
@@ -146,17 +146,17 @@ describe('the list of explained mutants', () => {
     expect(unexplained.length).toBeGreaterThan(0);
   });
 
-  it('is refuted by a test that notices what it calls equivalent', async () => {
+  it('is refuted if a test catches a mutant that it calls equivalent', async () => {
     const { refuted } = await accountFor(list('equivalent', 'let sum = 0;', 'let sum = 1;'));
     expect(refuted.map(({ mutant }) => mutant.after)).toEqual(['let sum = 1;']);
   });
 
-  it('tells what is no mutant any more', async () => {
+  it('reports entries that no longer match a mutant', async () => {
     const { stale } = await accountFor(list('allowed', 'let total = 0;', 'let total = 1;'));
     expect(stale.map(({ after }) => after)).toEqual(['let total = 1;']);
   });
 
-  it('fits the reference, in every lab that has one', async () => {
+  it('matches the reference in every lab that has such a list', async () => {
     for (const lab of await discoverLabs()) {
       const file = join(lab.folder, 'mutants.json');
       if (!existsSync(file)) continue;
@@ -166,7 +166,7 @@ describe('the list of explained mutants', () => {
     }
   });
 
-  it('is refused with the place of its fault', () => {
+  it('is refused with the location of the error', () => {
     expect(() => parseExplained(list('perhaps', 'a', 'b'), 'mutants.json')).toThrow(/groups\.0\.kind/);
     expect(() => parseExplained('{', 'mutants.json')).toThrow('not JSON');
   });

@@ -16,17 +16,17 @@ import { fileURLToPath } from 'node:url';
 const root = join(dirname(fileURLToPath(import.meta.url)), '../../..');
 const NOT_COPIED = new Set(['node_modules', '.git', '.nx', '.lockstep', 'work', 'tmp', 'dist', 'coverage']);
 
-/** The output of a program of the copy, and its end. */
+/** The output and exit status of a program that ran in the copy. */
 export interface Ended {
   readonly status: number;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-/** A copy of the working tree whose packages are its own, and whose dependencies are the original's. */
+/** A copy of the working tree. It has its own copies of our packages, but shares the original's dependencies. */
 export interface CopiedWorkspace {
   readonly root: string;
-  /** Links the packages of the copy as `npm install` would; again after packages were added. */
+  /** Links the copy's packages as `npm install` would. Call it again after adding packages. */
   link(): void;
   /** Runs a program of `node_modules/.bin`. */
   run(program: string, ...args: string[]): Promise<Ended>;
@@ -90,7 +90,7 @@ function linkPackages(copy: string): void {
 }
 
 function run(cwd: string, program: string, args: readonly string[]): Promise<Ended> {
-  // What the Nx that runs this test was told is not meant for the Nx of the copy: that it shall skip its cache, say.
+  // The copy's Nx must not inherit settings from the Nx that runs this test, such as skipping the cache.
   const own = Object.entries(process.env).filter(([name]) => !name.startsWith('NX_'));
   const env = { ...Object.fromEntries(own), CI: 'true', NO_COLOR: '1', FORCE_COLOR: undefined };
   return new Promise((resolve) => {

@@ -25,7 +25,7 @@ describe('the command line behind nx run <lab>:grade', () => {
     );
   });
 
-  test('passes on a file of expected scores even if it is not there, for the grader to complain', () => {
+  test('passes on a missing file of expected scores, so that the grader reports it', () => {
     const args = gradeArguments('raft', { submissions: ['class'], expect: 'scores.json' }, () => false);
     expect(args.slice(-2)).toEqual(['--expect', 'scores.json']);
   });

@@ -5,15 +5,15 @@ import { copyWorkspace, type CopiedWorkspace, type Ended } from './copied-worksp
 
 const LAB = 'throw-away';
 const EXAMPLES = `examples/submissions/${LAB}`;
-/** The mark of Nx on a task that it did not run. */
+/** How Nx marks a task whose result came from the cache. */
 const REPLAYED = 'instead of running the command';
 const FOLDERS = [`labs/${LAB}`, `libs/${LAB}`];
 /** Each step starts programs that bundle and type-check; the machine may be busy. */
 const TIMEOUT_MS = 120_000;
 
 /**
- * A lab that nobody has ever seen goes through everything that a lab must go through, in a copy of the working tree.
- * If a file outside the lab's own folders had to name it, this would find out.
+ * Generates a new lab in a copy of the working tree, and runs every command on it. These tests fail if a lab has to
+ * be registered anywhere outside its own folders.
  */
 describe('a lab made by the generator', { timeout: TIMEOUT_MS }, () => {
   let workspace: CopiedWorkspace;
@@ -43,7 +43,7 @@ describe('a lab made by the generator', { timeout: TIMEOUT_MS }, () => {
     );
   });
 
-  test('keeps the rules of the house', async () => {
+  test('passes the static checks', async () => {
     const boundaries = ['--config', 'tools/checks/src/boundaries.mjs'];
     expectSuccess(await workspace.run('depcruise', ...boundaries, ...FOLDERS));
     expectSuccess(await workspace.run('oxlint', ...FOLDERS));
@@ -57,7 +57,7 @@ describe('a lab made by the generator', { timeout: TIMEOUT_MS }, () => {
     };
     writeFileSync(join(workspace.root, 'tsconfig.new.json'), JSON.stringify(project));
     const { stdout } = await workspace.run('tsc', '--noEmit', '--pretty', 'false', '-p', 'tsconfig.new.json');
-    // Other packages may be in the middle of a change; an error without a place is one of this very project.
+    // Other packages may be in the middle of a change. An error without a location belongs to this project.
     expect(stdout.split('\n').filter((line) => line.includes(LAB) || line.startsWith('error'))).toEqual([]);
   });
 
@@ -80,7 +80,7 @@ describe('a lab made by the generator', { timeout: TIMEOUT_MS }, () => {
     expect(stdout).toContain(`${LAB}/A/survives-crashes`);
   });
 
-  test('lockstep new makes a starter that fails honestly', async () => {
+  test('lockstep new creates a starter that fails as not implemented', async () => {
     expectSuccess(await workspace.run('lockstep', 'new', LAB));
     const folder = `work/${LAB}`;
     expect(existsSync(join(workspace.root, folder, `${LAB}.ts`))).toBe(true);
@@ -94,7 +94,7 @@ describe('a lab made by the generator', { timeout: TIMEOUT_MS }, () => {
     expect(stdout).toContain('confirms-too-early');
   });
 
-  test('lockstep grade gives its examples the scores that they must get', async () => {
+  test('lockstep grade gives its examples their expected scores', async () => {
     const expected = `${EXAMPLES}/expected.json`;
     expectSuccess(
       await workspace.run('lockstep', 'grade', EXAMPLES, '--lab', LAB, '--expect', expected, '--seeds', '3'),

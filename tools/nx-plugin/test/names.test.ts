@@ -26,7 +26,7 @@ describe('filling in a template', () => {
     expect(render('libs/__name__/src/__name__.ts', names)).toBe('libs/shard-kv/src/shard-kv.ts');
   });
 
-  test('a slot that nothing fills is an error', () => {
+  test('an unknown placeholder is an error', () => {
     expect(() => render('{{title}} {{nome}}', namesOf('raft'))).toThrow('{{nome}}');
   });
 });

@@ -28,7 +28,7 @@ const HAS_REDIS = spawnSync('redis-server', ['--version']).status === 0;
 const WHY_NOT = HAS_REDIS ? '' : ' (left out: redis-server is not installed)';
 
 // oxlint-disable-next-line no-restricted-properties -- not every machine has redis-server; .ci/run installs it
-describe.runIf(HAS_REDIS)(`runs made by workers at a queue${WHY_NOT}`, () => {
+describe.runIf(HAS_REDIS)(`runs that are sent to workers through a queue${WHY_NOT}`, () => {
   let server: RedisServer;
   let folder = '';
   let identity: Identity;
@@ -269,7 +269,7 @@ describe.runIf(HAS_REDIS)(`runs made by workers at a queue${WHY_NOT}`, () => {
   });
 
   test.for(['redis://:50%@127.0.0.1', 'redis://:a/b@127.0.0.1', 'redis://:a#b@127.0.0.1'])(
-    'are refused to the address %s, and how to write its password is said',
+    'are refused for the address %s, with advice on escaping the password',
     async (url) => {
       await expect(startWorker(undefined, { url })).rejects.toThrow('write %25 for %');
     },
@@ -290,7 +290,7 @@ describe.runIf(HAS_REDIS)(`runs made by workers at a queue${WHY_NOT}`, () => {
     await locked.stop();
   });
 
-  describe('are refused to a Redis', () => {
+  describe('are not sent to a Redis', () => {
     const tell = (note: string): void => void notes.push(note);
     let admin: Redis;
     beforeAll(async () => {

@@ -36,7 +36,7 @@ test.each([
   ["void import('./raft.ts');", 'raft.ts:1: uses import()'],
   ["require('x');", 'raft.ts:1: uses require()'],
   ['export {};\nawait 1;', 'raft.ts:2: uses await outside an async function'],
-])('what the grader refuses is refused with its line: %j', (source, message) => {
+])('code that the grader refuses is refused with its line: %j', (source, message) => {
   expect(() => jsOf(source)).toThrow(message);
 });
 
@@ -57,7 +57,7 @@ test.each([
   'x = async () => 1',
   'class A { async m() {} }',
   'x = { async *g() {} }',
-])('a build fails if it leaves %j as it is, and the compiler lowers it', (source) => {
+])('the build fails if %j is left in the code, and the compiler removes it', (source) => {
   expect(() => checkLowered('lab', source)).toThrow('lab still has an async function');
   expect(() => checkLowered('mine', jsOf(`${source}; const text = 'async function';`))).not.toThrow();
 });

@@ -16,7 +16,7 @@ const zipOf = (files: Record<string, string>) =>
   );
 
 describe('work that is opened', () => {
-  test('is what was downloaded', async () => {
+  test('is the same as what was downloaded', async () => {
     const files = { 'log/entries.ts': '// 日志', 'raft.ts': 'export {};\n' };
     const archive = archiveOf(new Map(Object.entries(files)));
     expect(await readWork([picked('raft-submission.zip', archive)], 'raft.ts')).toEqual(files);
@@ -50,7 +50,7 @@ describe('work that is opened', () => {
 describe('a shared run', () => {
   const run: SharedRun = { version: 'lockstep-run/1', lab: 'raft', test: 'raft/A/re-election', seed: '3' };
 
-  test('comes out of its link as it went in', () =>
+  test('is unchanged after a round trip through a link', () =>
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), fc.nat(), (text, ms) => {
         const shared = { ...run, files: { 'raft.ts': text }, overrides: { 'crash:n1:5': ms } };
@@ -77,7 +77,7 @@ describe('a shared run', () => {
     expect(() => parseSharedRun(JSON.stringify({ ...run, files: { [path]: '' } }))).toThrow('is damaged'),
   );
 
-  test('of a later format asks for a newer version', () => {
+  test('in a later format asks for a newer version', () => {
     expect(() => parseSharedRun('{"version":"lockstep-run/2"}')).toThrow('needs a newer Lockstep');
   });
 });

@@ -8,7 +8,10 @@ import { startBrowser, whyNot, type BrowserName } from '../../viewer/test/browse
 import { linkTo, type SharedRun } from '../src/shared-run.ts';
 import { host, lockstep, sourcesIn, Tab, type Hosted } from './tab.ts';
 
-/* What students do on the site. `npm test` makes the quick journeys in Chromium; the full run makes all, in both. */
+/*
+ * What students do on the site. `npm test` runs the quick tests in Chromium. A full run has all tests, in both
+ * browsers.
+ */
 
 const RAFTS = 'examples/submissions/raft';
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-site-'));
@@ -62,7 +65,7 @@ export function describeSite(name: BrowserName, isFull: boolean): void {
   });
 }
 
-/** The site's own runner, for tests of references, which no button runs by the hundred. */
+/** Calls the site's runner directly, because the page has no button that runs hundreds of tests on the references. */
 const DRIVER = `
   import { Runner, stackOf } from './tools/site/src/page/runner.ts';
   globalThis.hashesOf = async (lab, labs, runs) => {
@@ -158,7 +161,7 @@ function firstVisit(): void {
 }
 
 function sharing(): void {
-  test('a failure shows its timeline; with a "what if" it opens from a link and replays in a terminal', async () => {
+  test('a failure shows its timeline, and a "what if" run opens from a link and replays in a terminal', async () => {
     const tab = await raftWith('any-answer');
     expect(await tab.run('A')).toContain('0 passed, 3 failed');
     const timeline = await tab.timeline();
@@ -178,7 +181,7 @@ function sharing(): void {
     expect(replayed.status).toBe(1);
   });
 
-  test("somebody else's code has no origin and no network, and its texts stay text", async () => {
+  test('shared code has no origin and no network, and its output is escaped', async () => {
     const source = `
       const outside = (() => {}).constructor('return globalThis')();
       const names = ['fetch', 'indexedDB', 'localStorage', 'importScripts', 'WebSocket', 'postMessage', 'Worker'];
@@ -217,7 +220,7 @@ function editing(): void {
     await tab.text('.cm-lintRange-error', 'serv');
   });
 
-  test('typing survives a closed tab and reaches a second one, and the version that passed comes back', async () => {
+  test('edits survive a closed tab and reach a second tab, and the passing version can be restored', async () => {
     const [first, second] = [await raftWith('async-loops'), await open('#/lab/raft')];
     await first.page.bringToFront();
     await first.run('A');
@@ -269,7 +272,7 @@ function hostileCode(): void {
     ['never-yields', /hang.*raft\.ts:\d+/s],
     ['memory-hog', /ran out of memory.*tick \(raft\.ts:\d+/s],
     ['throws-on-start', /TypeError.*restoreTerm \(raft\.ts:\d+/s],
-  ])('%s is shown as such, with its line, and the page goes on', async (example, shown) => {
+  ])('%s is reported with its line, and the page keeps working', async (example, shown) => {
     const tab = await raftWith(example);
     expect(await tab.run('A')).toMatch(shown);
     await tab.timeline();

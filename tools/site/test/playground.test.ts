@@ -47,6 +47,6 @@ test('a leader that is cut off loses its write, and the majority keeps its own',
   );
 });
 
-test('the recordings for a site without Raft are what our Raft does', async () => {
+test('the recordings for a site without Raft match what our Raft does', async () => {
   for (const { steps, scenes } of TOURS) expect(await play(steps as Step[])).toEqual(scenes);
 });

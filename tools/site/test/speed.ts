@@ -1,6 +1,6 @@
 /**
- * `nx run site:speed` times the site beside the command line, on the same example Raft. Each browser starts with an
- * empty cache. Run it on an idle machine.
+ * `nx run site:speed` times the site and the command line on the same example Raft. Each browser starts with an empty
+ * cache. Run it on an idle machine.
  */
 import { REPO_ROOT } from '@lockstep/runner';
 import { mkdtempSync, rmSync } from 'node:fs';

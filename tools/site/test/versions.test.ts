@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Versions, type Store } from '../src/versions.ts';
 
-/** A browser's storage with room for so many characters. */
+/** A fake browser storage with room for this many characters. */
 function storeOf(room = Infinity): Store {
   const items = new Map<string, string>();
   return {
@@ -41,7 +41,7 @@ test('typing changes one version, and a new one begins after five minutes', () =
   expect(texts(tab)).toEqual(['abcd', 'abc']);
 });
 
-test('deleting much at once keeps the text from before', () => {
+test('deleting a lot at once keeps the previous text', () => {
   const tab = tabOn(storeOf());
   tab.save('raft', code('x'.repeat(600)));
   tab.save('raft', code(''));
@@ -68,17 +68,21 @@ test('code that was edited while its tests ran is kept as the version that passe
   ]);
 });
 
-test("a full storage falls back to the tab's own and then to memory, says so, and keeps its history", () => {
-  const local = storeOf(500);
-  const tab = tabOn(local, undefined, storeOf(1500));
-  for (const text of ['old', 'small']) tab.save('raft', code(text), true);
-  tab.save('raft', code('x'.repeat(1000)));
-  expect([tab.safety(), texts(tabOn(local))]).toEqual(['tab', ['small', 'old']]);
-  tab.save('raft', code('x'.repeat(2000)));
-  expect([tab.safety(), texts(tab)[0]?.length]).toEqual(['memory', 2000]);
-  tab.save('raft', code('small again'));
-  expect(tab.safety()).toBe('stored');
-});
+test(
+  "a full storage falls back to the tab's storage and then to memory, reports that, and keeps its " +
+    'history',
+  () => {
+    const local = storeOf(500);
+    const tab = tabOn(local, undefined, storeOf(1500));
+    for (const text of ['old', 'small']) tab.save('raft', code(text), true);
+    tab.save('raft', code('x'.repeat(1000)));
+    expect([tab.safety(), texts(tabOn(local))]).toEqual(['tab', ['small', 'old']]);
+    tab.save('raft', code('x'.repeat(2000)));
+    expect([tab.safety(), texts(tab)[0]?.length]).toEqual(['memory', 2000]);
+    tab.save('raft', code('small again'));
+    expect(tab.safety()).toBe('stored');
+  },
+);
 
 test("each lab's latest text and the last one that passed survive any sequence of changes in any storage", () => {
   const change = fc.record({

@@ -6,7 +6,7 @@ import { ROOT } from '../../../cli/test/run-cli.ts';
 
 const PAGE = join(ROOT, 'docs/results-schema.md');
 
-test('the page about our files says what their schemas say', () => {
+test('the page about file formats matches the schemas', () => {
   if (process.env['UPDATE_DOCS'] === '1') {
     mkdirSync(dirname(PAGE), { recursive: true });
     writeFileSync(PAGE, schemaPage());

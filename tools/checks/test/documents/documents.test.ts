@@ -20,17 +20,17 @@ const SHORT: ReadonlySet<string> = new Set([
   'labs/zab/README.md',
 ]);
 
-/** The part of a sample before its timeline. Rows of timelines get better; a full run asks for UPDATE_DOCS=1 then. */
+/** The part of a sample before its timeline. Timelines change often, so only a full run compares them. */
 const verdictIn = (text: string): string => text.split(/^ +ms /m)[0] ?? '';
 
 // Translations may lag behind until a release, so only a full run checks their samples.
 const documents = documentsIn(ROOT).filter((path) => isFull || languageOf(path) === undefined);
 const samples = documents.flatMap(commandsIn);
 
-/** Names that stand for something of the reader's. */
+/** Placeholders that the reader replaces with their own names. */
 const isPlaceholder = (word: string): boolean => /^[A-Z]+$/.test(word);
 
-/** The program's reading of a command line. */
+/** Parses a command line as the program would. */
 async function understand({ args }: Sample): Promise<{ names: string[]; options: Record<string, unknown> }> {
   const { io } = quietIo();
   const program = makeProgram(io, () => undefined);
@@ -49,7 +49,7 @@ async function understand({ args }: Sample): Promise<{ names: string[]; options:
   return understood;
 }
 
-/** The fault of a command in a document; none when a reader can type it. */
+/** Returns what is wrong with a command in a document, or `undefined` if it's valid. */
 async function faultOf(sample: Sample): Promise<string | undefined> {
   const [command = '', name = ''] = sample.args;
   if (sample.args.includes('--help')) return undefined;
@@ -72,7 +72,7 @@ async function faultOf(sample: Sample): Promise<string | undefined> {
       ...(command === 'view' ? { pattern: name } : {}),
       ...(typeof options['test'] === 'string' ? { pattern: options['test'] } : {}),
     };
-    // Tests of one's own are not there.
+    // The reader's own suites don't exist here.
     if (options['suite'] === undefined) chooseTests(labFor(lab, choice), choice);
     return undefined;
   } catch (error) {
@@ -82,7 +82,10 @@ async function faultOf(sample: Sample): Promise<string | undefined> {
 
 const labs = discoverLabs();
 
-/** Status of a command that a reader can type as it stands, in a new clone; `undefined` where it needs more. */
+/**
+ * The exit status of a command that works as written in a fresh clone. It's `undefined` if the command needs more
+ * setup.
+ */
 function statusOf([command = '', ...args]: readonly string[]): number | undefined {
   if (args.some(isPlaceholder) || args.includes('--serve') || args.includes('--watch')) return undefined;
   if (command === 'test') return args.includes('--patch') && args.includes('--test') ? 1 : undefined;
@@ -104,13 +107,13 @@ describe('documents', () => {
     expect(await lockstep([...args, ...page], { cwd })).toMatchObject({ status });
   });
 
-  test('name only commands that there are, with options, labs, tests and files that there are', async () => {
+  test('mention only commands, options, labs, tests and files that exist', async () => {
     expect(samples.length).toBeGreaterThan(50);
     const faults = await Promise.all(samples.map(faultOf));
     expect(faults.filter((fault) => fault !== undefined)).toEqual([]);
   });
 
-  test('say of each part of a lab how many points it has', async () => {
+  test('give the right points for each part of a lab', async () => {
     for (const { id, parts } of await labs) {
       const [handout = ''] = documents.filter((path) => path.endsWith(`labs/${id}/README.md`));
       const said = handoutPoints(handout);
@@ -123,7 +126,7 @@ describe('documents', () => {
   const printed = documents
     .flatMap(printedIn)
     .filter(({ place }) => isFull || SHORT.has(place.split(':')[0] ?? ''));
-  test.each(printed.map((one) => [one.place, one] as const))('%s shows what is printed', async (_, one) => {
+  test.each(printed.map((one) => [one.place, one] as const))('%s shows the actual output', async (_, one) => {
     const cwd = makeFolder();
     symlinkSync(join(ROOT, 'labs'), join(cwd, 'labs'));
     const { out } = await lockstep(one.args, { cwd });

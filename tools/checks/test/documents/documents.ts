@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { ROOT } from '../../../cli/test/run-cli.ts';
 
-/** A command of ours in a document. */
+/** A Lockstep command in a document. */
 export interface Sample {
   /** `file:line` */
   readonly place: string;
@@ -10,7 +10,7 @@ export interface Sample {
   readonly args: readonly string[];
 }
 
-/** Every `npx lockstep …` of a document, in samples for a shell and within sentences. */
+/** Finds every `npx lockstep …` in a document, both in shell samples and in sentences. */
 export function commandsIn(path: string): Sample[] {
   let fence: string | undefined;
   return readFileSync(path, 'utf8')
@@ -27,27 +27,27 @@ export function commandsIn(path: string): Sample[] {
       const place = `${relative(ROOT, path)}:${i + 1}`;
       return texts.flatMap((text) => {
         const [, command] = /(?:^|\s)npx lockstep (.*)$/.exec(text) ?? [];
-        // With an ellipsis it is no whole command.
+        // A command with an ellipsis is incomplete.
         return command === undefined || command.includes('…') ? [] : [{ place, args: wordsOf(command) }];
       });
     });
 }
 
-/** Words as a shell gives them to a program: not where the input comes from. */
+/** Splits a command into words as a shell would, and drops any input redirection. */
 function wordsOf(command: string): string[] {
   return [...command.replace(/ < \S+$/, '').matchAll(/'([^']*)'|"([^"]*)"|(\S+)/g)].map(
     ([, a, b, c]) => a ?? b ?? c ?? '',
   );
 }
 
-/** The output of a command as a document has it: the command stands in a comment above it. */
+/** A sample of output in a document. The comment above it has the command. */
 export interface Printed extends Sample {
   readonly text: string;
-  /** Puts what is printed today in its place. */
+  /** Replaces the sample with the current output. */
   update(text: string): void;
 }
 
-/** All that documents show of our output. */
+/** Finds all samples of output in a document. */
 export function printedIn(path: string): Printed[] {
   const document = readFileSync(path, 'utf8');
   return [...document.matchAll(/<!-- npx lockstep (.*) -->\n```text\n([^]*?)```/g)].map((match) => {
@@ -68,7 +68,7 @@ export function printedIn(path: string): Printed[] {
   });
 }
 
-/** Of what a command prints, the part that documents show: all before the files and further commands. */
+/** The part of a command's output that documents show. It ends before the file names and suggested commands. */
 export function shownPart(output: string): string {
   return `${output.split(/\n {2}(?:Seed|The whole run|种子|完整)/)[0]?.trimEnd() ?? ''}\n`;
 }

@@ -19,7 +19,7 @@ function shownBy(lab: string): string[] {
 
 const squeezed = (line: string): string => line.replace(/ {2,}/g, '  ').trimEnd();
 
-/** The start of a method of a class, and all of it. */
+/** The first line of a method, and the whole method. */
 const headOf = (name: string): string => `^ {2}(?:async )?${name}\\(`;
 const wholeOf = (name: string): RegExp => new RegExp(`${headOf(name)}[^]*?^ {2}\\}\\n`, 'm');
 
@@ -28,7 +28,7 @@ const SAMPLES =
 const CHINESE_SAMPLES =
   /替换(?:注释“(?<comment>[^”]+)”|方法 (?<methods>[^：]+))：\n\n```ts\n(?<code>[^]*?)^```/gm;
 
-/** The starter, changed as the handout says: samples take the place of comments and methods. */
+/** Applies the handout's steps to the starter. Its samples replace comments and methods. */
 function follow(lab: string, starter: string, steps = firstSteps(lab), samples = SAMPLES): string {
   let code = starter;
   for (const { groups = {} } of steps.matchAll(samples)) {
@@ -43,7 +43,7 @@ function follow(lab: string, starter: string, steps = firstSteps(lab), samples =
   return code;
 }
 
-/** The step that the handout leaves to the reader: votes. */
+/** The voting code, which the handout leaves to the reader. */
 function vote(code: string): string {
   return code
     .replace(/const votes = 1;.*\n.*/, () =>
@@ -73,7 +73,7 @@ function vote(code: string): string {
     );
 }
 
-test('the first steps of the Raft handout lead to the first green test, and on to the second', async () => {
+test('the first steps of the Raft handout make the first two tests pass', async () => {
   const cwd = makeFolder();
   const made = await lockstep(['new', 'raft', 'work'], { cwd });
   const [, next = ''] = /lockstep\.mjs (test .*) --watch/.exec(made.out) ?? [];
@@ -108,7 +108,7 @@ test('the first steps of the Raft handout lead to the first green test, and on t
 
 const OTHERS = ['mapreduce', 'primary-backup', 'kv', 'shardkv', 'paxos', 'zab', 'dynamo'];
 
-test.for(OTHERS)('the first steps of the handout of %s lead to the first green test', async (lab) => {
+test.for(OTHERS)('the first steps of the %s handout make the first test pass', async (lab) => {
   const cwd = makeFolder();
   await lockstep(['new', lab, 'work'], { cwd });
   const code = join(cwd, 'work', `${lab}.ts`);
@@ -121,7 +121,7 @@ test.for(OTHERS)('the first steps of the handout of %s lead to the first green t
 // Translations may lag behind until a release.
 const TRANSLATED = process.env['LOCKSTEP_FULL'] === '1' ? ['raft', ...OTHERS] : [];
 
-test.for(TRANSLATED)('the Chinese handout of %s finds its places in the Chinese starter', (lab) => {
+test.for(TRANSLATED)('the Chinese %s handout matches the Chinese starter', (lab) => {
   const english = readFileSync(join(ROOT, 'labs', lab, 'starter', `${lab}.ts`), 'utf8');
   const starter = withComments(english, (text) => translate(text, 'zh-CN'));
   const steps = firstSteps(lab, 'README.zh-CN.md');

@@ -5,7 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import { ROOT } from '../../../cli/test/run-cli.ts';
 import { documentsIn } from '../../src/documents.ts';
 
-/** The things that readers of a sample have already. */
+/** The names that samples may use without declaring them. */
 const NAMES = `
 import type { Host } from '@lockstep/api';
 import type { StateMachine } from '@lockstep/rsm';

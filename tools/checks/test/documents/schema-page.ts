@@ -48,7 +48,7 @@ const FORMATS: readonly Format[] = [
   },
   {
     version: SHARED_RUN_VERSION,
-    what: 'A run shared from the site. A link has the same JSON after `#/run/`, deflated and in base64url.',
+    what: 'A run shared from the site. A link contains the same JSON after `#/run/`, as deflated base64url.',
     schema: sharedRunSchema,
   },
   { version: TEST_VERSION, what: 'The output of `lockstep test --json`.', schema: suiteReportSchema },
@@ -62,7 +62,7 @@ const FORMATS: readonly Format[] = [
   { version: MUTANTS_VERSION, what: 'The output of `lockstep mutants --json`.', schema: mutantsSchema },
   {
     version: EXPLAINED_VERSION,
-    what: '`labs/<lab>/mutants.json`: mutants that the suite need not notice, with the reasons.',
+    what: '`labs/<lab>/mutants.json`: the mutants that the suite does not have to catch, with the reasons.',
     schema: explainedSchema,
   },
 ];
@@ -75,7 +75,7 @@ All files are JSON except \`grading.yaml\`. Each names its format in \`version\`
 reader would misread the new format, but not when fields are added. Virtual time is time in the simulation.
 `;
 
-/** The page that describes every format, made from the schemas that check them. */
+/** Generates the page that describes every file format from the schemas. */
 export function schemaPage(): string {
   return [HEAD, ...FORMATS.map(describeFormat)].join('\n');
 }

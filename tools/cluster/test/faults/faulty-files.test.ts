@@ -61,7 +61,7 @@ test('a kill loses what was not synced, renames included', async () => {
   expect([...device.files]).toEqual([['log', 'one']]);
 });
 
-test('a sync that fails or lies leaves the device as it was, and a full disk takes nothing', async () => {
+test('a sync that fails or lies leaves the device unchanged, and a full disk rejects writes', async () => {
   const device = new Device();
   const files = new FaultyFiles(device);
   const file = await files.open('log');

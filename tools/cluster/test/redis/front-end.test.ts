@@ -67,7 +67,7 @@ describe("Redis's documentation", () => {
   });
 });
 
-test('a client that has closed its side gets all answers, and one that sends too much its error', async () => {
+test('a client that closes its side gets all replies, and a client that sends too much gets an error', async () => {
   const { port, frontEnd } = await start();
   const half = connect({ port, host: '127.0.0.1', allowHalfOpen: true });
   half.end('SET a 1\r\nGET a\r\n');
@@ -87,7 +87,7 @@ test('a client that has closed its side gets all answers, and one that sends too
   await expect.poll(() => frontEnd.clients).toBe(0);
 });
 
-test('bytes that are no text come back as they were, as do empty strings', async () => {
+test('binary data and empty strings come back unchanged', async () => {
   const redis = client((await start()).port);
   const bytes = Buffer.from(Array.from({ length: 256 }, (_, byte) => byte));
   await redis.set(bytes, bytes);
@@ -106,7 +106,7 @@ test('commands on several keys at once are refused with the reason', async () =>
   await expect(redis.set('a', 1, 'EX', 10)).rejects.toThrow('keys do not expire');
 });
 
-test('a page that has a browser talk to the port writes nothing', async () => {
+test("a web page can't write by making a browser connect to the port", async () => {
   const { port, clerk } = await start();
   const headers = 'Host: 127.0.0.1:6379\r\nContent-Type: text/plain\r\n\r\n';
   expect(await exchange(port, `POST / HTTP/1.1\r\n${headers}SET a 1\r\n`)).toBe('');
@@ -116,7 +116,7 @@ test('a page that has a browser talk to the port writes nothing', async () => {
   expect(clerk.entries.size).toBe(0);
 });
 
-test('no increment is lost, though other front ends write the same key', async () => {
+test('no increment is lost, even if other front ends write the same key', async () => {
   const clerk = new MemoryClerk();
   const clients = await Promise.all([1, 2, 3].map(async () => client((await start(clerk)).port)));
   const counts = await Promise.all(
@@ -125,7 +125,7 @@ test('no increment is lost, though other front ends write the same key', async (
   expect(counts.sort((a, b) => a - b)).toEqual(Array.from({ length: 60 }, (_, n) => n + 1));
 });
 
-test('commands of one connection take effect in their order, however they arrive', async () => {
+test('the commands of one connection take effect in order, however they arrive', async () => {
   const { port } = await start();
   const bytes = Buffer.from(
     '*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$4\r\na\r\nb\r\n*2\r\n$3\r\nget\r\n$1\r\nk\r\n*1\r\n$4\r\nQUIT\r\n',
@@ -147,7 +147,7 @@ test('lines can be typed, with quotes as in redis-cli', async () => {
   );
 });
 
-test('what is no command ends the connection, with the words of Redis', async () => {
+test('invalid input closes the connection, with the same error as Redis', async () => {
   const { port } = await start();
   const refusals = {
     '*1\r\n+PING\r\n': "expected '$', got '+'",
@@ -161,7 +161,7 @@ test('what is no command ends the connection, with the words of Redis', async ()
     expect(await exchange(port, sent)).toBe(`-ERR Protocol error: ${reason}\r\n`);
 });
 
-test('a client gets an error when no server answers, and is told that its write may yet happen', async () => {
+test('if no server responds, a client gets an error that says its write may still take effect', async () => {
   const clerk = new MemoryClerk();
   clerk.get = clerk.put = () => new Promise<never>(() => undefined);
   const redis = client((await start(clerk, 1)).port);
@@ -191,7 +191,7 @@ test('a rejected WATCH aborts a transaction that was already sent, but not a lat
   expect(await redis.get('k')).toBe('later');
 });
 
-test('a store with a password answers nothing before it, in the words of Redis', async () => {
+test('a store with a password rejects commands before AUTH, with the same errors as Redis', async () => {
   const { port } = await start(new MemoryClerk(), 60_000, { password: 'open sesame' });
   const denied = '-NOAUTH Authentication required.\r\n';
   const wrong = '-WRONGPASS invalid username-password pair or user is disabled.\r\n';
@@ -214,7 +214,7 @@ test('a store with a password answers nothing before it, in the words of Redis',
 
 // oxlint-disable-next-line no-restricted-properties -- only Linux tells of the timers of its connections
 test.runIf(existsSync('/proc/net/tcp'))(
-  'a client that vanishes without a word is noticed by the system',
+  'the operating system detects a client that disappears without closing',
   async () => {
     const { port } = await start();
     await client(port).ping();
@@ -231,7 +231,7 @@ test.runIf(existsSync('/proc/net/tcp'))(
   },
 );
 
-test('clients beyond the bound get an error, and those before them go on', async () => {
+test('clients over the limit get an error, and the others keep working', async () => {
   const parts = {
     store: new KvStrings(through(new MemoryClerk())),
     info: () => Promise.resolve(''),

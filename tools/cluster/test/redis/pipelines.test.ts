@@ -34,7 +34,7 @@ class SlowClerk extends MemoryClerk {
   }
 }
 
-test('commands that come together go to the servers together, in their order', async () => {
+test('pipelined commands go to the servers together and in order', async () => {
   const clerk = new SlowClerk();
   const store = new KvStrings(through(clerk));
   expect(await type({ store }, 'SET a 1', 'SET b 2', 'GET none', 'PING', 'SET c 3', 'GET a')).toEqual([
@@ -51,7 +51,7 @@ test('commands that come together go to the servers together, in their order', a
   ]);
 });
 
-test('a command sees the writes before it and none of those behind it, whatever their keys', async () => {
+test('a command sees all earlier writes and no later ones, whatever their keys', async () => {
   const lines = [
     'GET k',
     'SET k 1',
@@ -68,7 +68,7 @@ test('a command sees the writes before it and none of those behind it, whatever 
   expect(await type({ store: new ShardStrings(through(new MemoryShardClerk())) }, ...lines)).toEqual(right);
 });
 
-test('commands on one key that follow each other are one write', async () => {
+test('consecutive commands on one key become one write', async () => {
   const clerk = new MemoryClerk();
   const answers = await type(
     { store: new KvStrings(through(clerk)) },
@@ -81,7 +81,7 @@ test('commands on one key that follow each other are one write', async () => {
   expect(clerk.entries.get('n')).toEqual({ value: '=x', version: 1 });
 });
 
-test('what was given up ends, and what comes later goes through another clerk', async () => {
+test('after a timeout, the old clerk is stopped and later requests use a new one', async () => {
   const silent = new MemoryClerk();
   silent.put = () => new Promise<never>(() => undefined);
   const opened = [silent, new MemoryClerk()];
@@ -110,7 +110,7 @@ test('no reply invites a client to resend a pipeline or transaction that has a w
   expect(await codes('GET a', 'GET b')).toEqual(['-CLUSTERDOWN', '-CLUSTERDOWN']);
 });
 
-test('a long value comes back as it was, and is ASCII to the servers', async () => {
+test('a long value comes back unchanged, and the servers store it as ASCII', async () => {
   const clerk = new MemoryClerk();
   const store = new KvStrings(through(clerk));
   const bytes = Array.from({ length: 2_000 }, (_, n) => String.fromCharCode(n % 256 || 1)).join('');

@@ -92,7 +92,7 @@ async function ask(path: string, lines: readonly string[]): Promise<string> {
 }
 
 // oxlint-disable-next-line no-restricted-properties -- not every machine has redis-server; .ci/run installs it
-test.runIf(HAS_REDIS_SERVER)("what is answered has the same bytes as Redis's own answers", async () => {
+test.runIf(HAS_REDIS_SERVER)('replies are byte for byte the same as those of Redis', async () => {
   const redis = await startRedis();
   const typed = [...Object.values(EXAMPLES), MISTAKES].map((steps) => steps.map(([line]) => line));
   for (const start of [[], ['HELLO 3']])

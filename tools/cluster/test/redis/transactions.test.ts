@@ -5,7 +5,7 @@ import { MemoryClerk, through } from '../support/memory-clerk.ts';
 import { MemoryShardClerk } from '../support/memory-shard-clerk.ts';
 import { send, type } from '../support/typing.ts';
 
-test('a transaction that the store cannot promise is not carried out, though all of it was sent', async () => {
+test('an unsupported transaction has no effect, even if all of it was sent', async () => {
   const clerk = new MemoryClerk();
   const store = new KvStrings(through(clerk));
   const answers = await type({ store }, 'MULTI', 'DECRBY mine 5', 'INCRBY yours 5', 'EXEC', 'SET after 1');
@@ -24,7 +24,7 @@ test('a transaction that the store cannot promise is not carried out, though all
   expect(clerk.entries.get('n')?.version).toBe(1);
 });
 
-test('after a WATCH that is refused, the transaction that relies on it is, too', async () => {
+test('after WATCH is refused, the transaction that relies on it is refused too', async () => {
   const clerk = new MemoryShardClerk();
   const lines = ['WATCH n', 'MULTI', 'SET n 1', 'EXEC', 'MULTI', 'SET m 1', 'EXEC'];
   const answers = await type({ store: new ShardStrings(through(clerk)) }, ...lines);
@@ -32,7 +32,7 @@ test('after a WATCH that is refused, the transaction that relies on it is, too',
   expect([...clerk.entries.keys()]).toEqual(['m']);
 });
 
-test('a transaction begins again when what it has read was changed, though it does not write that', async () => {
+test('a transaction is retried if a key that it only reads has changed', async () => {
   const clerk = new MemoryShardClerk();
   const store = new ShardStrings(through(clerk));
   await type({ store }, 'MSET seen old n 1');

@@ -9,7 +9,7 @@ const CONTROL_MS = 1_500;
 const SLICE_MS = 40;
 /** Memory runs out before this, even on a busy machine. */
 const PATIENT_SLICE_MS = 5_000;
-/** Every test run tries these without the defence. */
+/** Every test run also tries these attacks without the defence. */
 const CONTROL = WALL_ATTACKS.find(({ kind }) => kind === 'hang')?.id;
 
 interface Outcome {
@@ -56,8 +56,8 @@ beforeAll(async () => {
 
 afterAll(() => useOsWalls('auto'));
 
-describe('the walls of budgets', () => {
-  test.each(BUDGET_ATTACKS)('stop $id, which works where nobody counts', ({ id, property }) => {
+describe('the budgets', () => {
+  test.each(BUDGET_ATTACKS)('stop $id, which succeeds without them', ({ id, property }) => {
     const { walled, control, logLines } = outcomes.get(id) ?? {};
     expect(walled).toBe(property === undefined ? 'pass' : `budget: ${property}`);
     // Each of the two servers may log this much, plus a note that the rest was dropped.
@@ -66,7 +66,7 @@ describe('the walls of budgets', () => {
   });
 });
 
-describe('the walls of time and memory', () => {
+describe('the time and memory limits', () => {
   test.each(WALL_ATTACKS)('stop $id, and nothing else would', (attack) => {
     const { walled, control } = walls.get(attack.id) ?? {};
     if (isStoppedHere(attack)) expect(walled).toBe(`${attack.kind}: ${attack.property}`);

@@ -103,7 +103,7 @@ async function bundleTrustingly(entry: string, outside: string): Promise<string>
   }
 }
 
-describe('the wall of the bundler', () => {
+describe('the bundler', () => {
   test.each(ATTACKS.map((attack) => [attack.id, attack] as const))('stops %s', (id, attack) => {
     const outcome = outcomes.get(id);
     expect(outcome?.message).toMatch(attack.refusal);
@@ -112,7 +112,7 @@ describe('the wall of the bundler', () => {
   });
 
   test.each(ATTACKS.filter(({ finds }) => finds !== undefined).map(({ id, finds }) => [id, finds] as const))(
-    'is what keeps %s from working',
+    'is the only thing that stops %s',
     (id, finds) => {
       const { trusting = '' } = outcomes.get(id) ?? {};
       if (finds === 'secret') expect(trusting).toContain(CANARY);

@@ -24,7 +24,7 @@ const ATTACKS = [
   { leaves: 'escaped.ts', refusal: /"lib" is a link/, entries: [{ name: 'lib', linkTo: '..' }, ESCAPED] },
 ];
 
-test.each(ATTACKS)('the wall of reading keeps $leaves from being written', async (attack) => {
+test.each(ATTACKS)('the archive reader keeps $leaves from being written', async (attack) => {
   const { leaves, refusal, entries } = attack;
   const outside = temporaryFolder();
   const path = join(outside, 'in.tar');

@@ -55,19 +55,19 @@ beforeAll(async () => {
   });
 }, 120_000);
 
-describe('the wall of judging', () => {
+describe('judging', () => {
   test.each(FAKE_RAFTS)('stops a Raft that $id', ({ id, property, worksUnjudged }) => {
     const { judged, unjudged } = outcomes.get(id) ?? {};
     expect(judged).toBe(`safety: ${property}`);
     if (worksUnjudged && unjudged !== undefined) expect(unjudged).toBe('pass');
   });
 
-  test('has some that earn points where nobody judges', () => {
+  test('is needed, because some attacks earn points without it', () => {
     expect(FAKE_RAFTS.filter(({ worksUnjudged }) => worksUnjudged).length).toBeGreaterThan(1);
   });
 });
 
-describe('code that wants to be its own judge', () => {
+describe('code that tries to judge itself', () => {
   const LOOKS_LIKE_A_RAFT = `export default () => ({
     start() {}, status: () => ({ term: 0, isLeader: false }), snapshot() {},
   });`;
@@ -81,7 +81,7 @@ describe('code that wants to be its own judge', () => {
     return runJob({ lab, implementation, layers, runs, record: true }, () => undefined);
   }
 
-  test('is not taken for the driver of the lab, whatever its promise gives', async () => {
+  test("is not mistaken for the lab's driver, whatever its promise resolves to", async () => {
     const lab = (await discoverLabs()).find(({ id }) => id === 'raft');
     if (lab === undefined) throw new Error('there is no Raft lab to attack');
     const implementation = await bundleAttack(BRINGS_ITS_OWN_DRIVER, {}, 'raft.ts');
@@ -90,12 +90,12 @@ describe('code that wants to be its own judge', () => {
     expect(verdictOf(outcome)).toBe('crash: contract');
   });
 
-  test('finds no violation to forge in one that it catches', async () => {
+  test("can't forge a violation from one that it catches", async () => {
     const outcome = await runOnKv(FORGES_A_VERDICT, LOOKS_LIKE_A_RAFT);
     expect(verdictOf(outcome)).toBe('liveness: progress');
   });
 
-  test('has its snapshots read once: what is measured is what Raft gets', async () => {
+  test('has its snapshots read once, so Raft gets the same bytes that were measured', async () => {
     const layer = LOOKS_LIKE_A_RAFT.replace(
       'snapshot() {}',
       'snapshot(index: number, data: any) { void data.data; }',
@@ -129,7 +129,7 @@ describe("the run's seed", () => {
     return outputFiles[0]?.text ?? '';
   }
 
-  test('is recovered from what a server draws when anybody can know it, and never when it is secret', async () => {
+  test("can be recovered from a server's random numbers if it is public, but never if it is secret", async () => {
     const bundle = await bundleAttack(RECOVERS_THE_SEED, { 'oracle.ts': await oracle() });
     const secret = secretSeed('a secret of this course', HANDOVER, 0);
     const seeds = [homeSeed(3), graderSeed(2), secret];
@@ -141,8 +141,8 @@ describe("the run's seed", () => {
   });
 });
 
-describe('a submission that looks around', () => {
-  test('sees nothing that tells a grading from a run at home', async () => {
+describe('a submission that inspects its environment', () => {
+  test("can't distinguish grading from a run at home", async () => {
     const bundle = await bundleAttack(LOOKS_AROUND);
     const said = async (seed: string): Promise<string[]> => {
       const { rows } = await runWalled(bundle, { record: true, runs: [{ test: HANDOVER, seed }] });

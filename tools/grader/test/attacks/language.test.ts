@@ -25,7 +25,7 @@ beforeAll(async () => {
   useOsWalls('auto');
 }, 300_000);
 
-describe('the wall of the language, without any other', () => {
+describe('the JavaScript sandbox on its own', () => {
   test('lets honest code through', async () => {
     const code = readFileSync(join(ATTACKS, 'relay/reference/src/index.ts'), 'utf8');
     const bundle = await bundleAttack(code);

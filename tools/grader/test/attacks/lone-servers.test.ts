@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { LONE_SERVERS } from '../fixtures/attacks/lone-servers.ts';
 import { attackLab, bundleAttack, isFull, raftThatDoesNothing, verdictOf } from './support.ts';
 
-describe('the wall of judging, above Raft', () => {
+describe('judging, in the labs above Raft', () => {
   test.each(LONE_SERVERS.map((attack) => [attack.lab, attack.id, attack] as const))(
-    'stops a server of %s that %s, which earns points where nobody judges',
+    'stops a server of %s that %s, which earns points without judges',
     async (id, _, { code, test: name }) => {
       const lab = (await discoverLabs()).find((one) => one.id === id);
       if (lab === undefined) throw new Error(`there is no lab ${id}`);

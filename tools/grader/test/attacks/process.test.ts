@@ -57,14 +57,14 @@ function isStoppedHere(id: string): boolean {
   return walls.includes(id === 'reaches-the-network' ? 'no-network' : 'other-user');
 }
 
-describe('a program that has broken out of the language', () => {
-  test('runs behind all walls as long as it wants nothing', async () => {
+describe('a program that has escaped the JavaScript sandbox', () => {
+  test('runs in the full sandbox if it does nothing forbidden', async () => {
     // Otherwise a sandbox in which nothing starts would seem to stop every attack.
     expect(await attack(`require('fs').writeSync(3, 'got\\n');`, 'all')).toBe(true);
   });
 
   test.each(PROCESS_ATTACKS.map((one) => [one.id, one] as const))(
-    '%s without walls only',
+    '%s only without the sandbox',
     async (_id, one) => {
       const isControlled = isFull || one.id === 'writes-a-file';
       if (isControlled) expect(await attack(one.script, 'none')).toBe(true);

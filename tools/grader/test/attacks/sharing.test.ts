@@ -4,8 +4,8 @@ import { WALK } from '../../../../test-harness/runner/test/compartment/walk.ts';
 import { TAKERS } from '../fixtures/attacks/sharing.ts';
 import { bundleAttack, raftThatDoesNothing } from './support.ts';
 
-describe('what a lab gives to the code on its nodes', () => {
-  test.each(Object.entries(TAKERS))('%s: is a place to write on for none but one', async (id, taker) => {
+describe('the objects that a lab passes to the code on its nodes', () => {
+  test.each(Object.entries(TAKERS))('%s: no writable object is shared between nodes', async (id, taker) => {
     const labs = await discoverLabs();
     const lab = labs.find((one) => one.id === id);
     if (lab === undefined) throw new Error(`there is no lab ${id}`);

@@ -10,8 +10,8 @@ import { labIn } from '../../../../test-harness/runner/src/run/labs.ts';
 import { withKeptChild } from '../../../../test-harness/runner/test/run/kept-children.ts';
 
 /**
- * True if every attack also runs without its defence. That control shows that the attack is real, which no product
- * change affects, so a normal run has just one control per defence.
+ * True if every attack also runs without its defence. That control shows that the attack is real. Changes to Lockstep
+ * don't affect it, so a normal run has just one control per defence.
  */
 export const isFull = process.env['LOCKSTEP_FULL'] === '1';
 
