@@ -38,7 +38,7 @@ export function viewOfFailure(failure: Failure, commands: RunView['commands']): 
 export type ViewFacts = Pick<RunView, 'lab' | 'test' | 'seed' | 'implementation' | 'commands'>;
 
 /** The parts of a failure that a page shows. */
-type ShownFailure = Pick<Failure, 'verdict' | 'threw' | 'why' | 'phrases'> &
+type ShownFailure = Pick<Failure, 'verdict' | 'threw' | 'circumstances' | 'why' | 'phrases'> &
   Partial<Pick<Failure, 'traceHash'>>;
 
 /** Makes the page of a run. */
@@ -68,9 +68,10 @@ export function viewOf(
   };
 }
 
-function failureView({ verdict, threw, traceHash }: ShownFailure, trace: readonly TraceEvent[]): FailureView {
+function failureView(failure: ShownFailure, trace: readonly TraceEvent[]): FailureView {
+  const { verdict, traceHash } = failure;
   const { message, phrase, atMs, node, stack } = verdict;
-  const { before, after } = causesOf({ verdict, ...(threw === undefined ? {} : { threw }) });
+  const { before, after } = causesOf(failure);
   const hints = [...after, emptyReplies(verdict.kind, trace)];
   return {
     headline: headline(verdict),

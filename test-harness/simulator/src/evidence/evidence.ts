@@ -163,9 +163,18 @@ export class Evidence {
 
   #breakDown({ unit, measured }: Lead & { readonly kind: 'amount' }): Finding | undefined {
     if (unit === 'disk') return withoutEvents(this.#describeFullestDisk());
-    return measured === undefined
-      ? this.#traffic.describeAll(unit, this.#nowMs)
-      : this.#traffic.describeMeasured(unit, measured);
+    const breakdown =
+      measured === undefined
+        ? this.#traffic.describeAll(unit, this.#nowMs)
+        : this.#traffic.describeMeasured(unit, measured);
+    if (breakdown === undefined) return undefined;
+    const { sentence, fromMs, toMs, largest } = breakdown;
+    const example = this.#calls.exchanges.findLast(
+      ({ method, arrivalsMs: [atMs = -1] }) => method === largest && atMs >= fromMs && atMs <= toMs,
+    );
+    const shown = example === undefined ? [] : [{ node: example.to, atMs: example.arrivalsMs[0] ?? 0 }];
+    // The timeline shows only the time that was measured, with an example of the largest part.
+    return { sentence, events: [{ atMs: fromMs }, { atMs: toMs }, ...shown] };
   }
 
   /** If the test has just measured some disks, only those count. */

@@ -3,7 +3,6 @@ import type { Sentence } from '@lockstep/linearizability';
 import type { Unit } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
-import type { Finding } from './disk-history.ts';
 import { groupBy, NAMED_PARTS } from './footprint.ts';
 import { say } from './words.ts';
 
@@ -17,6 +16,15 @@ export interface Item {
   /** The method, or the kinds of keys. */
   readonly name: string;
   readonly bytes: number;
+}
+
+/** What an amount consists of. */
+export interface Breakdown {
+  readonly sentence: Sentence;
+  readonly fromMs: number;
+  readonly toMs: number;
+  /** The method, or the kinds of keys, with the largest share. */
+  readonly largest: string;
 }
 
 /** A point at which the test read the counters. */
@@ -58,7 +66,7 @@ export class Traffic {
    * Breaks down the latest measurement. It ends at the last reading. It begins at the reading from which the items add
    * up to `value`; if there is none, as for an average, it begins at the reading before the last.
    */
-  describeMeasured(unit: Counted, value: number): Finding | undefined {
+  describeMeasured(unit: Counted, value: number): Breakdown | undefined {
     const end = this.#readings.at(-1) ?? START;
     const earlier = this.#readings.slice(0, -1);
     let [sum, position] = [0, end.position];
@@ -72,7 +80,7 @@ export class Traffic {
   }
 
   /** Breaks down the whole run so far. */
-  describeAll(unit: Counted, nowMs: number): Finding | undefined {
+  describeAll(unit: Counted, nowMs: number): Breakdown | undefined {
     return describe(unit, this.#select(unit, 0, this.#items.length, undefined), 0, nowMs);
   }
 
@@ -92,7 +100,12 @@ function amountOf(unit: Counted, items: readonly Item[]): number {
   return unit === 'bytes' ? items.reduce((sum, { bytes }) => sum + bytes, 0) : items.length;
 }
 
-function describe(unit: Counted, items: readonly Item[], fromMs: number, toMs: number): Finding | undefined {
+function describe(
+  unit: Counted,
+  items: readonly Item[],
+  fromMs: number,
+  toMs: number,
+): Breakdown | undefined {
   if (items.length === 0) return undefined;
   const groups = groupBy(items, ({ kind, name }) => `${kind} ${name}`);
   groups.sort((a, b) => amountOf(unit, b) - amountOf(unit, a));
@@ -100,8 +113,7 @@ function describe(unit: Counted, items: readonly Item[], fromMs: number, toMs: n
   const rest = amountOf(unit, groups.slice(NAMED_PARTS).flat());
   const parts = rest === 0 ? named : [...named, say('rest', { amount: rest })];
   const sentence = say(unit, { from: formatMs(fromMs), to: formatMs(toMs), parts });
-  // The timeline shows only the time that was measured.
-  return { sentence, events: [{ atMs: fromMs }, { atMs: toMs }] };
+  return { sentence, fromMs, toMs, largest: groups[0]?.[0]?.name ?? '' };
 }
 
 function describeGroup(unit: Counted, group: readonly Item[]): Sentence {

@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { TRACE_KINDS } from '../trace/event.ts';
+import { circumstancesOf } from './circumstances.ts';
 import { contradictsSchema, phraseSchema, phraseSchemaOf } from './phrase-schema.ts';
 import { MAX_OLD_DEPTH, REVISION, upgradeFailure } from './upgrade.ts';
 import type { TraceEvent } from '../trace/event.ts';
@@ -137,6 +138,15 @@ export const failureSchema = z.strictObject({
   threw: thrownSchema
     .exactOptional()
     .describe('The handlers that threw before the failure. Their callers got an error.'),
+  circumstances: z
+    .array(
+      z.strictObject({
+        message: z.string().describe('The sentence in English.'),
+        phrase: phraseSchema.exactOptional(),
+      }),
+    )
+    .exactOptional()
+    .describe('Facts that may explain the failure: a recent restart, or the sizes that the test drew.'),
   why: z
     .array(
       z.strictObject({
@@ -191,6 +201,7 @@ export function makeFailure(run: RunResult, context: FailureContext): Failure | 
   if (run.verdict.status === 'pass') return undefined;
   const { trace } = run;
   const phrases = new Phrases(run.phrases);
+  const circumstances = circumstancesOf(run);
   const why = whyPath(trace ?? [], run.states ?? [], noteOf(run.verdict.explanation), phrases, run.hints);
   return {
     version: FAILURE_VERSION,
@@ -213,6 +224,7 @@ export function makeFailure(run: RunResult, context: FailureContext): Failure | 
     events: run.counters.events,
     reached: [...run.reached].sort(),
     ...thrownIn(trace ?? []),
+    ...(circumstances.length === 0 ? {} : { circumstances }),
     why,
     ...recordingOf(run, why, phrases),
   };

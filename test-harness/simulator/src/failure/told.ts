@@ -4,9 +4,6 @@ import type { Violation } from '../suite/verdict.ts';
 import { formatMs, visibleText } from '../text/index.ts';
 import type { Failure } from './failure-file.ts';
 
-/** How long after a restart an exception is probably related to it, in ms. */
-const SOON_MS = 2_000;
-
 /** A sentence as files and pages store it: in English and as data. */
 export type Told = Pick<Violation, 'message' | 'phrase'>;
 
@@ -46,27 +43,23 @@ export function describeExplanation(
 }
 
 /** Sentences about the cause of a failure: those to read before the violation, and those to read after it. */
-export function causesOf({ verdict, threw, why }: Pick<Failure, 'verdict' | 'threw' | 'why'>): {
+export function causesOf({
+  verdict,
+  threw,
+  circumstances = [],
+}: Pick<Failure, 'verdict' | 'threw' | 'circumstances'>): {
   readonly before: readonly Sentence[];
   readonly after: readonly Sentence[];
 } {
   const { explanation } = verdict;
   const thrown = threw === undefined ? undefined : handlersThrew({ threw });
   const before = thrown === undefined ? [] : [thrown];
-  if (explanation === undefined) return { before, after: describeRestart(verdict, why) };
+  const after = circumstances.map(({ message, phrase }) => textOf(worded(message, phrase)));
+  if (explanation === undefined) return { before, after };
   if (explanation.property === verdict.property && explanation.atMs === verdict.atMs)
-    return { before, after: [textOf(worded(explanation.message, explanation.phrase))] };
+    return { before, after: [textOf(worded(explanation.message, explanation.phrase)), ...after] };
   const isFirst = explanation.atMs <= (threw?.atMs ?? Infinity);
-  return { before: before.toSpliced(isFirst ? 0 : 1, 0, firstBroken(explanation)), after: [] };
-}
-
-/** Points out that code threw soon after a restart, when state that wasn't restored is the likeliest cause. */
-function describeRestart({ kind, node, atMs }: Failure['verdict'], why: Failure['why'] = []): Sentence[] {
-  const bootUs = why.findLast((step) => step.kind === 'boot' && step.node === node)?.atUs ?? 0;
-  const ageMs = atMs - bootUs / 1000;
-  if (kind !== 'crash' || node === undefined || bootUs === 0 || ageMs <= 0 || ageMs > SOON_MS) return [];
-  const hasCrashed = why.some((step) => step.kind === 'crash' && step.node === node && step.atUs <= bootUs);
-  return hasCrashed ? [say('soon after a restart', { node, age: formatMs(ageMs) })] : [];
+  return { before: before.toSpliced(isFirst ? 0 : 1, 0, firstBroken(explanation)), after };
 }
 
 /** Describes the handlers that threw. Returns `undefined` if none did. */

@@ -23,7 +23,7 @@ export { readEntry, RecordedClerk } from './recorded-clerk.ts';
 export { historyEventOf, Recorder } from './recorder.ts';
 export type { Called, Returned } from './recorder.ts';
 export { anotherContract, forAnother, noFunction, notAFunction, refused } from './refused.ts';
-export { drawLogarithmic, drawScaledRounds, drawScales } from './scale.ts';
+export { drawLogarithmic, drawScaledRounds, drawScales, noteScales } from './scale.ts';
 export type { Dimension, Dimensions, Scaled } from './scale.ts';
 export { drawStrikes, strikeEvents } from './strikes.ts';
 export type { Strike } from './strikes.ts';

@@ -1,4 +1,5 @@
-import type { Draw } from '../suite/types.ts';
+import type { Draw, ScriptWorld } from '../suite/types.ts';
+import { say } from '../suite/words.ts';
 
 /** A size, count or duration of a world, with the range that the contract allows. All three are whole numbers. */
 export interface Dimension {
@@ -72,4 +73,20 @@ function drawExtreme(draw: Draw, { least, most }: Dimension): number {
   const anywhere = drawLogarithmic(draw, least, most);
   const top = draw.integer(most - Math.floor((most - least) / 4), most);
   return draw.pick([least, anywhere, anywhere, anywhere, top, top, top, top]);
+}
+
+/**
+ * Notes the numbers of the round that starts now. If the round fails, the report lists them.
+ *
+ * @param dimensions if given, numbers with their usual value are left out.
+ */
+export function noteScales(
+  world: Pick<ScriptWorld, 'note'>,
+  numbers: Readonly<Record<string, unknown>>,
+  dimensions: Dimensions = {},
+): void {
+  const values = Object.entries(numbers).flatMap(([name, value]) =>
+    typeof value === 'number' && value !== dimensions[name]?.usual ? [`${name} = ${value}`] : [],
+  );
+  world.note(values.length === 0 ? say('usual scales', {}) : say('scales', { values }));
 }

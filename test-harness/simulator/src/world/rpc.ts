@@ -305,7 +305,7 @@ class Request extends Message {
   }
 
   describe(body: string): Rpc {
-    return { method: this.call.name, isReply: false, body };
+    return { method: this.call.name, isReply: false, body: this.content === undefined ? '' : body };
   }
 
   override duplicate(): Message {

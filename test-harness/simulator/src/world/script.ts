@@ -172,7 +172,11 @@ export function makeScriptWorld(
     spawn: (body) => scheduler.run(body),
     ...makeNodeControl(world, scheduler, options),
     reached: (situation) => reach(world, options.situations, situation),
-    note: (text) => void world.trace('note', undefined, text),
+    note: (text) => {
+      world.trace('note', undefined, text);
+      // A long trace loses its start, but keeps its phrases.
+      world.recorder?.phrases.add(text);
+    },
     fail: (violation) => {
       throw new ViolationError(violation);
     },

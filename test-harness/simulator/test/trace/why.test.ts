@@ -132,6 +132,14 @@ describe("the path from a failure's cause to the failure", () => {
     expect(whyPath(events, []).map(({ kind }) => kind)).toEqual(['deliver', 'violation']);
   });
 
+  test('leaves out nodes that have been down since an earlier round', () => {
+    const trace = new TraceWriter();
+    for (const node of ['n4', 'n5', 'n6']) trace.at(1).add('crash', node, 'crash');
+    trace.at(900_000).add('crash', 'n2', 'crash');
+    trace.at(910_000).violation(undefined, 'The job is not over.', {});
+    expect(whyPath(trace.events, []).map(({ node }) => node)).toEqual(['n2', undefined]);
+  });
+
   test('includes warnings if the test timed out', () => {
     const trace = new TraceWriter();
     const fetched = trace.at(1).message('n2', 'n1', 'fetch reply {}');

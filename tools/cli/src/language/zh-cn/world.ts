@@ -11,6 +11,8 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'handlers threw': '处理函数抛出了 {times} 次异常，第一次在 {at} ms，{node} 上：{error}',
   'soon after a restart':
     '{node} 在 {age} 之前刚重启过。请检查这段代码依赖的状态是否都已恢复，包括从快照恢复的情况。',
+  scales: '测试为这一段运行抽取的数值：{values、}。',
+  'usual scales': '测试没有为这一段运行抽取极端的数值。',
   'empty replies': '对 {methods、} 的调用得到的回答全是 undefined。如果本该有值，就是处理函数少了 return。',
   'no crash/running': '{node} 崩溃了：{error}',
   'no crash/starting': '{node} 在启动过程中崩溃了：{error}',

@@ -31,5 +31,7 @@ export function firstCrashes(story: Story, found: Found): Iterable<Clue> {
 /** If a node's code threw, finds the node's last restart. The code may have missed state from before it. */
 export function* lastRestart({ violation: { node, property }, works }: Story): Iterable<Clue> {
   const crash = node !== undefined && property === 'crash' ? works.lastOf(node, 'crash') : undefined;
-  if (crash !== undefined) yield* [{ work: crash }, { work: works.lastOf(node, 'boot') }];
+  // A node that has never used its disk had nothing to restore.
+  if (crash === undefined || works.lastOf(node, 'disk-done', crash.opener.sequence) === undefined) return;
+  yield* [{ work: crash }, { work: works.lastOf(node, 'boot') }];
 }

@@ -4,6 +4,10 @@ import { messageOf, type Work } from '../works.ts';
 /** How many steps we show for a timeout. */
 const ENOUGH = 8;
 
+/** How many nodes that are down we show, and how long before the last such crash they may have crashed. */
+const MAX_DOWN = 4;
+const RECENT_US = 60_000_000;
+
 /** How many works we search, counting from the end of the run. */
 const MAX_WORKS = 5_000;
 
@@ -29,10 +33,7 @@ export function* lastRound(story: Story, found: Found): Iterable<Clue> {
   // If an operation returned, the problem is a wrong answer and not a missing one.
   const isWrong = [...found.values()].some(({ said }) => said.some((one) => idOf(one) === 'trace/returns'));
   if (isWrong || (violation.node !== undefined && found.size > 0)) return;
-  for (const node of works.nodes) {
-    const work = works.lastOf(node, ({ opener }) => opener.kind === 'crash' || opener.kind === 'boot');
-    if (work?.opener.kind === 'crash') yield { work };
-  }
+  yield* latestCrashes(story).map((work) => ({ work }));
   const named = new Set(story.values.flatMap((value) => value.split(/[^\w-]+/)));
   const { areSeveral } = groups;
   const isDelivery = (work: Work): boolean => messageOf(work) !== undefined;
@@ -48,4 +49,16 @@ export function* lastRound(story: Story, found: Found): Iterable<Clue> {
     .toReversed();
   const all = [isReplyToWaiter, isNews, isDelivery].flatMap((matches) => last.filter(matches));
   yield* firstOfEach(all, ENOUGH - found.size).map((work) => ({ work }));
+}
+
+/** Returns the crashes of the nodes that went down last and are still down. */
+function latestCrashes({ works }: Story): Work[] {
+  const crashes = works.nodes
+    .flatMap(
+      (node) => works.lastOf(node, ({ opener }) => opener.kind === 'crash' || opener.kind === 'boot') ?? [],
+    )
+    .filter(({ opener }) => opener.kind === 'crash')
+    .sort((a, b) => b.opener.sequence - a.opener.sequence);
+  const lastUs = crashes[0]?.opener.atUs ?? 0;
+  return crashes.filter(({ opener }) => opener.atUs >= lastUs - RECENT_US).slice(0, MAX_DOWN);
 }

@@ -1,0 +1,39 @@
+import type { Phrase } from '@lockstep/linearizability';
+import type { RunResult } from '../suite/run.ts';
+import { say } from '../suite/words.ts';
+import { formatMs } from '../text/index.ts';
+import { toldBy, type Told } from './told.ts';
+
+/** How long after a restart an exception is probably related to it, in ms. */
+const SOON_MS = 2_000;
+
+type Failed = Pick<RunResult, 'verdict' | 'trace' | 'phrases'>;
+
+/** Returns facts about a failed run that may explain it: a recent restart, and the sizes that the test drew. */
+export function circumstancesOf(run: Failed): Told[] {
+  return [...describeRestart(run), ...describeScales(run)];
+}
+
+/** Points out that code threw soon after it had to restore its state from disk. */
+function describeRestart({ verdict, trace = [] }: Failed): Told[] {
+  if (verdict.status === 'pass' || verdict.kind !== 'crash' || verdict.node === undefined) return [];
+  const { node, atMs } = verdict;
+  const own = trace.filter((event) => event.node === node);
+  const boot = own.findLast(({ kind }) => kind === 'boot');
+  const hasWritten = own.some(
+    ({ phrase, sequence }) => phrase?.id === 'trace/has written' && sequence < (boot?.sequence ?? 0),
+  );
+  const ageMs = atMs - (boot?.atUs ?? 0) / 1000;
+  if (!hasWritten || ageMs <= 0 || ageMs > SOON_MS) return [];
+  return [toldBy(say('soon after a restart', { node, age: formatMs(ageMs) }))];
+}
+
+/** Repeats the last note of `noteScales`. */
+function describeScales({ trace = [], phrases = [] }: Failed): Told[] {
+  const isScales = (phrase: Phrase | undefined): boolean =>
+    phrase?.id === 'world/scales' || phrase?.id === 'world/usual scales';
+  const note = trace.findLast(({ phrase }) => isScales(phrase));
+  const [message, phrase] =
+    note === undefined ? (phrases.findLast(([, one]) => isScales(one)) ?? []) : [note.text, note.phrase];
+  return message === undefined || phrase?.id !== 'world/scales' ? [] : [{ message, phrase }];
+}

@@ -1,0 +1,63 @@
+import { describe, expect, test } from 'vitest';
+import { circumstancesOf } from '../../src/failure/circumstances.ts';
+import { noteScales } from '../../src/services/index.ts';
+import { Recorder } from '../../src/trace/recorder.ts';
+import { say } from '../../src/trace/words.ts';
+
+const THREW = { status: 'fail', kind: 'crash', property: 'no crash', message: '', node: 'n1' } as const;
+
+describe('an exception', () => {
+  /** Returns the hints for code that throws on n1. `node` restarts at 200 ms, and `writer` has written before. */
+  function hints(node: string, writer: string, atMs: number): string[] {
+    const recorder = new Recorder();
+    const text = say('has written', { what: 'k' });
+    recorder.add({ atUs: 1_000, kind: 'disk-done', node: writer, parent: 0, text });
+    recorder.add({ atUs: 200_000, kind: 'boot', node, parent: 0, text: 'boot 2' });
+    return circumstancesOf({ verdict: { ...THREW, atMs }, trace: recorder.events }).map(
+      ({ message }) => message,
+    );
+  }
+
+  test('soon after a restart points to the state that the node restored', () => {
+    expect(hints('n1', 'n1', 550)).toEqual([expect.stringMatching(/^n1 had restarted 350.0 ms earlier/)]);
+  });
+
+  test("isn't linked to an old restart, to another node's, or to one with nothing to restore", () => {
+    expect([hints('n1', 'n1', 9_000), hints('n2', 'n2', 550), hints('n1', 'n2', 550)]).toEqual([[], [], []]);
+  });
+});
+
+describe('the numbers that a test drew', () => {
+  const DIMENSIONS = {
+    keys: { least: 1, usual: 3, most: 5_000 },
+    bytes: { least: 0, usual: 20, most: 1_000 },
+  };
+
+  function hints(rounds: readonly Readonly<Record<string, number>>[], isTraceKept: boolean): string[] {
+    const recorder = new Recorder();
+    for (const round of rounds) {
+      const note: Parameters<typeof noteScales>[0]['note'] = (text) => {
+        recorder.add({ atUs: 0, kind: 'note', parent: 0, text });
+        recorder.phrases.add(text);
+      };
+      noteScales({ note }, round, DIMENSIONS);
+    }
+    const run = { trace: isTraceKept ? recorder.events : [], phrases: recorder.phrases.entries() };
+    return circumstancesOf({ verdict: { ...THREW, atMs: 0 }, ...run }).map(({ message }) => message);
+  }
+
+  test.each([true, false])(
+    'are the unusual ones of the last round (the trace has its start: %s)',
+    (isKept) => {
+      const [first, second, usual] = [
+        { keys: 3, bytes: 999 },
+        { keys: 4_096, bytes: 20 },
+        { keys: 3, bytes: 20 },
+      ];
+      expect(hints([second, first, second], isKept)).toEqual([
+        'The test drew these numbers for this part of the run: keys = 4096.',
+      ]);
+      expect(hints([first, usual], isKept)).toEqual([]);
+    },
+  );
+});
