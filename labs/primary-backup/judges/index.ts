@@ -15,7 +15,7 @@ const contract: Judge<Seen> = {
 export function judges(world: WorldView): readonly Judge<Seen>[] {
   return [
     contract,
-    new Witness(world.servers, world.settings['holdsOutputs'] === true ? world.causality() : undefined),
+    new Witness(world, world.settings['holdsOutputs'] === true ? world.causality() : undefined),
     outputRule(world),
     clients(),
   ];

@@ -2,6 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Judge, Mark, Moment, Violation, WorldView } from '@lockstep/test-harness/suite';
 import { toHex } from '../src/hex.ts';
 import type { Seen } from '../src/seen.ts';
+import { firstBackup } from '../src/settings.ts';
 import { broken } from '../src/words.ts';
 
 /** The arrival of a client's packet at the primary. */
@@ -30,12 +31,14 @@ export function outputRule({
   causality,
 }: Pick<WorldView, 'servers' | 'settings' | 'causality'>): Judge<Seen> {
   const property = 'output rule';
-  const [first, second] = servers;
-  if (settings['holdsOutputs'] !== true || first === undefined || second === undefined) {
+  const [first] = servers;
+  const second = firstBackup({ servers, settings });
+  if (settings['holdsOutputs'] !== true || first === undefined || servers.length === 1) {
     return { property, observe: () => undefined };
   }
   const past = causality();
-  let bound: Bound | undefined = { server: first, boot: 1, backups: [second] };
+  let bound: Bound | undefined =
+    second === undefined ? undefined : { server: first, boot: 1, backups: [second] };
   /** The arrivals of packets at the primary. Identical packets are kept in order. */
   const delivered = new Map<string, Cause[]>();
   /** The cause of each packet and each disk write, by number. */

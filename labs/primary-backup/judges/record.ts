@@ -66,6 +66,13 @@ export class MachineRecord {
     return this.id.slice(0, this.id.lastIndexOf('.'));
   }
 
+  /** Like `count`, but includes a read of the clock or of a random word that an input has just completed. */
+  get retired(): number {
+    const last = this.inputs.at(-1);
+    const isRead = last?.input.kind === 'clock' || last?.input.kind === 'entropy';
+    return isRead && last.count === this.count ? this.count + 1 : this.count;
+  }
+
   add({ count, input }: InputSeen): Recorded {
     const recorded = { count, input, key: keyOf(count, input) };
     this.inputs.push(recorded);

@@ -1,8 +1,8 @@
-import type { NodeId } from '@lockstep/api';
-import type { Causality, Judge, Moment, Violation } from '@lockstep/test-harness/suite';
+import type { Causality, Judge, Moment, Violation, WorldView } from '@lockstep/test-harness/suite';
 import { shortHex } from '../src/hex.ts';
 import { IN_DOUBT_MS, SETTLED_MS } from '../src/numbers.ts';
 import type { DiskDone, PacketSent, Seen, StateSeen } from '../src/seen.ts';
+import { firstBackup } from '../src/settings.ts';
 import { broken } from '../src/words.ts';
 import { GenuineInputs } from './genuine-inputs.ts';
 import { Departures, unacknowledged } from './departures.ts';
@@ -49,12 +49,15 @@ export class Witness implements Judge<Seen> {
   #live: MachineRecord | undefined;
   /** When the service may have lost its last machine, or `undefined` while one is left. */
   #lostMs: number | undefined;
+  /** How long the script keeps a successor from going live, in ms. */
+  #delayedMs = 0;
 
   /** @param past shows which servers could have known about a packet when it was sent. */
-  constructor(servers: readonly NodeId[], past?: Causality) {
+  constructor(world: Pick<WorldView, 'servers' | 'settings'>, past?: Causality) {
+    const { servers } = world;
     this.#departures = new Departures(servers, past);
     this.#first = `${servers[0] ?? ''}.1`;
-    this.#second = `${servers[1] ?? ''}.1`;
+    this.#second = `${firstBackup(world) ?? ''}.1`;
     this.#winners = new Map([[1, this.#first]]);
   }
 
@@ -73,6 +76,7 @@ export class Witness implements Judge<Seen> {
 
   #deviceSeen(seen: Seen, moment: Moment): Violation | undefined {
     if (seen.kind === 'gave-up') this.#lostMs = seen.soundUntilMs ?? 0;
+    if (seen.kind === 'takeover-delayed') this.#delayedMs = seen.ms;
     const id = 'server' in seen ? `${seen.server}.${seen.boot}` : '';
     const machine = this.#machines.get(id);
     if (machine === undefined) return undefined;
@@ -186,8 +190,8 @@ export class Witness implements Judge<Seen> {
     const { maxLag, count } = machine;
     if (machine.id !== this.#first || this.#winners.size > 1) return undefined;
     const backup = this.#machines.get(this.#second);
-    if (backup === undefined || count - backup.count <= maxLag) return undefined;
-    const values = { node: machine.node, ahead: count - backup.count, limit: maxLag };
+    if (backup === undefined || count - backup.retired <= maxLag) return undefined;
+    const values = { node: machine.node, ahead: count - backup.retired, limit: maxLag };
     return broken('bounded lag/ahead', values, { kind: 'budget' });
   }
 
@@ -209,7 +213,8 @@ export class Witness implements Judge<Seen> {
     spoken.sentAtMs.set(life, atMs);
     if (spoken.packet === packet) this.#departures.left(machine, number, atMs);
     const ageMs = machine.liveSinceMs - (before ?? machine.liveSinceMs);
-    if (ageMs > IN_DOUBT_MS) return broken('no packet twice/late', { node, number, age: Math.round(ageMs) });
+    if (ageMs > IN_DOUBT_MS + this.#delayedMs)
+      return broken('no packet twice/late', { node, number, age: Math.round(ageMs) });
     if (spoken.packet !== packet) return this.#deadBranch(number, spoken.packet);
     const own = this.#live?.outputs.get(number);
     return own === undefined || own === packet ? undefined : this.#deadBranch(number, packet);

@@ -13,9 +13,9 @@ import { forAnother, notAFunction, refused, whenMade } from '@lockstep/test-harn
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { Driver } from './driver.ts';
 import { MachineBoundary } from './machine.ts';
-import { MAX_WAITING_PACKETS, REPLICA_SCOPE, START_US } from './numbers.ts';
+import { REPLICA_SCOPE, START_US } from './numbers.ts';
 import type { Seen } from './seen.ts';
-import { readSettings } from './settings.ts';
+import { firstBackup, readSettings } from './settings.ts';
 import type { Settings } from './settings.ts';
 import { say } from './words.ts';
 
@@ -38,13 +38,14 @@ export function boot(context: BootContext<Seen>): Driver | Promise<Driver> {
   const { host, servers } = context;
   const settings = readSettings(context.settings);
   const machine = new MachineBoundary(context, settings);
-  const first = servers.indexOf(host.id);
+  const backup = firstBackup(context);
+  const role = host.id === servers[0] ? 'primary' : host.id === backup ? 'backup' : 'spare';
   const options: ReplicaOptions = Object.freeze({
-    role: context.boot > 1 || first > 1 ? 'spare' : first === 0 ? 'primary' : 'backup',
+    role: context.boot > 1 ? 'spare' : role,
     peers: Object.freeze(servers.filter((id) => id !== host.id)),
-    backup: servers[1],
+    backup,
     maxLagInstructions: settings.maxLag,
-    maxWaitingPackets: MAX_WAITING_PACKETS,
+    maxWaitingPackets: settings.maxWaiting,
   });
   const devices = makeDevices(context, settings);
   const made = factory(host.scope(REPLICA_SCOPE), machine.port, devices, options);

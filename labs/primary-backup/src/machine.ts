@@ -29,6 +29,8 @@ export class MachineBoundary {
   readonly #host: Host;
   /** The factor by which the machine is slowed down. */
   slowness = 1;
+  /** The number of snapshots that have been restored, and the size of the latest. */
+  readonly restored = { times: 0, bytes: 0 };
   #finish: Finish | undefined;
   #isStopWanted = false;
   #outputs = 0;
@@ -50,6 +52,21 @@ export class MachineBoundary {
   /** The number of packets that the guest has sent. */
   get outputs(): number {
     return this.#outputs;
+  }
+
+  /** The delay of the guest's armed timer in ms, or infinity if it has none. */
+  get timerMs(): number {
+    return (this.#core.timer?.delayUs ?? Infinity) / 1000;
+  }
+
+  /** True if the guest has halted. */
+  get hasHalted(): boolean {
+    return this.#core.run(this.count).kind === 'halt';
+  }
+
+  /** True if the guest has finished its work, and waits for a packet or its timer. */
+  get isIdle(): boolean {
+    return this.#core.run(this.count).kind === 'wfi' && this.pendingRequests === 0;
   }
 
   /** The number of the guest's disk requests that haven't completed. */
@@ -209,6 +226,8 @@ export class MachineBoundary {
       this.#core.restore(bytes.subarray(HEADER_BYTES));
     });
     this.#outputs = new DataView(bytes.buffer, bytes.byteOffset).getFloat64(0);
+    this.restored.times++;
+    this.restored.bytes = bytes.length;
     this.#showState('restored');
   }
 

@@ -146,7 +146,8 @@ export type ClientSeen =
       readonly value: string;
     }
   | { readonly kind: 'answered'; readonly client: number; readonly number: number; readonly value: string }
-  | GaveUp;
+  | GaveUp
+  | TakeoverDelayed;
 
 /** The script declares that no server is left to answer. Packets that haven't gone out by now never will. */
 export interface GaveUp {
@@ -154,6 +155,12 @@ export interface GaveUp {
   readonly text: string | Sentence;
   /** Nothing had failed until this time, in ms. Packets that were due by then still count as lost. */
   readonly soundUntilMs?: number;
+}
+
+/** The script's faults delay the next takeover by up to `ms`. Packets stay in doubt that much longer. */
+export interface TakeoverDelayed {
+  readonly kind: 'takeover-delayed';
+  readonly ms: number;
 }
 
 /** The implementation did something that the contract forbids. `what` describes it. */

@@ -1,12 +1,9 @@
-import { RpcError } from '@lockstep/api';
 import type { DiskCompletion, DiskRequest, NodeId, TestAndSetAnswer } from '@lockstep/api';
 import { SECTOR_BYTES } from '@lockstep/guest-machine';
 import { TRACE } from '@lockstep/test-harness/services';
 import type { DeferredAnswer, Device, DeviceContext, DeviceWorld } from '@lockstep/test-harness/suite';
+import { Refusals } from './refusals.ts';
 import { say } from './words.ts';
-
-/** A call to unreachable storage fails after this many ms. */
-const UNREACHABLE_MS = 100;
 
 /** One boot of one server. */
 interface Holder {
@@ -40,6 +37,9 @@ export class Storage implements Device {
   tellsWrites = false;
   /** If set, every nth request fails: it has no effect, and its completion reports the error. */
   failsEvery: number | undefined;
+  /** How long the answer to a test-and-set takes, in ms. The call itself takes effect at once. */
+  claimMs = 0;
+  readonly refusals = new Refusals('the shared storage cannot be reached');
   #completions = 0;
   readonly #disk: Uint8Array;
   readonly #pending = new Set<Pending>();
@@ -58,7 +58,10 @@ export class Storage implements Device {
     this.times = times;
     this.handlers = {
       testAndSet: (args: unknown, context: DeviceContext) =>
-        this.#unlessCut(context, () => this.#testAndSet(args as number, context)),
+        this.#slowly(
+          context,
+          this.#unlessCut(context, () => this.#testAndSet(args as number, context)),
+        ),
       execute: (args: unknown, context: DeviceContext) =>
         this.#unlessCut(context, () => this.#execute(args as DiskRequest, context)),
     };
@@ -164,7 +167,7 @@ export class Storage implements Device {
 
   #answer({ by, answer }: Pending, value: DiskCompletion | 'fenced'): void {
     if (!this.#cut.has(by.node)) return answer.answer(value);
-    this.#world?.after(UNREACHABLE_MS, () => answer.refuse(unreachable()));
+    this.refusals.refuse(this.#world, by.node, by.boot, answer);
   }
 
   #access({ id, operation, sector, sectors, data }: DiskRequest): DiskCompletion {
@@ -177,21 +180,24 @@ export class Storage implements Device {
     return { kind: 'disk', id, ok: true };
   }
 
+  /** Delays the answer to a test-and-set, if the caller gets one. */
+  #slowly(context: DeviceContext, result: unknown): unknown {
+    if (result === undefined || this.claimMs === 0) return result;
+    const answer = context.defer();
+    this.#world?.after(this.claimMs, () => answer.answer(result));
+    return undefined;
+  }
+
   /** Handles a call, unless a cut loses it or its answer. */
   #unlessCut(context: DeviceContext, act: () => unknown): unknown {
     const lost = this.#cut.get(context.from);
     const result = lost === 'calls' ? undefined : act();
     if (lost === undefined) return result;
-    const answer = context.defer();
-    this.#world?.after(UNREACHABLE_MS, () => answer.refuse(unreachable()));
+    this.refusals.refuse(this.#world, context.from, context.boot, context.defer());
     return undefined;
   }
 }
 
 function failureOf({ id }: DiskRequest): DiskCompletion {
   return { kind: 'disk', id, ok: false };
-}
-
-function unreachable(): RpcError {
-  return new RpcError('unavailable', 'the shared storage cannot be reached');
 }

@@ -1,16 +1,13 @@
-import { RpcError } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
 import { TRACE } from '@lockstep/test-harness/services';
 import type { DeferredAnswer, Device, DeviceContext, DeviceWorld } from '@lockstep/test-harness/suite';
-import { fromHex, shortHex, toHex } from './hex.ts';
+import { shortHex, toHex } from './hex.ts';
+import { Refusals } from './refusals.ts';
 import type { ClientSeen } from './seen.ts';
 import { say } from './words.ts';
 
 /** How many packets may queue for a server that isn't receiving. The switch drops the rest. */
 const QUEUE_LENGTH = 256;
-
-/** A call to an unreachable switch fails after this many ms. */
-const UNREACHABLE_MS = 100;
 
 /** What a cut blocks: only sending packets and taking the address, or receiving too. */
 export type Unreachable = 'all' | 'to send';
@@ -35,6 +32,10 @@ export class Switch implements Device {
   readonly hopUs = [60, 60] as const;
   readonly waits = ['receive'] as const;
   readonly handlers;
+  /** How long a server waits for the confirmation of a `send` or an `announce`, in ms. Both take effect at once. */
+  confirmMs = 0;
+  readonly refusals = new Refusals('the switch cannot be reached');
+  readonly #sent = new Set<number>();
   #world: DeviceWorld | undefined;
   #address: NodeId;
   /** The epoch of the latest announcement. */
@@ -66,6 +67,16 @@ export class Switch implements Device {
   /** Returns how many packets a server has taken from its network card in its current boot. */
   takenBy(server: NodeId): number {
     return this.#lines.get(server)?.taken ?? 0;
+  }
+
+  /** Returns how many packets are waiting for a server to take them. */
+  queuedFor(server: NodeId): number {
+    return this.#line(server, this.#world?.bootOf(server) ?? 0).packets.length;
+  }
+
+  /** The number of the guest's packets that have gone out, not counting duplicates. */
+  get sent(): number {
+    return this.#sent.size;
   }
 
   /** The server that currently receives the service's packets. */
@@ -142,9 +153,10 @@ export class Switch implements Device {
     });
     this.#world?.observe({ kind: 'sent', text, server: from, boot, number, packet: hex });
     this.#world?.show(from, 'switch/packets out', say('up to', { number }));
-    const copy = fromHex(hex);
+    this.#sent.add(number);
+    this.#confirm(context);
     this.#world?.after(context.draw.integer(50, 150) / 1000, () =>
-      this.#receivers.get(this.#clientOf(copy))?.(copy),
+      this.#receivers.get(this.#clientOf(packet))?.(packet),
     );
   }
 
@@ -157,14 +169,19 @@ export class Switch implements Device {
     this.#world?.show(from, 'switch/address', say('address', {}));
     const text = TRACE.say('of a node', { node: from, what: say('has the address', { epoch }) });
     this.#world?.observe({ kind: 'announced', text, server: from, boot, epoch });
+    this.#confirm(context);
+  }
+
+  #confirm(context: DeviceContext): void {
+    if (this.confirmMs === 0) return;
+    const answer = context.defer();
+    this.#world?.after(this.confirmMs, () => answer.answer(undefined));
   }
 
   /** True if the caller can't reach the switch. Its call then fails after a delay. */
   #isCut(context: DeviceContext): boolean {
     if (!this.#cut.has(context.from)) return false;
-    const answer = context.defer();
-    const error = new RpcError('unavailable', 'the switch cannot be reached');
-    this.#world?.after(UNREACHABLE_MS, () => answer.refuse(error));
+    this.refusals.refuse(this.#world, context.from, context.boot, context.defer());
     return true;
   }
 }

@@ -6,4 +6,5 @@ export const costBounds = [
   ['bytes on the channel for one of the log', 'bytes of an idle second'],
   ['packets off the card that the guest did not have'],
   ['bounded lag'],
+  ['bytes to make a new backup'],
 ];

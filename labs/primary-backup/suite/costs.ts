@@ -129,21 +129,26 @@ export async function checkCosts(cluster: Cluster, clients: Clients, guest: Gues
   const { world, storage } = cluster;
   const { epoch } = storage;
   world.network.use(labrpc());
-  await checkIdle(cluster);
+  await checkIdleTraffic(cluster, IDLE_S, checkCaughtUp);
   if (guest === 'disk') await checkBusyDisk(cluster, clients);
   else await checkAnswers(cluster, () => ask(cluster, clients, guest));
   if (storage.epoch === epoch) return;
   world.fail(broken('stability/went live', { live: cluster.live }, { kind: 'liveness' }));
 }
 
-async function checkIdle(cluster: Cluster): Promise<void> {
+/** Lets a healthy cluster idle for `seconds`, and checks its traffic. `onIdle` runs before that check. */
+export async function checkIdleTraffic(
+  cluster: Cluster,
+  seconds: number,
+  onIdle?: (cluster: Cluster) => void,
+): Promise<void> {
   const { world } = cluster;
   const before = { messages: world.counters().messages, bytes: cluster.channelBytes };
-  await world.sleep(1_000 * IDLE_S);
-  checkCaughtUp(cluster);
-  const messages = (world.counters().messages - before.messages) / IDLE_S;
+  await world.sleep(1_000 * seconds);
+  onIdle?.(cluster);
+  const messages = (world.counters().messages - before.messages) / seconds;
   world.bound('messages of an idle second', messages, { atMost: 100 * world.servers.length, of: 'messages' });
-  const bytes = (cluster.channelBytes - before.bytes) / IDLE_S;
+  const bytes = (cluster.channelBytes - before.bytes) / seconds;
   world.bound('bytes of an idle second', bytes, {
     atMost: HEARTBEAT_BYTES * (world.servers.length - 1),
     of: 'bytes',
@@ -152,6 +157,30 @@ async function checkIdle(cluster: Cluster): Promise<void> {
 
 /** Checks that an answer waits for only one round trip, and that the channel carries little more than the log. */
 async function checkAnswers(cluster: Cluster, request: () => Promise<void>): Promise<void> {
+  const { ms, ratio } = await measureRequests(cluster, REQUESTS, request);
+  checkAnswerTime(cluster, ms);
+  checkLogBytes(cluster, ratio);
+}
+
+/** Checks the average time of a request that the guest answers at once. */
+export function checkAnswerTime({ world }: Cluster, ms: number): void {
+  world.bound('ms to answer a client', ms, { atMost: 8 });
+}
+
+/** Checks the bytes on the channel, as a multiple of the log's minimum size. */
+export function checkLogBytes({ world }: Cluster, ratio: number): void {
+  world.bound('bytes on the channel for one of the log', Math.round(100 * ratio) / 100, {
+    atMost: 8,
+    of: 'bytes',
+  });
+}
+
+/** Makes `count` requests with the servers 1 ms apart. Returns their average time and the channel's overhead. */
+export async function measureRequests(
+  cluster: Cluster,
+  count: number,
+  request: () => Promise<void>,
+): Promise<{ readonly ms: number; readonly ratio: number }> {
   const { world } = cluster;
   world.network.use(compose(labrpc(), uniformDelay(WIRE_MS, WIRE_MS)));
   const logged = (): number => {
@@ -159,15 +188,11 @@ async function checkAnswers(cluster: Cluster, request: () => Promise<void>): Pro
     return eventBytes + 16 * events;
   };
   const before = { atMs: world.now, bytes: cluster.channelBytes, logged: logged() };
-  for (let i = 0; i < REQUESTS; i++) await request();
+  for (let i = 0; i < count; i++) await request();
   const tookMs = world.now - before.atMs;
-  world.bound('ms to answer a client', tookMs / REQUESTS, { atMost: 8 });
   const heartbeats = (tookMs / 1_000) * HEARTBEAT_BYTES * (world.servers.length - 1);
   const ratio = (cluster.channelBytes - before.bytes - heartbeats) / (logged() - before.logged);
-  world.bound('bytes on the channel for one of the log', Math.round(100 * ratio) / 100, {
-    atMost: 8,
-    of: 'bytes',
-  });
+  return { ms: tookMs / count, ratio };
 }
 
 /** Checks that the guest keeps running and receiving packets while its disk is busy. */
@@ -197,7 +222,7 @@ function checkCaughtUp(cluster: Cluster): void {
 export const TTL_MS = FAILOVER_MS + 1_000;
 
 /** The key must have expired by this time, whatever the clock skew. */
-const GONE_MS = 9_000;
+export const GONE_MS = 9_000;
 
 /** Waits for the expiry of a key that lives for {@link TTL_MS} and outlives its server. */
 export async function untilExpired({ world, kv }: Cluster, key: string): Promise<void> {

@@ -4,6 +4,7 @@ import type { Cluster } from '../src/cluster.ts';
 import { BROKEN_MS, FAILOVER_MS, IN_DOUBT_MS } from '../src/numbers.ts';
 import { clock, disk, pause, timer, unreachable } from './part-c-devices.ts';
 import { firstPacket, readsPending, zeros } from './part-c-edges.ts';
+import { failoverAtScale } from './scale/worlds.ts';
 
 const failover = defineTest<Cluster>({
   id: 'primary-backup/C/failover',
@@ -138,6 +139,7 @@ const stormy = defineTest<Cluster>({
     'Clients share keys while messages between the servers are lost, duplicated and reordered. The ' +
     'primary crashes in the middle of this. The history must be linearizable.',
   points: 3,
+  replacedBy: 'primary-backup/C/scale-worlds',
   general: true,
   servers: 2,
   network: () => compose(silentLoss(0.05), duplication(0.1, 20), reordering(0.3, 20)),
@@ -173,5 +175,6 @@ export const partC = definePart<Cluster>({
     readsPending,
     zeros,
     firstPacket,
+    failoverAtScale,
   ],
 });

@@ -32,6 +32,7 @@ const repeating = defineTest<Cluster>({
     'There are two failovers, each to a freshly copied backup. Duplicate pieces of a machine must change ' +
     'nothing, and neither may log entries from a finished copy (§3.1).',
   points: 1,
+  replacedBy: 'primary-backup/D/disk-worlds',
   servers: 3,
   network: () => compose(labrpc(), limitedBandwidth(PIECE_BYTES_PER_MS), ...AGAIN_MS.map(repetition)),
   settings: { guest: 'kv' },

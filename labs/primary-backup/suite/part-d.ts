@@ -6,6 +6,7 @@ import { broken } from '../src/words.ts';
 import { copies } from './part-d-copies.ts';
 import { earlier } from './part-d-earlier.ts';
 import { failOver, goOnAlone, REPAIR_MS } from './redundancy.ts';
+import { redundancyAtScale } from './scale/worlds.ts';
 import { drawnWorlds } from './worlds.ts';
 
 const replacement = defineTest<Cluster>({
@@ -165,6 +166,7 @@ const half = defineTest<Cluster>({
     'must make another one. If the primary crashes, the service is lost, and the server with an ' +
     'incomplete copy must not go live.',
   points: 3,
+  replacedBy: 'primary-backup/D/scale-worlds',
   servers: 3,
   network: () => compose(labrpc(), limitedBandwidth(LINK_BYTES_PER_MS)),
   settings: { guest: 'kv' },
@@ -203,5 +205,15 @@ const half = defineTest<Cluster>({
 export const partD = definePart<Cluster>({
   id: 'D',
   title: 'Restoring redundancy',
-  tests: [replacement, serving, repeated, ghost, half, ...copies, ...earlier, ...drawnWorlds],
+  tests: [
+    replacement,
+    serving,
+    repeated,
+    ghost,
+    half,
+    ...copies,
+    ...earlier,
+    ...drawnWorlds,
+    ...redundancyAtScale,
+  ],
 });

@@ -22,6 +22,7 @@ import { events } from './events.ts';
 import { drawOutage, strike, victimOf } from './outages.ts';
 import type { Outage } from './outages.ts';
 import { failOver, recover } from './redundancy.ts';
+import { searchAtScale } from './scale/worlds.ts';
 import { devices } from './devices.ts';
 
 const WORLD = {
@@ -405,4 +406,4 @@ function worldsTest(id: string, rounds: number, isMeasured: boolean, points = 0)
 export const drawnWorlds = [worldsTest('primary-backup/D/worlds', 2, true, 4)];
 
 /** See `Lab.searched`. */
-export const searched = [worldsTest('primary-backup/search/worlds', 1, false), events];
+export const searched = [worldsTest('primary-backup/search/worlds', 1, false), events, searchAtScale];

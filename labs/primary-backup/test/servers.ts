@@ -16,7 +16,7 @@ export class Servers {
   #sequence = 0;
 
   constructor(...names: readonly string[]) {
-    this.witness = new Witness(names);
+    this.witness = new Witness({ servers: names, settings: {} });
   }
 
   /** Boots a server with a new machine. */

@@ -6,8 +6,13 @@ import { MachineError } from './machine.ts';
  * typed array is a hundred times slower.
  */
 export class Writer {
-  #view = new DataView(new ArrayBuffer(4096));
+  #view: DataView;
   #length = 0;
+
+  /** @param capacity the expected number of bytes. The buffer grows if there are more. */
+  constructor(capacity = 4096) {
+    this.#view = new DataView(new ArrayBuffer(capacity));
+  }
 
   /** The number of bytes written, a multiple of four. */
   get length(): number {

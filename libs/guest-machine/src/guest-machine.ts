@@ -98,17 +98,20 @@ export class GuestMachine implements Machine {
   }
 
   snapshot(): Uint8Array {
-    const writer = new Writer();
+    const small = this.#writer;
+    small.clear();
+    this.#saveSmall(small);
+    const pages = Array.from({ length: this.memoryBytes / PAGE_BYTES }, (_, page) => page).filter(
+      (page) => !this.#memory.isZero(page),
+    );
+    const writer = new Writer(16 + small.length + pages.length * (8 + PAGE_BYTES));
     writer.word(SNAPSHOT_MAGIC);
     writer.word(this.memoryBytes);
     writer.word(this.#devices.disk.capacity);
-    const small = new Writer();
-    this.#saveSmall(small);
     writer.bytes(small.finish());
-    for (let page = 0; page < this.memoryBytes / PAGE_BYTES; page++) {
-      if (this.#memory.isZero(page)) continue;
+    for (const page of pages) {
       writer.word(page);
-      writer.bytes(this.#memory.read(page * PAGE_BYTES, PAGE_BYTES));
+      writer.bytes(this.#memory.bytes.subarray(page * PAGE_BYTES, (page + 1) * PAGE_BYTES));
     }
     return writer.finish();
   }
@@ -119,7 +122,7 @@ export class GuestMachine implements Machine {
     if (reader.unsigned() !== this.memoryBytes || reader.unsigned() !== this.#devices.disk.capacity)
       throw misuse('This is a snapshot of a machine of other sizes.');
     this.#restoreSmall(new Reader(reader.bytes()));
-    this.#memory.write(0, new Uint8Array(this.memoryBytes));
+    this.#memory.clear();
     while (!reader.isAtEnd) {
       const start = reader.unsigned() * PAGE_BYTES;
       const page = reader.bytes();

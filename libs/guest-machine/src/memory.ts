@@ -8,6 +8,12 @@ const CLEAN = 1;
 const CODE = 2;
 /** This page contains the word `tohost`, so a store may end the run. */
 const WATCHED = 4;
+/** Nothing has been stored in this page, so it contains only zeros. */
+const BLANK = 8;
+
+const ZERO_PAGE = new Uint8Array(PAGE_BYTES);
+const ZERO_HASH: Hash = { low: 0, high: 0 };
+hashWords(new DataView(ZERO_PAGE.buffer), 0, PAGE_BYTES, ZERO_HASH);
 
 const PAGE_SHIFT = 12;
 
@@ -44,7 +50,7 @@ export class Memory {
     const pages = size / PAGE_BYTES;
     this.bytes = new Uint8Array(size);
     this.view = new DataView(this.bytes.buffer);
-    this.flags = new Uint8Array(pages);
+    this.flags = new Uint8Array(pages).fill(BLANK);
     this.decoded = new DataView(new ArrayBuffer((size / 4 + 1) * DECODED_BYTES));
     this.#pageHashes = new DataView(new ArrayBuffer(pages * 8));
   }
@@ -90,7 +96,7 @@ export class Memory {
       const flags = this.flags[page] ?? 0;
       const start = page << PAGE_SHIFT;
       if ((flags & CODE) !== 0) this.#forget(Math.max(offset, start), Math.min(end, start + PAGE_BYTES));
-      if ((flags & CLEAN) !== 0) this.flags[page] = flags & ~CLEAN;
+      if ((flags & (CLEAN | BLANK)) !== 0) this.flags[page] = flags & ~(CLEAN | BLANK);
     }
     return this.#tohost >= offset - 3 && this.#tohost < offset + length;
   }
@@ -109,10 +115,17 @@ export class Memory {
 
   /** Returns true if a page contains only zeros. */
   isZero(page: number): boolean {
+    if (((this.flags[page] ?? 0) & BLANK) !== 0) return true;
     const start = page * PAGE_BYTES;
     for (let at = start; at < start + PAGE_BYTES; at += 4)
       if (this.view.getInt32(at, true) !== 0) return false;
     return true;
+  }
+
+  /** Fills all memory with zeros. */
+  clear(): void {
+    for (let page = 0; page < this.flags.length; page++)
+      if (!this.isZero(page)) this.write(page * PAGE_BYTES, ZERO_PAGE);
   }
 
   /** Computes the hash of all memory. Only the pages written since the last call are read again. */
@@ -121,9 +134,10 @@ export class Memory {
       const flags = this.flags[page] ?? 0;
       if ((flags & CLEAN) !== 0) continue;
       this.flags[page] = flags | CLEAN;
-      hashWords(this.view, page * PAGE_BYTES, PAGE_BYTES, this.#scratch);
-      const low = finish(this.#scratch.low + Math.imul(page, 0x9e37_79b1));
-      const high = finish(this.#scratch.high + Math.imul(page, 0x85eb_ca77));
+      const own = (flags & BLANK) === 0 ? this.#scratch : ZERO_HASH;
+      if (own !== ZERO_HASH) hashWords(this.view, page * PAGE_BYTES, PAGE_BYTES, own);
+      const low = finish(own.low + Math.imul(page, 0x9e37_79b1));
+      const high = finish(own.high + Math.imul(page, 0x85eb_ca77));
       this.#sum.low = (this.#sum.low - this.#pageHashes.getInt32(page * 8, true) + low) | 0;
       this.#sum.high = (this.#sum.high - this.#pageHashes.getInt32(page * 8 + 4, true) + high) | 0;
       this.#pageHashes.setInt32(page * 8, low, true);

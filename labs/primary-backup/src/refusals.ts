@@ -1,0 +1,23 @@
+import { RpcError } from '@lockstep/api';
+import type { NodeId } from '@lockstep/api';
+import type { DeferredAnswer, DeviceWorld } from '@lockstep/test-harness/suite';
+
+/** Fails the calls of servers that can't reach a device. */
+export class Refusals {
+  /** How long a call takes to fail, in ms. */
+  afterMs = 100;
+  readonly #message: string;
+  /** Each boot keeps getting the same error. Thousands of stack traces would take longer than the rest of a run. */
+  readonly #errors = new Map<string, RpcError>();
+
+  constructor(message: string) {
+    this.#message = message;
+  }
+
+  refuse(world: DeviceWorld | undefined, node: NodeId, boot: number, answer: DeferredAnswer): void {
+    const caller = `${node}.${boot}`;
+    const error = this.#errors.get(caller) ?? new RpcError('unavailable', this.#message);
+    this.#errors.set(caller, error);
+    world?.after(this.afterMs, () => answer.refuse(error));
+  }
+}

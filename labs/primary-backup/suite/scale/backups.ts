@@ -1,0 +1,99 @@
+import type { NodeId } from '@lockstep/api';
+import type { Cluster } from '../../src/cluster.ts';
+import { broken } from '../../src/words.ts';
+import { CONFIRMED_MS, REPAIR_MS } from '../redundancy.ts';
+import type { Service } from './service.ts';
+
+/** A backup must catch up with an idle primary within this time, in ms. */
+const CATCH_UP_MS = 500;
+
+/** The search for a spare may take this much longer for each further server, in ms. */
+const PER_SERVER_MS = 1_000;
+
+/** Thrown when a crash has hit the only server with the machine. The run ends without a failure. */
+export class ServiceLost extends Error {}
+
+/** Returns the time in which the live server must notice that it has no backup, and make a new one. In ms. */
+export function repairMs({ cluster, slackMs }: Service): number {
+  return REPAIR_MS + PER_SERVER_MS * (cluster.world.servers.length - 2) + slackMs;
+}
+
+/** Returns a function that finds the first server to have restored a snapshot since this call. */
+export function watchCopies({ world }: Cluster): () => NodeId | undefined {
+  const machines = world.servers.map((server) => world.driver(server)?.machine);
+  const times = machines.map((machine) => machine?.restored.times ?? 0);
+  return () =>
+    world.servers.find((server, i) => {
+      const machine = world.driver(server)?.machine;
+      return (machine?.restored.times ?? 0) > (machine === machines[i] ? (times[i] ?? 0) : 0);
+    });
+}
+
+/**
+ * Waits until the live server is known to have a backup. A spare must have been available since `sinceMs`.
+ *
+ * @param copied finds a server that has received a copy since then.
+ */
+export async function untilRedundant(
+  service: Service,
+  copied = watchCopies(service.cluster),
+  sinceMs = service.cluster.world.now,
+): Promise<void> {
+  const { cluster } = service;
+  const { world } = cluster;
+  const limit = repairMs(service);
+  await world.uncut(async () => {
+    while (service.backups.length === 0) {
+      // A design may also take its former backup back without a copy, so a missing copy proves nothing.
+      await service.within(sinceMs + limit - world.now, () => copied() !== undefined);
+      const isLastChance = world.now >= sinceMs + limit;
+      const backups = await steadyFollowers(service);
+      if (backups.length > 0) return service.hasBackup(backups);
+      if (isLastChance)
+        world.fail(broken('redundancy/none', { live: cluster.live, waited: limit }, { kind: 'liveness' }));
+    }
+  });
+}
+
+/** Returns the servers that keep up with the live one for long enough to have become its backup. */
+async function steadyFollowers(service: Service): Promise<readonly NodeId[]> {
+  const { cluster } = service;
+  const { epoch } = cluster.storage;
+  const copied = watchCopies(cluster);
+  const followers = (): readonly NodeId[] =>
+    service.others.filter((server) => cluster.countOf(server) === cluster.countOf(cluster.live));
+  const catchUp = (): Promise<boolean> =>
+    service.within(CATCH_UP_MS + service.slackMs, () => followers().length > 0);
+  await service.drain();
+  await catchUp();
+  await cluster.world.sleep(CONFIRMED_MS);
+  await service.serves();
+  await catchUp();
+  return cluster.storage.epoch === epoch && copied() === undefined ? followers() : [];
+}
+
+/** Crashes servers. Throws {@link ServiceLost} if one of them has just won an epoch, and so has no backup. */
+export async function crash({ cluster }: Service, servers: readonly NodeId[]): Promise<void> {
+  const { world, storage } = cluster;
+  const { epoch } = storage;
+  for (const server of servers) if (world.isUp(server)) world.crash(server);
+  // Let their last calls reach the storage.
+  await world.sleep(0.2);
+  if (storage.epoch !== epoch && !storage.isHeld) throw new ServiceLost();
+}
+
+/** Crashes the live server, which must have a backup, and waits until that backup serves clients. */
+export async function failOver(service: Service): Promise<void> {
+  const { cluster } = service;
+  const { epoch } = cluster.storage;
+  await crash(service, [cluster.live]);
+  await service.successor(epoch);
+  await service.serves();
+}
+
+/** Crashes all servers but the live one, which must have a backup, and waits until it continues alone. */
+export async function leaveAlone(service: Service): Promise<void> {
+  const { epoch } = service.cluster.storage;
+  await crash(service, service.others);
+  await service.successor(epoch);
+}

@@ -1,0 +1,172 @@
+import type { NodeId } from '@lockstep/api';
+import { KV_VALUE_BYTES } from '@lockstep/guest-machine';
+import { compose, repetition } from '@lockstep/test-harness/faults';
+import { drawEach, drawScales } from '@lockstep/test-harness/services';
+import type { Drawn, Scaled } from '@lockstep/test-harness/services';
+import type { Draw } from '@lockstep/test-harness/suite';
+import { FAILOVER_MS } from '../../src/numbers.ts';
+import { crash, failOver, leaveAlone, repairMs, untilRedundant, watchCopies } from './backups.ts';
+import { channel, KILOBYTE_US } from './loads.ts';
+import { FILLED_KEYS, SMALL } from './requests.ts';
+import type { Service } from './service.ts';
+
+const JOIN = {
+  kilobyteUs: KILOBYTE_US,
+  roundTripMs: { least: 0, usual: 2, most: 30 },
+  /** The requests per second that arrive during the copy. */
+  rate: { least: 0, usual: 20, most: 1_500 },
+} as const;
+
+const JOIN_FAULTS = {
+  /** If true, the key/value guest's memory is full. */
+  isFull: [false, true, true],
+  /** If true, every message arrives three times. */
+  repeats: [false, false, true],
+  /** The position of the only spare that works, from the first server (0) to the last (1). */
+  place: [0, 0.5, 1, 1],
+  /** The state of the remaining servers. A `mute` one receives messages, but its own are lost. */
+  rest: ['down', 'paused', 'mute'],
+  kind: ['get', 'put', 'expiring'],
+} as const;
+
+/** A spare joins a busy server over a slow channel, and then has to take over. */
+export type Join = Scaled<typeof JOIN> & Drawn<typeof JOIN_FAULTS>;
+
+/** Draws a join. */
+export function drawJoin(draw: Draw): Join {
+  return { ...drawScales(draw, JOIN, 3), ...drawEach(draw, JOIN_FAULTS) };
+}
+
+/** The delays of a message's two duplicates, in ms. The second arrives when the copy is complete. */
+const AGAIN_MS = [5, 1_500] as const;
+
+/** How much longer a copy may take on a slow channel, in ms. */
+const SLOW_COPY_MS = 2_000;
+
+/** The clients send their requests in batches, this many ms apart. */
+const BATCH_MS = 10;
+
+/** Runs a join. Neither the load nor the useless servers may keep the spare from becoming the backup. */
+export async function runJoin(service: Service, join: Join): Promise<void> {
+  const { cluster } = service;
+  const { world } = cluster;
+  await leaveAlone(service);
+  if (join.isFull && service.setup.guest === 'kv')
+    await service.stream(FILLED_KEYS, { ...SMALL, kind: 'put', bytes: KV_VALUE_BYTES });
+  await service.drain();
+  const [{ others }, { live }] = [service, cluster];
+  const spare = others[Math.floor(join.place * (others.length - 1))] ?? live;
+  const useless = join.rest === 'down' ? [] : others.filter((server) => server !== spare);
+  for (const server of useless) disable(service, server, join.rest);
+  const repeats = join.repeats ? AGAIN_MS.map(repetition) : [];
+  world.network.use(compose(channel(join.roundTripMs, join.kilobyteUs), ...repeats));
+  service.slackMs = SLOW_COPY_MS;
+  const [copied, began] = [watchCopies(cluster), world.now];
+  const hasCopy = (): boolean => cluster.countOf(spare) > 0;
+  world.restart(spare);
+  // One pass of the disk guest is as much work as fifty other requests.
+  const perBatch = (join.rate * BATCH_MS) / (service.setup.guest === 'disk' ? 50_000 : 1_000);
+  for (let due = 1; !hasCopy() && world.now < began + repairMs(service); due += perBatch) {
+    for (; due >= 1; due--) service.send({ ...SMALL, kind: join.kind });
+    await world.sleep(BATCH_MS);
+  }
+  await untilRedundant(service, () => (hasCopy() ? spare : copied()), began);
+  if (join.repeats) await world.sleep(AGAIN_MS[1]);
+  await crash(service, useless);
+  if (service.backups.length > 0) await failOver(service);
+}
+
+function disable({ cluster: { world } }: Service, server: NodeId, how: Join['rest']): void {
+  world.restart(server);
+  if (how === 'paused') return world.pause(server);
+  for (const other of world.servers) if (other !== server) world.network.block(server, other);
+}
+
+/** One new backup after another is lost. */
+export interface Churn {
+  readonly copies: number;
+  /**
+   * What happens after each copy. With `swap`, the live server is cut off, so the two swap roles. Otherwise the server
+   * with the copy crashes, or is disconnected before it can become the backup.
+   */
+  readonly fault: 'swap' | 'crash' | 'interrupt';
+  /** How long the answer to a test-and-set takes, in ms. */
+  readonly claimMs: number;
+}
+
+const CHURNS = {
+  swaps: { least: 1, usual: 3, most: 136 },
+  losses: { least: 1, usual: 3, most: 36 },
+} as const;
+
+/** Draws a churn of failovers, and one in which the live server stays the same. */
+export function drawChurns(draw: Draw): Churn[] {
+  const { swaps, losses } = drawScales(draw, CHURNS, 2);
+  const claimMs = draw.pick([0, 0, 100]);
+  return [
+    { copies: swaps, fault: 'swap', claimMs },
+    { copies: losses, fault: draw.pick(['crash', 'interrupt']), claimMs },
+  ];
+}
+
+/** The round trip during a churn, in ms. It lets the script see a copy before the primary does. */
+const CHURN_TRIP_MS = 10;
+
+/** Most designs have made a copy their backup after this long, or have given up on a silent one. In ms. */
+const PROMOTED_MS = 80;
+const ABANDONED_MS = 700;
+
+/** Runs a churn. It takes the numbers of copies and boots past 9, and the epoch past 99. */
+export async function runChurn(service: Service, { copies, fault, claimMs }: Churn): Promise<void> {
+  const { cluster } = service;
+  const { world, storage } = cluster;
+  await leaveAlone(service);
+  world.network.use(channel(CHURN_TRIP_MS, 0));
+  storage.claimMs = claimMs;
+  const pair = [cluster.live, service.others.at(-1) ?? cluster.live];
+  for (let i = 0; i < copies; i++) {
+    const copied = watchCopies(cluster);
+    for (const server of pair) world.restart(server);
+    const deadline = world.now + repairMs(service);
+    while (copied() === undefined && world.now < deadline) await world.sleep(CHURN_TRIP_MS / 2);
+    const follower = copied();
+    // `untilRedundant` decides whether this is a failure.
+    if (follower === undefined) break;
+    service.send({ ...SMALL, kind: i % 32 === 0 ? 'put' : 'junk' });
+    if (fault !== 'interrupt') await world.sleep(PROMOTED_MS);
+    await loseFollower(service, follower, fault);
+  }
+  service.speedUp();
+}
+
+async function loseFollower(service: Service, follower: NodeId, fault: Churn['fault']): Promise<void> {
+  const { cluster } = service;
+  const { world, storage, live } = cluster;
+  const { epoch } = storage;
+  if (follower === live) return;
+  if (fault === 'crash') return crash(service, [follower]);
+  if (fault === 'swap') cluster.isolate(live, 'peers', 'storage');
+  else world.network.disconnect(follower);
+  const deadline = world.now + (fault === 'swap' ? FAILOVER_MS : ABANDONED_MS);
+  while (storage.epoch === epoch && world.now < deadline) await world.sleep(PROMOTED_MS);
+  world.network.heal();
+  if (fault === 'swap') storage.mend(live);
+}
+
+/** Checks the bytes that an idle server sends to make a backup. They must not grow with the machine's history. */
+export async function checkCopyBytes(service: Service): Promise<void> {
+  const { cluster } = service;
+  const { world } = cluster;
+  await leaveAlone(service);
+  const [copied, began, before] = [watchCopies(cluster), world.now, cluster.channelBytes];
+  for (const server of service.others) world.restart(server);
+  await service.within(repairMs(service), () => copied() !== undefined);
+  const snapshot = world.driver(copied() ?? cluster.live)?.machine.restored.bytes ?? 0;
+  const each = 8 * snapshot + 20 * (world.now - began);
+  if (copied() !== undefined) {
+    world.bound('bytes to make a new backup', cluster.channelBytes - before, {
+      atMost: Math.ceil(each * service.others.length),
+    });
+  }
+  await untilRedundant(service, copied, began);
+}

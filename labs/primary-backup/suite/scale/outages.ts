@@ -1,0 +1,169 @@
+import type { NodeId } from '@lockstep/api';
+import { drawEach, drawScales } from '@lockstep/test-harness/services';
+import type { Drawn, Scaled } from '@lockstep/test-harness/services';
+import type { Draw } from '@lockstep/test-harness/suite';
+import { FAILOVER_MS } from '../../src/numbers.ts';
+import { broken } from '../../src/words.ts';
+import { checkIdleTraffic, GONE_MS } from '../costs.ts';
+import { crash, failOver } from './backups.ts';
+import { CONFIRM_MS } from './loads.ts';
+import { SMALL } from './requests.ts';
+import type { Service } from './service.ts';
+
+/** The length of an outage, in ms. Half of the extreme draws are longer than five minutes. */
+const OUTAGE_MS = { least: 0, usual: 300, most: 400_000 } as const;
+
+/** When a device is reachable again, a server may take this much longer than a failover to notice. In ms. */
+const BACK_OFF_MS = 3_000;
+
+/** How long a disk request takes to fail during an outage, in ms. That still allows a thousand attempts. */
+const DISK_FAILS_MS = 250;
+
+const TAKEOVER = {
+  /** How long the survivor can't reach the storage. */
+  storageMs: OUTAGE_MS,
+  /** How long it then has no spare, and can't reach the switch or, with the disk guest, the storage. */
+  aloneMs: OUTAGE_MS,
+} as const;
+
+const DEVICES = { claimMs: { least: 0, usual: 0, most: 3_000 }, confirmMs: CONFIRM_MS } as const;
+
+const TAKEOVER_FAULTS = {
+  victim: ['live', 'live', 'backup'],
+  fault: ['crash', 'crash', 'pause', 'isolate'],
+  lost: ['calls', 'answers'],
+  /** The time between the last requests and the fault. */
+  afterMs: [0, 0.3, 1, 30],
+} as const;
+
+/** One of the pair fails, and the other has slow devices or none for a long time. */
+export type Takeover = Scaled<typeof TAKEOVER> & Scaled<typeof DEVICES> & Drawn<typeof TAKEOVER_FAULTS>;
+
+/** Draws a takeover. The time alone costs more to simulate, so it's extreme only if `isLongAlone` is set. */
+export function drawTakeover(draw: Draw, isLongAlone: boolean): Takeover {
+  const scales = drawScales(draw, TAKEOVER, 2);
+  const aloneMs = isLongAlone ? scales.aloneMs : OUTAGE_MS.usual;
+  return { ...scales, aloneMs, ...drawScales(draw, DEVICES, 1), ...drawEach(draw, TAKEOVER_FAULTS) };
+}
+
+/** Runs a takeover. The survivor must never give up, and must continue soon after its devices are back. */
+export async function runTakeover(service: Service, takeover: Takeover): Promise<void> {
+  const { cluster } = service;
+  const { world, network, storage, live } = cluster;
+  const { storageMs, aloneMs, claimMs, confirmMs, fault } = takeover;
+  const { epoch } = storage;
+  const { afterMs } = storage.refusals;
+  const { backups } = service;
+  const hasDisk = service.setup.guest === 'disk';
+  const [victims, survivors] = takeover.victim === 'live' ? [[live], backups] : [backups, [live]];
+  await crash(
+    service,
+    service.others.filter((server) => !backups.includes(server)),
+  );
+  const checkExpiry = await setTimer(service, aloneMs);
+  storage.claimMs = claimMs;
+  network.confirmMs = confirmMs;
+  service.slackMs = BACK_OFF_MS + claimMs + 2 * confirmMs;
+  network.observe({ kind: 'takeover-delayed', ms: storageMs + service.slackMs });
+  for (let i = 0; i < 2; i++) service.send();
+  await world.sleep(takeover.afterMs);
+  for (const server of survivors) {
+    // Without answers, the disk guest's writes would be executed thousands of times.
+    storage.cut(server, hasDisk ? 'calls' : takeover.lost);
+    if (!hasDisk) network.cut(server, 'to send');
+  }
+  await strike(service, victims, fault);
+  await world.sleep(storageMs);
+  for (const server of survivors) storage.mend(server);
+  await service.successor(epoch);
+  if (hasDisk) {
+    await service.drain();
+    storage.refusals.afterMs = DISK_FAILS_MS;
+    storage.cut(cluster.live);
+    service.send();
+  }
+  await checkAlone(service, aloneMs);
+  storage.refusals.afterMs = afterMs;
+  storage.mend(cluster.live);
+  network.mend(cluster.live);
+  await service.serves();
+  service.speedUp();
+  await service.drain();
+  await checkExpiry(world.now - aloneMs);
+}
+
+async function strike(service: Service, victims: readonly NodeId[], fault: Takeover['fault']): Promise<void> {
+  const { cluster } = service;
+  if (fault === 'crash') return crash(service, victims);
+  for (const victim of victims) {
+    if (fault === 'pause') cluster.world.pause(victim);
+    else cluster.isolate(victim, 'peers', 'storage');
+  }
+}
+
+/** Lets time pass, and checks that the search for a spare doesn't flood the channel. */
+async function checkAlone({ cluster: { world } }: Service, ms: number): Promise<void> {
+  const before = world.counters().messages;
+  await world.sleep(ms);
+  if (ms < 2_000) return;
+  const messages = Math.round((1_000 * (world.counters().messages - before)) / ms);
+  world.bound('messages of an idle second', messages, { atMost: 100 * world.servers.length, of: 'messages' });
+}
+
+/** The client that sets the key/value guest's timer. */
+const CLIENT = 1;
+const KEY = 'soon gone';
+
+/** The guest's clock can stand still after a failover, and a shorter timer would then fire thousands of times. */
+const MIN_TTL_MS = 300;
+
+/**
+ * Makes the key/value guest arm its timer, with a key that expires after `ms`. Returns a function that waits for the
+ * expiry. That function takes the time of the latest takeover, because a new primary may start the timer afresh.
+ */
+async function setTimer(service: Service, ms: number): Promise<(sinceMs: number) => Promise<void>> {
+  const { world, kv } = service.cluster;
+  if (service.setup.guest !== 'kv') return () => Promise.resolve();
+  const ttl = Math.max(MIN_TTL_MS, ms);
+  await kv.request(CLIENT, { operation: 'put', key: KEY, value: '', ttlMs: ttl });
+  return async (sinceMs) => {
+    for (let pauseMs = 500; ; pauseMs *= 2) {
+      const waited = Math.round(world.now - sinceMs - ttl);
+      if (!(await kv.holds(CLIENT, KEY))) return;
+      if (waited > GONE_MS) world.fail(broken('timers/late', { ttl, waited }, { kind: 'liveness' }));
+      await world.sleep(pauseMs);
+    }
+  };
+}
+
+/** The pair waits for a long time, with nothing to do or with a packet that it can't send. */
+export interface Wait {
+  readonly ms: number;
+  /** If true, the live server can't send to the clients, and crashes in the end. */
+  readonly isCut: boolean;
+}
+
+/** Draws a wait whose length is extreme. */
+export function drawWait(draw: Draw): Wait {
+  return { ...drawScales(draw, { ms: OUTAGE_MS }, 1), isCut: draw.chance(0.6) };
+}
+
+/** Runs a wait. The backup must not expire meanwhile, and neither must an unsent packet. */
+export async function runWait(service: Service, { ms, isCut }: Wait): Promise<void> {
+  const { cluster } = service;
+  const { world, network, storage, live } = cluster;
+  const { epoch } = storage;
+  if (isCut) {
+    network.cut(live, 'to send');
+    service.send({ ...SMALL, kind: 'expiring' });
+    await world.sleep(ms);
+    if (service.backups.length > 0) await failOver(service);
+    return;
+  }
+  const checkExpiry = await setTimer(service, ms + FAILOVER_MS);
+  const began = world.now;
+  await service.drain();
+  await (ms < 1_000 ? world.sleep(ms) : checkIdleTraffic(cluster, ms / 1_000));
+  service.checkStable(epoch);
+  await checkExpiry(began);
+}

@@ -1,0 +1,254 @@
+import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/linearizability';
+import { labrpc } from '@lockstep/test-harness/faults';
+import type { Cluster } from '../../src/cluster.ts';
+import type { MachineBoundary } from '../../src/machine.ts';
+import { FAILOVER_MS, INSTRUCTIONS_PER_MS } from '../../src/numbers.ts';
+import { firstBackup } from '../../src/settings.ts';
+import { broken, say } from '../../src/words.ts';
+import { GONE_MS } from '../costs.ts';
+import { LIFETIME_MS, SMALL, WORKLOADS } from './requests.ts';
+import type { Guest, Request } from './requests.ts';
+
+/** The guest and the options of a world. */
+export interface Setup {
+  readonly guest: Guest;
+  readonly maxLag: number;
+  readonly maxWaiting: number;
+}
+
+/** The script polls at least this often, in ms. It starts out faster. */
+const POLL_MS = 50;
+
+/** A client resends its request after this long, in ms. */
+const REPEAT_MS = 500;
+
+/** The duration of a request on a fast disk, in ms. */
+const QUICK_MS = [0.2, 2] as const;
+
+/**
+ * Sends requests to the live server, and waits for the service. A wait has no deadline, because the work may be large
+ * and the hardware slow. It fails when no machine runs and no packet leaves for longer than a failover may take.
+ */
+export class Service {
+  readonly cluster: Cluster;
+  readonly setup: Setup;
+  /** How much longer than a failover the service may stall, because of the current faults. In ms. */
+  slackMs = 0;
+  /** The servers that may be the backup, and the epoch for which that is known. */
+  #pair: { readonly epoch: number; readonly backups: readonly NodeId[] };
+  #requests = 0;
+  #onPoll: (() => void) | undefined;
+
+  constructor(cluster: Cluster, setup: Setup) {
+    this.cluster = cluster;
+    this.setup = setup;
+    const backup = firstBackup(cluster.world);
+    this.#pair = { epoch: 1, backups: backup === undefined ? [] : [backup] };
+  }
+
+  /** The live server's machine. */
+  get machine(): MachineBoundary | undefined {
+    return this.cluster.world.driver(this.cluster.live)?.machine;
+  }
+
+  /** All servers but the live one. */
+  get others(): readonly NodeId[] {
+    return this.cluster.world.servers.filter((server) => server !== this.cluster.live);
+  }
+
+  /** The servers that may be the backup. It's empty unless the live server is known to have one. */
+  get backups(): readonly NodeId[] {
+    return this.#pair.epoch === this.cluster.storage.epoch ? this.#pair.backups : [];
+  }
+
+  /** Declares that one of these servers is the backup until the next epoch. */
+  hasBackup(backups: readonly NodeId[]): void {
+    this.#pair = { epoch: this.cluster.storage.epoch, backups };
+    this.cluster.storage.hasBackup(backups);
+  }
+
+  /** Sends a request without waiting for the answer. */
+  send(request: Request = SMALL): void {
+    if (request.kind !== 'again') this.#requests++;
+    this.cluster.network.fromClient(WORKLOADS[this.setup.guest].packet(this.#requests, request), 0.1);
+  }
+
+  /** Sends `count` requests about as fast as a guest on a fast machine can serve them. */
+  async stream(count: number, request: Request): Promise<void> {
+    const eachMs = Math.max(
+      0.15,
+      (WORKLOADS[this.setup.guest].instructions + request.work) / INSTRUCTIONS_PER_MS,
+    );
+    const batch = Math.ceil(1 / eachMs);
+    for (let sent = 0; sent < count; sent += batch) {
+      for (let i = sent; i < Math.min(count, sent + batch); i++) this.send(request);
+      await this.cluster.world.sleep(batch * eachMs);
+      this.#poll();
+    }
+  }
+
+  /** Waits until `unfinished` returns nothing. Otherwise it returns what the service has left to do. */
+  async until(unfinished: () => Sentence | undefined): Promise<void> {
+    const { world } = this.cluster;
+    const began = world.now;
+    let last = { progress: this.#progress(), atMs: began };
+    for (let why = unfinished(); why !== undefined; why = unfinished()) {
+      const progress = this.#progress();
+      if (progress !== last.progress) last = { progress, atMs: world.now };
+      const waited = Math.round(world.now - last.atMs);
+      if (waited > FAILOVER_MS + this.slackMs) {
+        const lead = { kind: 'stall', sinceMs: last.atMs } as const;
+        world.fail(broken('availability/stalled', { waited, why }, { kind: 'liveness', lead }));
+      }
+      await this.#pause(began);
+    }
+  }
+
+  /** Waits for at most `withinMs` until `condition` holds, and returns whether it does. */
+  async within(withinMs: number, condition: () => boolean): Promise<boolean> {
+    const { world } = this.cluster;
+    const began = world.now;
+    while (!condition()) {
+      if (world.now - began >= withinMs) return false;
+      await this.#pause(began);
+    }
+    return true;
+  }
+
+  /** Waits until some server has won an epoch after `epoch`. */
+  async successor(epoch: number): Promise<void> {
+    await this.until(() =>
+      this.cluster.storage.epoch > epoch ? undefined : say('no successor', { epoch: epoch + 1 }),
+    );
+  }
+
+  /** Waits until the guest has served all requests, its packets have left, and its backup has caught up. */
+  async drain(): Promise<void> {
+    await this.until(() => this.unfinished() ?? this.#behind());
+  }
+
+  /** Waits until the guest's short-lived keys have expired. Returns false if its timer keeps it busy. */
+  async quiet(): Promise<boolean> {
+    const isQuiet = await this.within(GONE_MS, () => (this.machine?.timerMs ?? 0) > LIFETIME_MS / 4);
+    await this.drain();
+    return isQuiet && (this.machine?.timerMs ?? 0) > LIFETIME_MS / 4;
+  }
+
+  /** Sends a request to an idle guest, and waits until the answer has left. */
+  async ask(request: Request = SMALL): Promise<void> {
+    const { world, network } = this.cluster;
+    const before = network.sent;
+    let askedMs = -Infinity;
+    await this.until(() => {
+      if (network.sent > before) return undefined;
+      const why = this.unfinished();
+      // A server that goes live again may discard the packet that its earlier `receive` was waiting for.
+      if (why === undefined && world.now - askedMs > REPEAT_MS) {
+        askedMs = world.now;
+        this.send(request);
+      }
+      return why ?? say('no request', { live: this.cluster.live });
+    });
+  }
+
+  /** Checks that the service finishes its work, and then answers a new request. */
+  async serves(): Promise<void> {
+    await this.drain();
+    await this.ask();
+    await this.drain();
+  }
+
+  /**
+   * Runs `body`, which starts with an idle guest. Checks that the live server respects `maxWaitingPackets`, and that
+   * the guest gets every packet in the end. With `isDrained` false, the packets may still be waiting.
+   */
+  async watchingPackets(isDrained: boolean, body: () => Promise<void>): Promise<void> {
+    const { cluster } = this;
+    const { epoch } = cluster.storage;
+    const before = cluster.waitingPackets;
+    const waiting = (): number => (cluster.storage.epoch === epoch ? cluster.waitingPackets - before : 0);
+    let most = 0;
+    this.#onPoll = () => (most = Math.max(most, waiting()));
+    await body();
+    this.#onPoll = undefined;
+    if (isDrained) {
+      await this.until(() =>
+        waiting() > 0 ? say('packets ungiven', { live: cluster.live, count: waiting() }) : undefined,
+      );
+    }
+    cluster.world.bound('packets off the card that the guest did not have', most, {
+      atMost: this.setup.maxWaiting,
+    });
+  }
+
+  /** Slows down the machines of these servers, or restores their speed with 1. */
+  slow(servers: readonly NodeId[], slowness: number): void {
+    for (const server of servers) {
+      const machine = this.cluster.world.driver(server)?.machine;
+      if (machine !== undefined) machine.slowness = slowness;
+    }
+  }
+
+  /** Makes the channel, the machines and the devices fast and reliable again. */
+  speedUp(): void {
+    const { world, network, storage } = this.cluster;
+    world.network.use(labrpc());
+    this.slow(world.servers, 1);
+    network.confirmMs = 0;
+    storage.claimMs = 0;
+    storage.times = QUICK_MS;
+    storage.failsEvery = undefined;
+  }
+
+  /** Fails if a server has won an epoch after `epoch`. */
+  checkStable(epoch: number): void {
+    const { world, storage, live } = this.cluster;
+    if (storage.epoch !== epoch) world.fail(broken('stability/went on', { live }, { kind: 'liveness' }));
+  }
+
+  /** Returns what the live server has left to do, if anything. */
+  unfinished(): Sentence | undefined {
+    const { live, network, storage } = this.cluster;
+    const { machine } = this;
+    if (machine === undefined || !storage.isHeld) return say('no successor', { epoch: storage.epoch + 1 });
+    if (network.address !== live) return say('no address', { live });
+    if (machine.outputs > network.sent)
+      return say('packets unsent', { live, count: machine.outputs - network.sent });
+    if (machine.hasHalted) return undefined;
+    if (machine.pendingRequests > 0) return say('disk pending', { live, count: machine.pendingRequests });
+    if (!machine.isIdle) return say('guest stopped', { live });
+    const count = network.queuedFor(live);
+    return count > 0 ? say('packets untaken', { live, count }) : undefined;
+  }
+
+  #behind(): Sentence | undefined {
+    return this.#lag() > 0 ? say('backup behind', { live: this.cluster.live }) : undefined;
+  }
+
+  /** Returns how many instructions the live machine is ahead of its backup. */
+  #lag(): number {
+    const { cluster, backups } = this;
+    if (backups.length === 0 || !backups.every((server) => cluster.world.isUp(server))) return 0;
+    return cluster.countOf(cluster.live) - Math.max(...backups.map((server) => cluster.countOf(server)));
+  }
+
+  /** Returns a number that changes whenever a machine runs or a new packet leaves. */
+  #progress(): number {
+    const { cluster } = this;
+    return cluster.world.servers.reduce((sum, server) => sum + cluster.countOf(server), cluster.network.sent);
+  }
+
+  async #pause(began: number): Promise<void> {
+    const { world } = this.cluster;
+    await world.sleep(Math.min(POLL_MS, 0.25 + (world.now - began) / 10));
+    this.#poll();
+  }
+
+  #poll(): void {
+    const { world, live: node } = this.cluster;
+    const [ahead, limit] = [this.#lag(), this.setup.maxLag];
+    if (ahead > limit) world.fail(broken('bounded lag/ahead', { node, ahead, limit }, { kind: 'budget' }));
+    this.#onPoll?.();
+  }
+}

@@ -1,0 +1,295 @@
+import { CLOCK_SKEW_MS } from '@lockstep/api';
+import { MAX_PACKET_BYTES } from '@lockstep/guest-machine';
+import { labrpc } from '@lockstep/test-harness/faults';
+import { drawEach, drawLogarithmic, drawScales } from '@lockstep/test-harness/services';
+import type { Dimension, Drawn } from '@lockstep/test-harness/services';
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Draw, DrawnWorld, Test } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { MAX_LAG_INSTRUCTIONS, MAX_WAITING_PACKETS } from '../../src/numbers.ts';
+import { firstBackup } from '../../src/settings.ts';
+import { checkIdleTraffic } from '../costs.ts';
+import { devices } from '../devices.ts';
+import { failOver, ServiceLost, untilRedundant } from './backups.ts';
+import { checkCopyBytes, drawChurns, drawJoin, runChurn, runJoin } from './copies.ts';
+import type { Churn, Join } from './copies.ts';
+import { checkPrices, drawBacklog, drawLoads, runBacklog, runLoad } from './loads.ts';
+import type { Backlog, Load } from './loads.ts';
+import { drawTakeover, drawWait, runTakeover, runWait } from './outages.ts';
+import type { Takeover, Wait } from './outages.ts';
+import type { Guest } from './requests.ts';
+import { Service } from './service.ts';
+import type { Setup } from './service.ts';
+
+const MAX_SERVERS = 12;
+
+const MAX_LAG = { least: 1_000, usual: MAX_LAG_INSTRUCTIONS, most: 4_000_000_000 } as const;
+const MAX_WAITING = { least: 1, usual: MAX_WAITING_PACKETS, most: 1_000 } as const;
+
+const CLUSTER = {
+  backup: ['second', 'second', 'last', 'last', 'none'],
+  /** The offset of the first server's wall clock. The sign alternates from server to server. */
+  clockOffMs: [0, CLOCK_SKEW_MS, -CLOCK_SKEW_MS],
+} as const;
+
+/** One stage of a run. Each starts with a healthy cluster. */
+type Episode =
+  | ({ readonly is: 'load' } & Load)
+  | ({ readonly is: 'backlog' } & Backlog)
+  | ({ readonly is: 'takeover' } & Takeover)
+  | ({ readonly is: 'wait' } & Wait)
+  | ({ readonly is: 'join' } & Join)
+  | ({ readonly is: 'churn' } & Churn);
+
+interface Plan extends Setup, Drawn<typeof CLUSTER> {
+  readonly servers: number;
+  /** The size of the requests whose cost is measured. */
+  readonly bytes: number;
+  readonly episodes: readonly Episode[];
+}
+
+/** Draws an option. Both ends of its range matter, whereas `drawScales` favours the top. */
+function drawOption(draw: Draw, { least, usual, most }: Dimension): number {
+  const [small, large] = [drawLogarithmic(draw, least, usual), drawLogarithmic(draw, usual, most)];
+  const drawn = draw.pick([least, small, small, usual, usual, large, most]);
+  return draw.aimed?.(least, most) ?? drawn;
+}
+
+function drawPlan(draw: Draw, guest: Guest, servers: Dimension, episodes: readonly Episode[]): Plan {
+  return {
+    guest,
+    servers: drawOption(draw, servers),
+    // A design may use a fraction of this limit as an instruction count.
+    maxLag: 200 * Math.ceil(drawOption(draw, MAX_LAG) / 200),
+    maxWaiting: drawOption(draw, MAX_WAITING),
+    ...drawScales(draw, { bytes: { least: 1, usual: 40, most: MAX_PACKET_BYTES } }, 1),
+    ...drawEach(draw, CLUSTER),
+    episodes,
+  };
+}
+
+function worldOf({ guest, servers, maxLag, maxWaiting, clockOffMs, ...plan }: Plan): DrawnWorld {
+  const offsets = Array.from({ length: servers }, (_, i): [string, number] => [
+    `n${i + 1}`,
+    i % 2 === 0 ? clockOffMs : 0 - clockOffMs,
+  ]);
+  const backup = { second: 'n2', last: `n${servers}`, none: 'none' }[plan.backup];
+  return {
+    servers,
+    settings: { guest, maxLag, maxWaiting, backup, clocksOffMs: Object.fromEntries(offsets) },
+  };
+}
+
+/** Part C has no new backups, so a run has room for only one failure. */
+function drawFailoverPlan(draw: Draw): Plan {
+  const guest = draw.pick(['kv', 'echo', 'echo', 'echo', 'gauge', 'gauge', 'corners', 'corners'] as const);
+  const loads = drawLoads(draw, guest).map(
+    (load, i) => ({ is: 'load', ...load, crashes: i > 0 && load.crashes }) as const,
+  );
+  const last = draw.pick<Episode>([
+    { is: 'backlog', ...drawBacklog(draw, ['backup']) },
+    { is: 'takeover', ...drawTakeover(draw, true) },
+  ]);
+  return drawPlan(draw, guest, { least: 1, usual: 2, most: 4 }, [...loads, last]);
+}
+
+/** Draws each kind of episode that suits the guest, in random order. A short plan keeps only one. */
+function drawRedundancyPlan(draw: Draw, guest: Guest, isShort: boolean): Plan {
+  const all: Episode[] = [
+    ...drawLoads(draw, guest).map((load) => ({ is: 'load', ...load }) as const),
+    { is: 'takeover', ...drawTakeover(draw, guest === 'disk' || draw.chance(0.5)) },
+    { is: 'join', ...drawJoin(draw) },
+  ];
+  // The disk guest sends too few packets for a backlog, but its small machine is quick to copy.
+  const churns =
+    guest === 'disk' ? drawChurns(draw).map((churn) => ({ is: 'churn', ...churn }) as const) : [];
+  if (guest !== 'disk') {
+    all.push({ is: 'backlog', ...drawBacklog(draw, ['live', 'spare', 'spare', 'spare']) });
+    all.push({ is: 'wait', ...drawWait(draw) });
+  }
+  // The judges copy a machine's history with each snapshot, so churns are cheapest at the start.
+  const episodes = isShort ? [draw.pick([...churns, ...all])] : [...churns, ...draw.sample(all, all.length)];
+  return drawPlan(draw, guest, { least: 2, usual: 3, most: MAX_SERVERS }, episodes);
+}
+
+function runEpisode(service: Service, episode: Episode): Promise<void> {
+  switch (episode.is) {
+    case 'load':
+      return runLoad(service, episode);
+    case 'backlog':
+      return runBacklog(service, episode);
+    case 'takeover':
+      return service.backups.length > 0 ? runTakeover(service, episode) : service.serves();
+    case 'wait':
+      return runWait(service, episode);
+    case 'join':
+      return runJoin(service, episode);
+    case 'churn':
+      return runChurn(service, episode);
+  }
+}
+
+/** Ends all faults, restarts the servers that are down, and waits for a backup. */
+async function repair(service: Service): Promise<void> {
+  const { cluster } = service;
+  const { world } = cluster;
+  service.speedUp();
+  await world.uncut(async () => {
+    cluster.heal();
+    for (const server of world.servers) {
+      world.resume(server);
+      world.restart(server);
+    }
+  });
+  await untilRedundant(service);
+  service.slackMs = 0;
+  await checkRest(service);
+}
+
+/** Checks that an idle pair is stable, and that earlier episodes have left no traffic behind. */
+async function checkRest(service: Service): Promise<void> {
+  if (!(await service.quiet()) || service.backups.length === 0) return;
+  const { epoch } = service.cluster.storage;
+  await checkIdleTraffic(service.cluster, 1);
+  service.checkStable(epoch);
+}
+
+/** Runs the episodes of part D. */
+async function playWithSpares(service: Service, { episodes, bytes }: Plan): Promise<void> {
+  for (const episode of episodes) {
+    await repair(service);
+    service.cluster.network.observe({ kind: 'takeover-delayed', ms: 0 });
+    await runEpisode(service, episode);
+  }
+  await repair(service);
+  await checkPrices(service, bytes);
+  await checkCopyBytes(service);
+  await failOver(service);
+}
+
+/** Runs the episodes of part C. */
+async function playWithoutSpares(service: Service, { guest, episodes, bytes }: Plan): Promise<void> {
+  if (guest === 'corners') return playHalt(service);
+  for (const episode of episodes) {
+    if (episode.is !== 'load') await checkRest(service);
+    if (episode.is !== 'load' && service.backups.length > 0) await checkPrices(service, bytes);
+    service.slackMs = 0;
+    await runEpisode(service, episode);
+  }
+}
+
+/** The guest `corners` halts about 10,000 instructions after this count. */
+const NEARLY_HALTED = 276_000;
+
+/** Keeps sending packets while the guest halts, and after its backup has taken over. */
+async function playHalt(service: Service): Promise<void> {
+  const { cluster } = service;
+  // The machine is slow, so a packet arrives even during its short last slice.
+  const greet = async (): Promise<void> => {
+    for (let i = 0; i < 200; i++) {
+      service.send({ kind: 'junk', bytes: 4, work: 0 });
+      await cluster.world.sleep(0.1);
+    }
+  };
+  service.slow([cluster.live], 20);
+  const latest = cluster.world.now + 1_000;
+  while (cluster.countOf(cluster.live) < NEARLY_HALTED && cluster.world.now < latest)
+    await cluster.world.sleep(2);
+  await greet();
+  await service.drain();
+  await greet();
+  if (service.backups.length === 0) return;
+  await cluster.world.sleep(1_000);
+  service.checkStable(1);
+  cluster.world.crash(cluster.live);
+  await service.successor(1);
+  await greet();
+}
+
+/** What distinguishes one of these tests. */
+interface Variety extends Pick<Test<Cluster>, 'id' | 'title' | 'about' | 'points' | 'servers'> {
+  plan(draw: Draw): Plan;
+  play(service: Service, plan: Plan): Promise<void>;
+}
+
+function scaleTest({ play, ...test }: Variety): Test<Cluster> {
+  return defineTest<Cluster, Plan>({
+    ...test,
+    general: true,
+    network: () => labrpc(),
+    devices,
+    settings: { guest: 'kv' },
+    timeLimitMs: 3_600_000,
+    budget: { bytes: 4_000_000_000, timers: 50_000 },
+    world: worldOf,
+    async run(cluster, plan) {
+      const service = new Service(cluster, plan);
+      cluster.storage.tellsWrites = true;
+      cluster.kv.takesTime = true;
+      cluster.kv.patienceMs = 60_000;
+      try {
+        if (plan.guest !== 'corners') await service.serves();
+        if (firstBackup(cluster.world) !== undefined) service.checkStable(1);
+        await play(service, plan);
+        await cluster.settle();
+      } catch (error) {
+        if (!(error instanceof ServiceLost)) throw error;
+        cluster.network.observe({ kind: 'gave-up', text: 'no server is left that has the machine' });
+      }
+    },
+  });
+}
+
+/** The test of part C that draws its scale. */
+export const failoverAtScale = scaleTest({
+  id: 'primary-backup/C/scale-worlds',
+  title: 'A failover at any scale',
+  about:
+    'The seed picks the guest, the options and the number of servers. Clients send many requests or ' +
+    'large ones, while the channel, the machines or the switch are slow. Then one server fails, and the' +
+    ' other may be without its devices for minutes. Every packet of the guest must go out (§2.2, §2.3).',
+  points: 3,
+  servers: 4,
+  plan: drawFailoverPlan,
+  play: playWithoutSpares,
+});
+
+const withSpares = { servers: MAX_SERVERS, play: playWithSpares } as const;
+
+/** The tests of part D that draw their scale. */
+export const redundancyAtScale = [
+  scaleTest({
+    ...withSpares,
+    id: 'primary-backup/D/scale-worlds',
+    title: 'Redundancy at any scale',
+    about:
+      'The seed picks the options and up to twelve servers. The key/value guest goes through heavy loads,' +
+      ' slow hardware and outages of several minutes. After each of these, it must serve its clients and ' +
+      'get a new backup (§3.1). The costs must stay within the limits of the handout.',
+    points: 3,
+    plan: (draw) => drawRedundancyPlan(draw, 'kv', false),
+  }),
+  scaleTest({
+    ...withSpares,
+    id: 'primary-backup/D/disk-worlds',
+    title: 'The disk at any scale',
+    about:
+      'Like primary-backup/D/scale-worlds, but with the disk guest and up to 136 failovers in a row. A ' +
+      'disk request can take more than a minute, and the storage can be unreachable for several minutes. ' +
+      'Every request must complete in the end (§3.4).',
+    points: 1,
+    plan: (draw) => drawRedundancyPlan(draw, 'disk', false),
+  }),
+];
+
+/** A short version for `Lab.searched`. */
+export const searchAtScale = scaleTest({
+  ...withSpares,
+  id: 'primary-backup/search/scale-worlds',
+  title: 'One stage at any scale',
+  about:
+    'The seed picks the guest, the options, and one heavy load, long outage or series of copies. ' +
+    'Afterwards the guest must serve its clients and get a new backup (§3.1).',
+  points: 0,
+  plan: (draw) => drawRedundancyPlan(draw, draw.pick(['kv', 'kv', 'disk', 'echo', 'gauge'] as const), true),
+});
