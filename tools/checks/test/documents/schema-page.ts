@@ -73,6 +73,7 @@ const HEAD = `# Files that Lockstep writes and reads
 
 All files are JSON except \`grading.yaml\`. Each names its format in \`version\`. The number changes when an old
 reader would misread the new format, but not when fields are added. Virtual time is time in the simulation.
+A map is a JSON object with arbitrary keys.
 `;
 
 /** Generates the page that describes every file format from the schemas. */
@@ -86,7 +87,7 @@ function describeFormat({ version, what, schema }: Format): string {
 
 /** The part of JSON Schema that our schemas use. */
 interface Node {
-  readonly type?: string;
+  readonly type?: string | readonly string[];
   readonly const?: unknown;
   readonly enum?: readonly unknown[];
   readonly description?: string;
@@ -115,7 +116,7 @@ function describeField(name: string, field: Node, optional: string, depth: numbe
   return [line, ...childrenOf(field, depth + 1)];
 }
 
-/** The parts of one item of an array, or of one value of a record. */
+/** The schema of an array's items, or of a record's values. */
 function itemsOf(field: Node): Node | undefined {
   return (
     field.items ?? (typeof field.additionalProperties === 'object' ? field.additionalProperties : undefined)
@@ -138,12 +139,13 @@ function typeOf(field: Node): string {
   if (field.anyOf !== undefined) return field.anyOf.map(typeOf).join(' or ');
   if (field.items !== undefined) return `list of ${pluralOf(field.items)}`;
   if (field.properties === undefined && typeof field.additionalProperties === 'object') {
-    return `object of ${pluralOf(field.additionalProperties)} by name`;
+    return `map of ${pluralOf(field.additionalProperties)}`;
   }
-  return field.type ?? 'anything';
+  return [field.type ?? 'anything'].flat().join(' or ');
 }
 
 function pluralOf(item: Node): string {
-  const type = typeOf(item);
-  return /^[a-z]+$/.test(type) && type !== 'anything' ? `${type}s` : type;
+  return typeOf(item)
+    .replace(/(^| or )(list|map|object|string|number|integer|boolean)\b/g, '$1$2s')
+    .replaceAll('anything', 'any values');
 }

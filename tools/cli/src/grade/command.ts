@@ -70,13 +70,14 @@ function addResultOptions(command: Command): Command {
     .addOption(
       new Option(
         '--hardest-first <results.json>',
-        'try the seeds that failed most often in these results early on; implies --until-decided',
+        'run the seeds that failed most often in these results right after the first seed; implies ' +
+          '--until-decided',
       ).implies({ untilDecided: true }),
     )
     .addOption(
       new Option(
         '--below <which>',
-        "which lower layers to run on, the references or the student's own; grading.yaml overrides this",
+        "use the reference or the student's own code for the lower layers, unless grading.yaml sets this",
       )
         .choices(['reference', 'own'])
         .default('reference'),

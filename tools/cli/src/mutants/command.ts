@@ -18,15 +18,13 @@ export function addMutants(program: Command, io: Io, settle: (status: number) =>
     .option('--sample <n>', 'test a sample of n mutants, the same ones each time', parseCount)
     .option(
       '--file <path>',
-      "mutate only this file, given relative to the library's src folder or as @lockstep/rsm/rsm.ts; may " +
-        'be repeated',
+      'mutate only this file in the src folder, or a library file such as @lockstep/rsm/rsm.ts; may be repeated',
       collect,
     )
     .option('--operator <name>', 'make only this kind of change, e.g. "left out"; may be repeated', collect)
     .option(
       '--again <file>',
-      "retest only the mutants that survived an earlier run without an explanation; pass that run's --json " +
-        'file',
+      'read the --json file of an earlier run, and retest only its unexplained survivors',
     )
     .option('--part <letter>', 'run only the tests of this part', join)
     .option('--general', "run only the general tests, which aren't written for a specific bug")

@@ -46,8 +46,8 @@ type Sightings = ReadonlyMap<NodeId, Sighting>;
 export class Cuts {
   readonly #source: CutSource;
   /**
-   * The server processes that were up when the groups last settled. Whatever an earlier process revealed before it
-   * died has been applied since.
+   * The server processes that were up when the groups last settled. If a process died before then, the others have
+   * already applied every result that it sent.
    */
   #settled: Sightings = new Map();
 
