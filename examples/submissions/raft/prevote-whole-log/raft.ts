@@ -200,7 +200,7 @@ class RaftServer implements Raft, RaftRpc {
       this.#lastApplied = message.index;
       // Set this even for a synchronous `apply`, which may call `snapshot` or `start`.
       this.#applying = true;
-      const busy = this.#apply(message);
+      const busy = this.#apply(structuredClone(message));
       if (busy !== undefined) {
         void busy.then(() => {
           this.#applying = false;

@@ -108,6 +108,11 @@ export class Core {
     for (const to of this.#others) this.#promise(to, { ...this.#head(), kind: 'ask', lastIndex, lastTerm });
   }
 
+  /** Call this when all changes are on disk. A cluster of one needs only its own vote. */
+  stored(): void {
+    if (this.role === 'candidate' && !this.isStateChanged) this.#votedBy(this.#id);
+  }
+
   #enter(term: number): void {
     this.term = term;
     this.votedFor = null;

@@ -129,6 +129,7 @@ class Node implements Raft {
       if (core.log.termAt(last) === lastTerm && core.changedFrom > last) core.durable = Math.max(core.durable, last);
       // Drop promises from an earlier term, because they may no longer be true.
       this.#post(promises.filter(({ message }) => message.term === core.term));
+      core.stored();
       core.count();
       this.#wake();
     }
