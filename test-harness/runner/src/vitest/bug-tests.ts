@@ -21,8 +21,8 @@ export interface CatalogueVitest extends Vitest {
   readonly isSample?: boolean;
 }
 
-/** These seeds are tried in order until the bug is caught. The first one usually catches it. */
-const SEEDS = ['1', '2', '3'];
+/** These seeds are tried in order until the bug is caught. A general test may need all ten, as in grading. */
+const SEEDS = Array.from({ length: 10 }, (_, i) => String(i + 1));
 /** A generous timeout for one bug on a busy machine. */
 const BUG_TIMEOUT_MS = 120_000;
 
