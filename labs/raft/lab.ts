@@ -14,6 +14,7 @@ import { partC } from './suite/part-c.ts';
 import { partD } from './suite/part-d.ts';
 import { partE } from './suite/part-e.ts';
 import { scenarios } from './suite/scenarios.ts';
+import { searchedScales } from './suite/scale/tests.ts';
 import { searched } from './suite/worlds.ts';
 
 /** A correct implementation needs about ten thousand events per run. This budget stops a runaway one early. */
@@ -45,7 +46,7 @@ export default defineLab<Driver, Cluster, RaftSeen>({
   costs: costBounds,
   common: { budget },
   scenarios,
-  searched,
+  searched: [...searched, ...searchedScales],
   boot: (context) => boot(context),
   sample: (driver) => driver.sample(),
   judges,

@@ -13,6 +13,7 @@ export const mixture: SharedPart = {
         'The network drops 10% of requests and replies, and delays and reorders the rest. The cluster must ' +
         'still commit nearly 250 commands, up to five at a time.',
       points: 2,
+      replacedBy: 'E/scale-worlds',
     },
     {
       from: 'raft/C/unreliable-churn',
@@ -22,6 +23,7 @@ export const mixture: SharedPart = {
         'crashed and restarted at random. At the end, every server must have every command that a client saw ' +
         'applied.',
       points: 2,
+      replacedBy: 'E/cluster-worlds',
     },
     {
       from: 'raft/E/duplicates',
@@ -76,6 +78,50 @@ export const mixture: SharedPart = {
       points: 2,
     },
     {
+      from: 'raft/E/scale-worlds',
+      title: 'Long logs and large commands',
+      about:
+        'The seed picks how many commands a minority misses, how many a leader leaves uncommitted, and how ' +
+        'large they are: up to 13,400 commands, and up to 1.4 MB for one. The minority returns quietly, under ' +
+        'load, or to stand for election. Every server must apply every command unchanged.',
+      points: 2,
+    },
+    {
+      from: 'raft/E/large-snapshot-worlds',
+      title: 'Large snapshots',
+      about:
+        'The seed picks the size of each snapshot, up to 1.4 MB, and how many commands it replaces. A minority ' +
+        'needs the snapshot, and must catch up even while the leader keeps taking new ones. At the end, only ' +
+        'the last snapshot may be left on disk.',
+      points: 1,
+    },
+    {
+      from: 'raft/E/outage-worlds',
+      title: 'Long outages and many restarts',
+      about:
+        'The seed picks how long a follower is away, a majority is missing, the cluster is idle, or a disk or ' +
+        'the service stalls. That can be minutes. Leaders and followers fail up to 140 times. After each ' +
+        'episode the cluster must commit a command within ten seconds, and stay within the usual cost limits.',
+      points: 1,
+    },
+    {
+      from: 'raft/E/cluster-worlds',
+      title: 'Slow and partly connected clusters',
+      about:
+        'The seed picks up to twelve servers, and how slow their links, disks and services are. At times only ' +
+        'a bare majority is fully connected, and the old leader reaches just a few of its servers. The cluster ' +
+        'must keep committing commands. If you implement reads, they must be linearizable.',
+      points: 2,
+    },
+    {
+      from: 'raft/E/small-cluster-worlds',
+      title: 'Clusters of one, two or three servers',
+      about:
+        'Like E/cluster-worlds, but with at most three servers and even slower links. A single server is a ' +
+        'majority by itself, and must commit without any replies. Two servers need each other.',
+      points: 1,
+    },
+    {
       from: 'raft/E/idle-costs',
       title: 'Former leaders stay quiet',
       about:
@@ -83,6 +129,7 @@ export const mixture: SharedPart = {
         'than once. Then the cluster is idle for a second. It may make 120 calls, at most ten more than at ' +
         'the start, and hardly any disk writes.',
       points: 1,
+      replacedBy: 'E/outage-worlds',
     },
     {
       from: 'raft/B/count',
@@ -108,6 +155,7 @@ export const mixture: SharedPart = {
         'Three servers commit twenty commands, one at a time. Each server may use up to four disk writes per ' +
         'command.',
       points: 1,
+      replacedBy: 'E/small-cluster-worlds',
     },
     {
       from: 'raft/E/catching-up',
@@ -117,6 +165,7 @@ export const mixture: SharedPart = {
         'The whole cluster may use 60 calls and 60 disk writes for this, and may send each command at most ' +
         'twice.',
       points: 1,
+      replacedBy: 'E/large-snapshot-worlds',
     },
     {
       from: 'raft/E/busy-costs',

@@ -5,7 +5,9 @@ import { contract } from './contract.ts';
 import { electionSafety } from './election-safety.ts';
 import { logCompleteness, logMatching, ownState } from './inside.ts';
 import { leaderCompleteness } from './leader-completeness.ts';
+import { acceptsFromOnLeader, leaderHints, predecessors } from './leaders.ts';
 import { majorities } from './majorities.ts';
+import { linearizableReads } from './reads.ts';
 import { stateMachineSafety } from './state-machine-safety.ts';
 import { termMonotonicity } from './term-monotonicity.ts';
 import { validity } from './validity.ts';
@@ -14,6 +16,7 @@ import { validity } from './validity.ts';
  * Creates the judges for one run. If an observation violates several properties, the first in this list is reported.
  */
 export function judges(world: WorldView): readonly Judge<RaftSeen>[] {
+  const isStrict = world.settings['isStrict'] === true;
   return [
     contract(),
     electionSafety(),
@@ -23,6 +26,7 @@ export function judges(world: WorldView): readonly Judge<RaftSeen>[] {
     stateMachineSafety(world.settings),
     validity(world),
     majorities(world),
+    ...(isStrict ? [predecessors(), linearizableReads(), leaderHints(), acceptsFromOnLeader()] : []),
     logMatching(),
     logCompleteness(),
     ownState(),

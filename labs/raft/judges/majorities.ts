@@ -2,6 +2,7 @@ import { majority } from '@lockstep/test-harness/judges';
 import type { MajorityEvent } from '@lockstep/test-harness/judges';
 import type { Judge, WorldView } from '@lockstep/test-harness/suite';
 import { show } from '../src/commands.ts';
+import { isOneOfMany } from '../src/payloads.ts';
 import type { RaftSeen } from '../src/seen.ts';
 import { say } from '../src/words.ts';
 
@@ -14,7 +15,16 @@ export function majorities(
   world: Pick<WorldView, 'servers' | 'settings' | 'causality' | 'isUp'>,
 ): Judge<RaftSeen> {
   const isDurable = world.settings['isDurable'] === true;
-  return majority(world, (seen) => read(seen, isDurable));
+  const isStrict = world.settings['isStrict'] === true;
+  let lastApplied = 0;
+  return majority(world, (seen) => {
+    if (isStrict && seen.kind === 'applied') {
+      // In a long log, check only the first server that applies an entry. It has had the least time to store it.
+      if (seen.index <= lastApplied && isOneOfMany(seen.command)) return undefined;
+      lastApplied = Math.max(lastApplied, seen.index);
+    }
+    return read(seen, isDurable);
+  });
 }
 
 function read(seen: RaftSeen, isDurable: boolean): MajorityEvent | readonly MajorityEvent[] | undefined {

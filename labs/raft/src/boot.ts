@@ -5,6 +5,7 @@ import type { BootContext } from '@lockstep/test-harness/suite';
 import { forAnother, notAFunction, refused, whenMade } from '@lockstep/test-harness/services';
 import { Driver } from './driver.ts';
 import { Service } from './service.ts';
+import type { ServiceSettings } from './service.ts';
 import type { RaftSeen } from './seen.ts';
 import { say } from './words.ts';
 
@@ -22,8 +23,10 @@ export function boot(context: BootContext<RaftSeen>, entry = 'raft.ts'): Driver 
   const service = new Service(context);
   const { host, servers } = context;
   const peers = servers.filter((id) => id !== host.id);
+  const { omitsOnLeader = false, clockDriftBound } = context.settings as ServiceSettings;
   const made = factory(host.scope(RAFT_SCOPE), peers, (message) => service.apply(message), {
-    onLeader: (term) => service.lead(term),
+    ...(omitsOnLeader ? {} : { onLeader: (term: number) => service.lead(term) }),
+    ...(clockDriftBound === undefined ? {} : { clockDriftBound }),
   });
   return whenMade(made, (raft) => drive(raft, service, context, entry));
 }

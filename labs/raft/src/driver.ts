@@ -1,8 +1,10 @@
 import type { Raft, RaftStatus, StartResult } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { BootContext } from '@lockstep/test-harness/suite';
-import { asCommand, change, show } from './commands.ts';
+import { asCommand, change, makeCommand, show } from './commands.ts';
 import type { Command } from './commands.ts';
+import { isOneOfMany, payloadOf } from './payloads.ts';
+import { Reader } from './reader.ts';
 import { isIndex, isTerm } from './seen.ts';
 import type { Inspected, InspectedEntry, RaftSeen } from './seen.ts';
 import { describe } from './service.ts';
@@ -24,6 +26,7 @@ const NO_STATUS: Partial<RaftStatus> = {};
 /** The lab's handle on one boot of a server: the Raft instance and the service on top of it. */
 export class Driver {
   readonly service: Service;
+  readonly reader: Reader;
   readonly #raft: Raft;
   readonly #context: BootContext<RaftSeen>;
   /** As of the end of the node's last event. */
@@ -36,6 +39,7 @@ export class Driver {
   constructor(raft: Raft, service: Service, context: BootContext<RaftSeen>) {
     this.#raft = raft;
     this.service = service;
+    this.reader = new Reader(raft, context);
     this.#context = context;
   }
 
@@ -61,12 +65,16 @@ export class Driver {
    */
   propose(command: Command, value: unknown = command): StartResult | undefined {
     this.#context.observe({ kind: 'offered', command });
-    const { changesData = false } = this.#context.settings as ServiceSettings;
-    const given: unknown = changesData && value === command ? { text: command } : value;
+    const { changesData = false, isStrict = false } = this.#context.settings as ServiceSettings;
+    const payload = isStrict ? payloadOf(command) : undefined;
+    const boxed: unknown = changesData && value === command ? { text: command } : value;
+    const given: unknown = payload === undefined ? boxed : { text: command, payload };
     const answer: unknown = this.#raft.start(given);
     if (changesData) change(given);
     if (answer === undefined) {
       this.#context.observe({ kind: 'refused', command });
+      if (isStrict && this.#readStatus().isLeader)
+        this.#misused(say('leader refuses', { command: show(command) }));
       return undefined;
     }
     const { index, term } = (
@@ -80,13 +88,20 @@ export class Driver {
     const status = this.#readStatus();
     this.#context.observe({
       kind: 'proposed',
-      text: say('takes', { command: show(command), index, term }),
+      ...(isStrict && isOneOfMany(command)
+        ? {}
+        : { text: say('takes', { command: show(command), index, term }) }),
       command,
       index,
       term,
       status: { term: status.term, isLeader: status.isLeader },
     });
     return { index, term };
+  }
+
+  /** Calls `start` `count` times in the same event. */
+  proposeMany(operation: string, count: number, nonce: string): void {
+    for (let i = 0; i < count; i++) this.propose(makeCommand(operation, `${nonce}.${i}`));
   }
 
   /** Samples the server after each of its events. */

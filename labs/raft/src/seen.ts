@@ -14,6 +14,8 @@ export type RaftSeen =
   | Compacted
   | BecameLeader
   | StatusChanged
+  | Reading
+  | Read
   | Misused
   | Inspected;
 
@@ -29,7 +31,7 @@ export interface Offered {
 /** `start` accepted a command. */
 export interface Proposed {
   readonly kind: 'proposed';
-  readonly text: string | Sentence;
+  readonly text?: string | Sentence;
   readonly command: Command;
   readonly index: number;
   readonly term: number;
@@ -46,7 +48,7 @@ export interface Refused {
 /** Raft applied a command. */
 export interface Applied {
   readonly kind: 'applied';
-  readonly text: string | Sentence;
+  readonly text?: string | Sentence;
   readonly index: number;
   readonly term: number;
   readonly command: Command;
@@ -87,6 +89,21 @@ export interface StatusChanged {
   readonly applied: number;
 }
 
+/** A server is about to start reads. Its rounds of reads are numbered within each boot. */
+export interface Reading {
+  readonly kind: 'reading';
+  readonly round: number;
+}
+
+/** A read from this round returned an index. */
+export interface Read {
+  readonly kind: 'read';
+  readonly text: string | Sentence;
+  readonly method: 'readIndex' | 'leaseReadIndex';
+  readonly round: number;
+  readonly index: number;
+}
+
 /** The implementation did something that the contract forbids. `what` describes it. */
 export interface Misused {
   readonly kind: 'misused';
@@ -118,6 +135,8 @@ export interface InspectedEntry {
 export interface SnapshotData {
   readonly lastIncludedIndex: number;
   readonly commands: readonly Command[];
+  /** Makes the snapshot large; see `paddingOf`. The judges don't see it. */
+  readonly padding?: string;
 }
 
 /** Parses the service's snapshot, or returns the reason why `data` isn't one. */

@@ -5,6 +5,7 @@ import { RaftStates } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { asCommand, change, makeCommand, show } from './commands.ts';
 import type { Command } from './commands.ts';
+import { isOneOfMany, isSameData, paddingOf, payloadOf, STARTS_ANOTHER } from './payloads.ts';
 import { isIndex, isTerm, readSnapshot } from './seen.ts';
 import type { RaftSeen, SnapshotData } from './seen.ts';
 import { say } from './words.ts';
@@ -36,6 +37,17 @@ export interface ServiceSettings {
    * ballots. An election may also leave data on disk that isn't a command, and that no snapshot replaces.
    */
   readonly isRaft?: boolean;
+  /**
+   * Turns on the commands in `payloads.ts`, reads, and the judges for the contract's finer points. With `changesData`,
+   * the service also mutates what `apply` delivers. Older tests leave this off to keep their verdicts.
+   */
+  readonly isStrict?: boolean;
+  /** Pass each snapshot that a command asks for from a timer, this many ms later. */
+  readonly snapshotDelayMs?: number;
+  /** Leave `onLeader` out of the options. */
+  readonly omitsOnLeader?: boolean;
+  /** See `RaftOptions.clockDriftBound`. */
+  readonly clockDriftBound?: number;
 }
 
 /**
@@ -62,6 +74,8 @@ export class Service {
   #taken: SnapshotData | undefined;
   /** The index of the message whose promise is still pending, or 0. */
   #busyWith = 0;
+  /** See {@link slowDown}. */
+  #slowness = { ms: 0, messages: 0 };
 
   constructor(context: BootContext<RaftSeen>) {
     this.#context = context;
@@ -86,6 +100,11 @@ export class Service {
     this.#propose = propose;
   }
 
+  /** Makes each of the next `messages` calls of `apply` take `ms`. */
+  slowDown(ms: number, messages: number): void {
+    this.#slowness = { ms, messages };
+  }
+
   /** Raft's `apply`. It never throws; the judges report a bad message. */
   apply(message: ApplyMessage): void | Promise<void> {
     const copy = this.#copyOf(message);
@@ -96,7 +115,8 @@ export class Service {
     }
     if (copy.kind === 'snapshot') this.#restore(copy);
     else this.#applyCommand(copy);
-    const { applyMs = 0 } = this.#settings;
+    if (this.#settings.isStrict === true && this.#settings.changesData === true) change(message);
+    const applyMs = this.#slowness.messages-- > 0 ? this.#slowness.ms : (this.#settings.applyMs ?? 0);
     if (applyMs === 0) return;
     this.#busyWith = copy.index;
     return this.#context.host.clock.sleep(applyMs).then(() => {
@@ -119,22 +139,40 @@ export class Service {
 
   #applyCommand({ index, term, command }: ApplyMessage & { kind: 'command' }): void {
     const applied = asCommand(command);
-    this.#context.observe({
-      kind: 'applied',
-      text: say('applies an entry', { command: show(applied), index, term }),
-      index,
-      term,
-      command: applied,
-    });
+    const isPlain = this.#settings.isStrict === true && isOneOfMany(applied);
+    const text = isPlain ? undefined : say('applies an entry', { command: show(applied), index, term });
+    this.#context.observe(
+      text === undefined
+        ? { kind: 'applied', index, term, command: applied }
+        : { kind: 'applied', text, index, term, command: applied },
+    );
     this.states?.applied(index, applied);
     if (index !== this.lastApplied + 1) return; // The judges have already ended the run.
     this.commands.push(applied);
+    if (this.#settings.isStrict === true && !isPlain) this.#execute(applied, command);
     const { snapshots = false, snapshotLag = 0 } = this.#settings;
     if (snapshots && (index + 1) % SNAPSHOT_INTERVAL === 0)
       this.#taken = { lastIncludedIndex: index, commands: [...this.commands] };
     if (this.#taken === undefined || index < this.#taken.lastIncludedIndex + snapshotLag) return;
     this.#handOver(this.#taken);
     this.#taken = undefined;
+  }
+
+  /** Checks a command's payload, and does what the command asks for. */
+  #execute(command: Command, value: unknown): void {
+    const { host, boot } = this.#context;
+    const index = this.lastApplied;
+    const payload = payloadOf(command);
+    if (payload !== undefined && !isSameData(value, { text: command, payload }))
+      this.#misused(say('changed command', { command: show(command), index }));
+    if (command.startsWith(STARTS_ANOTHER))
+      this.#propose?.(makeCommand('from apply', `${host.id}.${boot}.${index}`));
+    const padding = paddingOf(command);
+    if (padding === undefined) return;
+    const data = { lastIncludedIndex: index, commands: [...this.commands], padding };
+    const { snapshotDelayMs = 0 } = this.#settings;
+    if (snapshotDelayMs === 0) this.#handOver(data);
+    else host.clock.after(snapshotDelayMs, () => this.#handOver(data));
   }
 
   #handOver(data: SnapshotData): void {
@@ -165,7 +203,9 @@ export class Service {
     this.states?.restored(index);
     if (this.lastApplied > 0 && index > this.lastApplied) this.installed++;
     this.commands.splice(0, this.commands.length, ...snapshot.commands);
-    this.#remember(snapshot);
+    const padding = this.#settings.isStrict === true ? paddingOf(snapshot.commands.at(-1) ?? '') : undefined;
+    if (padding !== (data as SnapshotData).padding) this.#misused(say('changed snapshot', { index }));
+    this.#remember(padding === undefined ? snapshot : { ...snapshot, padding });
   }
 
   #remember(data: SnapshotData): void {

@@ -12,6 +12,24 @@ const ENGLISH = {
   'contract/two leaders': '{node} claims to lead term {term}, but its leaderHint names {leader}',
   'contract/no onLeader':
     "{node} claims to lead term {term}, but hasn't called options.onLeader for that term",
+  'contract/wrong hint': [
+    '{node} gave {hint} as its leaderHint in term {term}, but {leader} leads that term. Clear the hint when ',
+    'the term changes.',
+  ],
+  'contract/early onLeader': [
+    '{node} rejected a command after it had called onLeader({term}), and accepted a later one in that term. ',
+    'Call onLeader only when start() accepts commands.',
+  ],
+  'linearizable reads/stale': [
+    '{method}() on {node} returned index {index}, but {other} had applied index {last} before the read ',
+    'started, so the read is stale',
+  ],
+  'linearizable reads/beyond':
+    '{method}() on {node} returned index {index}, but no command has an index above {last}',
+  'apply order/predecessor': [
+    '{node} applied {command} (term {term}) at index {index}, after an entry of term {before}. The command ',
+    'that its leader accepted before it was lost, so this one must be dropped too.',
+  ],
   'contract/gap': [
     '{node}, leader of term {term}, put {command} at index {index} right after index {last}. Raft must not ',
     'add entries of its own.',
@@ -117,6 +135,7 @@ const ENGLISH = {
   'applies an entry': 'applies {command} at index {index} (term {term})',
   'hands over a snapshot': 'takes a snapshot up to index {index}',
   restores: 'restores the snapshot up to index {index} (term {term})',
+  reads: '{method}() returns index {index}',
   // Violations that only inspect() reveals.
   'log matching/commands':
     '{node} has {command} at index {index} and {other} has {before}, both with term {term}',
@@ -148,6 +167,13 @@ const ENGLISH = {
   'answer of status': 'status() returned {answer}; expected an integer and a boolean',
   'answer of status, with a hint':
     "status() returned {answer}; expected an integer, a boolean and a server's id",
+  'leader refuses': 'start() rejected {command}, although status() says that this server is the leader',
+  'changed command': 'apply got {command} at index {index}, but its data differs from what start() was given',
+  'changed snapshot':
+    'apply got a snapshot for index {index} whose data differs from what snapshot() was given',
+  'answer of a read': '{method}() returned {index}; expected a log index',
+  'read on a follower': "{method}() returned index {index}, although this server wasn't the leader",
+  'lease without a bound': "leaseReadIndex() returned index {index}, although clockDriftBound isn't set",
   // Failures that the tests report.
   waited: 'Timed out after {waited} ms waiting for {awaited}. {servers; }',
   server: '{id}: {state}',
@@ -165,6 +191,11 @@ const ENGLISH = {
   index: 'index {index}',
   'a leader to accept': 'a leader to accept {command}',
   'to apply': '{node} to apply index {index}',
+  'to commit': '{count} of the servers {nodes, } to apply {command}',
+  'to catch up': '{nodes, } to catch up to index {index}',
+  'to restore': '{node} to deliver its stored snapshot for index {index} after a restart',
+  'reads to settle': 'every readIndex() call on {node} to resolve or reject',
+  'reads to succeed': '{node}, an undisturbed leader, to resolve its readIndex() calls; it rejected {count}',
   'to go on leading': '{node} to stay leader',
   'to accept a command': "{node}, which didn't know yet that it was deposed, to accept a command",
   'to be sent a snapshot': '{node} to receive a snapshot',

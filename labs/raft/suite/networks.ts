@@ -70,3 +70,15 @@ export function losingLarge(node: NodeId, bytes: number, afterMs = 100): Network
     },
   };
 }
+
+/** Drops new requests between these servers and the others. Unlike a partition, it lets replies in flight arrive. */
+export function noRequestsAcross(nodes: readonly NodeId[]): NetworkModel {
+  return {
+    name: `requests between ${nodes.join(' ')} and the others get lost`,
+    request(fate, draw) {
+      if (nodes.includes(draw.from) !== nodes.includes(draw.to)) fate.lost = true;
+    },
+    reply: () => undefined,
+    unreachable: () => undefined,
+  };
+}

@@ -29,6 +29,7 @@ const idleCosts = defineTest<Cluster>({
     'may make 120 RPCs (30 per follower, as in part B), at most ten more than at the start, and hardly ' +
     'any disk writes. Cancel your timers when a leader or candidate steps down (Raft §5.2).',
   points: 0.5,
+  replacedBy: 'raft/E/outage-worlds',
   servers: 5,
   network: reliable,
   disk: leisurely,
@@ -129,6 +130,7 @@ const catchingUp = defineTest<Cluster>({
     'The whole cluster may use 60 RPCs and 60 disk writes for this, and may send each command at most ' +
     'twice. Send missing entries in batches (Raft §5.3).',
   points: 0.5,
+  replacedBy: 'raft/E/scale-worlds',
   servers: 3,
   network: reliable,
   situations: { 'a follower caught up with two hundred commands': 'always' },

@@ -128,6 +128,7 @@ const undisturbed = defineTest<Cluster>({
     'is out of date, so the receiver must reject it, even if the receiver is now the leader (Raft §7; ' +
     'Figure 13, receiver rule 1).',
   points: 1,
+  replacedBy: 'raft/E/large-snapshot-worlds',
   servers: 3,
   network: reliable,
   settings,

@@ -80,6 +80,7 @@ const lateVotes = defineTest<Cluster, number[]>({
     'Meanwhile its own messages are blocked, and the others elect a leader, often in that same term. ' +
     'Counting the old votes now produces two leaders (Raft §5.2).',
   points: 1,
+  replacedBy: 'raft/E/cluster-worlds',
   servers: 3,
   network: reliable,
   situations: { 'the voters elected one of themselves while their votes were under way': 'always' },
@@ -136,6 +137,7 @@ const rivals = defineTest<Cluster>({
     'the same term. The loser must follow the winner as soon as a heartbeat arrives, or it will depose ' +
     'the new leader (Raft §5.2). Voters must also reset their election timers (Figure 2, followers).',
   points: 1,
+  replacedBy: 'raft/E/small-cluster-worlds',
   servers: 5,
   network: distant,
   situations: { 'a leader was elected, and nothing disturbed it': 'always' },

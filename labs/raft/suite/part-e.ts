@@ -13,6 +13,7 @@ import { replaced } from './part-e-replaced.ts';
 import { snapshots } from './part-e-snapshots.ts';
 import { stale } from './part-e-stale.ts';
 import { votes } from './part-e-votes.ts';
+import { scaledWorlds } from './scale/tests.ts';
 import { drawnWorlds } from './worlds.ts';
 import { writes } from './part-e-writes.ts';
 
@@ -35,5 +36,6 @@ export const partE = definePart<Cluster>({
     ...faults,
     ...budgets,
     ...drawnWorlds,
+    ...scaledWorlds,
   ],
 });

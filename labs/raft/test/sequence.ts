@@ -55,6 +55,11 @@ export function restored(
   return row(node, { kind: 'restored', text: '', index, term: where.term ?? 1, data }, where);
 }
 
+export const reading = (node: string): Row => row(node, { kind: 'reading', round: 1 }, {});
+
+export const read = (node: string, index: number): Row =>
+  row(node, { kind: 'read', text: '', method: 'readIndex', round: 1, index }, {});
+
 export const won = (node: string, term: number, where: Where = {}): Row =>
   row(node, { kind: 'became-leader', text: '', term }, where);
 

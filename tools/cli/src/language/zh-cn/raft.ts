@@ -9,6 +9,27 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'contract/accepts as no leader':
     '{node} 在任期 {term} 接受了 {command}，但它的 status() 显示自己处于任期 {other}，且不是领导者',
   'contract/two leaders': '{node} 自称任期 {term} 的领导者，leaderHint 却指向 {leader}',
+  'contract/wrong hint':
+    '{node} 在任期 {term} 给出的 leaderHint 是 {hint}，但该任期的领导者是 {leader}。任期变化时应清除这个提示。',
+  'contract/early onLeader':
+    '{node} 调用 onLeader({term}) 之后拒绝了一条命令，随后又在同一任期接受了另一条。应等到 start() 能接受命令时再调用 onLeader。',
+  'linearizable reads/stale':
+    '{node} 上的 {method}() 返回了索引 {index}，但在这次读开始之前，{other} 已经应用到索引 {last}，所以读到的是过期数据',
+  'linearizable reads/beyond': '{node} 上的 {method}() 返回了索引 {index}，但所有命令的索引都不超过 {last}',
+  'apply order/predecessor':
+    '{node} 在索引 {index} 应用了 {command}（任期 {term}），而前一个条目属于任期 {before}。领导者在它之前接受的那条命令已经丢失，所以这一条也必须丢弃。',
+  reads: '{method}() 返回索引 {index}',
+  'leader refuses': 'start() 拒绝了 {command}，但 status() 显示这台服务器是领导者',
+  'changed command': 'apply 在索引 {index} 收到了 {command}，但其数据与传给 start() 的不同',
+  'changed snapshot': 'apply 收到了索引 {index} 的快照，但其数据与传给 snapshot() 的不同',
+  'answer of a read': '{method}() 返回了 {index}；应当返回日志索引',
+  'read on a follower': '{method}() 返回了索引 {index}，但这台服务器当时不是领导者',
+  'lease without a bound': '没有设置 clockDriftBound，leaseReadIndex() 却返回了索引 {index}',
+  'to commit': '{nodes、} 中有 {count} 台服务器应用 {command}',
+  'to catch up': '{nodes、} 追赶到索引 {index}',
+  'to restore': '{node} 重启后交付已保存的索引 {index} 的快照',
+  'reads to settle': '{node} 上的每个 readIndex() 调用都有结果（成功或被拒绝）',
+  'reads to succeed': '未受干扰的领导者 {node} 完成各个 readIndex() 调用；它拒绝了 {count} 个',
   'contract/no onLeader': '{node} 自称任期 {term} 的领导者，却没有为该任期调用 options.onLeader',
   'contract/gap':
     '任期 {term} 的领导者 {node} 在索引 {last} 之后，直接把 {command} 放到了索引 {index}。Raft 不能自行添加条目。',

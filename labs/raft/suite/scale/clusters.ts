@@ -1,0 +1,234 @@
+import type { NodeId } from '@lockstep/api';
+import { compose, disk, uniformDelay } from '@lockstep/test-harness/faults';
+import {
+  bareMajority,
+  cut,
+  drawEach,
+  drawMajorityRound,
+  drawScales,
+  noteScales,
+} from '@lockstep/test-harness/services';
+import type { Drawn, MajorityRound, Scaled } from '@lockstep/test-harness/services';
+import type { Draw } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { AGREE_MS, ELECTION_MS } from '../../src/numbers.ts';
+import { snapshotting } from '../../src/payloads.ts';
+import { recover } from '../faults.ts';
+import { lateReplies, reliable } from '../networks.ts';
+import { checkCompacted, checkIdle } from './costs.ts';
+import { readCheaply, readWhileDeposed, refuseCheaply } from './requests.ts';
+import {
+  begin,
+  commit,
+  leads,
+  majorityOf,
+  onServer,
+  othersThan,
+  PATIENCE_MS,
+  powerCycle,
+  split,
+} from './steps.ts';
+
+/* Clusters of any size, on links, disks and services that stay slow, and on networks that stay half broken. */
+
+const SCALES = {
+  /** The one-way delay of every link, and the duration of every write. Large clusters get less; see `fitted`. */
+  linkMs: { least: 0, usual: 10, most: 150 },
+  diskMs: { least: 0, usual: 10, most: 120 },
+  /** The delay of one follower's replies, and the duration of its writes. */
+  replyMs: { least: 0, usual: 50, most: 800 },
+  followerDiskMs: { least: 0, usual: 50, most: 1500 },
+  /** How long every service takes for each message. */
+  applyMs: { least: 0, usual: 10, most: 1400 },
+  /** How many reads, and how many commands for a follower, arrive at once. */
+  requests: { least: 1, usual: 20, most: 1400 },
+  /** `clockDriftBound`, in percent. */
+  driftPercent: { least: 0, usual: 1, most: 30 },
+};
+
+const CHOICES = {
+  place: [0, 1, 2, 3, 4, 5, 6],
+  hasLeases: [false, true],
+  snapshots: [false, true],
+};
+
+/** How a server outside the majority is connected. `some` links work in both directions, and the others not at all. */
+const OUTSIDERS = ['some', 'some', 'some', 'deaf', 'mute', 'down'] as const;
+
+/** A network in which a bare majority is fully connected, and the other servers aren't. */
+interface Topology {
+  readonly place: number;
+  readonly isLeaderOutside: boolean;
+  /** For each server outside the majority, how it's connected and to how many of the majority. */
+  readonly outsiders: readonly { readonly how: (typeof OUTSIDERS)[number]; readonly links: number }[];
+}
+
+/** The slowness and the faults of a run. */
+export interface Conditions extends Scaled<typeof SCALES>, Drawn<typeof CHOICES> {
+  readonly topologies: readonly Topology[];
+  readonly round: MajorityRound;
+  /** The positions in `EPISODES` of those that the run plays. */
+  readonly order: readonly number[];
+}
+
+/** The largest cluster has this many servers. */
+export const MOST_SERVERS = 12;
+
+const EPISODES: readonly ((cluster: Cluster, plan: Conditions) => Promise<void>)[] = [
+  slowLinks,
+  slowDisks,
+  slowFollower,
+  slowServices,
+  partialConnectivity,
+  crashInAStep,
+  (cluster, { requests }) => readCheaply(cluster, requests),
+  (cluster, { requests }) => refuseCheaply(cluster, requests),
+  (cluster, { place }) => readWhileDeposed(cluster, place),
+];
+
+/** Draws the conditions of a run. */
+export function drawConditions(draw: Draw, isSearched: boolean): Conditions {
+  const drawTopology = (isLeaderOutside: boolean): Topology => ({
+    place: draw.pick(CHOICES.place),
+    isLeaderOutside,
+    outsiders: Array.from({ length: MOST_SERVERS / 2 }, () => ({
+      how: draw.pick(OUTSIDERS),
+      links: draw.pick([1, 1, 1, 2, 3]),
+    })),
+  });
+  return {
+    ...drawScales(draw, SCALES, Object.keys(SCALES).length),
+    ...drawEach(draw, CHOICES),
+    topologies: [true, draw.chance(0.5)].map(drawTopology),
+    round: drawMajorityRound(draw),
+    order: draw.sample([...EPISODES.keys()], isSearched ? 2 : EPISODES.length),
+  };
+}
+
+/** Plays the episodes, and then checks the costs of the healthy cluster. */
+export async function playConditions(cluster: Cluster, plan: Conditions): Promise<void> {
+  noteScales(cluster.world, { ...plan }, SCALES);
+  await begin(cluster);
+  for (const position of plan.order) {
+    await EPISODES[position]?.(cluster, plan);
+    recover(cluster);
+    if (plan.snapshots) await commit(cluster, snapshotting(0));
+  }
+  await checkIdle(cluster);
+  if (plan.snapshots) await checkCompacted(cluster);
+}
+
+/** The more servers there are, the more often their timeouts fall within one delay, and split the vote. */
+function fitted({ size }: Cluster, ms: number): number {
+  return Math.min(ms, Math.floor(600 / (size + 1)));
+}
+
+/** Commits with a bare majority, replaces the leader, and lets the other servers catch up. */
+async function workSlowly(cluster: Cluster, leader: NodeId, { place, snapshots }: Conditions): Promise<void> {
+  const { majority, minority } = split(cluster, leader, place);
+  const slowly = { among: majority, withinMs: PATIENCE_MS };
+  cluster.crash(...minority);
+  const { node } = await commit(cluster, snapshots ? snapshotting(0) : 'slowly', slowly);
+  powerCycle(cluster, [node]);
+  await commit(cluster, 'elected slowly', slowly);
+  cluster.restart(...minority);
+  await commit(cluster, 'caught up slowly', { withinMs: PATIENCE_MS });
+}
+
+async function slowLinks(cluster: Cluster, plan: Conditions): Promise<void> {
+  const { node: leader } = await commit(cluster, 'together');
+  const ms = fitted(cluster, plan.linkMs);
+  cluster.network.use(compose(reliable(), uniformDelay(0.9 * ms, ms)));
+  await workSlowly(cluster, leader, plan);
+}
+
+async function slowDisks(cluster: Cluster, plan: Conditions): Promise<void> {
+  const { node: leader } = await commit(cluster, 'together');
+  const ms = fitted(cluster, plan.diskMs);
+  for (const node of cluster.servers) cluster.world.useDisk(node, disk({ writeMs: [0.9 * ms, ms] }));
+  await workSlowly(cluster, leader, plan);
+}
+
+/** `raft/E/prompt`. */
+const PROMPT_MS = 33;
+const IN_A_ROW = 5;
+
+/** A slow follower must catch up, and must not delay the others. */
+async function slowFollower(cluster: Cluster, plan: Conditions): Promise<void> {
+  if (cluster.size < 3) return;
+  const { world } = cluster;
+  const { node: leader } = await commit(cluster, 'together');
+  const [slow = leader, ...fast] = othersThan(cluster, leader, plan.place);
+  const among = [leader, ...fast];
+  cluster.crash(slow);
+  const first = await commit(cluster, plan.snapshots ? snapshotting(0) : 'missed', { among });
+  if (plan.place % 3 === 0)
+    world.useDisk(slow, disk({ writeMs: [plan.followerDiskMs, plan.followerDiskMs] }));
+  else cluster.network.use(lateReplies(plan.replyMs, { by: slow }));
+  cluster.restart(slow);
+  await commit(cluster, 'caught up slowly', { withinMs: PATIENCE_MS });
+  const from = world.now;
+  for (let i = 0; i < IN_A_ROW; i++) await commit(cluster, `promptly ${i}`, { among, by: 1, everyMs: 1 });
+  const each = Math.floor((world.now - from) / IN_A_ROW);
+  if (leads(cluster, first)) world.bound('ms for each command', each, { atMost: PROMPT_MS });
+}
+
+async function slowServices(cluster: Cluster, { applyMs }: Conditions): Promise<void> {
+  const { node: leader } = await commit(cluster, 'together');
+  const count = 3;
+  for (const node of cluster.servers)
+    await onServer(cluster, node, 'slow down', ({ service }) => service.slowDown(applyMs, count));
+  for (let i = 1; i < count; i++) await cluster.start(leader, `queued ${i}`);
+  await commit(cluster, 'applied slowly', { withinMs: AGREE_MS + count * applyMs });
+}
+
+/**
+ * A server outside the majority may keep deposing leaders, or may lead with a majority of its own. So any majority
+ * may apply the commands. A deaf server restarts first: Figure 2 lets a leader that can only send block elections.
+ */
+async function partialConnectivity(cluster: Cluster, { topologies }: Conditions): Promise<void> {
+  if (cluster.size < 3) return;
+  const { network } = cluster;
+  for (const { place, isLeaderOutside, outsiders } of topologies) {
+    const { node: leader } = await commit(cluster, 'together');
+    const others = othersThan(cluster, leader, place);
+    const servers = isLeaderOutside ? [...others, leader] : [leader, ...others];
+    const members = servers.slice(0, majorityOf(cluster));
+    const outside = servers.slice(majorityOf(cluster));
+    for (const [i, node] of outside.entries()) {
+      const { how = 'down', links = 0 } = outsiders[i] ?? {};
+      const unreachable = othersThan(cluster, node);
+      if (how === 'some' || node === leader) {
+        const reachable = members.slice(-links);
+        cut(
+          network,
+          [node],
+          unreachable.filter((other) => !reachable.includes(other)),
+        );
+      } else if (how === 'down') cluster.crash(node);
+      else if (how === 'mute') for (const other of unreachable) network.block(node, other);
+      else {
+        for (const other of unreachable) network.block(other, node);
+        powerCycle(cluster, [node]);
+      }
+    }
+    const partly = { by: majorityOf(cluster), withinMs: PATIENCE_MS };
+    await commit(cluster, 'partly connected', partly);
+    await cluster.sleep(ELECTION_MS);
+    await commit(cluster, 'still partly connected', partly);
+    recover(cluster);
+  }
+}
+
+/** One round of `raft/E/worlds`, for the cluster sizes that it doesn't draw. */
+async function crashInAStep(cluster: Cluster, { round }: Conditions): Promise<void> {
+  const { node: leader } = await commit(cluster, 'together');
+  const replicas = { servers: cluster.servers, leader: (): NodeId | undefined => cluster.claimants()[0] };
+  await bareMajority(cluster.world, replicas, round, async (end) => {
+    for (let i = 0; i < IN_A_ROW; i++) {
+      void cluster.start(replicas.leader() ?? leader, `in a step ${i}`);
+      await Promise.race([cluster.sleep(round.diskMs / 2), end]);
+    }
+    await end;
+  });
+}

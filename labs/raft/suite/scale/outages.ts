@@ -1,0 +1,241 @@
+import type { NodeId } from '@lockstep/api';
+import { disk } from '@lockstep/test-harness/faults';
+import { drawEach, drawScales, noteScales } from '@lockstep/test-harness/services';
+import type { Drawn, Scaled } from '@lockstep/test-harness/services';
+import type { Draw } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { AGREE_MS, ELECTION_MS } from '../../src/numbers.ts';
+import { snapshotting } from '../../src/payloads.ts';
+import { say } from '../../src/words.ts';
+import { recover } from '../faults.ts';
+import { boundCatchingUp, boundIdle, checkCompacted, checkIdle, meter } from './costs.ts';
+import type { Spent } from './costs.ts';
+import {
+  begin,
+  commit,
+  expectWithin,
+  leads,
+  onServer,
+  othersThan,
+  powerCycle,
+  read,
+  split,
+} from './steps.ts';
+
+/* Faults that last for minutes, and faults that happen over and over. */
+
+const SECOND = 1000;
+const DAY = 24 * 3600 * SECOND;
+
+/** The top quarter of each range lies beyond a round number, such as five minutes or a hundred times. */
+const LENGTHS = {
+  /** A minority is away. */
+  absenceMs: { least: 0, usual: 500, most: 410 * SECOND },
+  /** No server can reach a majority. */
+  noMajorityMs: { least: 0, usual: 500, most: 164 * SECOND },
+  /** Nothing fails, and no command arrives. */
+  idleMs: { least: 0, usual: 0, most: 84 * SECOND },
+  /** A service takes this long for one message. */
+  serviceMs: { least: 0, usual: 50, most: 42 * SECOND },
+  /** The disks take this long for a write. */
+  diskMs: { least: 0, usual: 50, most: 14 * SECOND },
+  /** All servers are down, or paused. */
+  blackoutMs: { least: 0, usual: 500, most: 2 * DAY },
+  elections: { least: 0, usual: 2, most: 136 },
+  /** How often one follower restarts. */
+  restarts: { least: 0, usual: 2, most: 136 },
+};
+
+const CHOICES = {
+  place: [0, 1, 2, 3],
+  absence: ['down', 'down', 'down', 'down', 'paused', 'disconnected'],
+  blackout: ['down', 'paused'],
+  /** Whether a minority misses all the elections. */
+  missesElections: [false, true],
+} as const;
+
+type Length = keyof typeof LENGTHS;
+
+/** The length of each episode, and their order. */
+export type Outages = Scaled<typeof LENGTHS> & Drawn<typeof CHOICES> & { readonly order: readonly Length[] };
+
+/** The longest that a run can take. */
+export const OUTAGES_MS = 3 * DAY;
+
+const EPISODES: Readonly<Record<Length, (cluster: Cluster, plan: Outages) => Promise<void>>> = {
+  absenceMs: absence,
+  noMajorityMs: noMajority,
+  idleMs: idle,
+  serviceMs: stalledService,
+  diskMs: stalledDisks,
+  blackoutMs: blackout,
+  elections,
+  restarts,
+};
+
+/** Draws the episodes of a run. */
+export function drawOutages(draw: Draw, isSearched: boolean): Outages {
+  const names = Object.keys(EPISODES) as Length[];
+  return {
+    ...drawScales(draw, LENGTHS, isSearched ? 1 : 5),
+    ...drawEach(draw, CHOICES),
+    order: draw.sample(names, names.length),
+  };
+}
+
+/** The allowed increase over the first idle second. See `raft/E/idle-costs`. */
+const MORE_IDLE_CALLS = 10;
+
+/** Plays the episodes. Afterward, the cluster must be as quiet as it was at first. */
+export async function playOutages(cluster: Cluster, plan: Outages): Promise<void> {
+  await begin(cluster);
+  const atFirst = await checkIdle(cluster);
+  // Episodes that restart every server would hide a leak, so the costs are checked after the elections too.
+  const checkLeaks = async (): Promise<void> =>
+    cluster.world.bound('more calls in an idle second than at first', (await checkIdle(cluster)) - atFirst, {
+      atMost: MORE_IDLE_CALLS,
+      of: 'calls',
+    });
+  for (const name of plan.order) {
+    noteScales(cluster.world, { [name]: plan[name] });
+    await EPISODES[name](cluster, plan);
+    recover(cluster);
+    if (name === 'elections') await checkLeaks();
+  }
+  await checkLeaks();
+  await checkCompacted(cluster);
+}
+
+/** Crashes as many servers as the cluster can lose, starting with `leader`. The rest must go on. */
+async function failOver(cluster: Cluster, leader: NodeId, needed: readonly NodeId[] = []): Promise<void> {
+  const { minority } = split(cluster, leader, 0);
+  const spare = [leader, ...othersThan(cluster, leader)].filter((node) => !needed.includes(node));
+  cluster.crash(...spare.slice(0, minority.length));
+  await commit(cluster, 'failed over', { among: cluster.connected });
+}
+
+async function absence(cluster: Cluster, { absenceMs, absence: how, place }: Outages): Promise<void> {
+  const { world } = cluster;
+  const { majority, minority } = split(cluster, (await commit(cluster, 'together')).node, place);
+  if (how === 'down') cluster.crash(...minority);
+  else if (how === 'disconnected') cluster.disconnect(...minority);
+  else for (const node of minority) world.pause(node);
+  const first = await commit(cluster, 'missed', { among: majority });
+  const spent = meter(cluster);
+  await cluster.sleep(absenceMs);
+  if (how === 'disconnected') boundElections(cluster, spent());
+  else if (absenceMs >= SECOND && leads(cluster, first)) boundIdle(cluster, spent());
+  await commit(cluster, 'also missed', { among: majority });
+  for (const node of minority) world.resume(node);
+  recover(cluster);
+  await failOver(cluster, (await commit(cluster, 'returned')).node, minority);
+}
+
+/** Limits per second: for the calls from each server to each other one, and for each server's disk writes. */
+const WITHOUT_A_MAJORITY = { calls: 60, diskWrites: 30 };
+
+function boundElections({ world, size }: Cluster, spent: Spent): void {
+  const each = (amount: number): number => Math.floor(amount / Math.max(1, spent.seconds));
+  world.bound('calls in a second without a majority', each(spent.calls), {
+    atMost: WITHOUT_A_MAJORITY.calls * size * (size - 1),
+    of: 'calls',
+  });
+  world.bound('disk writes in a second without a majority', each(spent.diskWrites), {
+    atMost: WITHOUT_A_MAJORITY.diskWrites * size,
+    of: 'writes',
+  });
+}
+
+/** Only the servers that have tried all this time are up when it ends. */
+async function noMajority(cluster: Cluster, { noMajorityMs, place }: Outages): Promise<void> {
+  const { node: leader } = await commit(cluster, 'together');
+  const { majority, minority } = split(cluster, place % 2 === 0 ? leader : cluster.after(leader, 1), 0);
+  cluster.crash(...minority);
+  cluster.disconnect(...majority);
+  await cluster.start(leader, 'uncommitted');
+  await read(cluster, leader);
+  const spent = meter(cluster);
+  await cluster.sleep(noMajorityMs);
+  boundElections(cluster, spent());
+  cluster.connect(...majority);
+  await commit(cluster, 'reconnected', { among: majority });
+}
+
+async function idle(cluster: Cluster, { idleMs, place }: Outages): Promise<void> {
+  if (idleMs === 0) return;
+  await checkIdle(cluster, idleMs);
+  if (place % 2 === 0) await commit(cluster, 'after idling');
+  await failOver(cluster, await cluster.waitForLeader());
+}
+
+/** The other services must not have to wait for the stalled one, even if its server leads. */
+async function stalledService(cluster: Cluster, { serviceMs, place }: Outages): Promise<void> {
+  const slow = cluster.after((await commit(cluster, 'together')).node, place % 2);
+  await onServer(cluster, slow, 'stall', ({ service }) => service.slowDown(serviceMs, 1));
+  for (let i = 0; i < 3; i++) await commit(cluster, `meanwhile ${i}`, { by: Math.max(1, cluster.size - 1) });
+  await commit(cluster, 'caught up', { withinMs: serviceMs + AGREE_MS });
+}
+
+/** Progress isn't required until the disks recover, but no server may give up waiting for its write. */
+async function stalledDisks(cluster: Cluster, { diskMs }: Outages): Promise<void> {
+  const { node: leader } = await commit(cluster, 'together');
+  for (const node of cluster.servers)
+    cluster.world.useDisk(node, disk({ writeMs: [diskMs, diskMs], survival: 0 }));
+  await cluster.start(leader, 'written slowly');
+  await cluster.sleep(diskMs);
+  recover(cluster);
+  await commit(cluster, 'written quickly');
+}
+
+async function blackout(cluster: Cluster, { blackoutMs, blackout: how }: Outages): Promise<void> {
+  const { world, servers } = cluster;
+  await cluster.start((await commit(cluster, 'together')).node, 'interrupted');
+  if (how === 'down') cluster.crash(...servers);
+  else for (const node of servers) world.pause(node);
+  await cluster.sleep(blackoutMs);
+  for (const node of servers) world.resume(node);
+  recover(cluster);
+  await commit(cluster, 'after the blackout');
+}
+
+/** Each term commits a command. Most leaders are disconnected rather than crashed, so that their leaks add up. */
+async function elections(cluster: Cluster, plan: Outages): Promise<void> {
+  let last = await commit(cluster, 'together');
+  const { majority, minority } = split(cluster, last.node, plan.place);
+  if (plan.missesElections) cluster.crash(...minority);
+  for (let i = 0; i < plan.elections; i++) {
+    const { node: leader } = last;
+    const isNeeded = plan.missesElections || minority.length === 0;
+    if (isNeeded) powerCycle(cluster, [leader]);
+    else cluster.disconnect(leader);
+    const among = isNeeded ? majority : othersThan(cluster, leader);
+    last = await commit(cluster, `election ${i}`, { among, by: isNeeded ? 1 : majority.length });
+    cluster.connect(leader);
+  }
+  recover(cluster);
+  await commit(cluster, 'elected');
+}
+
+/** A command's size, with room for its index and term. */
+const COMMAND_BYTES = 60;
+
+/** A follower misses one command each time. Its last restart must be as cheap as its first. */
+async function restarts(cluster: Cluster, plan: Outages): Promise<void> {
+  if (cluster.size < 3) return;
+  let last = await commit(cluster, 'together');
+  for (let i = 0; i < plan.restarts; i++) {
+    const follower = cluster.after(last.node, 1);
+    cluster.crash(follower);
+    // Snapshots keep the log short, so that the follower has little to replay.
+    const operation = i % 10 === 0 ? snapshotting(0) : `restart ${i}`;
+    last = await commit(cluster, operation, { among: othersThan(cluster, follower), by: 1 });
+    const { index } = last;
+    const spent = meter(cluster);
+    cluster.restart(follower);
+    await expectWithin(cluster, 5 * ELECTION_MS, say('to apply', { node: follower, index }), () =>
+      cluster.appliedBy(index).includes(follower),
+    );
+    const missed = { followers: 1, commands: 1, bytes: COMMAND_BYTES * index };
+    if (leads(cluster, last)) boundCatchingUp(cluster, missed, spent());
+  }
+}

@@ -1,0 +1,98 @@
+import { compose } from '@lockstep/test-harness/faults';
+import type { Cluster } from '../../src/cluster.ts';
+import { ELECTION_MS } from '../../src/numbers.ts';
+import type { ServiceSettings } from '../../src/service.ts';
+import { say } from '../../src/words.ts';
+import { recover } from '../faults.ts';
+import { lateReplies, noRequestsAcross } from '../networks.ts';
+import { awaitReads, boundIdle, heartbeats, idleWrites, meter } from './costs.ts';
+import { commit, leads, onServer, PATIENCE_MS, powerCycle, read, split } from './steps.ts';
+
+/* Requests that add nothing to the log: reads, and commands that a follower rejects. */
+
+/** Requests arrive in this many bursts, so that they can't all share one call or one write. */
+const BURSTS = 20;
+/** Lets the traffic of the last command die down. */
+const QUIET_MS = ELECTION_MS / 5;
+
+/** Commands and reads that reach a follower must cost nothing. */
+export async function refuseCheaply(cluster: Cluster, requests: number): Promise<void> {
+  if (cluster.size === 1) return;
+  const first = await commit(cluster, 'together');
+  const follower = cluster.after(first.node, 1);
+  await cluster.sleep(QUIET_MS);
+  const spent = meter(cluster);
+  const count = Math.ceil(requests / BURSTS);
+  for (let i = 0; i < BURSTS; i++) {
+    const nonce = cluster.world.nonce();
+    await onServer(cluster, follower, 'start()', (driver) => driver.proposeMany('rejected', count, nonce));
+    await read(cluster, follower);
+    await cluster.sleep(1);
+  }
+  await cluster.sleep(QUIET_MS);
+  if (leads(cluster, first)) boundIdle(cluster, spent());
+}
+
+/** A healthy leader must resolve every read, with at most two calls to each follower and no disk writes. */
+export async function readCheaply(cluster: Cluster, requests: number): Promise<void> {
+  const { world, size } = cluster;
+  const first = await commit(cluster, 'together');
+  const { node } = first;
+  const reader = world.driver(node)?.reader;
+  if (reader === undefined || !reader.hasReadIndex) return;
+  await cluster.sleep(QUIET_MS);
+  await awaitReads(cluster, node);
+  const [from, rejectedBefore, spent] = [world.now, reader.rejected, meter(cluster)];
+  for (let i = 0; i < BURSTS; i++) {
+    await read(cluster, node, i === 0 ? requests : 1);
+    await awaitReads(cluster, node);
+  }
+  if (!leads(cluster, first)) return;
+  const count = reader.rejected - rejectedBefore;
+  if (count > 0) cluster.notLive('agreement', say('reads to succeed', { node, count }), from);
+  const { calls, diskWrites, seconds } = spent();
+  world.bound('calls for reads', calls, {
+    atMost: 2 * (size - 1) * (requests + BURSTS) + heartbeats(cluster, seconds).calls,
+    of: 'calls',
+  });
+  world.bound('disk writes for reads', diskWrites, {
+    atMost: idleWrites(cluster) * Math.ceil(seconds),
+    of: 'writes',
+  });
+}
+
+/** The delays of the last replies to the old leader. Some arrive after its successor has committed a command. */
+const LATE_MS = [0, 250, 700];
+/** A lease ends soon, so the script must notice the successor quickly. */
+const POLL_MS = 10;
+
+/**
+ * Replaces a leader, and then reads from it. Its clock is as slow as `clockDriftBound` allows, and the others are as
+ * fast. Sometimes its followers restart, and so forget when they last heard from it.
+ */
+export async function readWhileDeposed(cluster: Cluster, place: number): Promise<void> {
+  const { world, network } = cluster;
+  const reader = world.driver((await commit(cluster, 'together')).node)?.reader;
+  if (cluster.size < 3 || reader === undefined || !(reader.hasReadIndex || reader.hasLeases)) return;
+  const { clockDriftBound = 0 } = world.settings as ServiceSettings;
+  for (const [round, lateMs] of LATE_MS.entries()) {
+    const { node: old } = await commit(cluster, 'together');
+    for (const node of cluster.servers)
+      world.bendClock(node, { rate: node === old ? 1 - clockDriftBound : 1 + clockDriftBound });
+    const { majority, minority } = split(cluster, old, place);
+    const behind = majority.slice(0, minority.length);
+    const among = cluster.servers.filter((node) => !behind.includes(node));
+    // These servers time out early, and then ask for votes that the others must refuse while the lease lasts.
+    if (lateMs === 0) for (const node of minority) network.block(old, node);
+    network.use(lateReplies(lateMs, { to: old }));
+    await cluster.sleep(lateMs === 0 ? world.draw.integer(200, 400) : QUIET_MS + 50);
+    await read(cluster, old);
+    network.use(compose(lateReplies(lateMs, { to: old }), noRequestsAcross(behind)));
+    if ((place + round) % 2 === 0 && lateMs === 0) powerCycle(cluster, majority.slice(minority.length));
+    await commit(cluster, 'replaced', { among, by: 1, withinMs: PATIENCE_MS, everyMs: POLL_MS });
+    await read(cluster, old);
+    await cluster.sleep(lateMs);
+    recover(cluster);
+    await awaitReads(cluster, old);
+  }
+}

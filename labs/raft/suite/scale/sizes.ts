@@ -1,0 +1,278 @@
+import type { NodeId } from '@lockstep/api';
+import { compose, duplication, limitedBandwidth, uniformDelay } from '@lockstep/test-harness/faults';
+import type { NetworkModel } from '@lockstep/test-harness/faults';
+import { cut, drawEach, drawScaledRounds, noteScales } from '@lockstep/test-harness/services';
+import type { Drawn, Scaled } from '@lockstep/test-harness/services';
+import type { Draw } from '@lockstep/test-harness/suite';
+import type { Cluster, Start } from '../../src/cluster.ts';
+import { AGREE_MS } from '../../src/numbers.ts';
+import { carrying, ONE_OF_MANY, snapshotting } from '../../src/payloads.ts';
+import type { ServiceSettings } from '../../src/service.ts';
+import { say } from '../../src/words.ts';
+import { reboot, recover } from '../faults.ts';
+import { reliable, unreliable } from '../networks.ts';
+import { boundCatchingUp, checkCompacted, meter, PIECE_BYTES } from './costs.ts';
+import { begin, commit, expectWithin, leads, onServer, poll, powerCycle, split } from './steps.ts';
+
+/* Long logs, large commands and large snapshots, which some servers miss. */
+
+/** The top quarter of each range lies beyond a round number: 1024 or 10,000 entries, and 64 KiB or 1 MiB. */
+const MOST = { entries: 1400, longLog: 13_400, bytes: 100_000, largeBytes: 1_400_000 };
+
+const SIZES = {
+  /** The commands that a minority misses. */
+  backlog: { least: 0, usual: 20, most: MOST.entries },
+  /** The commands that a leader accepts while it has no majority. */
+  uncommitted: { least: 0, usual: 2, most: MOST.entries },
+  /** The size of the largest command or, in a test with snapshots, of a snapshot. */
+  bytes: { least: 0, usual: 100, most: MOST.bytes },
+};
+const LARGE = { ...SIZES, bytes: { ...SIZES.bytes, most: MOST.largeBytes } };
+const LONG = { ...LARGE, backlog: { ...SIZES.backlog, most: MOST.longLog } };
+
+const CHOICES = {
+  place: [0, 1, 2, 3],
+  /** What the next leader does with the uncommitted entries. */
+  fate: ['overwritten', 'inherited'],
+  /** Whether one service stops taking messages until the backlog is committed. */
+  stalls: [false, false, true],
+  /** How the minority returns. A candidate has to fetch what it missed in Paxos and Zab, and must lose in Raft. */
+  returns: ['quietly', 'under load', 'under load', 'under load', 'as candidates', 'as candidates'],
+  /** Under load: who crashes, how long after the return, and whether messages get lost until then. */
+  victim: ['nobody', 'nobody', 'follower', 'leader'],
+  afterMs: [10, 40, 110, 150, 300],
+  isLossy: [false, true],
+} as const;
+
+/** One round of sizes and faults. */
+export type SizeRound = Scaled<typeof SIZES> & Drawn<typeof CHOICES>;
+
+/** Draws the rounds of a run, smallest first, because every restart replays the earlier rounds. */
+export function drawSizeRounds(draw: Draw, snapshots: boolean, isSearched: boolean): SizeRound[] {
+  const largest = snapshots || draw.chance(0.25) ? LARGE : LONG;
+  const sizes = isSearched
+    ? drawScaledRounds(draw, largest, { rounds: 1, extremes: 1 })
+    : [
+        ...drawScaledRounds(draw, SIZES, { rounds: 1, extremes: 3 }),
+        ...drawScaledRounds(draw, largest, { rounds: 3, extremes: 1 }),
+      ];
+  const weight = ({ backlog, bytes }: Scaled<typeof SIZES>): number => 300 * backlog + bytes;
+  return sizes
+    .map((scaled) => ({ ...scaled, ...drawEach(draw, CHOICES) }))
+    .toSorted((one, other) => weight(one) - weight(other));
+}
+
+/** Plays the rounds. With `snapshots`, each backlog ends in a snapshot. */
+export async function playSizes(
+  cluster: Cluster,
+  rounds: readonly SizeRound[],
+  snapshots: boolean,
+): Promise<void> {
+  const run = new SizeRun(cluster, snapshots);
+  await begin(cluster);
+  for (const round of rounds) await run.play(round);
+  await run.restart();
+  if (snapshots) await checkCompacted(cluster);
+}
+
+/**
+ * The log stops growing once the servers have sent and written this much for it. A correct design may write its whole
+ * log for each command, and a long log would then exceed the limits on real time and memory.
+ */
+const ALLOWED_BYTES = 60_000_000;
+/** Each burst is twice as long as the one before, so it costs at most four times as much. */
+const FIRST_BURST = 8;
+/** A command's size without its payload. */
+const COMMAND_BYTES = 40;
+/** The time that a design may take for each entry and each piece of data, on top of the usual limit. */
+const ITEM_MS = 4;
+/** The longest delay of a small message under load. */
+const LINK_MS = 10;
+/** The largest message takes about a tenth of a second. */
+const BYTES_PER_MS = 30_000;
+const LONG_ITEMS = 4000;
+const STALL_MS = 1000;
+/** A server whose clock has this rate times out after the others. */
+const LATE_RATE = 0.4;
+/** Under load, the pause between commands grows from the first value to the second. */
+const LOAD_MS = [30, 120] as const;
+
+function busyLinks(base: NetworkModel): NetworkModel {
+  return compose(base, uniformDelay(LINK_MS / 2, LINK_MS), limitedBandwidth(BYTES_PER_MS));
+}
+
+class SizeRun {
+  readonly #cluster: Cluster;
+  readonly #snapshots: boolean;
+  /** The entries and pieces of data so far. A server may have to go through all of them again. */
+  #items = 0;
+  #spentBytes = 0;
+
+  constructor(cluster: Cluster, snapshots: boolean) {
+    this.#cluster = cluster;
+    this.#snapshots = snapshots;
+  }
+
+  async play(round: SizeRound): Promise<void> {
+    const cluster = this.#cluster;
+    const { backlog, uncommitted } = round;
+    noteScales(cluster.world, { backlog, uncommitted, bytes: round.bytes });
+    await this.#leaveUncommitted(round);
+    const first = await this.#commit('together');
+    const { majority, minority } = split(cluster, first.node, round.place);
+    cluster.crash(...minority);
+    const slow = majority[round.place % majority.length] ?? first.node;
+    if (round.stalls) await onServer(cluster, slow, 'stall', ({ service }) => service.slowDown(STALL_MS, 1));
+    const bytes = await this.#startBacklog(first.node, round);
+    const last = await this.#commit('missed', majority);
+    if (minority.length === 0) return;
+    if (round.returns === 'quietly') await this.#returnQuietly(minority, first, last, bytes);
+    else if (round.returns === 'under load') await this.#returnUnderLoad(minority, last, round);
+    else await this.#returnAsCandidates(majority, minority);
+    recover(cluster);
+  }
+
+  async restart(): Promise<void> {
+    const { node } = await this.#commit('all have it');
+    // Replaying a long log is expensive, and one server is enough to show that it can be read back.
+    powerCycle(
+      this.#cluster,
+      this.#items > LONG_ITEMS ? [this.#cluster.after(node, 1)] : this.#cluster.servers,
+    );
+    await this.#commit('restarted');
+  }
+
+  get #withinMs(): number {
+    return AGREE_MS + ITEM_MS * this.#items;
+  }
+
+  #commit(operation: string, among = this.#cluster.servers): Promise<Start> {
+    return commit(this.#cluster, operation, { among, withinMs: this.#withinMs });
+  }
+
+  /** A leader loses its majority and keeps accepting commands. Later it restarts with what became of them. */
+  async #leaveUncommitted({ uncommitted, fate, place }: SizeRound): Promise<void> {
+    const cluster = this.#cluster;
+    const { node: leader } = await this.#commit('before');
+    const { majority, minority } = split(cluster, leader, place);
+    const cutOff = majority.slice(0, Math.max(1, minority.length));
+    const rest = cluster.servers.filter((node) => !cutOff.includes(node));
+    cut(cluster.network, cutOff, rest);
+    await this.#startMany(leader, uncommitted, ONE_OF_MANY);
+    if (fate === 'overwritten' && minority.length > 0) await this.#commit('instead', rest);
+    else {
+      await cluster.sleep(ITEM_MS + uncommitted / ITEM_MS);
+      cluster.crash(...cluster.servers);
+      cluster.network.heal();
+      cluster.restart(...majority);
+      await this.#commit('inherited', majority);
+    }
+    recover(cluster);
+    await this.#commit('rejoined');
+    powerCycle(cluster, cutOff);
+  }
+
+  /** Returns the bytes that an absent server has missed. */
+  async #startBacklog(leader: NodeId, { backlog, bytes }: SizeRound): Promise<number> {
+    const cluster = this.#cluster;
+    this.#items += Math.ceil((2 * bytes) / PIECE_BYTES);
+    if (!this.#snapshots) {
+      // Together, the medium commands are half as large as the large one.
+      await this.#startMany(leader, FIRST_BURST, carrying(Math.floor(bytes / 2 / FIRST_BURST)));
+      await cluster.start(leader, carrying(bytes));
+      await cluster.sleep(ITEM_MS);
+    }
+    const started = await this.#startMany(leader, backlog, ONE_OF_MANY);
+    if (!this.#snapshots) return 1.5 * bytes + COMMAND_BYTES * started;
+    await cluster.start(leader, snapshotting(bytes));
+    return bytes + COMMAND_BYTES * this.#items;
+  }
+
+  /** Starts up to `count` commands in growing bursts, and returns how many it started. */
+  async #startMany(leader: NodeId, count: number, operation: string): Promise<number> {
+    const cluster = this.#cluster;
+    let [started, lastBytes] = [0, 0];
+    for (let burst = FIRST_BURST; started < count; burst *= 2) {
+      if (started > 0 && this.#spentBytes + 4 * lastBytes > ALLOWED_BYTES) break;
+      const spent = meter(cluster);
+      const length = Math.min(burst, count - started);
+      const nonce = cluster.world.nonce();
+      await onServer(cluster, leader, `start() ${length} times`, (driver) =>
+        driver.proposeMany(operation, length, nonce),
+      );
+      await cluster.sleep(ITEM_MS);
+      const { bytes, diskBytes } = spent();
+      lastBytes = bytes + diskBytes;
+      this.#spentBytes += lastBytes;
+      started += length;
+    }
+    this.#items += started;
+    return started;
+  }
+
+  #awaitApplied(
+    nodes: readonly NodeId[],
+    index: number,
+    withinMs: number,
+    meanwhile?: () => Promise<void>,
+  ): Promise<void> {
+    const cluster = this.#cluster;
+    const awaited = say('to catch up', { nodes, index });
+    return expectWithin(cluster, withinMs, awaited, async () => {
+      await meanwhile?.();
+      const applied = cluster.appliedBy(index);
+      return nodes.every((node) => applied.includes(node));
+    });
+  }
+
+  async #returnQuietly(minority: NodeId[], first: Start, last: Start, bytes: number): Promise<void> {
+    const cluster = this.#cluster;
+    const spent = meter(cluster);
+    cluster.restart(...minority);
+    await this.#awaitApplied(minority, last.index, this.#withinMs);
+    // In Paxos, a restarted server needn't know what was chosen, so its leader may send the whole log again.
+    const { isRaft = true } = cluster.world.settings as ServiceSettings;
+    const missed = isRaft
+      ? { commands: last.index - first.index, bytes }
+      : { commands: last.index, bytes: bytes + cluster.world.diskBytes(last.node) };
+    if (leads(cluster, first)) boundCatchingUp(cluster, { followers: minority.length, ...missed }, spent());
+  }
+
+  /** New commands and snapshots keep coming while the old ones are on their way. */
+  async #returnUnderLoad(minority: NodeId[], last: Start, round: SizeRound): Promise<void> {
+    const cluster = this.#cluster;
+    const { world, network } = cluster;
+    let [pauseMs, dueAt, count]: [number, number, number] = [LOAD_MS[0], world.now, 0];
+    const work = async (): Promise<void> => {
+      const [leader] = cluster.claimants();
+      if (leader === undefined || world.now < dueAt) return;
+      // Snapshots shrink as well as grow.
+      const bytes = ++count % 2 === 0 ? round.bytes : Math.floor(0.8 * round.bytes);
+      await cluster.start(leader, this.#snapshots ? snapshotting(bytes) : 'meanwhile');
+      dueAt = world.now + pauseMs;
+      pauseMs = Math.min(2 * pauseMs, LOAD_MS[1]);
+    };
+    network.use(busyLinks(round.isLossy ? compose(unreliable(), duplication(0.2, 100)) : reliable()));
+    cluster.restart(...minority);
+    await poll(cluster, round.afterMs, () => work().then(() => false));
+    if (round.victim !== 'nobody') powerCycle(cluster, round.victim === 'leader' ? [last.node] : minority);
+    network.use(busyLinks(reliable()));
+    // A design may need a round trip for each piece of data, and for every few entries.
+    const trips = this.#snapshots ? round.bytes / PIECE_BYTES : this.#items;
+    await this.#awaitApplied(minority, last.index, AGREE_MS + 3 * LINK_MS * trips, work);
+  }
+
+  /** As few servers as possible are left to tell the minority what it missed, and they time out last. */
+  async #returnAsCandidates(majority: NodeId[], minority: NodeId[]): Promise<void> {
+    const cluster = this.#cluster;
+    const witnesses = majority.slice(minority.length);
+    cluster.crash(...majority);
+    reboot(cluster, LATE_RATE, ...witnesses);
+    // This leaves the first timeout long, and makes later ones normal.
+    await cluster.sleep(ITEM_MS);
+    for (const node of witnesses) cluster.world.bendClock(node, { rate: 1 });
+    cluster.restart(...minority);
+    const among = [...witnesses, ...minority];
+    await commit(cluster, 'taken over', { among, withinMs: this.#withinMs + AGREE_MS });
+  }
+}

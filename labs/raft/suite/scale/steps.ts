@@ -1,0 +1,171 @@
+import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/linearizability';
+import { drawEach } from '@lockstep/test-harness/services';
+import type { Drawn } from '@lockstep/test-harness/services';
+import { Interrupted } from '@lockstep/test-harness/suite';
+import type { Draw } from '@lockstep/test-harness/suite';
+import type { Cluster, Start } from '../../src/cluster.ts';
+import type { Driver } from '../../src/driver.ts';
+import { AGREE_MS } from '../../src/numbers.ts';
+import { EVERY_TYPE, STARTS_ANOTHER } from '../../src/payloads.ts';
+import type { ServiceSettings } from '../../src/service.ts';
+import { say } from '../../src/words.ts';
+import { PLAIN } from '../part-e-boot.ts';
+
+/* The steps that all tests in this folder are built from. */
+
+const SERVICE = {
+  changesData: [false, true, true],
+  startsNoOps: [false, false, true],
+  repeatsSnapshots: [false, true],
+  snapshotDelayMs: [0, 0, 1, 20],
+  omitsOnLeader: [false, false, false, true],
+};
+
+/** How the service above Raft behaves. See `ServiceSettings`. */
+export type ServicePlan = Drawn<typeof SERVICE>;
+
+/** Draws the service's behavior. `id` gives each test its own draws for the same seed. */
+export function drawService(draw: Draw, id: string): ServicePlan {
+  for (let i = 0; i < id.length; i++) draw.integer(0, 0);
+  return drawEach(draw, SERVICE);
+}
+
+/** Elections often fail on a slow or half-broken network, so the time limit leaves room for dozens of them. */
+export const PATIENCE_MS = 60_000;
+
+const SLOWEST_POLL_MS = 100;
+
+/** Waits for a condition, and polls less often the longer that takes. Returns false after `withinMs`. */
+export async function poll(
+  cluster: Cluster,
+  withinMs: number,
+  isMet: () => boolean | Promise<boolean>,
+  everyMs = SLOWEST_POLL_MS,
+): Promise<boolean> {
+  const end = cluster.world.now + withinMs;
+  for (let pauseMs = 1; !(await isMet()); pauseMs = Math.min(2 * pauseMs, everyMs)) {
+    if (cluster.world.now >= end) return false;
+    await cluster.sleep(pauseMs);
+  }
+  return true;
+}
+
+/** Like {@link poll}, but fails the run if the time runs out. */
+export async function expectWithin(
+  cluster: Cluster,
+  withinMs: number,
+  awaited: Sentence,
+  isMet: () => boolean | Promise<boolean>,
+): Promise<void> {
+  const from = cluster.world.now;
+  if (!(await poll(cluster, withinMs, isMet))) cluster.notLive('agreement', awaited, from);
+}
+
+/** Runs `body` as an event of a server, unless the server is down or crashes first. */
+export async function onServer(
+  { world }: Cluster,
+  node: NodeId,
+  name: string,
+  body: (driver: Driver) => void,
+): Promise<void> {
+  try {
+    await world.invoke(node, name, body);
+  } catch (error) {
+    if (!(error instanceof Interrupted)) throw error;
+  }
+}
+
+/** Starts reads on a server, if the implementation has the optional methods for that. */
+export async function read(cluster: Cluster, node: NodeId, count = 1): Promise<void> {
+  const reader = cluster.world.driver(node)?.reader;
+  if (reader === undefined || !(reader.hasReadIndex || reader.hasLeases)) return;
+  await onServer(cluster, node, 'read', (driver) => driver.reader.read(count));
+}
+
+/** What {@link commit} waits for. */
+export interface Commitment {
+  /** The servers that may lead. The default is all servers. */
+  readonly among?: readonly NodeId[];
+  /** How many of them must apply the command. The default is all of them. */
+  readonly by?: number;
+  readonly withinMs?: number;
+  /** The longest pause between two polls. */
+  readonly everyMs?: number;
+}
+
+/**
+ * Commits a command and returns it. Each leader gets only one, because the contract says that the commands it accepts
+ * get applied. A read comes first, because a new leader is the most likely to return a stale index.
+ */
+export async function commit(
+  cluster: Cluster,
+  operation: string,
+  { among = cluster.servers, by = among.length, withinMs = AGREE_MS, everyMs }: Commitment = {},
+): Promise<Start> {
+  const { world } = cluster;
+  const from = world.now;
+  const starts: Start[] = [];
+  const isApplied = ({ index, command }: Start): boolean =>
+    among.filter((node) => world.driver(node)?.appliedAt(index) === command).length >= by;
+  const offer = async (): Promise<boolean> => {
+    if (starts.some(isApplied)) return true;
+    for (const node of cluster.claimants()) {
+      if (!among.includes(node) || starts.some(({ term }) => term >= cluster.termOf(node))) continue;
+      await read(cluster, node);
+      const started = await cluster.start(node, operation);
+      if (started !== undefined) starts.push(started);
+      // Most commands are applied by now, so this saves a long pause.
+      await cluster.sleep(2);
+    }
+    return starts.some(isApplied);
+  };
+  await poll(cluster, withinMs, offer, everyMs);
+  const applied = starts.find(isApplied);
+  const awaited = say('to commit', { count: by, nodes: among, command: `"${operation}"` });
+  if (applied === undefined) return cluster.notLive('agreement', awaited, from);
+  const { omitsOnLeader = false } = world.settings as ServiceSettings;
+  if (!omitsOnLeader && leads(cluster, applied)) cluster.checkOnLeaderCalled(applied.node);
+  return applied;
+}
+
+/** True if the server that accepted this command still leads the same term, and no server is in a later one. */
+export function leads(cluster: Cluster, { node, term }: Start): boolean {
+  const isLeader = cluster.world.driver(node)?.status.isLeader === true;
+  return isLeader && cluster.servers.every((server) => cluster.termOf(server) <= term);
+}
+
+/** Commits the first commands of a run: empty values, every type of data, and one that starts another. */
+export async function begin(cluster: Cluster): Promise<void> {
+  const { node } = await commit(cluster, 'first');
+  for (const value of PLAIN) await cluster.startPlain(node, value);
+  await cluster.start(node, EVERY_TYPE);
+  await commit(cluster, STARTS_ANOTHER);
+}
+
+/** Returns the size of a majority. */
+export function majorityOf({ size }: Cluster): number {
+  return Math.floor(size / 2) + 1;
+}
+
+/** Returns the other servers, starting `place` servers after `node`. */
+export function othersThan(cluster: Cluster, node: NodeId, place = 0): NodeId[] {
+  const count = cluster.size - 1;
+  return Array.from({ length: count }, (_, i) => cluster.after(node, 1 + ((place + i) % count)));
+}
+
+/** Splits the servers into a bare majority that starts with `leader`, and the rest. */
+export function split(
+  cluster: Cluster,
+  leader: NodeId,
+  place: number,
+): { readonly majority: NodeId[]; readonly minority: NodeId[] } {
+  const servers = [leader, ...othersThan(cluster, leader, place)];
+  return { majority: servers.slice(0, majorityOf(cluster)), minority: servers.slice(majorityOf(cluster)) };
+}
+
+/** Crashes servers and restarts them at once. */
+export function powerCycle(cluster: Cluster, nodes: readonly NodeId[] = cluster.servers): void {
+  cluster.crash(...nodes);
+  cluster.restart(...nodes);
+}

@@ -1,0 +1,143 @@
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Draw, Test } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import type { ServiceSettings } from '../../src/service.ts';
+import { reliable } from '../networks.ts';
+import { drawConditions, playConditions } from './clusters.ts';
+import type { Conditions } from './clusters.ts';
+import { drawOutages, OUTAGES_MS, playOutages } from './outages.ts';
+import { drawSizeRounds, playSizes } from './sizes.ts';
+import type { SizeRound } from './sizes.ts';
+import { drawService } from './steps.ts';
+import type { ServicePlan } from './steps.ts';
+
+/** A general test that draws sizes, counts and durations. `Work` is its part of the plan. */
+interface ScaledTest<Work> {
+  readonly name: string;
+  readonly title: string;
+  readonly about: string;
+  readonly points: number;
+  /** The cluster sizes that a seed can pick. */
+  readonly servers: readonly number[];
+  draw(draw: Draw, isSearched: boolean): Work;
+  settings?(work: Work): ServiceSettings;
+  play(cluster: Cluster, work: Work): Promise<void>;
+}
+
+interface Plan<Work> {
+  readonly servers: number;
+  readonly service: ServicePlan;
+  readonly work: Work;
+}
+
+const SURVIVED = 'the cluster committed a command after every fault';
+
+/** A simple design may resend megabytes with every heartbeat, or tick through hundreds of idle seconds. */
+const BUDGET = { events: 1_000_000, messages: 400_000, bytes: 4_000_000_000 };
+
+/** Returns the graded test and its short version for the search. */
+function scaledTest<Work>(test: ScaledTest<Work>): Readonly<Record<'graded' | 'searched', Test<Cluster>>> {
+  const { name, title, about, points, servers } = test;
+  const version = (isSearched: boolean): Test<Cluster> =>
+    defineTest<Cluster, Plan<Work>>({
+      id: `raft/${isSearched ? 'search' : 'E'}/${name}`,
+      title,
+      about,
+      points: isSearched ? 0 : points,
+      general: true,
+      servers: Math.max(...servers),
+      network: reliable,
+      settings: { isDurable: true, isStrict: true },
+      budget: BUDGET,
+      timeLimitMs: OUTAGES_MS,
+      situations: { [SURVIVED]: 'always' },
+      plan: (draw) => ({
+        service: drawService(draw, name),
+        servers: draw.pick(servers),
+        work: test.draw(draw, isSearched),
+      }),
+      world: (plan) => ({
+        servers: plan.servers,
+        settings: { ...plan.service, ...test.settings?.(plan.work) },
+      }),
+      async run(cluster, { work }) {
+        await test.play(cluster, work);
+        cluster.reached(SURVIVED);
+      },
+    });
+  return { graded: version(false), searched: version(true) };
+}
+
+const CONDITIONS = {
+  draw: drawConditions,
+  settings: ({ hasLeases, driftPercent }: Conditions): ServiceSettings =>
+    hasLeases ? { clockDriftBound: driftPercent / 100 } : {},
+  play: playConditions,
+};
+
+const TESTS = [
+  scaledTest<SizeRound[]>({
+    name: 'scale-worlds',
+    title: 'Long logs and large commands',
+    about:
+      'The seed picks how many commands a minority misses, how many a leader leaves uncommitted, and how ' +
+      'large they are: up to 13,400 commands, and up to 1.4 MB for one. The minority returns quietly, under ' +
+      'load, or to stand for election. Every server must apply every command unchanged (Raft §5.3).',
+    points: 0.5,
+    servers: [3, 3, 3, 3, 3, 4, 5],
+    draw: (draw, isSearched) => drawSizeRounds(draw, false, isSearched),
+    play: (cluster, rounds) => playSizes(cluster, rounds, false),
+  }),
+  scaledTest<SizeRound[]>({
+    name: 'large-snapshot-worlds',
+    title: 'Large snapshots',
+    about:
+      'The seed picks the size of each snapshot, up to 1.4 MB, and how many entries it replaces. A minority ' +
+      'needs the snapshot, and must catch up even while the leader keeps taking new ones. At the end, only ' +
+      'the last snapshot may be left on disk (Raft §7).',
+    points: 1,
+    servers: [3, 3, 3, 3, 3, 4, 5],
+    draw: (draw, isSearched) => drawSizeRounds(draw, true, isSearched),
+    play: (cluster, rounds) => playSizes(cluster, rounds, true),
+  }),
+  scaledTest({
+    name: 'outage-worlds',
+    title: 'Long outages and many restarts',
+    about:
+      'The seed picks how long a follower is away, a majority is missing, the cluster is idle, or a disk or ' +
+      'the service stalls. That can be minutes. Leaders and followers fail up to 140 times. After each ' +
+      'episode the cluster must commit a command within ten seconds, and stay within the usual cost limits ' +
+      '(Raft §5.5, §5.6).',
+    points: 0.5,
+    servers: [3],
+    draw: drawOutages,
+    play: playOutages,
+  }),
+  scaledTest({
+    name: 'cluster-worlds',
+    title: 'Slow and partly connected clusters',
+    about:
+      'The seed picks up to twelve servers, and how slow their links, disks and services are. At times only ' +
+      'a bare majority is fully connected, and the old leader reaches just a few of its servers. The cluster ' +
+      'must keep committing commands. If you implement reads, they must be linearizable (Raft §5.6, §8).',
+    points: 1,
+    servers: [4, 4, 5, 5, 5, 6, 7, 11, 11, 12],
+    ...CONDITIONS,
+  }),
+  scaledTest({
+    name: 'small-cluster-worlds',
+    title: 'Clusters of one, two or three servers',
+    about:
+      'Like E/cluster-worlds, but with at most three servers and even slower links. A single server is a ' +
+      'majority by itself, and must commit without any replies. Two servers need each other (Raft §5.2, §5.3).',
+    points: 1,
+    servers: [1, 1, 2, 2, 3, 3],
+    ...CONDITIONS,
+  }),
+];
+
+/** The tests whose seeds pick sizes, counts and durations. */
+export const scaledWorlds = TESTS.map(({ graded }) => graded);
+
+/** See `Lab.searched`. */
+export const searchedScales = TESTS.map(({ searched }) => searched);
