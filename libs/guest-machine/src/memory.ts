@@ -70,7 +70,7 @@ export class Memory {
     return offset >= 0 && offset + length <= this.bytes.length;
   }
 
-  /** Makes {@link Memory.touch} report stores to the word at this offset. */
+  /** Makes {@link Memory.touch} report any store that overlaps the word at this offset. */
   watch(offset: number): void {
     this.#tohost = offset;
     this.flags[offset >>> PAGE_SHIFT] = (this.flags[offset >>> PAGE_SHIFT] ?? 0) | WATCHED;

@@ -6,7 +6,7 @@ export class Life {
   readonly #whole: Life | undefined;
   #isAlive = true;
 
-  /** @param whole the parent; this life ends when the parent's does. */
+  /** @param whole the parent. When the parent ends, so does this `Life`. */
   constructor(whole?: Life) {
     this.#whole = whole;
   }

@@ -12,9 +12,9 @@ export interface HostLimits {
   readonly handlerCountsForMs: number;
   /** The time limit for connecting, including the handshake. */
   readonly handshakeTimeoutMs: number;
-  /** A peer that owes replies is pinged after this much silence. */
+  /** Ping a peer that hasn't sent anything for this long while calls are waiting on it. */
   readonly probeAfterMs: number;
-  /** A peer that owes replies counts as unreachable after this much silence. */
+  /** Treat a peer as unreachable if it hasn't sent anything for this long while calls are waiting on it. */
   readonly cutOffAfterMs: number;
   /** The delay after a failed connection. It doubles with each further failure. */
   readonly backOffMs: number;

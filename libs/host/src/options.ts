@@ -58,7 +58,10 @@ export interface RunningHost {
    * the port and the directory are free.
    */
   close(): Promise<void>;
-  /** Drops all messages to and from exactly these peers, until the next call. An empty set heals the partition. */
+  /**
+   * Drops all messages to and from these peers. Each call replaces the previous set, and an empty set heals the
+   * partition.
+   */
   cutOff(peers: ReadonlySet<NodeId>): void;
 }
 

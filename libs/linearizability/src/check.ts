@@ -5,7 +5,7 @@ import { judgeInTurns } from './turns.ts';
 
 /** The options of `check`. */
 export interface CheckOptions {
-  /** When to give up. Without a limit, the check always decides. */
+  /** When to give up. Without a limit, the check always reaches a verdict. */
   readonly limit?: Limit;
   /** Set this to false to skip the model's decision procedure and test the search. */
   readonly fastPaths?: boolean;
@@ -35,9 +35,9 @@ export type Verdict =
   | ({ readonly verdict: 'unknown'; readonly reached: LimitReached } & CheckCost);
 
 /**
- * Decides whether a history is linearizable (Herlihy & Wing 1990). Each operation must get a moment between its call
- * and its return, so that the model produces the recorded results in that order. Pending operations may take effect
- * at any time after their call, or never.
+ * Decides whether a history is linearizable (Herlihy & Wing 1990). It is if each operation can take effect at some
+ * point between its call and its return, in an order that gives the recorded results. Pending operations may take
+ * effect at any time after their call, or never.
  */
 export function check<State, Input, Output>(
   model: Model<State, Input, Output>,

@@ -1,6 +1,6 @@
 /** Marks the digits of a number that JavaScript would round. This noncharacter doesn't occur in real text. */
 const MARK = '\uFDD0';
-/** The number of digits from which integers can be rounded. */
+/** An integer with at least this many digits may be rounded. */
 const LONG = 16;
 const HAS_LONG_NUMBER = /\d[\d.]{15}/;
 const SECONDS_SINCE_1970 = 10;
@@ -41,7 +41,7 @@ export class Times {
   #decimals = 0;
   #isBegun = false;
 
-  /** Converts a time to a number. The result is not a number if the value isn't one, or would be rounded. */
+  /** Converts a time to a number. If the value isn't numeric or would be rounded, the result isn't a number. */
   read(value: unknown): unknown {
     const digits = digitsOf(value) ?? (typeof value === 'number' ? String(value) : undefined);
     if (digits === undefined) return value;

@@ -9,8 +9,8 @@ const SUCCESS = /^(?:ok|success|succeeded)$/i;
 const OUTCOME = /^(?:type|status|state|result|outcome)$/i;
 
 /**
- * Tracks unknown fields. Most are skipped. A misspelled `ret` is rejected, because the operation would count as
- * pending. So is a field that reports an error.
+ * Tracks unknown fields, most of which are skipped. A misspelled `ret` is rejected, because the operation would count
+ * as pending. A field that reports an error is rejected too.
  */
 export class UnknownFields {
   readonly #skipped = new Set<string>();
@@ -22,7 +22,7 @@ export class UnknownFields {
     return [...this.#skipped];
   }
 
-  /** Returns a reason if an unknown field of this line can't be skipped. */
+  /** If this line has an unknown field that isn't safe to skip, returns the reason. */
   complaintOf(record: Line, line: number): string | undefined {
     if (record['ret'] !== undefined) this.#hasReturned = true;
     for (const name in record) {

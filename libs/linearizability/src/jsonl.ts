@@ -34,7 +34,7 @@ const OFTEN: readonly (readonly [RegExp, string])[] = [
   [/\}\s*[,;]\s*$/, 'nothing may follow the last brace, not even a comma'],
 ];
 
-/** How much of a line is examined for the mistake. */
+/** How many characters of a line are searched for these mistakes. */
 const LOOKED_AT = 4000;
 
 function notJson(line: string): string {
@@ -124,7 +124,7 @@ export class HistoryReader {
     return place;
   }
 
-  /** Returns a time as the file had it. It is a string if it has too many digits for a number. */
+  /** Returns a time as it was written in the file. The result is a string if it has too many digits for a number. */
   timeOf(moment: number): number | string {
     return this.#times.show(moment);
   }
@@ -168,7 +168,7 @@ export class HistoryReader {
       returned,
     });
     if (typeof decoded === 'string') throw this.#complaint(decoded);
-    // For an operation without a result, false means that it failed.
+    // If an operation normally has no result, `false` means that it failed.
     if (returned && decoded.output === undefined) {
       if (out === false) return undefined;
       if (isTrouble(out)) throw this.#complaint(`\`out\` indicates a failure: ${HOW_TO_TELL}`);

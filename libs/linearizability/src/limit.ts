@@ -1,5 +1,6 @@
 /**
- * Limits for a check. Without any, the check always decides. The library has no clock, so a time limit needs `now`.
+ * Limits for a check. Without any, the check always reaches a verdict. The library has no clock, so a time limit
+ * needs `now`.
  */
 export interface Limit {
   /** How many transitions the general search may try, over all partitions. */
@@ -32,7 +33,7 @@ export class Budget {
     this.#turnEnd = this.#most;
   }
 
-  /** True once the overall step limit is exceeded, as opposed to the current turn's. */
+  /** True once the overall step limit is exceeded. The current turn's limit doesn't count. */
   get isUsedUp(): boolean {
     return this.steps > this.#most;
   }

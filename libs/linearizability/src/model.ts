@@ -48,8 +48,8 @@ export interface Model<State, Input, Output> {
    */
   readonly key?: (state: State) => string | number;
   /**
-   * Maps all states that these operations can never distinguish to one state, so the search follows only that one.
-   * This affects speed, not the verdict.
+   * Returns a function that merges the states that these operations can't tell apart, so the search explores only one
+   * of them. This affects speed, not the verdict.
    */
   readonly representative?: (operations: readonly Operation<Input, Output>[]) => (state: State) => State;
   /**
@@ -59,16 +59,16 @@ export interface Model<State, Input, Output> {
    */
   readonly observes?: (input: Input, output: Output | undefined) => boolean;
   /**
-   * Decides one partition without the general search, or returns `undefined` if it can't. A procedure that searches
+   * Checks one partition without the general search, or returns `undefined` if it can't. A procedure that searches
    * internally gives up after `steps` steps.
    */
   readonly decide?: (operations: readonly Operation<Input, Output>[], steps?: number) => Decision | undefined;
   /** For stores that count the writes to each key. Only explanations use this. */
   readonly versions?: (input: Input, output: Output | undefined) => Versions;
   /**
-   * Finds the operation that `failing` conflicts with, where `failing` is the first one whose return breaks the
-   * partition. Only explanations use this. Without it, they list a minimal contradiction, which for a lock or a queue
-   * includes every release.
+   * Finds the operation that conflicts with `failing`, the first operation whose return makes the partition
+   * non-linearizable. This is used only in explanations. Without it, an explanation lists a minimal contradiction,
+   * and for a lock or a queue that includes every release.
    */
   readonly conflict?: (
     operations: readonly Operation<Input, Output>[],
@@ -83,7 +83,7 @@ export interface TextModel<State, Input, Output> extends Model<State, Input, Out
   readonly describe: (input: Input, output: Output | undefined) => string;
 }
 
-/** Why an operation can't have happened, and the other operation that shows it. */
+/** The reason why an operation is impossible, and the other operation that proves it. */
 export interface Conflict<Input, Output> {
   readonly kind:
     | 'two holders'
@@ -99,9 +99,9 @@ export interface Conflict<Input, Output> {
 
 /** The versions that an operation touches, in a store where each write creates the next version. */
 export interface Versions {
-  /** The distinct keys that it writes. Empty if a failed condition rejected it. */
+  /** The distinct keys that the operation writes. Empty if its condition failed. */
   readonly writes: readonly string[];
-  /** The versions in its response, whether it read or created them. */
+  /** The versions in the operation's response, whether it read or created them. */
   readonly seen: readonly (readonly [key: string, version: number])[];
   /** The value that it writes to each key. */
   readonly values?: ReadonlyMap<string, string>;

@@ -25,10 +25,10 @@ export interface TurnOptions extends Pick<SearchOptions, 'strategy'> {
 }
 
 /**
- * Judges partitions in turns, so that a hard one can't block an easy one. Each round searches every undecided
- * partition for a bounded number of steps, and the bound grows each round. Yields each partition as soon as it is
- * decided. A partition that exceeds the memory limit is yielded as unknown, and the others continue. Any other limit
- * ends the whole check.
+ * Checks partitions in round-robin order, so that a hard one can't block an easy one. Each round searches every
+ * undecided partition for a bounded number of steps, and the bound grows each round. Yields each partition as soon as
+ * it is decided. A partition that exceeds the memory limit is yielded as unknown, and the others continue. Any other
+ * limit ends the whole check.
  */
 export function* judgeInTurns<State, Input, Output>(
   model: Model<State, Input, Output>,

@@ -4,9 +4,9 @@ import { digest, replaceFile } from './bundle/kept-output.mjs';
 import { cacheFolderHere } from './repo.ts';
 
 /*
- * Caches values that are slow to compute. A cache file has one line with the SHA-256 of the rest, so a damaged file
- * counts as missing. Its name must cover everything that the value depends on. For bundles, which depend on source
- * files, see `cachedBuild`.
+ * Caches values that are slow to compute. A cache file has one line with the SHA-256 of its content, so that a
+ * damaged file can be treated as missing. The file's name must cover everything that the value depends on. For
+ * bundles, which depend on source files, see `cachedBuild`.
  */
 
 /** Returns the content of a cache file, or `undefined` if it's missing or damaged. */

@@ -36,7 +36,7 @@ export const labDescriptionSchema = z
     libraries: z.record(name, text).readonly(),
     layers: names,
     parts: z.array(part).readonly(),
-    /** Tests that newer ones have replaced. They're in no part; see `Test.replacedBy`. */
+    /** Tests that have been replaced by newer ones. They don't belong to any part; see `Test.replacedBy`. */
     replaced: tests.exactOptional(),
     place: count.exactOptional(),
     firstSteps: part.exactOptional(),

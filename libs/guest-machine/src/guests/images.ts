@@ -1,6 +1,6 @@
 import { IMAGES } from './images.generated.ts';
 
-// Browsers and Node both have this, but a hidden suite's settings don't load the types of either.
+// Browsers and Node both provide `atob`, but a hidden suite's compiler settings don't load their types.
 declare function atob(text: string): string;
 
 /**

@@ -246,7 +246,7 @@ export class Processor {
         this.pc = this.control.leave();
         return 'retired';
       case WFI:
-        // Don't wait if a masked device still has work, because no new input might ever wake the guest.
+        // Don't wait if a masked device still has work. There may be no further input to wake the guest.
         this.isWaiting = (this.#bus.pending() & (1 << INTERRUPT.external)) === 0;
         this.pc += 4;
         return 'retired';

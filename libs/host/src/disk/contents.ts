@@ -59,7 +59,7 @@ export class Contents {
   /** Drops a large value from memory once it has been written to a file. */
   settle(scope: string, name: string, value: Uint8Array, place: Place): void {
     const contents = this.#scopes.get(scope);
-    // It may have been overwritten since.
+    // The value may have been overwritten in the meantime.
     if (contents === undefined || contents.entries.get(name)?.value !== value) return;
     this.#delete(contents, name);
     this.#set(contents, name, place);
@@ -102,7 +102,7 @@ export class Contents {
     this.#rewrittenBytes -= entry.logBytes;
   }
 
-  /** Yields batches that rebuild these contents. Each ends as soon as it reaches `batchBytes`. */
+  /** Yields batches that rebuild these contents. A batch ends as soon as it reaches `batchBytes`. */
   *toBatches(batchBytes: number): Generator<Batch<Stored>> {
     for (const [scope, { entries }] of this.#scopes) {
       let changes: Change<Stored>[] = [];

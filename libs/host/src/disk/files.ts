@@ -3,7 +3,9 @@ import type { FileHandle } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { makeDurableFolder, syncFolder } from '../files/folders.ts';
 
-/** The directory operations that the disk needs. Their crash guarantees are those of a file system. */
+/**
+ * The directory operations that the disk needs. After a crash, they guarantee no more than a real file system does.
+ */
 export interface Files {
   /** The path of a file, for messages. */
   path(name: string): string;

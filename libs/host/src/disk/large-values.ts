@@ -8,9 +8,11 @@ import type { Place } from './place.ts';
 const FILE_NAME = /^values-(\d+)$/;
 
 interface ValuesFile {
-  /** Names whose durable values are in this file. */
+  /** The number of names whose durable values are in this file. */
   names: number;
-  /** The number of reads in progress, plus the write that created the file until the log refers to it. */
+  /**
+   * The number of reads in progress. The write that created the file also counts, until the log refers to the file.
+   */
   users: number;
 }
 
@@ -25,7 +27,7 @@ export class LargeValues {
   readonly #files: Files;
   readonly #minBytes: number;
   readonly #known = new Map<number, ValuesFile>();
-  /** The location that the durable log has for each scope and name. */
+  /** Where the durable log says each value is, keyed by scope and name. */
   readonly #durable = new Map<string, Place>();
   #nextFile = 0;
 
@@ -37,7 +39,7 @@ export class LargeValues {
   /**
    * Checks the value files against the contents of the log, and deletes orphans.
    *
-   * @param minBytes the size from which a value counts as large.
+   * @param minBytes the smallest size that counts as large.
    * @throws {@link DiskError} if a value that the log refers to is missing.
    */
   static async open(files: Files, contents: Contents, minBytes: number): Promise<LargeValues> {
@@ -55,7 +57,7 @@ export class LargeValues {
     return values;
   }
 
-  /** Writes and syncs the large values. Returns the batches with locations in place of those values. */
+  /** Writes and syncs the large values. Returns the batches with each large value replaced by its location. */
   async place(batches: readonly Batch[]): Promise<Batch<Stored>[]> {
     const large = batches.flatMap(({ changes }) => changes.filter((change) => this.#isLarge(change)));
     if (large.length === 0) return [...batches];
@@ -87,7 +89,7 @@ export class LargeValues {
     for (const file of written) this.#release(file, 'users');
   }
 
-  /** Reads a value. Its location must still be in the contents when this is called. */
+  /** Reads a value. The disk's contents must still refer to this location when you call it. */
   async read(place: Place): Promise<Uint8Array> {
     const file = this.#file(place.file);
     file.users++;

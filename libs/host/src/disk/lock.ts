@@ -6,8 +6,8 @@ import { spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 
 /*
- * Locks are files named `lock-1`, `lock-2` and so on. Each names the process that created it. The creator of the
- * highest lock owns the directory until it exits or releases the lock.
+ * Locks are files named `lock-1`, `lock-2` and so on. Each names the process that created it. The process that
+ * created the highest-numbered lock owns the directory until it exits or releases the lock.
  *
  * To take a free directory, a process atomically creates the next lock, which fails if another process was faster. It
  * then checks that there is no higher lock, and removes the lower ones. The highest lock is never removed, so numbers
@@ -25,7 +25,7 @@ interface Owner extends ProcessIdentity {
   readonly token: string;
 }
 
-/** The locks that this process holds. A lock file may still name it after a release. */
+/** The locks that this process holds. A lock file may still name this process after it has released the lock. */
 const held = new Set<string>();
 
 /** A lock on a directory. If the process is killed, the lock is freed without `release`. */
@@ -80,7 +80,7 @@ async function release(lock: string, owner: Owner): Promise<void> {
     await writeFile(lock, '{}', { flag: 'r+' });
     await truncate(lock, 2);
   } catch (error) {
-    // The directory was deleted, and the lock with it.
+    // The directory was deleted, along with the lock file.
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
   } finally {
     held.delete(owner.token);
@@ -156,8 +156,8 @@ interface KernelLock {
 }
 
 /**
- * Locks a folder with flock(2). The kernel releases the lock however the process exits. It doesn't depend on process
- * ids, so it also works between containers.
+ * Locks a folder with flock(2). The kernel releases the lock no matter how the process exits. The lock doesn't depend
+ * on process ids, so it also works between containers.
  *
  * Node has no flock call. The flock(1) program locks a descriptor that we pass to it, and the lock outlives that
  * program.

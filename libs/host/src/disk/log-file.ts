@@ -16,8 +16,8 @@ import { encodeBatch, MAX_BATCH_BYTES, nextMark, readRecord, recordBytes, toReco
  * before the next one starts. Each record notes how much of the file was durable before its group.
  *
  * A damaged or missing record counts as the torn tail of a crash, unless the header or a later valid record proves
- * that it was complete. In that case the write was acknowledged, and the file is corrupt. Only the very last group
- * has no such proof.
+ * that it was complete. In that case the write was acknowledged, and the file is corrupt. Only the last group lacks
+ * this proof, because nothing follows it.
  */
 
 const LOG = 'disk.log';
@@ -81,8 +81,8 @@ export class LogFile {
     const file = await files.open(LOG, 'keep');
     await closedOnFailure(file, async () => {
       if (end < bytes.length) await file.truncate(end);
-      // Bytes after the known durable part may exist only in the page cache, because the last process was killed or
-      // its fsync failed. After a failed fsync the pages count as clean, so another fsync would succeed without
+      // Bytes that aren't known to be durable may exist only in the page cache, because the last process was killed
+      // or its fsync failed. After a failed fsync the pages count as clean, so another fsync would succeed without
       // writing them (Rebello et al., "Can Applications Recover from fsync Failures?", 2020). Rewriting makes them
       // dirty again. It is safe in a crash, since the bytes are the same.
       if (durableUpTo < end) await file.write(bytes.subarray(durableUpTo, end), durableUpTo);
@@ -203,7 +203,7 @@ function readRecords(
   return { contents, end: position, durableUpTo };
 }
 
-/** Returns how much of the file was durable according to the valid records after a damaged one. */
+/** Scans the valid records after a damaged one, and returns how much of the file they say was durable. */
 function durableAccordingToRest(file: Buffer, broken: number, salt: number): number {
   let durableUpTo = 0;
   let position = nextMark(file, broken + 1);

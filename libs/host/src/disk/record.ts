@@ -67,7 +67,7 @@ export function readRecord(file: Buffer, position: number, salt: number): Stored
   return batch === undefined ? undefined : { batch, durableUpTo, end };
 }
 
-/** Finds the next record marker from `position` on. Returns the file's length if there is none. */
+/** Finds the next record marker at or after `position`. Returns the file's length if there is none. */
 export function nextMark(file: Buffer, position: number): number {
   const found = file.indexOf(MARK, position);
   return found < 0 ? file.length : found;
@@ -82,7 +82,7 @@ function checksum(record: Uint8Array, salt: number): number {
 }
 
 function toBatch(content: Uint8Array): Batch<Stored> | undefined {
-  // Decoded bytes are kept, so they must be copies. `slice` copies on a plain Uint8Array, but not on a Buffer.
+  // The disk keeps the decoded bytes, so they must be copies. `slice` copies a plain Uint8Array, but not a Buffer.
   const bytes = new Uint8Array(content.buffer, content.byteOffset, content.byteLength);
   const value = decodeOrUndefined(bytes);
   if (!Array.isArray(value)) return undefined;

@@ -26,15 +26,15 @@ interface PendingWrite {
 }
 
 /**
- * A node's disk for all scopes: the contents in memory, the log that recovers them, and files for large values.
- * Writes that arrive during a sync wait and share the next one.
+ * A node's disk, shared by all scopes. It keeps the contents in memory, recovers them from a log, and stores large
+ * values in separate files. Writes that arrive during a sync are grouped into the next sync.
  */
 export class Storage {
   readonly #log: LogFile;
   readonly #contents: Contents;
   readonly #large: LargeValues;
   readonly #options: StorageOptions;
-  /** Bytes of a torn tail that were dropped when the log was opened. */
+  /** The size of the torn tail that was dropped when the log was opened, in bytes. */
   readonly droppedBytes: number;
   #pending: PendingWrite[] = [];
   #flushing: Promise<void> | undefined;
@@ -74,7 +74,7 @@ export class Storage {
     return this.#contents;
   }
 
-  /** Loads a value, which must still be in the contents when this is called. Rejects with a {@link DiskError}. */
+  /** Loads a value. It must still be part of the contents when you call this. Rejects with a {@link DiskError}. */
   async load(stored: Stored): Promise<Uint8Array> {
     if (!isPlace(stored)) return stored;
     try {
@@ -104,7 +104,7 @@ export class Storage {
   }
 
   async #flush(): Promise<void> {
-    // Batch the writes of the same tick.
+    // Wait a tick, so that writes from the same tick share a sync.
     await Promise.resolve();
     while (this.#pending.length > 0 && !this.#isClosed && this.#failure === undefined) {
       const group = this.#pending;
@@ -119,7 +119,7 @@ export class Storage {
       const submitted = group.map(({ batch }) => batch);
       const placed = await this.#large.place(submitted);
       submitted.forEach((batch, index) => this.#settle(batch, placed[index]));
-      // A rewritten log holds everything that is visible, which includes this group.
+      // A rewrite saves all visible entries, so it also saves this group.
       if (this.#hasMuchGarbage()) await this.#log.rewrite(this.#contents);
       else await this.#log.append(placed.map(encodeBatch));
       this.#large.noteDurable(placed);

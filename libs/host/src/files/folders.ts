@@ -2,8 +2,8 @@ import { mkdir, open } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 
 /**
- * Creates a folder if necessary, and makes it survive a power cut. That requires syncing its parent, and so on up to
- * the root (fsync(2)). Whoever created those folders may not have synced them, so this syncs them all.
+ * Creates a folder if necessary, and makes sure it survives a power failure. That requires syncing every ancestor up
+ * to the root (fsync(2)), because the process that created them may not have synced them.
  */
 export async function makeDurableFolder(folder: string): Promise<void> {
   const path = resolve(folder);

@@ -25,7 +25,7 @@ export class OpenHandles {
   /** Calls `use` with the open file. */
   async with<T>(path: string, use: (handle: FileHandle) => Promise<T>): Promise<T> {
     const file = this.#open.get(path) ?? { handle: this.#openFile(path), users: 0, isEvicted: false };
-    // Move the file to the end of the map, which is in order of use.
+    // Move the file to the end of the map, so that the map stays sorted by last use.
     this.#open.delete(path);
     this.#open.set(path, file);
     file.users++;

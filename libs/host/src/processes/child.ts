@@ -2,7 +2,10 @@
 export interface ParentProcess<Message> {
   /** Sends the parent any value that `structuredClone` accepts. */
   send(message: Message): void;
-  /** Receives the parent's messages after the settings. Call it once, before `main` first awaits. */
+  /**
+   * Listens for the messages that the parent sends after the settings. Call it once, before the first `await` in
+   * `main`.
+   */
   listen(listener: (message: unknown) => void): void;
 }
 

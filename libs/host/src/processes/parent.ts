@@ -18,7 +18,7 @@ export interface Ending {
   /** The exit status, or null if a signal killed the process. */
   readonly status: number | null;
   readonly signal: NodeJS.Signals | null;
-  /** The end of its standard output and standard error. */
+  /** The last part of the process's standard output and standard error. */
   readonly output: string;
 }
 

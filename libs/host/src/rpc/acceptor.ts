@@ -12,7 +12,7 @@ import type { LinkParts } from './peer-link.ts';
 import { drawChallenge, SharedSecret } from './secret.ts';
 import { Wire } from './wire.ts';
 
-/** What an acceptor needs in addition to the parts of a link. */
+/** The options that an acceptor needs in addition to `LinkParts`. */
 export interface AcceptorOptions {
   /** The nodes that may call: the peers and this node itself. */
   readonly callers: ReadonlySet<NodeId>;
@@ -31,7 +31,7 @@ const GREETING_BYTES = 4_096;
 interface Greeting {
   /** The id that the caller claims. */
   caller?: NodeId;
-  /** The challenge that its proof has to answer. */
+  /** The challenge that the caller's proof must answer. */
   challenge?: Uint8Array;
 }
 
@@ -72,7 +72,7 @@ export class Acceptor {
     });
   }
 
-  /** Drops messages from these callers until the next call. */
+  /** Drops messages from these callers. Each call replaces the previous set. */
   cutOff(callers: ReadonlySet<NodeId>): void {
     for (const [id, peer] of this.#inbound) peer.setCutOff(callers.has(id));
   }
@@ -97,7 +97,7 @@ export class Acceptor {
         deadline.cancel();
         wire.allow(limits.maxFrameBytes);
       },
-      // The caller's ping is queued behind its large message, so reply before it arrives.
+      // The caller's ping is stuck behind its large message, so answer without waiting for the ping.
       underWay: () => {
         if (peer !== undefined) wire.send({ kind: 'pong' });
       },

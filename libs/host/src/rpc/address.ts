@@ -16,7 +16,7 @@ export interface SocketAddress {
   readonly path: string;
 }
 
-/** The lowest limit among operating systems, without the terminating zero. */
+/** The longest socket path that every operating system accepts, excluding the terminating zero. */
 export const MAX_SOCKET_PATH_BYTES = 103;
 
 /** Formats an address for messages. */

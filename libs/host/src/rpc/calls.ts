@@ -17,7 +17,7 @@ import { decodeValue } from './messages.ts';
 import type { Network } from './network.ts';
 import type { PeerLink } from './peer-link.ts';
 
-/** The parts of a node that calls need. */
+/** The components of a node that are needed to make a call. */
 export interface CallParts {
   readonly life: Life;
   readonly clock: Clock;

@@ -24,7 +24,7 @@ export class FrameReader {
   #maxBytes: number;
   #chunks: Uint8Array[] = [];
   #available = 0;
-  /** The length of the next content, or undefined until its header has arrived. */
+  /** The length of the next frame's content, or undefined until its header has arrived. */
   #awaited: number | undefined;
 
   constructor(maxBytes: number) {
@@ -42,7 +42,7 @@ export class FrameReader {
   }
 
   /**
-   * Returns a copy of the next complete content, or undefined if more data is needed.
+   * Returns a copy of the next complete frame's content, or undefined if more data is needed.
    *
    * @throws {@link FrameError} if a frame is empty or too large.
    */

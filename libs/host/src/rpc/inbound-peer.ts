@@ -28,7 +28,7 @@ export class InboundPeer {
     this.#handle = handle;
   }
 
-  /** Switches to a new connection. Any earlier one is dead, even if this side hasn't noticed. */
+  /** Switches to a new connection. The previous connection is dead, even if this side hasn't noticed yet. */
   enter(wire: Wire): void {
     const earlier = this.#wire;
     this.#wire = wire;

@@ -7,7 +7,7 @@ import { PeerLink } from './peer-link.ts';
 import type { LinkParts } from './peer-link.ts';
 import type { Services } from './services.ts';
 
-/** A node's network: the acceptor, and one link to each peer and to itself. */
+/** A node's network. It has an acceptor for incoming calls, and a link to each peer and to itself. */
 export class Network {
   readonly #parts: LinkParts;
   readonly #acceptor: Acceptor;
@@ -37,7 +37,7 @@ export class Network {
 
   async listen(address: PeerAddress): Promise<PeerAddress> {
     const bound = await this.#acceptor.listen(address);
-    // A call to oneself goes over the network like any other.
+    // A node's calls to itself go over the network like any other call.
     this.#links.set(this.#parts.self, new PeerLink(this.#parts.self, reachable(bound), this.#parts));
     return bound;
   }
@@ -46,7 +46,7 @@ export class Network {
     return this.#links.get(id);
   }
 
-  /** Drops all messages to and from exactly these nodes, until the next call. */
+  /** Drops all messages to and from these nodes. Each call replaces the previous set. */
   cutOff(ids: ReadonlySet<NodeId>): void {
     for (const [id, link] of this.#links) link.setCutOff(ids.has(id));
     this.#acceptor.cutOff(ids);

@@ -7,7 +7,7 @@ import { PROTOCOL, type Message } from './messages.ts';
 import { drawChallenge, SharedSecret, type Handshake } from './secret.ts';
 import { Wire } from './wire.ts';
 
-/** The parts of a node that its links need. */
+/** The components that a link needs from its node. */
 export interface LinkParts {
   readonly self: NodeId;
   readonly clock: Clock;
@@ -34,7 +34,7 @@ export class PeerLink {
   #nextId = 0;
   #wire: Wire | undefined;
   #isWelcome = false;
-  /** The handshake in which this side has sent its proof and is waiting for the peer's. */
+  /** The current handshake, once this side has sent its proof and is waiting for the peer's. */
   #handshake: Handshake | undefined;
   /** True once the peer has proved that it knows the secret, or if there is no secret. */
   #isTrusted = false;
@@ -46,7 +46,10 @@ export class PeerLink {
   #dialing: Timer | undefined;
   #deadline: Timer | undefined;
   #probe: Timer | undefined;
-  /** When the peer fell silent while owing a reply, or undefined if it owes none. Withdrawn requests still count. */
+  /**
+   * When the peer went silent with a reply outstanding, or undefined if none is outstanding. Withdrawn requests count
+   * too.
+   */
   #silentSinceMs: number | undefined;
   /** When the unanswered ping was sent. */
   #askedAtMs: number | undefined;
@@ -251,7 +254,7 @@ export class PeerLink {
     this.#parts.log.warn(`no connection to ${this.#peer} at ${showAddress(this.#address)}: ${reason}`);
   }
 
-  /** Pings a silent peer that owes replies, because a broken link doesn't report itself. */
+  /** Pings a peer that is silent while replies are outstanding, because a broken link causes no error. */
   #watch(): void {
     if (this.#probe !== undefined) return;
     const { clock, limits } = this.#parts;

@@ -27,7 +27,7 @@ export class Wire {
   #isMute = false;
   /** True while messages are being batched. */
   #isGathering = false;
-  /** Bytes received since the last message or reported part. */
+  /** The bytes received since the last complete message or `underWay` event. */
   #partBytes = 0;
 
   constructor(socket: Socket, maxFrameBytes: number, events: WireEvents) {

@@ -20,10 +20,10 @@ export interface ExplainOptions {
 /** The default for `stepsPerQuestion`. */
 export const STEPS_PER_QUESTION = 20_000;
 const STEPS_FOR_VERDICT = 50_000_000;
-/** The steps for finding the first partition that breaks. All partitions share them. */
+/** The step budget for finding the partition that breaks first. All partitions share it. */
 const STEPS_FOR_OTHERS = 2_000_000;
 
-/** A non-linearizable partition, and the return that broke it. */
+/** A non-linearizable partition, and the operation whose return made it non-linearizable. */
 export interface Broken<Input, Output> extends BreakingPoint {
   readonly partition: Partition<Input, Output>;
   /** The contradicting operations that a decision procedure found, as indexes in the partition. */
@@ -31,8 +31,9 @@ export interface Broken<Input, Output> extends BreakingPoint {
 }
 
 /**
- * Finds the partition that breaks first. Only the one that is decided soonest is checked in full. The others are
- * checked up to the moment when it breaks. If such a check runs out of steps, `isEarliest` is false.
+ * Finds the partition that becomes non-linearizable first. Only one partition is checked in full: the first one found
+ * to have a violation. The others are checked up to the time of that violation. If one of those checks runs out of
+ * steps, `isEarliest` is false.
  */
 export function firstBroken<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -82,7 +83,7 @@ function brokenAs<State, Input, Output>(
   judgement: Judgement & { readonly verdict: 'violated' },
   steps: number,
 ): Broken<Input, Output> {
-  // A prefix rarely costs more than the whole history.
+  // Checking a prefix rarely takes more steps than checking the whole history.
   const most = Math.max(steps, judgement.steps * 2);
   const point = breakingPoint(model, partition.operations, most, judgement.failing);
   return { partition, suspects: suspectsOf(judgement), ...point };

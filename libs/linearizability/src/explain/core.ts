@@ -22,12 +22,12 @@ export interface Core {
 /**
  * Finds a minimal set of operations that contradict each other.
  *
- * Leaving an operation out means forgetting when it ran, whether it took effect, and what it returned. A forgotten
- * observer constrains nothing, and a forgotten write may take effect at any time or never. (If writes were simply
- * removed, every read would be a contradiction by itself.)
+ * To leave an operation out, we forget when it ran, whether it took effect, and what it returned. A forgotten read
+ * constrains nothing, and a forgotten write may take effect at any time or never. (If we simply removed a write,
+ * every read of its value would be a contradiction by itself.)
  *
- * Forgetting only allows more orders, so leaving out one operation after another yields a minimal set. The search
- * starts from the first candidate that is a contradiction, or else from all operations.
+ * Forgetting an operation can only allow more orders, so we reach a minimal set by leaving out one operation at a
+ * time. The search starts from the first candidate set that is contradictory, or from all operations if none is.
  */
 export function findCore<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -98,7 +98,10 @@ class Minimizer<State, Input, Output> {
     return [...inputs.values()];
   }
 
-  /** Leaves out observers first, because writes are more informative. Within each kind, older operations go first. */
+  /**
+   * Leaves out read-only operations first, because writes make a better explanation. Within each kind, it starts with
+   * the oldest.
+   */
   run(start: readonly number[]): Core {
     const order = start.toSorted((a, b) => this.#callOf(a) - this.#callOf(b));
     const all = [
@@ -119,7 +122,7 @@ class Minimizer<State, Input, Output> {
   }
 }
 
-/** Returns the history with every operation forgotten except the kept ones. */
+/** Returns the history with the timing and outcome of every operation erased, except for the operations to keep. */
 export function relax<Input, Output>(
   model: Pick<Model<never, Input, Output>, 'observes'>,
   operations: readonly Operation<Input, Output>[],

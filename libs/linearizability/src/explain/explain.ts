@@ -45,7 +45,7 @@ export function explain<State, Input, Output>(
   if (broken === undefined) return undefined;
   const { partition } = broken;
   const conflict = explainConflict(model, broken, options.msAt);
-  // The core can take seconds to find, and most callers don't need it once there is a conflict.
+  // Finding the core can take seconds, and most callers don't need it if there is a conflict.
   let found: Core | undefined;
   const core = (): Core => (found ??= coreOf(model, broken, options.stepsPerQuestion ?? STEPS_PER_QUESTION));
   const culprits = conflict?.pair ?? core().indexes;
@@ -93,7 +93,10 @@ function coreOf<State, Input, Output>(
   };
 }
 
-/** Names the two operations that conflict, if the model can tell them. `pair` has indexes in the partition. */
+/**
+ * Describes the two operations that conflict, if the model can identify them. `pair` holds indexes into the
+ * partition.
+ */
 function explainConflict<State, Input, Output>(
   model: Model<State, Input, Output>,
   { partition, failing, isEarliest }: Broken<Input, Output>,

@@ -5,7 +5,7 @@ import { isContradiction } from '../search/search.ts';
 import { returnOrder } from './prefix.ts';
 import { minimize } from './minimize.ts';
 
-/** Give up after this many rounds, or at this many operations. */
+/** Give up after this many rounds, or once the set has this many operations. */
 const MAX_ROUNDS = 40;
 const MAX_OPERATIONS = 300;
 const MAX_CONFIGURATIONS = 30_000;
@@ -13,12 +13,12 @@ const MAX_CONFIGURATIONS = 30_000;
 const TOTAL_STEPS_FACTOR = 40;
 
 /**
- * Grows a contradiction around one operation. This is for histories that are too large to minimize.
+ * Builds a contradictory set, starting from one operation. Use this for histories that are too large to minimize.
  *
  * At first, all other operations are free: only their inputs are known, and they may take effect at any time. If the
- * set can be explained with some free inputs, all operations with those inputs join it, which pins down their timing.
- * If it can be explained without any, the latest earlier write joins it. This repeats until the set is a
- * contradiction. Returns `undefined` if that takes too long.
+ * set is linearizable with the help of some free inputs, we add all operations with those inputs, which pins down
+ * their timing. If it is linearizable without any, we add the latest earlier write. We repeat this until the set is
+ * contradictory, and return `undefined` if that takes too long.
  */
 export function growContradiction<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -34,9 +34,9 @@ class Growth<State, Input, Output> {
   readonly #operations: readonly Operation<Input, Output>[];
   readonly #steps: number;
   readonly #kept: Set<number>;
-  /** Operations grouped by input, without observers. */
+  /** The operations that may change the state, grouped by their input. */
   readonly #kinds = new Map<unknown, number[]>();
-  /** Writes that returned before the seed was called, in return order. */
+  /** The writes that returned before the starting operation was called, in the order they returned. */
   readonly #before: number[];
   #spent = 0;
 
@@ -79,7 +79,7 @@ class Growth<State, Input, Output> {
     return undefined;
   }
 
-  /** Finds a minimal set of free inputs without which the kept operations can't be explained. */
+  /** Finds a minimal set of free inputs that makes the kept operations linearizable. */
   #needed(free: readonly unknown[]): readonly unknown[] {
     return minimize(free, (rest) => {
       if (this.#isSpent) return false;

@@ -3,7 +3,7 @@ import type { Sentence } from '../sentences.ts';
 import { firstBroken, type Broken, type ExplainOptions } from './broken.ts';
 import { prefixSentence } from './sentence.ts';
 
-/** The longest linearizable prefix of a violated history. Indexes refer to the history. */
+/** The longest linearizable prefix of a history that isn't linearizable. Indexes refer to the history. */
 export interface LongestPrefix {
   /** The first partition that breaks. */
   readonly partition: string;

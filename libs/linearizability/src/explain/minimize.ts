@@ -1,6 +1,6 @@
 /**
- * Removes items for as long as `isEnough` accepts the rest: first halves, then quarters, and finally single items
- * (delta debugging; Zeller & Hildebrandt 2002). `size` is the length of the chunk that is left out.
+ * Removes items as long as `isEnough` accepts what remains. It tries removing halves, then quarters, and finally
+ * single items (delta debugging; Zeller & Hildebrandt 2002). `size` is the length of the chunk being removed.
  */
 export function minimize<Item>(
   items: readonly Item[],

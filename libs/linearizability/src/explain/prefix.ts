@@ -3,7 +3,7 @@ import { judge } from '../judge.ts';
 
 /** The point at which a partition stops being linearizable. */
 export interface BreakingPoint {
-  /** The operation whose return breaks the partition, as an index in it. */
+  /** The index in the partition of the operation whose return makes it non-linearizable. */
   readonly failing: number;
   /** False if a limit stopped the search, so an earlier return may already break it. */
   readonly isEarliest: boolean;
@@ -62,9 +62,9 @@ function endOf(operations: readonly Operation<unknown, unknown>[], index: number
 }
 
 /**
- * Finds the return that breaks a partition. Every prefix of a linearizable history is linearizable, so bisection
- * works. `stuck` is where the search of the whole partition failed. That search knew the results of open operations,
- * so the prefix may break later, but not earlier.
+ * Finds the first return after which a partition isn't linearizable. Every prefix of a linearizable history is
+ * linearizable, so binary search works. `stuck` is where the search of the whole partition failed. That search
+ * already knew the results of open operations, so the answer may be later than `stuck`, but never earlier.
  */
 export function breakingPoint<State, Input, Output>(
   model: Model<State, Input, Output>,

@@ -75,7 +75,7 @@ function changesAround<Input, Output>(
   return [...before, say('changes under way', { operations: shown })];
 }
 
-/** Picks the operation to blame: the last one to return, preferring observers. */
+/** Picks the operation to blame. This is the last one to return, but read-only operations take priority. */
 function culpritOf<Input, Output>(
   model: Describing<Input, Output>,
   core: readonly Operation<Input, Output>[],
@@ -86,7 +86,7 @@ function culpritOf<Input, Output>(
   return candidates.toSorted((a, b) => returnOf(a) - returnOf(b)).at(-1);
 }
 
-/** Describes how the other operations relate to the culprit in time, latest first. */
+/** Describes when the other operations ran relative to the culprit, starting with the latest. */
 function factsOf<Input, Output>(
   core: readonly Operation<Input, Output>[],
   culprit: Operation<Input, Output>,

@@ -5,13 +5,13 @@ import { say } from '../words.ts';
 import { Names } from './names.ts';
 import { returnOrder } from './prefix.ts';
 
-/** An operation that saw an older version of a key than had already been written when it started. */
+/** An operation that saw an old version of a key, although a newer one had been written before it started. */
 export interface Shortfall<Input, Output> {
   readonly key: string;
   readonly version: number;
   readonly witness: Operation<Input, Output>;
   readonly count: number;
-  /** The last write to the key that had returned by then. */
+  /** The last write to the key that returned before the operation started. */
   readonly last: Operation<Input, Output>;
 }
 
@@ -33,7 +33,7 @@ export function explainShortfall<State, Input, Output>(
   return say('shortfall', { key, version, witness, writes, last: names.of(shortfall.last) });
 }
 
-/** Finds the shortfall whose witness returned first. */
+/** Of all operations that saw too old a version, finds the one that returned first. */
 export function firstShortfall<State, Input, Output>(
   { versions }: Model<State, Input, Output>,
   operations: readonly Operation<Input, Output>[],
@@ -41,7 +41,7 @@ export function firstShortfall<State, Input, Output>(
   if (versions === undefined) return undefined;
   const order = returnOrder(operations).flatMap((index) => operations[index] ?? []);
   const returned = order.filter(({ ret }) => ret !== undefined);
-  // Go through the witnesses in call order, since only writes that returned before the call count.
+  // Visit the operations in call order, since a write counts only if it returned before the call.
   const writes = new Map<string, { count: number; last: Operation<Input, Output> }>();
   const found = new Map<Operation<Input, Output>, Shortfall<Input, Output>>();
   let next = 0;

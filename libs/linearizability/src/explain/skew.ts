@@ -8,7 +8,7 @@ import { returnOrder } from './prefix.ts';
 /** A version of a key that an operation saw. */
 type Seen = readonly [key: string, version: number];
 
-/** The witness missed `next`, a write to the key `one`. But it saw the later `write` to the key `other`. */
+/** The operation `witness` missed `next`, a write to the key `one`, but saw a later `write` to the key `other`. */
 interface Skew<Input, Output> {
   readonly witness: Operation<Input, Output>;
   readonly one: string;
@@ -50,7 +50,7 @@ export function firstSkew<State, Input, Output>(
     for (const [key, version] of model.versions?.(write.input, write.output).seen ?? [])
       made.set(key, [...(made.get(key) ?? []), { version, write }]);
   }
-  /** Finds the first write to return that created a later version of this key. */
+  /** Of the writes that created a later version of this key, finds the one that returned first. */
   const successor = ([key, version]: Seen): Operation<Input, Output> | undefined =>
     (made.get(key) ?? [])
       .filter((one) => one.version > version && one.write.ret !== undefined)

@@ -8,12 +8,12 @@ import { returnOrder } from './prefix.ts';
 /** The maximum number of writes that a sentence lists. */
 export const MAX_NAMED = 3;
 
-/** An operation that saw a higher version of a key than the writes can explain. */
+/** An operation that saw a version number higher than the number of writes to the key. */
 export interface Surplus<Input, Output> {
   readonly key: string;
   readonly version: number;
   readonly witness: Operation<Input, Output>;
-  /** The writes to the key that started before the witness returned, in call order, without rejected ones. */
+  /** The writes to the key that started before `witness` returned, in call order. Rejected writes are left out. */
   readonly writes: readonly Operation<Input, Output>[];
   readonly hasRefused: boolean;
 }
@@ -58,7 +58,7 @@ export function explainSurplus<State, Input, Output>(
   return names.withPlace(say(id, { key, version, witness, writes, excess }));
 }
 
-/** Finds the surplus whose witness returned first. */
+/** Of all operations that saw too high a version, finds the one that returned first. */
 export function firstSurplus<State, Input, Output>(
   { versions }: Model<State, Input, Output>,
   operations: readonly Operation<Input, Output>[],

@@ -2,7 +2,7 @@ import type { Model, Operation } from '../model.ts';
 import { firstShortfall } from './shortfall.ts';
 import { firstSurplus, MAX_NAMED } from './surplus.ts';
 
-/** The written values behind a wrong version number. */
+/** The written values that may have caused a wrong version number. */
 export interface Suspects<Input, Output> {
   /** `surplus`: one of the values was applied twice. `shortfall`: the witness should have seen the value. */
   readonly kind: 'surplus' | 'shortfall';
@@ -23,7 +23,7 @@ export function findSuspects<State, Input, Output>(
   const surplus = firstSurplus(model, operations);
   if (surplus !== undefined) {
     const { key, witness, writes } = surplus;
-    // Until shortly before the witness, the versions added up.
+    // The version numbers were still correct shortly before the witness ran.
     const since = writes.at(-MAX_NAMED)?.call ?? 0;
     const rejected = operations.filter(
       ({ input, output, call, ret }) =>

@@ -2,7 +2,7 @@ import { returnOf, type Operation } from '../model.ts';
 
 /** Stands for no operation. */
 export const NONE = -1;
-/** Stands for one of several possible operations. */
+/** Means that more than one operation is possible. */
 export const AMBIGUOUS = -2;
 
 /**
@@ -10,8 +10,8 @@ export const AMBIGUOUS = -2;
  *
  * A state is named after the write that created it. The initial state gets an extra write, `initial`, that precedes
  * everything. An append or compare-and-set directly follows the write whose state it changed. So writes form chains,
- * each starting with a write that ignores the state. A write that nobody observed is a chain of its own, because the
- * next write must overwrite it.
+ * each starting with a write that ignores the state. A write that was never read forms its own chain, because the
+ * next write must have overwritten it.
  */
 export class Chains {
   readonly size: number;
@@ -23,15 +23,15 @@ export class Chains {
   readonly previous: number[];
   /** For each write, an operation that proves which write came before it. */
   readonly shownBy: number[];
-  /** The write whose state each reader saw. */
+  /** For each read, the write whose state it saw. */
   readonly seen: number[];
   readonly isWrite: number[];
-  /** For each state, the earliest return and the latest call among its readers, and those readers. */
+  /** For each state, the earliest return and the latest call among its reads, and the indexes of those two reads. */
   readonly firstReturn: number[];
   readonly firstReturnOf: number[];
   readonly lastCall: number[];
   readonly lastCallOf: number[];
-  /** Operations that fit every state, or all but one. The value is the excluded state, or NONE. */
+  /** Operations that are valid in every state, or in all but one. Each maps to the excluded state, or to NONE. */
   readonly floating = new Map<number, number>();
 
   constructor(operations: readonly Operation<unknown, unknown>[]) {

@@ -5,7 +5,7 @@ import type { CounterInput } from '../models/operations.ts';
 type CounterOperation = Operation<CounterInput, number>;
 
 /**
- * Decides a counter whose additions all have the same amount, which makes them interchangeable. It walks through the
+ * Checks a counter whose additions all have the same amount, which makes them interchangeable. It walks through the
  * calls and returns, and applies each addition as late as possible: at its own return, or when a returning read needs
  * a higher count. In the second case it picks the addition that returns first, which is never worse than another
  * choice.
@@ -110,7 +110,7 @@ class CounterRun {
     return true;
   }
 
-  /** The number of additions that a read saw. It is fractional if no number fits. */
+  /** The number of additions that a read saw. The result is fractional if no whole number gives the value read. */
   #countOf(index: number): number {
     const count = (this.#operations[index]?.output ?? 0) / this.#amount;
     return count === 0 ? 0 : count;

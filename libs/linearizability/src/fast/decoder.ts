@@ -3,15 +3,15 @@ import { AMBIGUOUS, NONE, type Chains } from './chains.ts';
 /** The write that produced a value, or the operations that contradict it. */
 export type Decoded = { readonly write: number } | { readonly contradiction: readonly number[] };
 
-/** The longest value seen that starts with a given put, and its writes. */
+/** The longest value seen so far that starts with a given put, and the writes that produced it. */
 interface KnownChain {
   text: string;
   readonly writes: number[];
 }
 
 /**
- * Splits a string into the writes that produced it: a put, or nothing, followed by appends. The result is AMBIGUOUS
- * if there is more than one way to split it.
+ * Splits a string into the writes that produced it: an optional put, followed by appends. The result is AMBIGUOUS if
+ * there is more than one way to split it.
  *
  * Values can have any length, and need no terminator. As long as only one value fits at each position, the string is
  * read from left to right. If several fit, the decoder counts all possible splits.
@@ -104,7 +104,7 @@ export class Decoder {
     return couldAppend || write === AMBIGUOUS ? AMBIGUOUS : { write, length: putLength };
   }
 
-  /** Skips the longest known value with the same first write, if this value extends it. */
+  /** If this value extends the longest known value with the same first write, skips that prefix. */
   #skipKnown(value: string, root: number, place: number): number {
     const chain = this.#isPrefixFree ? this.#longest.get(root) : undefined;
     if (chain === undefined || chain.text.length <= place || !value.startsWith(chain.text)) return place;

@@ -2,11 +2,13 @@ import type { Decision } from '../model.ts';
 import { NONE, type Chains } from './chains.ts';
 
 /**
- * Finds a moment for each operation that fits every state but one, such as a failed compare-and-set.
+ * Finds a linearization point for each operation that is valid in every state but one, such as a failed
+ * compare-and-set.
  *
- * If the history is violated without these operations, it is violated with them. Otherwise, schedule the other
- * operations as early as possible, or else as late as possible. Then place each floating operation before or after
- * its forbidden state. If that fails, another order might still work, so the search has to decide.
+ * If the history isn't linearizable without these operations, it isn't linearizable with them either. Otherwise, we
+ * schedule the other operations as early as possible, or as late as possible if that doesn't work. Then we place each
+ * floating operation before or after its forbidden state. If that fails, another order might still work, so we fall
+ * back to the general search.
  */
 export function placeFloating(chains: Chains, decision: Decision): Decision | undefined {
   if (!decision.linearizable || decision.order === undefined || chains.floating.size === 0) return decision;
@@ -47,7 +49,7 @@ function placeAt(chains: Chains, order: readonly number[], moments: readonly num
 interface Placed {
   readonly index: number;
   readonly moment: number;
-  /** True if it goes before the other operations at the same moment. */
+  /** True if this operation goes before the others that take effect at the same time. */
   readonly isBefore: boolean;
 }
 

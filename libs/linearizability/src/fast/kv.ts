@@ -9,9 +9,9 @@ import type { KvInput, KvOutput } from '../models/operations.ts';
 type KvOperation = Operation<KvInput, KvOutput>;
 
 /**
- * Decides one key of a store with put, append and compare-and-set. Every value read must be composable from the
- * written values in only one way. Then each read identifies the last put and the appends since, and only whole chains
- * remain to be ordered.
+ * Checks one key of a store with put, append and compare-and-set. There must be only one way to build each value that
+ * was read from the values that were written. Each read then identifies the last put and the appends after it, so we
+ * only need to order whole chains.
  */
 export function decideKv(operations: readonly KvOperation[]): Decision | undefined {
   const chains = new Chains(operations);

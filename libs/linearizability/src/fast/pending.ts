@@ -3,9 +3,9 @@ import { AMBIGUOUS, NONE, type Chains } from './chains.ts';
 import type { Decoded } from './decoder.ts';
 
 /**
- * Links each observed pending compare-and-set to the write of the value that it replaced. If that write is pending
- * too, it now counts as observed. `replaced` returns the write that an operation must follow, or undefined if any
- * will do.
+ * If a pending compare-and-set is known to have taken effect, links it to the write whose value it replaced. That
+ * write then counts as observed too, even if it is pending. `replaced` returns the write that an operation must
+ * follow, or undefined if it can follow any write.
  */
 export function linkPending<Input>(
   chains: Chains,

@@ -16,7 +16,7 @@ interface Passage {
 }
 
 /**
- * Decides a queue in which each value is enqueued at most once. Only these violations are possible (Henzinger, Sezgin
+ * Checks a queue in which each value is enqueued at most once. Only these violations are possible (Henzinger, Sezgin
  * & Vafeiadis 2013, "Aspect-oriented linearizability proofs", theorem 1):
  *
  * - A value is dequeued twice, before its enqueue, or without one.

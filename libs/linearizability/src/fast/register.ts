@@ -6,7 +6,7 @@ import { linkPending } from './pending.ts';
 import { decideByZones } from './zones.ts';
 import type { RegisterInput, RegisterOutput } from '../models/operations.ts';
 
-/** Decides a register if every value that was read or replaced was written at most once. */
+/** Checks a register, provided that every value that was read or replaced was written at most once. */
 export function decideRegister(
   operations: readonly Operation<RegisterInput, RegisterOutput>[],
 ): Decision | undefined {

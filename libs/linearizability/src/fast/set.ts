@@ -9,9 +9,9 @@ interface Bound {
 }
 
 /**
- * Checks an element that is never removed. The first addition inserts it at a single moment. That moment must come
- * after some addition's call and after the call of every `contains` that missed it. It must come before the return of
- * every addition and of every `contains` that found it.
+ * Checks an element that is never removed. The element appears at a single moment, when the first addition takes
+ * effect. That moment must follow the call of at least one addition, and the call of every `contains` that returned
+ * false. It must precede the return of every addition, and of every `contains` that returned true.
  */
 export function decideSet(operations: readonly Operation<SetInput, boolean>[]): Decision | undefined {
   let firstAdd: Bound = { moment: Number.POSITIVE_INFINITY, of: NONE };

@@ -7,11 +7,11 @@ type StoreOperation = Operation<StoreInput, StoreOutput>;
 type StoreModel = Model<Versioned, StoreInput, StoreOutput>;
 
 /**
- * Decides a store's history with a heavily pruned search. Responses include versions, so we know in advance which
- * operation created a version and what its value was. An operation with an unknown outcome can't have created a
- * version that another operation claims, or that had a different value.
+ * Checks a store's history with a heavily pruned search. Responses include versions, so we know in advance which
+ * operation created each version and what its value was. An operation with an unknown outcome can't have created a
+ * version that another operation reported, or that was read with a different value.
  *
- * The pruning is safe, because any such order would contradict a known response.
+ * The pruning is safe, because every order that it skips would contradict a known response.
  */
 export function decideStore(
   store: StoreModel,
@@ -19,7 +19,7 @@ export function decideStore(
   steps = Infinity,
 ): Decision | undefined {
   const { made, held } = versionsOf(operations);
-  // Two writes claim the same version, which no order allows.
+  // Two writes both report creating the same version, which is impossible in any order.
   if (made === undefined) return { linearizable: false, suspects: [] };
   const refined: StoreModel = {
     ...store,
@@ -39,7 +39,8 @@ export function decideStore(
 }
 
 /**
- * Collects the versions that writes claim, and the values that reads saw. `made` is undefined if two claims collide.
+ * Collects the versions that writes created and the values that reads saw. `made` is undefined if two writes report
+ * the same version.
  */
 function versionsOf(operations: readonly StoreOperation[]): {
   made: ReadonlySet<number> | undefined;

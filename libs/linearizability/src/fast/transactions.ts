@@ -24,7 +24,7 @@ const MAX_PENDING = 12;
 type TransactionsModel = Model<Entries, TransactionsInput, TransactionsOutput>;
 
 /**
- * Decides a history of transactions with a search that is pruned by known versions. See {@link decideStore} for why
+ * Checks a history of transactions, using the known versions to prune the search. See {@link decideStore} for why
  * that is safe.
  */
 export function decideTransactions(
@@ -58,10 +58,10 @@ function isSingle(operation: TransactionsOperation): operation is Operation<Stor
 
 /** What completed operations reveal about each version: its writer and its value. */
 class KnownVersions {
-  /** The operation that claims each version. */
+  /** For each version, the operation that reports creating it. */
   readonly #made = new Map<string, number>();
   readonly #held = new Map<string, string>();
-  /** Two operations that claim the same version, if any. No order allows that. */
+  /** Two operations that report creating the same version, if there are any. That is impossible in any order. */
   rivals: readonly number[] = [];
 
   constructor(operations: readonly TransactionsOperation[]) {

@@ -21,9 +21,9 @@ interface Level {
 }
 
 /**
- * Decides versioned puts and gets. Each response includes a version, so the order is known: the put of version 1, its
- * readers, the put of version 2, and so on. It only has to be checked against real time. A rejected put saw a
- * *different* version than it expected, so it goes before or after that version.
+ * Checks a history of versioned puts and gets. Each response includes a version, so the order is known: the put of
+ * version 1, its readers, the put of version 2, and so on. We only need to check that order against real time. A
+ * rejected put saw a *different* version than it expected, so it goes before or after that version.
  */
 export function decideVersioned(operations: readonly VersionedOperation[]): Decision | undefined {
   const levels = new Map<number, Level>([[0, { ...emptyLevel(), value: '' }]]);
@@ -129,7 +129,7 @@ function valueOf(operation: VersionedOperation | undefined): string | undefined 
   return operation?.input.op === 'put' ? operation.input.value : undefined;
 }
 
-/** Only its call constrains a pending operation, so the earliest one is the best choice. */
+/** A pending operation is constrained only by its call time, so the earliest one is the best choice. */
 function earliestOf(pending: readonly number[] = [], operations: readonly VersionedOperation[]): number {
   let earliest = NONE;
   for (const index of pending) {
@@ -198,7 +198,7 @@ function placeRefused(
   return undefined;
 }
 
-/** Sorts all operations by the moments found, and then by version. */
+/** Sorts all operations by their linearization points, and then by version. */
 function orderOf(
   chain: readonly Level[],
   levels: ReadonlyMap<number, Level>,

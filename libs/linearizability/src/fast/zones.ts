@@ -21,10 +21,10 @@ interface Zone {
  * Chains can't interleave, so a linearization is an order of whole chains. Within a chain, the order of the states
  * must agree with real time. Between chains, C must precede D if C's first return comes before D's last call.
  *
- * Take a shortest cycle of these constraints, and the chain in it with the earliest first return. That chain must
- * precede all the others, including its own predecessor, so the cycle has length two. The history is therefore
- * linearizable unless two chains must precede each other. That happens only if two forward zones overlap, or a
- * backward zone lies inside a forward one.
+ * Suppose these constraints form a cycle. Take the shortest cycle, and pick the chain in it whose first return is
+ * earliest. That chain must precede all the others, including its own predecessor, so the cycle has length two. The
+ * history is therefore linearizable unless two chains must precede each other. That happens only if two forward zones
+ * overlap, or a backward zone lies inside a forward one.
  */
 export function decideByZones(chains: Chains): Decision {
   const zones: Zone[] = [];
@@ -39,7 +39,7 @@ export function decideByZones(chains: Chains): Decision {
       zones.push(walked.zone);
     }
   }
-  // Writes that have a predecessor but are in no chain form a cycle.
+  // If a write has a predecessor but isn't in any chain, it must be part of a cycle.
   if (linked !== 0) return { linearizable: false, suspects: [] };
   const conflict = findConflict(zones);
   if (conflict === undefined) return { linearizable: true, order: () => orderOf(chains, zones) };

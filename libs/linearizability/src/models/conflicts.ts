@@ -31,7 +31,7 @@ function isAcquisition({ input, output }: MutexOperation): boolean {
   return input.op === 'lock' || (input.op === 'trylock' && output === true);
 }
 
-/** The holder that a lock ran into, or the unlock that had already freed the mutex. */
+/** Finds the operation that already held the mutex, or the unlock that had already released it. */
 export function mutexConflict(
   operations: readonly MutexOperation[],
   failing: MutexOperation,
@@ -58,7 +58,7 @@ function tokenOf({ output }: LeaseOperation): number {
   return typeof output === 'object' ? (output.token ?? 0) : 0;
 }
 
-/** The acquire that got the same or the latest token, or the operation that ended the lease. */
+/** Finds the acquire that got the same token or the latest one, or the operation that ended the lease. */
 export function leaseConflict(
   operations: readonly LeaseOperation[],
   failing: LeaseOperation,
@@ -91,7 +91,7 @@ function dequeued({ output }: QueueOperation): Scalar | undefined {
   return typeof output === 'object' ? output.value : undefined;
 }
 
-/** The dequeue that had already taken the value, or the enqueue of an older value that was skipped. */
+/** Finds the dequeue that had already taken the value, or the enqueue of an older value that was skipped. */
 export function queueConflict(
   operations: readonly QueueOperation[],
   failing: QueueOperation,

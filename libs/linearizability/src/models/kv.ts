@@ -25,8 +25,9 @@ function step(state: string, input: KvInput, output: KvOutput | undefined): stri
 }
 
 /**
- * Merges all values that aren't a prefix of any value that was read or compared. Such a value stays unobserved until
- * a put replaces it, whatever is appended. Without this, each order of appends would be a separate state.
+ * Merges all values that aren't a prefix of anything that was read or compared. No matter what is appended to such a
+ * value, no operation sees it before a put replaces it. Without this merging, each order of appends would be a
+ * separate state.
  */
 function representative(operations: readonly Operation<KvInput, KvOutput>[]): (value: string) => string {
   const read = new Set<string>();

@@ -37,7 +37,7 @@ export const mutexFormat: Format<boolean, MutexInput, boolean> = {
   },
 };
 
-/** The newest token, and whether its holder may still hold it. */
+/** The newest token, and whether its lease may still be valid. */
 export interface Lease {
   readonly token: number;
   readonly isHeld: boolean;

@@ -99,7 +99,7 @@ function lanesOf(bars: readonly Bar[]): { readonly name: string; readonly bars: 
     clients.set(String(client), lanes);
     let lane = lanes.find(({ until }) => until <= call);
     if (lane === undefined) lanes.push((lane = { until: call, bars: [] }));
-    // A client continues after an operation that never returned, so its lane does too.
+    // A client moves on after an operation that never returned, so its lane can be reused.
     lane.until = ret ?? call;
     lane.bars.push(bar);
   }

@@ -88,7 +88,7 @@ function noteFor(total: number, drawn: number, explanation: Explanation | undefi
   return parts.join(' ');
 }
 
-/** Finds a linearization point for each operation of one key, up to where the history breaks. */
+/** Finds a linearization point for each operation on one key, up to the first violation. */
 function effectsOf<State, Input, Output>(
   model: Model<State, Input, Output>,
   { operations }: Partition<Input, Output>,

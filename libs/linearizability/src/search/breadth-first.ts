@@ -83,7 +83,7 @@ class BreadthFirst {
     return undefined;
   }
 
-  /** Linearizes every open observer that the state allows. Returns true if there was one. */
+  /** Linearizes every open read-only operation that the state allows. Returns true if there were any. */
   #observe(returning: number): boolean {
     const { observes, step } = this.#problem;
     const state = this.#record[0] ?? 0;

@@ -6,9 +6,9 @@ const NONE = -1;
 /**
  * A set of configurations. Each has a state, bits for completed operations, and bits for pending ones.
  *
- * If two configurations differ only in pending operations, and one has used a subset of the other's, it can do
- * everything that the other can. So only minimal ones are kept. This stops operations with unknown outcomes from
- * multiplying the configurations, since most of them explain nothing.
+ * Suppose two configurations differ only in their pending operations. If one has used a subset of the other's, it can
+ * do everything the other can, so we keep only the one with the subset. Otherwise, operations with unknown outcomes
+ * would multiply the configurations, even though most of them explain nothing.
  */
 export class Frontier {
   readonly #groups: Configurations;
@@ -70,7 +70,10 @@ export class Frontier {
     this.#isCovered = [];
   }
 
-  /** True if an entry in the group covers the record. Also removes entries that the record covers. */
+  /**
+   * True if an entry in the group makes the record redundant. Also removes the entries that the record makes
+   * redundant.
+   */
   #covers(group: number, record: Int32Array): boolean {
     let previous = NONE;
     for (let entry = this.#newest[group] ?? NONE; entry !== NONE; entry = this.#next[entry] ?? NONE) {

@@ -19,7 +19,7 @@ export type SearchResult =
  * gets a bit that no other operation uses while it is open.
  */
 export interface Problem {
-  /** The number of operations, without pending observers, which constrain nothing. */
+  /** The number of operations. Pending reads are left out, because they constrain nothing. */
   readonly size: number;
   /** Each operation's index in the partition. */
   readonly original: Int32Array;
@@ -34,8 +34,8 @@ export interface Problem {
   /** Pending operations in the order of their calls. */
   readonly pending: Int32Array;
   /**
-   * For each operation, the previous one to return with the same input and output, or -1. If both are open, they are
-   * interchangeable, so the search only has to try the earlier one.
+   * For each operation, the last one with the same input and output that returned before it, or -1. If both are open,
+   * they are interchangeable, so the search only has to try the earlier one.
    */
   readonly twin: Int32Array;
   /** Each operation's bit. Completed operations come first, and pending ones start in a new word. */
@@ -151,8 +151,8 @@ function twinsOf<Input, Output>(
 }
 
 /**
- * Assigns bits like registers to live ranges: operations that are open together get different bits, and a bit is
- * freed when its operation returns.
+ * Assigns a bit to each operation, the way a compiler allocates registers. Operations that overlap get different
+ * bits, and a bit is freed when its operation returns.
  */
 function assignSlots(
   byCall: readonly number[],

@@ -30,7 +30,7 @@ export class States<State> {
   }
 
   /**
-   * The memory that the states use, measured in configurations. A long queue can weigh as much as a thousand
+   * The memory that the states use, measured in configurations. One long queue can take as much as a thousand
    * registers.
    */
   get weight(): number {

@@ -1,6 +1,6 @@
 /*
- * What the runner uses of `node:util` and `node:buffer`, for browsers. Code can fool these tests with a
- * `Symbol.toStringTag`. That is harmless in a tab, where it only fools itself.
+ * Browser replacements for the parts of `node:util` and `node:buffer` that the runner uses. Code can fool these type
+ * checks with a `Symbol.toStringTag`, but in a browser tab that affects only its own run.
  */
 
 function tagged(...tags: readonly string[]): (value: unknown) => boolean {

@@ -1,6 +1,6 @@
 /**
- * The parts of the runner that also work in a browser. The `browser` field of package.json tells the bundler what
- * replaces Node's modules there.
+ * The parts of the runner that also work in a browser. The `browser` field of package.json tells the bundler which
+ * files to use instead of Node's modules.
  *
  * @packageDocumentation
  */

@@ -139,7 +139,10 @@ export function prebuiltReference(lab: Pick<LabInfo, 'reference'>, programs: str
   return join(programs, `reference-${basename(dirname(splitReference(lab.reference).folder))}.json`);
 }
 
-/** Reports whether this edition has the lab's reference. A students' edition lacks those that students must write. */
+/**
+ * Reports whether this edition has the lab's reference. A student edition omits the references of the labs that
+ * students must solve.
+ */
 export function hasReference(lab: Pick<LabInfo, 'reference'>): boolean {
   return existsSync(lab.reference) || existsSync(prebuiltReference(lab, PREBUILT_FOLDER));
 }

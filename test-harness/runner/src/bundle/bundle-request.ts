@@ -18,7 +18,7 @@ const API = 'lockstep-api';
 
 /** Bundles the request's entry file and its imports in this process. Call it from a child for untrusted sources. */
 export async function bundleRequest(request: BuildRequest): Promise<BuildReply> {
-  // esbuild is large and rarely needed, so load it late.
+  // esbuild is large and rarely needed, so load it on demand.
   const esbuild = (await import(request.bundler)) as typeof Bundler;
   try {
     const result = await esbuild.build(optionsFor(request));
@@ -53,7 +53,7 @@ export function bundlerFolders(
 
 function optionsFor(request: BuildRequest): BuildOptions & { write: false; metafile: true } {
   return {
-    // The plugin supplies the real name, in which esbuild would read a `*` as a wildcard.
+    // The plugin supplies the real name, because esbuild would treat a `*` in it as a wildcard.
     entryPoints: ['entry'],
     bundle: true,
     write: false,
@@ -62,7 +62,7 @@ function optionsFor(request: BuildRequest): BuildOptions & { write: false; metaf
     format: 'iife',
     globalName: EXPORTS_NAME,
     target: 'es2022',
-    // This turns `**` into Math.pow, whose replacement gives the same result on every version of Node.
+    // This turns `**` into Math.pow, which we replace so that every version of Node gives the same result.
     supported: { 'exponent-operator': false },
     platform: 'neutral',
     charset: 'ascii',

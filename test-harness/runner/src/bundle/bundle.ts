@@ -22,7 +22,7 @@ import { dependencyFolder } from '../repo.ts';
 
 /** The wall-time limit of one build, in ms. A typical build takes 100 ms. */
 const BUILD_WALL_MS = 10_000;
-/** A retry gets this many times as long. */
+/** A retry multiplies the time limit by this factor. */
 const RETRY_FACTOR = 3;
 /** The CPU limit of one child. */
 const BUILD_CPU_SECONDS = 20;
@@ -156,7 +156,7 @@ function noEntry(sources: Sources, entry: string): BuildOutcome {
   };
 }
 
-/** Describes what a submission contains instead of its entry file. */
+/** Describes what a submission contains when its entry file is missing. */
 function whatElse(paths: readonly string[], entry: string): string {
   const below = paths.filter((path) => path.endsWith(`/${entry}`)).map((path) => show(path));
   if (below.length > 0) return `there is ${below.slice(0, 3).join(' and ')}`;
@@ -191,7 +191,7 @@ function absolutePath(path: string, { root, libraries }: Sources): string {
   return join(root, path);
 }
 
-/** Split in two, or tools would treat it as this file's own source map comment. */
+/** This string is split in two so that tools don't mistake it for this file's own source map comment. */
 const MAP_COMMENT = `//# ${'sourceMappingURL'}=`;
 
 /**

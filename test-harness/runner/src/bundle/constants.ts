@@ -2,9 +2,9 @@ import { parse } from 'acorn';
 import type { AnyNode, CallExpression } from 'acorn';
 import { full } from 'acorn-walk';
 
-/** Smaller numbers are everywhere in code, and ordinary worlds already pass them. */
+/** Smaller numbers appear everywhere in code, and ordinary runs already exceed them. */
 const SMALLEST = 4;
-/** A search can't aim at more numbers than this in useful time. */
+/** A search doesn't have time to target more numbers than this. */
 const MOST = 200;
 
 const OPERATORS: Readonly<Record<string, (a: number, b: number) => number>> = {
@@ -16,9 +16,9 @@ const OPERATORS: Readonly<Record<string, (a: number, b: number) => number>> = {
 };
 
 /**
- * Collects the whole numbers at which a bundle's behavior may change, in ascending order. These are its literals, its
- * constant expressions such as `64 * KIB`, and the first number that overflows a padded name: 1000 for `padStart(3)`.
- * Code that can't be parsed has none.
+ * Collects the integers at which a bundle's behavior may change, in ascending order. They come from its literals and
+ * from constant expressions such as `64 * KIB`. A call like `padStart(3)` adds 1000, the first number that doesn't
+ * fit. The result is empty if the code can't be parsed.
  */
 export function constantsOf(js: string): number[] {
   const values = new Map<AnyNode | null | undefined, number>();

@@ -19,7 +19,9 @@ export type Inspection =
   | { readonly call?: ForbiddenCall }
   | { readonly errors: readonly { readonly text: string; readonly location: Partial<Location> | null }[] };
 
-/** A source without a match can't contain a forbidden call, so most sources needn't be parsed. */
+/**
+ * A source that doesn't match this pattern can't contain a forbidden call, so most sources don't need to be parsed.
+ */
 const SUSPECT = /import\s*[(./]|require|\\u/;
 
 /** A marker name for `require`. esbuild substitutes it only where the module has no variable of that name. */

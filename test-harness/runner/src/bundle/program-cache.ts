@@ -31,7 +31,7 @@ export interface Program {
  * processes at once.
  */
 export async function bundleOf(program: Program): Promise<string> {
-  // The key covers everything besides the sources that affects the output.
+  // The key covers everything that affects the output, except for the sources.
   const key = digest(JSON.stringify([program, bundlerVersion()])).slice(0, 16);
   const name = `${program.name}-${key}`;
   const prebuilt = IS_CHECKOUT ? undefined : readIndex(join(PREBUILT_FOLDER, `${name}.json`));
@@ -48,7 +48,7 @@ export interface Built {
 /**
  * Returns the path of a cached bundle, and calls `make` first if one of its sources has changed.
  *
- * @param name must cover everything besides the sources that affects the bundle.
+ * @param name must cover everything that affects the bundle, except for the sources.
  */
 export async function cachedBuild(name: string, make: () => Promise<Built>): Promise<string> {
   const folder = cacheFolderHere();

@@ -19,7 +19,7 @@ export interface FileNames {
 const SUFFIXES = ['', '.ts', '.mts', '.json'];
 const INDEXES = ['index.ts', 'index.mts'];
 
-/** Script files that people may try to import, but that aren't read. */
+/** Matches script files that students may try to import, but that Lockstep doesn't read. */
 const OTHER_SCRIPT = /\.(?:js|mjs|cjs|jsx|tsx|cts)$/;
 
 /**
@@ -28,7 +28,7 @@ const OTHER_SCRIPT = /\.(?:js|mjs|cjs|jsx|tsx|cts)$/;
  */
 export function resolveImport(specifier: string, importer: string, files: FileNames): Resolution {
   if (specifier === '@lockstep/api') return { to: 'api' };
-  // This module has only types, and is imported for the compiler's sake.
+  // This module contains only types, so the import matters only to the compiler.
   if (specifier === '@lockstep/api/globals') return { to: 'nothing' };
   const library = files.library(specifier);
   if (library !== undefined) return { to: 'file', path: library };

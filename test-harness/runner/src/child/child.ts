@@ -99,7 +99,7 @@ interface LoadedCode {
   readonly references: Layers;
 }
 
-/** The code of the previous request. The next one often has the same code, which V8 has already optimized. */
+/** The code from the previous request. The next request often uses the same code, and V8 has already optimized it. */
 let known: ReadonlyMap<string, Implementation> = new Map();
 
 /** Collects coverage of the implementation, but not of its lower layers. */

@@ -1,13 +1,13 @@
 import { withoutMessageText, type TraceEvent } from '@lockstep/simulator/trace';
 
-/** The most trace text that is sent to the parent. No ordinary run produces this much. */
+/** The maximum number of characters of a trace to send to the parent. No ordinary run produces this much. */
 const MAX_CHARS = 32 * 2 ** 20;
 /** The size of an event apart from its text and phrase. */
 const FRAME_CHARS = 120;
 
 /**
- * Returns the end of a trace, as much as fits in `maxChars`. Code that never stops can produce any amount. Messages
- * lose their text, which the parent restores from their phrases.
+ * Returns as much of the end of a trace as fits in `maxChars`, since an endless loop can produce a trace of any size.
+ * The text of each message is dropped, and the parent rebuilds it from the phrase.
  */
 export function lastEvents(trace: readonly TraceEvent[], maxChars = MAX_CHARS): readonly TraceEvent[] {
   const kept: TraceEvent[] = [];

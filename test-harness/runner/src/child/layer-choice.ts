@@ -8,15 +8,19 @@ const PROBE_EVENTS = 500;
 
 /** The choice of layers for one run. It has two steps because runs are asynchronous in Node but not in a browser. */
 export interface LayerChoice {
-  /** If present, first run the test with these options and ignore the result. That shows what the layers offer. */
+  /**
+   * If present, first run the test with these options and ignore the result. That run reveals which methods the
+   * layers implement.
+   */
   readonly probe: { readonly layers: Layers; readonly maxEvents: number } | undefined;
   /** The layers for the real run. */
   readonly chosen: () => Layers;
 }
 
 /**
- * Chooses the layers for one run. If the test needs optional methods that a student's own layer lacks, the layer's
- * reference takes its place, so the student loses no points for something that the other lab didn't require.
+ * Chooses the layers for one run. If the test needs optional methods that the student's own layer lacks, the
+ * reference layer is used instead. That way, students don't lose points for something that the other lab didn't
+ * require.
  */
 export function chooseLayers(
   lab: Pick<Lab, 'parts' | 'searched'>,

@@ -8,10 +8,10 @@ const processorTime = process.cpuUsage.bind(process);
 const memoryUsage = process.memoryUsage.bind(process);
 const nowMs = performance.now.bind(performance);
 
-/** Starting the timeout costs half a millisecond, so slices are batched for this fraction of the limit. */
+/** Starting a timeout takes half a millisecond, so slices share one timeout for up to this fraction of the limit. */
 const SHARE = 0.1;
 
-/** The heap limit in bytes. `node:v8` knows it too, but loading that would add a tenth to the start-up time. */
+/** The heap limit in bytes. `node:v8` also reports it, but loading that module would slow start-up by 10%. */
 const HEAP_LIMIT = Number(/--max-old-space-size=(\d+)/.exec(process.execArgv.join(' '))?.[1]) * 2 ** 20;
 
 const SLICE_NAME = '__lockstepSlice';

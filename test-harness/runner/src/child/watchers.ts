@@ -38,7 +38,7 @@ export class LoopFinder {
   }
 }
 
-/** Records which places a run executes. The code must be instrumented by `instrumentCoverage`. */
+/** Records which statements and expressions a run executes. The code must be instrumented by `instrumentCoverage`. */
 export class CoverageRecorder {
   // Typed arrays are slow to write once the prototypes are frozen.
   readonly #isExecuted = new DataView(new ArrayBuffer(MAX_PLACES));
@@ -84,7 +84,7 @@ export class DebuggerStop {
   readonly #at: StopAt;
   readonly #isTimed: boolean;
   #isDone = false;
-  /** The event to stop in is running now. */
+  /** True while the event that the debugger should stop in is running. */
   #isDue = false;
 
   constructor(at: StopAt) {
@@ -93,8 +93,8 @@ export class DebuggerStop {
   }
 
   /**
-   * Waits for a debugger to attach. The port opens only now, because an editor that attached earlier would send its
-   * ready signal before anything waits for it.
+   * Waits for a debugger to attach. We don't open the port earlier, because we would miss the ready signal of an
+   * editor that attached too soon.
    */
   async ready(): Promise<void> {
     const inspector = await import('node:inspector');

@@ -31,8 +31,8 @@ type Evaluate = (globalObject: object | undefined, ...own: readonly unknown[]) =
 
 /**
  * SES puts a scope object between the code and its global object. By default that object inherits `toString` and
- * similar methods, so code could assign to them like variables, and all nodes would see the values. If we pass module
- * lexicals, even none, the scope object inherits nothing.
+ * similar methods, so code could assign to them like variables, and all nodes would see the values. Passing module
+ * lexicals, even an empty set, gives the scope object no prototype.
  */
 const EVALUATION = { __rejectSomeDirectEvalExpressions__: false, __moduleShimLexicals__: {} };
 
@@ -91,9 +91,8 @@ export function makeImplementation(bundle: Bundle, options: LoadOptions): Implem
 }
 
 /**
- * Returns the per-node globals that the code needs, since each boot makes only those. A node's `Math` differs from
- * the shared one only in `random`, and V8 inlines only the shared one's functions. So `Math.max` and the like don't
- * count.
+ * Returns the per-node globals that the code uses, so that each boot creates only those. Calls like `Math.max` don't
+ * count. A node's `Math` differs from the shared `Math` only in `random`, and V8 inlines only the shared functions.
  */
 function neededOf(names: readonly OwnGlobal[], text: string, sharedMath: object): readonly OwnGlobal[] {
   const rest = text.replace(/\bMath\.([\w$\\]+)/g, (use, member: string) =>
@@ -155,7 +154,7 @@ function hardenApi(namespace: object, sharedError: object): object {
 function hardenGlobals(shared: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
   for (const { prototype } of [AbortController, AbortSignal, TextEncoder, TextDecoder])
     enableMethods(prototype);
-  // Only a getter returns it, and hardening doesn't call getters.
+  // `AbortSignal` is reachable only through a getter, and hardening doesn't call getters.
   harden(AbortSignal);
   return harden(shared);
 }

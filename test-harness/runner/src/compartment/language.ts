@@ -8,7 +8,7 @@ import { power } from './power.ts';
  * Import this module before SES, which hardens the built-ins that it finds.
  */
 
-/** The names that Node 22, 24 and 26 add to Node 20, grouped by the object that has them. */
+/** The names that Node 22, 24 and 26 have and Node 20 lacks, grouped by the object they belong to. */
 const LATER: Readonly<Record<string, readonly string[]>> = {
   '': ['AsyncDisposableStack', 'DisposableStack', 'Float16Array', 'Iterator', 'SuppressedError', 'Temporal'],
   Array: ['fromAsync'],

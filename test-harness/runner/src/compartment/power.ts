@@ -1,7 +1,7 @@
 /*
  * Computes `x ** y` with the same last bit on every engine. The language doesn't specify that bit, and V8 changed it
  * between Node 22 and 24. We compute with pairs of doubles (about 106 bits) and round once, so the result is the
- * nearest double in all but one of many millions of cases.
+ * nearest double except about once in many millions of cases.
  */
 
 /** An unevaluated sum whose second part is less than half a unit in the last place of the first. */
@@ -9,7 +9,7 @@ type Pair = readonly [high: number, low: number];
 
 const SPLITTER = 2 ** 27 + 1;
 const LN2: Pair = [0.6931471805599453, 2.3190468138462996e-17];
-/** An exact result that lies halfway between two doubles has at most this exponent, because 3 ** 34 has 54 bits. */
+/** If an exact result lies halfway between two doubles, its exponent is at most this, because 3 ** 34 has 54 bits. */
 const MAX_MULTIPLIED = 64;
 /** In the range where we use these series, the omitted terms are below 2 ** -80. */
 const LOG_COEFFICIENTS: readonly Pair[] = Array.from({ length: 18 }, (_, n) =>

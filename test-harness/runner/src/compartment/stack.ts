@@ -10,7 +10,7 @@ import type { TextPosition } from './inserted-text.ts';
 const MAX_FRAMES = 12;
 /** A stack starts with the error's message. If the message is longer than this, building the stack takes too long. */
 const MAX_MESSAGE = 100_000;
-/** A longer path is cut at the front, which keeps the file name. */
+/** Longer paths are truncated at the front, so that the file name is kept. */
 const MAX_PATH = 200;
 
 /** Maps stack traces of one bundle back to its source files. */

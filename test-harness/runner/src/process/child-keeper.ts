@@ -13,15 +13,15 @@ const DONE: ChildEnd = { exitCode: 0, signal: null, errorText: '' };
 /** A request whose input is built lazily, while the child is starting. */
 export type KeptQuestion = Omit<Question, 'input'> & { readonly input: () => string };
 
-/** A lab's child uses about 100 MB. Shared children end with this process at the latest. */
+/** A lab's child uses about 100 MB. Shared children never outlive this process. */
 const MAX_SHARED = 4;
 
 const forAll = new WaitingChildren(MAX_REQUESTS, MAX_SHARED);
 let shared: WaitingChildren | undefined;
 
 /**
- * Makes all keepers in this process share their idle children, since starting a child dominates a small run. Use it
- * only if all code is trusted, as in tests.
+ * Makes all keepers in this process share their idle children, since starting a child takes most of a small run's
+ * time. Use it only if all code is trusted, as in tests.
  *
  * @returns a function that turns sharing off. Idle children are kept for the next time.
  */

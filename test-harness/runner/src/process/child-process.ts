@@ -68,7 +68,8 @@ let watchesExit = false;
 
 /**
  * A child process that answers requests one at a time. It gets an empty environment, runs outside the user's folders,
- * and has its own process group, which is always killed in the end. Nothing the child does makes a method reject.
+ * and has its own process group, which is always killed in the end. The methods never reject, no matter what the
+ * child does.
  */
 export class Child {
   readonly #process: ChildProcess;
@@ -244,7 +245,7 @@ function readStatus([exitCode, signal]: Status, walls: readonly OsWall[]): Statu
 }
 
 function killGroup(child: ChildProcess): void {
-  // Once a child is gone, its id may belong to another program.
+  // Once a child has exited, another program may reuse its pid.
   if (!alive.has(child)) return;
   try {
     system.end(child);
@@ -267,7 +268,7 @@ function readLines(
     for (let end = rest.indexOf(10); end !== -1; end = rest.indexOf(10)) {
       parts.push(rest.subarray(0, end));
       const whole = Buffer.concat(parts);
-      // Release the chunks now, so that a long line isn't held in memory once more.
+      // Release the chunks now, so that we don't hold an extra copy of a long line.
       parts = [];
       size = 0;
       on.line(whole.toString('utf8'));

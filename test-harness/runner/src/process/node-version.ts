@@ -20,8 +20,8 @@ export const PERMISSION_FLAG = process.allowedNodeEnvironmentFlags.has('--permis
 export const RESERVED_MB = NODE_MAJOR >= 24 ? 512 : 0;
 
 /**
- * V8 flags for two children that warm up side by side, with no spare core for the optimizing compiler. Less inlining
- * makes one seed of a suite 5 to 15 % faster, and twelve seeds no slower.
+ * V8 flags tuned for two children that warm up at the same time, with no spare core for the optimizing compiler. With
+ * less inlining, a suite runs 5 to 15% faster for one seed, and no slower for twelve.
  *
  * The other flags stop Node 20 from optimizing code that rarely runs. Later versions have more compiler tiers and
  * don't need them.
@@ -34,8 +34,8 @@ export const WARM_UP_FLAGS: readonly string[] = [
 ];
 
 /**
- * Returns the flags that let a child read these paths under the permission model. Node reads the first `*` in a path as
- * a wildcard for the whole rest, and version 20 crashes if two paths share it, so such paths are merged.
+ * Returns the flags that let a child read these paths under the permission model. Node treats the first `*` in a path
+ * as a wildcard for the rest of the path. Node 20 crashes if two paths are the same up to that `*`, so we merge them.
  */
 export function readFlags(paths: readonly string[]): string[] {
   return [...new Set(paths.map((path) => `--allow-fs-read=${path.replace(/\*.*/s, '*')}`))];

@@ -48,8 +48,9 @@ const NOBODY = '65534';
 const PROBE_MS = 5000;
 
 /**
- * The cache entry for the layers that worked last time, since testing them means starting Node. If they stop working,
- * children fail to start and the layers are tested again. So a stale entry can never turn a layer off.
+ * The cache entry that lists the layers that worked last time. We cache them because testing a layer means starting
+ * Node. If they stop working, children fail to start and the layers are tested again, so a stale entry can never turn
+ * a layer off.
  */
 export const WORKING_WALLS = 'walls';
 
@@ -180,7 +181,7 @@ function works(walls: readonly OsWall[]): boolean {
   return isRunning && (!walls.includes('other-user') || isOpenToOthers());
 }
 
-/** Reports whether the other user can read the programs that children run. */
+/** Reports whether the sandbox's user can read the programs that children run. */
 function isOpenToOthers(): boolean {
   const open = ['-x', REPO_ROOT, '-a', '-x', cacheFolderHere()];
   const [command = '', ...args] = [...otherUser(), find('test') ?? 'test', ...open];

@@ -12,15 +12,15 @@ import { osWalls, STACK_MB } from './os-walls.ts';
 export type StackEnd = 'thrown' | 'fatal';
 
 /**
- * The stack size that V8 is told in `fatal` mode, in KiB. A call with very many arguments can jump this far past the
- * real stack. The system leaves 128 MiB unmapped below a stack, so the jump can't land in other memory.
+ * The stack size that we report to V8 in `fatal` mode, in KiB. A call with a huge number of arguments can jump this
+ * far past the real stack. The system leaves 128 MiB unmapped below a stack, so the jump can't land in other memory.
  */
 const OVERSIZED_STACK_KB = 4 * STACK_MB * 1024;
 
 /** The stack size at which V8 throws in `thrown` mode, in KiB. */
 const ENGINE_LIMIT_KB = 900;
 
-/** Returns the wanted mode, or `thrown` if this machine can't limit the stack. */
+/** Returns the requested mode, or `thrown` if this machine can't limit the stack. */
 export function stackEndHere(wanted: StackEnd): StackEnd {
   return osWalls().includes('limits') ? wanted : 'thrown';
 }

@@ -6,7 +6,7 @@ import type { LabInfo } from '../lab-info.ts';
 export interface AskedRun {
   readonly test: string;
   readonly seed: string;
-  /** Choices that override the seed's. */
+  /** Choices to use instead of those that the seed would produce. */
   readonly overrides?: Readonly<Record<string, number>>;
   /** Replaces the plan that the test would draw. */
   readonly plan?: unknown;
@@ -14,12 +14,12 @@ export interface AskedRun {
   readonly maxEvents?: number;
 }
 
-/** A list of runs to make, in order, and the code to run. */
+/** A list of runs to execute in order, and the code to test. */
 export interface Job {
   readonly lab: LabInfo;
   readonly implementation: Bundle;
   readonly layers: Readonly<Record<string, Bundle>>;
-  /** The references for layers that use other code; see `Test.asksOfLayers`. */
+  /** The references to fall back on for layers that use other code; see `Test.asksOfLayers`. */
   readonly references?: Readonly<Record<string, Bundle>>;
   /** The absolute paths of extra suite files, such as hidden tests or a student's scenario. */
   readonly suites?: readonly string[];
@@ -27,19 +27,19 @@ export interface Job {
   readonly together?: readonly Pick<LabInfo, 'id' | 'folder'>[];
   readonly runs: readonly AskedRun[];
   /**
-   * Replaces `runs` with a search of at most this many runs. The search varies the worlds that the lab's tests draw,
-   * until a run fails.
+   * Replaces `runs` with a search of at most this many runs. The search varies the tests' random scenarios until a
+   * run fails.
    */
   readonly search?: { readonly seed: string; readonly runs: number };
   /** Stops after the first failing run. */
   readonly untilFailure?: boolean;
   /** Records full traces, for replays and failure files. */
   readonly record?: boolean;
-  /** These runs are known to kill their process, so the first time needn't be confirmed. */
+  /** These runs are known to kill their process, so don't retry them to confirm it. */
   readonly areLost?: boolean;
   /** Reports the loop in which a run hangs. This slows down all loops. */
   readonly tellLoops?: boolean;
-  /** Reports which places of the implementation each run executed; see `unexecutedLines`. */
+  /** Reports which statements and expressions each run executed; see `unexecutedLines`. */
   readonly tellPlaces?: boolean;
   /** Records the value of every choice, for shrinking and exploration. */
   readonly recordChoices?: boolean;
@@ -71,7 +71,10 @@ export interface Limits {
   readonly lostMs: number;
   /** How many runs of one test may kill their process. After that, its other seeds fail without being run. */
   readonly lostRuns: number;
-  /** How many tests may lose runs this way. After that, tests without a single pass fail too. Default: no limit. */
+  /**
+   * How many tests may be cut short this way. After that, tests that haven't passed any run fail too. Default: no
+   * limit.
+   */
   readonly lostTests: number;
   /**
    * The wall-time limit for this job and earlier ones, in ms. After that, all unfinished runs fail. Default: no
@@ -107,7 +110,7 @@ export interface JobOutcome {
   readonly internalError?: string;
   /** The error came from the harness or a suite during a run, so it would happen on any machine. */
   readonly isOfRun?: true;
-  /** The runs with such an error. They have no row. */
+  /** The runs that ended with such an error. They don't get a row. */
   readonly defects?: readonly RunDefect[];
   /** Set if the job had a `search`. */
   readonly search?: Searched;
@@ -115,7 +118,7 @@ export interface JobOutcome {
 
 /** The outcome of a search. */
 export interface Searched {
-  /** The number of runs made. */
+  /** The number of runs that the search executed. */
   readonly runs: number;
   /** The run that failed, if any. */
   readonly found?: {

@@ -16,7 +16,7 @@ export interface CodeRequest {
   readonly map: string;
 }
 
-/** A request to make runs. */
+/** A request to execute runs. */
 export interface RunRequest {
   readonly kind: 'run';
   readonly token: string;
@@ -25,7 +25,7 @@ export interface RunRequest {
   readonly implementation: CodeRequest;
   readonly layers: Readonly<Record<string, CodeRequest>>;
   readonly references: Readonly<Record<string, CodeRequest>>;
-  /** All the code is references, so each module is evaluated only once for all boots. */
+  /** True if all the code is reference code. Each module is then evaluated only once, and shared by all boots. */
   readonly isOneForAll: boolean;
   /** Asks the child to send its compiled code first. */
   readonly sendsCompiled: boolean;

@@ -34,7 +34,7 @@ export interface Attempt {
     | undefined;
   /** The child finished every run. */
   readonly isComplete: boolean;
-  /** The child reported any progress at all. */
+  /** True if the child reported any progress. */
   readonly hasBegun: boolean;
   readonly end: ChildEnd;
   /** The heap available to the code, not counting the extra space for a recording. */
@@ -61,7 +61,7 @@ export interface AttemptOptions extends RunJobOptions {
 }
 
 /**
- * Makes some of the job's runs in one child.
+ * Executes some of the job's runs in one child.
  *
  * @param runs indexes into the job's runs.
  * @param onRow called with the index and the row of each finished run.
@@ -246,14 +246,14 @@ export async function codeOf(job: Job): Promise<JobCode> {
     implementation: instrumentCoverage === undefined ? own : { ...own, js: instrumentCoverage(own.js).js },
     layers: await requests(job.layers),
     references: await requests(job.references),
-    // Coverage of a module's top level needs a fresh instance for each boot. A search doesn't count it.
+    // Coverage of a module's top-level code needs a fresh instance for each boot. A search ignores that code.
     isOneForAll: isUninstrumented && (!hasCoverage || job.explore === true) && isAllOurs(job),
   };
 }
 
 /**
  * Reports whether servers may share one instance of the code. Untrusted code could modify shared objects, such as the
- * class of an argument. So if there is any, even references are evaluated for each boot.
+ * class of an argument. So if the job has any untrusted code, even the references are evaluated again for each boot.
  */
 function isAllOurs({ implementation, layers, references = {} }: Job): boolean {
   const all = [implementation, ...Object.values(layers), ...Object.values(references)];

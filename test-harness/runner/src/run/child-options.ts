@@ -54,7 +54,7 @@ export function nodeFlags(
     stackFlag(stackEnd ?? 'thrown'),
     `--max-old-space-size=${heapMb}`,
     '--max-semi-space-size=16',
-    // Most garbage dies with its run, so collecting earlier would be wasted work.
+    // Most objects become garbage when their run ends, so collecting earlier would be wasted work.
     `--initial-old-space-size=${Math.min(INITIAL_HEAP_MB, Math.floor(heapMb / 4))}`,
     ...WARM_UP_FLAGS,
     '--disable-proto=delete',

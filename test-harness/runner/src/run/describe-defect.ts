@@ -20,7 +20,7 @@ export async function describeDefects(
   thrown: readonly (readonly [run: number, text: string])[],
 ): Promise<DescribedDefect[]> {
   const { suites = [] } = job;
-  // Users can fix their own suites, so it's worth a second to find the source line.
+  // Users can fix their own suites, so it's worth spending a second to find the source line.
   const toSources =
     suites.length === 0 || thrown.length === 0
       ? unchanged

@@ -14,7 +14,8 @@ const DESCRIBE_WALL_MS = 20_000;
 
 /**
  * Finds all labs, in the order of the course. Every folder `labs/<id>` with a `lab.ts` is a lab; there is no list. A
- * students' edition may hold parts of other labs for its suites. Those have no handout, and are skipped.
+ * student edition may include parts of other labs that its suites need. Those labs have no handout, so they are
+ * skipped.
  *
  * @param wanted finds only this lab and its lower layers, or nothing if there is no such lab.
  */

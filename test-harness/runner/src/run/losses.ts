@@ -4,21 +4,21 @@ import { MEMORY_PROPERTY } from './lost-run.ts';
 import type { RunFailure } from './failed-row.ts';
 import { broken } from './words.ts';
 
-/** Once this many tests have had a confirmed loss, later losses are accepted without a retry. */
+/** Once this many tests have killed their child again on a retry, further crashes are accepted without a retry. */
 const CONFIRMED_AFTER_TESTS = 3;
 /** The default for `Limits.lostRuns`. */
 const DEFAULT_LOST_RUNS = 3;
 /** The default for `Limits.lostMs`. */
 const DEFAULT_LOST_MS = 180_000;
 
-/** Tracks a job's lost runs, which killed their child, and decides which other runs to skip. */
+/** Tracks a job's lost runs (runs that killed their child process), and decides which other runs to skip. */
 export class Losses {
   readonly #limits: NonNullable<Job['limits']>;
   readonly #areKnownLost: boolean;
   /** The lost runs of each test. */
   readonly #rows = new Map<string, Row[]>();
   readonly #passedTests = new Set<string>();
-  /** The tests with a run that was lost again when retried alone. */
+  /** The tests that had a run kill its child again when it was retried alone. */
   readonly #confirmedTests = new Set<string>();
   /** The wall time that lost runs took. */
   wallMs = 0;
@@ -40,18 +40,19 @@ export class Losses {
     this.#rows.set(row.test, [...(this.#rows.get(row.test) ?? []), row]);
   }
 
-  /** Records that a run of this test was lost again when retried alone. */
+  /** Records that a run of this test killed its child again when it was retried alone. */
   confirm(test: string): void {
     this.#confirmedTests.add(test);
   }
 
-  /** True once losses no longer need a retry. */
+  /** True once lost runs no longer need to be retried. */
   get areConfirmed(): boolean {
     return this.#areKnownLost || this.#confirmedTests.size >= CONFIRMED_AFTER_TESTS;
   }
 
   /**
-   * True if a run ran out of memory. Others may then only seem to hang, since slower machines fill the heap later.
+   * True if a run ran out of memory. Other runs that seem to hang may then have the same cause, since a slow machine
+   * takes longer to fill the heap.
    */
   get fillMemory(): boolean {
     return this.#all.some(({ verdict }) => verdict.status === 'fail' && verdict.property === MEMORY_PROPERTY);
@@ -62,8 +63,9 @@ export class Losses {
   }
 
   /**
-   * Returns the failure to record for a run that should be skipped. Once several runs of a test are lost, its other
-   * seeds aren't worth a process each. If lost runs have wasted too much time, all remaining runs are skipped.
+   * Returns the failure to record for a run that should be skipped. Once several runs of a test have killed their
+   * child, we don't start a new process for each remaining seed. If lost runs have wasted too much time, all
+   * remaining runs are skipped.
    */
   skipReason(test: string): RunFailure | undefined {
     const { lostMs = DEFAULT_LOST_MS, lostRuns = DEFAULT_LOST_RUNS, lostTests = Infinity } = this.#limits;

@@ -16,7 +16,7 @@ export function canBeRetraced({ verdict, traceHash, notRun }: Row): boolean {
   return verdict.kind === 'hang' || verdict.property === STACK_PROPERTY;
 }
 
-/** Works out why a child died from how it ended. */
+/** Works out why a child died, based on how it exited. */
 export function describeExit(end: ChildEnd, heapMb: number): RunFailure {
   const { killed, signal, exitCode, errorText } = end;
   if (killed === 'silence' || killed === 'wall-time') {

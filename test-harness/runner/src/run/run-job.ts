@@ -11,14 +11,16 @@ import { broken } from './words.ts';
 
 /** A lost run is retried alone with this many times the slice limit. */
 const RETRY_FACTOR = 10;
-/** A run that may be about to run out of memory gets this much more again, so that the real cause is reported. */
+/**
+ * If a run may be about to run out of memory, its limit is also multiplied by this, so that we report the real cause.
+ */
 const MEMORY_RETRY_FACTOR = 4;
 /** The job gives up after this many children in a row die before their first run. */
 const MAX_INFRASTRUCTURE_FAILURES = 3;
 
 /**
- * Makes a job's runs in order in a child process. A run that kills its child still gets a row, and the remaining runs
- * continue in a new child.
+ * Executes a job's runs in order in a child process. A run that kills its child still gets a row, and the remaining
+ * runs continue in a new child.
  *
  * @param onRow called with each row as soon as it's known.
  */
@@ -45,13 +47,13 @@ interface AttemptChanges {
   readonly stackEnd?: StackEnd;
   /** Records the runs even if the job doesn't ask for that. */
   readonly record?: true;
-  /** Receives the rows instead of the job. */
+  /** If set, the rows go to this callback instead of the job. */
   readonly onRow?: (run: number, row: Row) => void;
 }
 
 /**
- * Runs a job in rounds. In each round, a child makes the runs that have no row yet. If the child dies, its current
- * run is retried alone, unless enough other losses are already confirmed. Then the next round starts.
+ * Runs a job in rounds. In each round, a child executes the runs that have no row yet. If the child dies, its current
+ * run is retried alone, unless enough other crashes have already been confirmed. Then the next round starts.
  */
 class JobDriver {
   readonly #job: Job;
@@ -158,8 +160,8 @@ class JobDriver {
   }
 
   /**
-   * Handles a run whose child died. The cause may be state from earlier runs, or an outside kill: a machine that is
-   * short of memory may kill any process.
+   * Handles a run whose child died. The run may not be at fault: earlier runs may have left bad state, or the machine
+   * may have killed the process to free memory.
    */
   async #judgeExit(run: number, death: Attempt): Promise<void> {
     if (death.end.killed === 'aborted') return;
@@ -174,9 +176,9 @@ class JobDriver {
   }
 
   /**
-   * Retries a run in its own child with ten times the limit. If it hangs again and got its full CPU time, it's lost.
-   * Otherwise it gets one more try with a still higher limit. That result is final, since the code may just be
-   * waiting.
+   * Retries a run in its own child with ten times the limit. If it times out again after getting its full CPU time,
+   * it counts as a hang. Otherwise it gets one more try with an even higher limit. That result is final, since the
+   * code may just be waiting.
    *
    * @param made an attempt that already had ten times the limit.
    */
@@ -198,9 +200,9 @@ class JobDriver {
   }
 
   /**
-   * Locates an apparent stack overflow. A process that dies of one can't report where, so this reruns it with
-   * overflows thrown as errors. That works unless the submission catches the error. Any other result of the rerun is
-   * ignored.
+   * Locates an apparent stack overflow. A process that dies of an overflow can't report where it happened, so we
+   * repeat the run with overflows thrown as errors. That works unless the submission catches the error. Any other
+   * result of the rerun is ignored.
    */
   async #seeOverflow(run: number): Promise<void> {
     const rows: Row[] = [];
@@ -222,7 +224,7 @@ class JobDriver {
     this.#take(run, row);
   }
 
-  /** Fails a run without making it, if it isn't worth making. */
+  /** Marks a run as failed without executing it, if there is a reason to skip it. */
   #skipIfPointless(run: number): void {
     const asked = this.#job.runs[run];
     if (asked === undefined) return;

@@ -5,13 +5,13 @@ import { ChildKeeper } from '../process/child-keeper.ts';
 import type { AskedRun, Job, JobOutcome, Limits, Row, RunDefect, Searched } from '../protocol/job.ts';
 import type { RunJobOptions } from './attempt.ts';
 
-/** The function that makes a search's runs. */
+/** The function that executes a search's runs. */
 type RunJob = (job: Job, onRow: (row: Row) => void, options: RunJobOptions) => Promise<JobOutcome>;
 
 /** A job without its runs. */
 type Base = Omit<Job, 'runs' | 'search'>;
 
-/** A search continues after lost runs, and judges each one separately. */
+/** A search keeps going after a run kills its child, and judges each such run separately. */
 const EACH_COUNTS: Partial<Limits> = {
   lostRuns: Number.MAX_SAFE_INTEGER,
   lostMs: Number.MAX_SAFE_INTEGER,
@@ -38,7 +38,7 @@ export interface CodeSearch extends Omit<SearchOptions<Row>, 'tests' | 'run' | '
 }
 
 /**
- * Searches a lab's random worlds for one in which this code fails.
+ * Searches a lab's random scenarios for one that makes this code fail.
  *
  * @throws on an internal error of the runner.
  */
@@ -48,7 +48,7 @@ export async function searchCode(
   runJob: RunJob,
 ): Promise<SearchReport<Row> & { readonly defects: readonly RunDefect[] }> {
   const { jobs = 1, keeper, signal, isOver } = options;
-  // Only a search needs the parser, so load it late.
+  // Only a search needs the parser, so load it on demand.
   const { constantsOf } = await import('../bundle/constants.ts');
   const keepers = keeper === undefined ? Array.from({ length: jobs }, () => new ChildKeeper()) : [keeper];
   const runs = new SearchRuns(base, options, (job, onRow, child) =>
@@ -127,7 +127,7 @@ class SearchRuns {
     options: CodeSearch,
     run: (job: Job, onRow: (row: Row) => void, keeper: ChildKeeper) => Promise<JobOutcome>,
   ) {
-    // If any violation ends the search, the runs after it can be skipped.
+    // If any kind of violation ends the search, we can skip the runs after the first failure.
     const untilFailure = options.isWanted === undefined;
     const limits = { ...base.limits, ...EACH_COUNTS };
     this.#base = { ...base, untilFailure, explore: true, tellPlaces: true, limits };
@@ -174,7 +174,7 @@ class SearchRuns {
       this.defects.push(...defects);
       return [undefined];
     }
-    // With rows missing in the middle, they can't be matched to their runs. So repeat the runs one by one.
+    // If rows are missing in the middle, we can't match the rest to their runs, so repeat the runs one by one.
     const alone: (Row | undefined)[] = [];
     for (const run of runs) alone.push(...(await this.#make([run], keeper, () => undefined)));
     return alone;

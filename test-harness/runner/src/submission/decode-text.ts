@@ -65,7 +65,7 @@ function decodeLegacy(bytes: Uint8Array): DecodedText {
   return { ok: false, line, reason: `is not UTF-8 text${which}; ${REMEDY}` };
 }
 
-/** Quotes the first word on which the readings differ, once for each reading. */
+/** Finds the first word that the encodings decode differently, and quotes each version of it. */
 function wordsApart(readings: readonly Reading[]): string[] {
   const words = readings.map(({ text }) => text.split(/[\x00-\x20]+/));
   const [first = []] = words;

@@ -27,7 +27,8 @@ import {
 export interface IngestOptions {
   /**
    * The files belong to the current user, so hard links are allowed, and the folder itself may be a symbolic link.
-   * Package stores and backups use hard links. In a student's submission, one could point to another student's file.
+   * Package stores and backups use hard links. In a student's submission, a link could point to another student's
+   * file.
    */
   readonly isOwn?: boolean;
 }

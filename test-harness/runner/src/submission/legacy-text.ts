@@ -70,8 +70,9 @@ const CODE_PAGES: readonly CodePage[] = [
 ];
 
 /**
- * Returns the distinct plausible decodings. Those in a single language win. Otherwise each word may be in a different
- * language, as in a list of names. The encoding is known only if there is exactly one result.
+ * Returns the distinct plausible decodings. Decodings whose words are all in one language are preferred. Failing
+ * that, each word may be in a different language, as in a list of names. The encoding is known only if there is
+ * exactly one result.
  */
 export function legacyReadings(bytes: Uint8Array): Reading[] {
   // One character for each byte. TextDecoder's "latin1" is really windows-1252.
@@ -101,7 +102,7 @@ function foreignWords(text: string): string[] {
   return words.filter((word) => /[^\x00-\x7f]/.test(word));
 }
 
-/** Matches a capital after a lower-case letter, where one of them is non-ASCII, as in `JosÈ`. */
+/** Matches a capital letter after a lower-case letter, where one of them is non-ASCII, as in `JosÈ`. */
 const ODD_CAPITAL = /\p{Ll}(?![A-Z])\p{Lu}|(?![a-z])\p{Ll}\p{Lu}/u;
 
 function isOf(language: string | RegExp, word: string): boolean {

@@ -17,7 +17,7 @@ const bugSchema = z.strictObject({
   title: z.string().min(1),
   /** The properties that the bug may break. A correct variant of the reference leaves this out. */
   breaks: z.array(z.string().min(1)).min(1).default([]),
-  /** The mistake that people make, and its effect. */
+  /** The mistake that this bug imitates, and its effect. */
   why: z.string().min(1),
   /** The id of the lower layer whose reference the bug changes. Default: the lab's own reference. */
   layer: z.string().min(1).optional(),

@@ -41,7 +41,9 @@ export interface Sources {
   readonly name: string;
   /** Absolute path of the folder or archive. */
   readonly root: string;
-  /** Contents by path. Paths use `/` and Unicode NFC. A folder that wraps everything is stripped. */
+  /**
+   * Contents by path. Paths use `/` and Unicode NFC. If all files are in one top-level folder, its name is removed.
+   */
   readonly files: ReadonlyMap<string, string>;
   /** Files that exist but weren't read, each with the reason. It's reported only if the file is imported. */
   readonly unread: ReadonlyMap<string, string>;
@@ -190,7 +192,7 @@ export class SourceCollector {
   }
 
   /**
-   * Returns the collected sources, stripping a folder that wraps everything.
+   * Returns the collected sources, without the top-level folder if there is only one.
    *
    * @throws {@link Refusal} if a file lies below a link. Unpacking such an archive would write outside its folder.
    */

@@ -93,7 +93,8 @@ async function runOne(
 ): Promise<void> {
   const runs = seeds.map((seed) => ({ test: test.id, seed }));
   const outcome = await runJob({ lab, ...bundles, runs }, () => undefined, { keeper });
-  // The reference has to reach avoidable situations too, or nothing would show that the test works.
+  // The reference must also reach the situations that other solutions may avoid, or we wouldn't know that the test
+  // works.
   const complaint = judge(lab, test, outcome, isReference ? [] : test.avoidable);
   if (complaint !== undefined) throw new SuiteFailure(complaint);
 }
@@ -108,7 +109,7 @@ class SuiteFailure extends Error {
   }
 }
 
-/** Explains why a test's runs don't amount to a pass. Returns `undefined` if they do. */
+/** Explains why a test's runs don't count as a pass. Returns `undefined` if they do. */
 export function judge(
   lab: LabInfo,
   test: TestInfo,

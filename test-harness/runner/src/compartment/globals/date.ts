@@ -5,8 +5,8 @@
 export const EPOCH_MS = 1_767_225_600_000;
 
 /**
- * The wall clocks of two machines differ by less than this many ms. It's prime, so up to this many servers all get
- * different offsets.
+ * The wall clocks of two machines differ by less than this many ms. The number is prime, so no two of the first 101
+ * servers get the same offset.
  */
 const SPREAD_MS = 101;
 

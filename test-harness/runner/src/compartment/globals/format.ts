@@ -157,7 +157,7 @@ function indexed(value: object): (index: number) => unknown {
   };
 }
 
-/** Takes items from a built-in iterator, up to one more than we show. */
+/** Takes items from a built-in iterator. It takes one more than we show, to detect that the list was cut off. */
 function someOf<T>(iterator: Iterable<T>): T[] {
   const items: T[] = [];
   for (const item of iterator) if (items.push(item) > MAX_ITEMS) break;

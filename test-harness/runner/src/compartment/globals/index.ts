@@ -32,7 +32,9 @@ const OWN_GLOBALS = [
 /** The name of a per-node global. */
 export type OwnGlobal = (typeof OWN_GLOBALS)[number];
 
-/** The globals that code under test sees in addition to the language's. `@lockstep/api/globals` declares them. */
+/**
+ * The globals that code under test sees in addition to JavaScript's built-ins. `@lockstep/api/globals` declares them.
+ */
 export interface Globals {
   /** The globals that all nodes share. The caller hardens them. */
   readonly shared: Readonly<Record<string, unknown>>;
