@@ -146,6 +146,7 @@ export class Cluster {
    */
   launch(options: JobOptions, workers: readonly NodeId[], drawn: Readonly<Record<string, number>>): Expected {
     this.stop();
+    const id = `Big_job-${this.#jobs + 1}`;
     const output = outputFolder(this.#jobs + 1);
     this.devices.shared.temporaryPrefix = `${output}/tmp-`;
     // These files belong to another job, whose folder has a similar name.
@@ -153,7 +154,7 @@ export class Cluster {
     const values = Object.entries({ ...drawn, workers: workers.length }).filter(([, value]) => value > 0);
     this.#setting = say('setting', { values: values.map(([name, value]) => `${name}=${value}`) });
     this.#world.note(this.#setting);
-    const expected = this.post({ usesDefaults: true, ...options, job: { output, ...options.job } });
+    const expected = this.post({ usesDefaults: true, ...options, job: { id, output, ...options.job } });
     for (const node of [COORDINATOR, ...workers]) this.restart(node);
     return expected;
   }
@@ -201,6 +202,11 @@ export class Cluster {
     return peaks.sort((a, b) => b.bytes - a.bytes)[0];
   }
 
+  /** The attempts that the coordinator has started in both phases. */
+  get attempts(): number {
+    return (this.progress?.map.attempts ?? 0) + (this.progress?.reduce.attempts ?? 0);
+  }
+
   get isOver(): boolean {
     const state = this.progress?.state;
     return state === 'succeeded' || state === 'failed';
@@ -224,11 +230,19 @@ export class Cluster {
     return tookMs;
   }
 
-  /** Waits until the job has succeeded. Unlike {@link succeed}, it polls rarely and doesn't wait for the workers. */
-  async succeedEventually(withinMs: number): Promise<void> {
-    const lead = { kind: 'stall', sinceMs: this.#world.now } as const;
-    await this.poll(() => false, withinMs);
-    if (!this.isOver) this.#world.fail({ lead, ...this.#late(withinMs) });
+  /**
+   * Waits until the job has succeeded. Unlike {@link succeed}, it polls rarely and doesn't wait for the workers.
+   *
+   * The time counts from `sinceMs`, which is now by default. After `mostAttempts`, the job counts as stuck in a loop,
+   * because such a loop would take minutes of real time to reach the deadline.
+   */
+  async succeedEventually(
+    withinMs: number,
+    { sinceMs = this.#world.now, mostAttempts = Infinity } = {},
+  ): Promise<void> {
+    await this.poll(() => this.attempts > mostAttempts, sinceMs + withinMs - this.#world.now);
+    const lead = { kind: 'stall', sinceMs } as const;
+    if (!this.isOver) this.#world.fail({ lead, ...this.#late(this.#world.now - sinceMs) });
     this.#rejectFailure();
   }
 

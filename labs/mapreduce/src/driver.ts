@@ -28,6 +28,8 @@ export class CoordinatorDriver {
     this.#inspect();
     // An exception here is the implementation's crash, or its `NotImplemented`.
     const said = this.#coordinator.progress();
+    // Most events change nothing, and comparing is much cheaper than copying.
+    if (this.progress !== undefined && isSame(said, this.progress)) return;
     let progress: JobProgress;
     try {
       progress = this.#context.copy(said, 'the progress');
@@ -67,6 +69,20 @@ export class CoordinatorDriver {
       );
     }
   }
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** True if a value has the same fields as `known`, in the same order. */
+function isSame(value: unknown, known: unknown): boolean {
+  if (typeof known !== 'object' || known === null) return value === known;
+  if (typeof value !== 'object' || value === null || value.constructor !== known.constructor) return false;
+  const names = Object.keys(known);
+  let count = 0;
+  for (const name in value) {
+    if (name !== names[count++] || !isSame((value as Fields)[name], (known as Fields)[name])) return false;
+  }
+  return count === names.length;
 }
 
 /** Describes a phase's progress. */

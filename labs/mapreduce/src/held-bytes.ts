@@ -19,15 +19,23 @@ export class HeldBytes {
   #sinceWrite = 0;
   #pairs = 0;
   #writes = 0;
+  readonly #peak = { bytes: 0, pairs: 0, path: '', writes: 0 };
+
   /** The most that the worker has held. */
-  peak: Held = { bytes: 0, pairs: 0, path: '', writes: 0 };
+  get peak(): Held {
+    return { ...this.#peak };
+  }
 
   /** Counts a pair that map has emitted. */
   emitted(key: string, value: Json, path: string): void {
-    this.#sinceWrite += key.length + JSON.stringify(value).length;
+    this.#sinceWrite += key.length + (typeof value === 'number' ? `${value}` : JSON.stringify(value)).length;
     this.#pairs++;
-    if (this.#sinceWrite > this.peak.bytes)
-      this.peak = { bytes: this.#sinceWrite, pairs: this.#pairs, path, writes: this.#writes };
+    const peak = this.#peak;
+    if (this.#sinceWrite <= peak.bytes) return;
+    peak.bytes = this.#sinceWrite;
+    peak.pairs = this.#pairs;
+    peak.path = path;
+    peak.writes = this.#writes;
   }
 
   /** Wraps the local store to notice writes. */

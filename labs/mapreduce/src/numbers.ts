@@ -22,7 +22,7 @@ export function stretch(ms: number, timeoutMs: number): number {
 
 /** The most RPCs that the scale tests allow for a number of workers over some time, apart from tasks and fetches. */
 export function steadyCalls(workers: number, ms: number, timeoutMs: number): number {
-  return 200 + Math.ceil((20 * workers * ms) / Math.min(timeoutMs, 1_000));
+  return Math.ceil((20 * workers * ms) / Math.min(timeoutMs, 1_000));
 }
 
 /** The limits on a run of a scale test. They leave room for code that polls ten times a second for an hour. */

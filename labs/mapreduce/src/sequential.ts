@@ -85,6 +85,11 @@ function defaultPartition(key: string, reduceTasks: number): number {
 /** Returns the FNV-1a hash of the UTF-8 bytes, as a signed 32-bit integer. */
 export function hashOf(key: string): number {
   let hash = 0x811c9dc5;
-  for (const byte of new TextEncoder().encode(key)) hash = Math.imul(hash ^ byte, 0x01000193);
+  let ascii = 0;
+  // Encoding is slow, and ASCII doesn't need it.
+  for (; ascii < key.length && key.charCodeAt(ascii) < 0x80; ascii++)
+    hash = Math.imul(hash ^ key.charCodeAt(ascii), 0x01000193);
+  if (ascii === key.length) return hash;
+  for (const byte of new TextEncoder().encode(key.slice(ascii))) hash = Math.imul(hash ^ byte, 0x01000193);
   return hash;
 }

@@ -42,13 +42,7 @@ export class Watch implements Judge<Seen> {
       case 'job-posted':
         return this.#reset();
       case 'mapping':
-        this.mapped.set(`${seen.path} ${seen.line}`, (this.mapped.get(`${seen.path} ${seen.line}`) ?? 0) + 1);
-        this.#called(seen, { node, atMs });
-        this.unfinished.set(`map ${seen.path} ${seen.line}`, { node, atMs, phase: 'map', of: seen.path });
-        this.mapping.add(node);
-        this.mappers.set(node, (this.mappers.get(node) ?? 0) + 1);
-        this.mostMapping = Math.max(this.mostMapping, this.mapping.size);
-        return undefined;
+        return this.#mapping(seen, { node, atMs });
       case 'mapped':
         this.unfinished.delete(`map ${seen.path} ${seen.line}`);
         this.mapping.delete(node);
@@ -71,10 +65,17 @@ export class Watch implements Judge<Seen> {
     }
   }
 
-  #called({ path, line }: Mapping, call: MapCall): void {
-    const first = this.#first.get(`${path} ${line}`);
-    if (first === undefined) this.#first.set(`${path} ${line}`, call);
+  #mapping({ path, line }: Mapping, call: MapCall): undefined {
+    const { node, atMs } = call;
+    const record = `${path} ${line}`;
+    const first = this.#first.get(record);
+    if (first === undefined) this.#first.set(record, call);
     else this.again ??= { path, first, second: call };
+    this.mapped.set(record, first === undefined ? 1 : (this.mapped.get(record) ?? 0) + 1);
+    this.unfinished.set(`map ${record}`, { node, atMs, phase: 'map', of: path });
+    this.mapping.add(node);
+    this.mappers.set(node, (this.mappers.get(node) ?? 0) + 1);
+    this.mostMapping = Math.max(this.mostMapping, this.mapping.size);
   }
 
   /** The total number of map calls. */

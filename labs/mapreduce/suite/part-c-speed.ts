@@ -124,6 +124,7 @@ const spills = defineTest<Cluster, Input[]>({
     'must spill sorted runs to disk before it holds several times the limit. Reduce must merge the runs ' +
     'block by block, and a key may span several runs and blocks.',
   points: 2,
+  replacedBy: 'mapreduce/C/scale-jobs',
   servers: 2,
   network: reliable,
   situations: { 'the job was done': 'always' },

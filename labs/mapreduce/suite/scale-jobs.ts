@@ -5,10 +5,11 @@ import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { AppName } from '../src/apps.ts';
 import { COORDINATOR } from '../src/boot.ts';
 import type { Cluster, Expected } from '../src/cluster.ts';
+import { BLOCK_BYTES } from '../src/file-stores.ts';
 import * as N from '../src/numbers.ts';
 import { checkFailure } from './costs.ts';
 import { reliable } from './networks.ts';
-import { buildJob, drawSizedJobs } from './sized-jobs.ts';
+import { buildJob, drawSizedJobs, lastKeyOf } from './sized-jobs.ts';
 import type { BuiltJob, SizedJob } from './sized-jobs.ts';
 
 const MOST_WORKERS = 12;
@@ -45,6 +46,9 @@ const TASK_MS = 50;
 const FAILED_ATTEMPT_MS = 1_000;
 const KILOBYTE_MS = 20;
 
+/** A job is stuck in a loop if it needs this many times the expected attempts. */
+const MOST_REPEATS = 10;
+
 /** How much later than two timeouts a coordinator may notice that a worker is silent. */
 const SWEEP_MS = 600;
 
@@ -54,9 +58,9 @@ function checkEqual(cluster: Cluster, name: string, value: number | undefined, w
 
 async function playSized(cluster: Cluster, drawn: SizedJob): Promise<void> {
   const { world, devices } = cluster;
-  const { workerTimeoutMs } = drawn.style;
+  const { workerTimeoutMs, trouble, fills } = drawn.style;
   const built = buildJob(drawn);
-  const { options, pairBytes, failures } = built;
+  const { options, pairBytes, failures, badRecords, badKeys } = built;
   const nodes = cluster.workers.slice(0, drawn.style.workers);
   const before = { now: world.now, calls: world.counters().calls, bytesRead: devices.shared.bytesRead };
   const { shared: sharedBlockBytes, local: localBlockBytes } = options.blockBytes;
@@ -64,28 +68,55 @@ async function playSized(cluster: Cluster, drawn: SizedJob): Promise<void> {
   const numbers = { ...drawn.sizes, workerTimeoutMs, sharedBlockBytes, localBlockBytes, memoryBytes };
   const expected = cluster.launch(options, nodes, numbers);
   const tasks = expected.mapTasks + expected.keys.length;
-  const extraMs = tasks * TASK_MS + (pairBytes / 1_000) * KILOBYTE_MS;
-  await cluster.succeedEventually(
-    N.stretch(N.SLACK_MS + failures * FAILED_ATTEMPT_MS, workerTimeoutMs) + Math.ceil(extraMs),
+  const workMs = 2 * workerTimeoutMs + tasks * TASK_MS + Math.ceil(pairBytes / 1_000) * KILOBYTE_MS;
+  const jobMs = workMs + N.stretch(N.SLACK_MS + failures * FAILED_ATTEMPT_MS, workerTimeoutMs);
+  const mostAttempts = MOST_REPEATS * (tasks + failures);
+  const reducer = (): NodeId | undefined => cluster.watch.unfinished.get(`reduce ${lastKeyOf(drawn)}`)?.node;
+  await cluster.poll(
+    () => reducer() !== undefined || cluster.attempts > mostAttempts,
+    jobMs,
+    workerTimeoutMs / 4,
   );
+  const victim = trouble === 'lost' ? reducer() : undefined;
+  if (victim === undefined) await checkIdle(cluster, nodes.length, workerTimeoutMs);
+  else {
+    cluster.crash(victim, 'lost');
+    cluster.restart(victim);
+  }
+  const lossMs = victim === undefined ? 0 : workMs + N.stretch(N.PER_FAILURE_MS, workerTimeoutMs);
+  await cluster.succeedEventually(jobMs + lossMs, { sinceMs: before.now, mostAttempts });
   await cluster.exit(nodes, N.stretch(N.EXIT_MS, workerTimeoutMs));
   checkEqual(cluster, 'input bytes done in the end', cluster.progress?.inputBytes.done, expected.inputBytes);
-  checkEqual(
-    cluster,
-    'records and keys skipped',
-    cluster.progress?.skipped,
-    built.badRecords + built.badKeys,
-  );
+  checkEqual(cluster, 'records and keys skipped', cluster.progress?.skipped, badRecords + badKeys);
   const { spills = 0 } = drawn.sizes;
-  if (spills > 0 && options.app === 'scaled') cluster.boundMemory(memoryBytes);
-  const pieces = (expected.mapTasks + spills + drawn.style.fills) * expected.keys.length;
-  const fetches =
-    3 * (pieces + Math.ceil(pairBytes / Math.min(localBlockBytes, 256))) * (1 + 2 * built.badKeys);
-  const atMost =
-    N.steadyCalls(nodes.length, world.now - before.now, workerTimeoutMs) + 10 * (tasks + failures) + fetches;
+  // The pairs of a failed attempt are never written, so they would count as buffered.
+  if (spills > 0 && failures === 0 && options.app === 'scaled') cluster.boundMemory(memoryBytes);
+  const pieces = (expected.mapTasks + spills + fills) * expected.keys.length;
+  const fetches = 3 * (pieces + Math.ceil(pairBytes / Math.min(localBlockBytes, BLOCK_BYTES)));
+  const oneJob = 10 * (tasks + failures) + fetches * (1 + 2 * badKeys);
+  const steady = N.steadyCalls(nodes.length, world.now - before.now, workerTimeoutMs);
+  const atMost = 200 + steady + oneJob * (victim === undefined ? 1 : 4);
   cluster.bound('calls', world.counters().calls - before.calls, { atMost, of: 'calls' });
-  if (failures === 0) checkOnce(cluster, built, expected, devices.shared.bytesRead - before.bytesRead);
+  const bytesRead = devices.shared.bytesRead - before.bytesRead;
+  if (failures === 0 && victim === undefined) checkOnce(cluster, built, expected, bytesRead);
   await checkRestart(cluster, nodes, workerTimeoutMs, expected);
+}
+
+/** While one call of reduce is all that runs, the earlier attempts must cause no more traffic. */
+async function checkIdle(cluster: Cluster, workers: number, timeoutMs: number): Promise<void> {
+  // A shorter wait might not outlast the fetches.
+  if (timeoutMs < N.WORKER_TIMEOUT_MS) return;
+  const { world, watch } = cluster;
+  await cluster.sleep(timeoutMs / 2);
+  if (cluster.progress?.reduce.running !== 1 || watch.reducing.size !== 1) return;
+  const before = { calls: world.counters().calls, attempts: cluster.attempts, keys: watch.reduceCalls };
+  await cluster.sleep(timeoutMs);
+  if (cluster.attempts !== before.attempts || watch.reduceCalls !== before.keys) return;
+  const perSecond = Math.floor((1_000 * (world.counters().calls - before.calls)) / timeoutMs);
+  cluster.bound('calls in an idle second', perSecond, {
+    atMost: N.steadyCalls(workers, 1_000, timeoutMs),
+    of: 'calls',
+  });
 }
 
 /** Checks that a job without failures did everything once, and that no task read much more than its split. */
@@ -209,8 +240,8 @@ function scaleTest(id: string, plan: (draw: Draw) => Plan, points = 0): Test<Clu
   });
 }
 
-/** Runs jobs with extreme sizes on healthy machines. */
-export const scaleJobs = scaleTest('mapreduce/C/scale-jobs', (draw) => drawPlan(draw, 2, 4), 1);
+/** Runs jobs with extreme sizes. */
+export const scaleJobs = scaleTest('mapreduce/C/scale-jobs', (draw) => drawPlan(draw, 2, 4), 3);
 
 /** See `Lab.searched`. */
 export const searchedScaleJobs = scaleTest('mapreduce/search/scale-jobs', (draw) => drawPlan(draw, 1, 1));

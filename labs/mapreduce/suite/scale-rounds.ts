@@ -95,7 +95,7 @@ export function drawRounds(draw: Draw): Round[] {
   const faulty = drawScaledRounds(draw, FAULTS, { rounds: 3, extremes: 2 });
   return [
     makeRound(draw, 'calm', drawScales(draw, CROWD, 1).workers, fast([100, 100, 150, 400])),
-    ...calm.map((conditions) => makeRound(draw, 'calm', draw.integer(2, 3), conditions)),
+    ...calm.map((conditions) => makeRound(draw, 'calm', 2, conditions)),
     makeRound(draw, 'lost', drawLogarithmic(draw, 2, MOST_WORKERS), fast(usual)),
     makeRound(draw, 'apart', drawLogarithmic(draw, 2, 12), fast([...usual, 30_000])),
     ...faulty.map((faults, i) => {

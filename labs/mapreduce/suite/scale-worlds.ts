@@ -149,7 +149,7 @@ async function playCalm(running: Running): Promise<void> {
   world.pause(paused);
   await cluster.sleep(Math.floor(conditions.workerTimeoutMs / 3));
   world.resume(paused);
-  await cluster.succeedEventually(Math.max(0, now + jobMs + conditions.workerTimeoutMs - world.now));
+  await cluster.succeedEventually(jobMs + conditions.workerTimeoutMs, { sinceMs: now });
   cluster.bound('map calls beyond one for each record', watch.mapCalls - expected.records, { atMost: 0 });
   cluster.bound('reduce calls beyond one for each key', watch.reduceCalls - KEYS.length, { atMost: 0 });
 }
@@ -166,9 +166,10 @@ async function playFaults(running: Running): Promise<void> {
   const withinMs = jobMs + workMs + (nodes.length + 2) * failureMs + faults.diskErrors * (workMs + failureMs);
   const absent = faults.oneWorkerAwayMs > 0 ? await untilLongCall(running) : undefined;
   if (absent === undefined) return cluster.succeedEventually(withinMs);
+  const backAt = cluster.world.now + faults.oneWorkerAwayMs;
   takeAway(running, [absent]);
   await cluster.succeedEventually(withinMs);
-  await cluster.sleep(faults.oneWorkerAwayMs);
+  await cluster.sleep(Math.max(0, backAt - cluster.world.now));
   if (cluster.isFinished(absent))
     cluster.world.fail(broken('completion/untold', { node: absent }, { node: absent }));
   bringBack(running, [absent]);
@@ -215,7 +216,7 @@ const PLAYS = { calm: playCalm, faults: playFaults, lost: playLost, apart: playA
 function mostCalls({ kind, nodes, conditions, faults, expected }: Running, ms: number): number {
   const pieces = expected.mapTasks * REDUCE_TASKS;
   const oneJob = 10 * (expected.mapTasks + REDUCE_TASKS) + 3 * pieces;
-  const steady = N.steadyCalls(nodes.length, ms, conditions.workerTimeoutMs);
+  const steady = 200 + N.steadyCalls(nodes.length, ms, conditions.workerTimeoutMs);
   if (kind === 'calm') return steady + oneJob;
   const repeats = 4 + faults.workerRestarts + faults.coordinatorRestarts + faults.diskErrors;
   // While a worker is away, every fetch from it may be retried at the steady rate.

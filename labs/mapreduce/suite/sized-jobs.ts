@@ -41,8 +41,11 @@ const STYLE = {
   /** For a job with large data: the splits of the largest file, and how many times the data fills the memory. */
   pieces: [0, 0, 3],
   fills: [0, 0, 6],
-  /** `flaky` makes many tasks fail a few times each. `late` puts a bad record far into a split. */
-  trouble: ['none', 'flaky', 'late'],
+  /**
+   * `flaky` makes many tasks fail a few times each. `late` puts a bad record far into a split. `lost` wipes a machine
+   * in the reduce phase.
+   */
+  trouble: ['none', 'flaky', 'late', 'lost'],
 } as const;
 
 /** A job with a few extreme sizes. */
@@ -59,11 +62,26 @@ export function drawSizedJobs(draw: Draw, ofData: number, ofTasks: number): Size
   return [
     ...drawScaledRounds(draw, DATA, { rounds: ofData, extremes: 2 }),
     ...drawScaledRounds(draw, TASKS, { rounds: ofTasks, extremes: 1 }),
-  ].map((sizes) => ({
-    sizes,
-    style: drawEach(draw, STYLE),
-    blockBytes: { shared: drawBlock(), local: drawBlock() },
-  }));
+  ].map((sizes) => {
+    const style = drawEach(draw, STYLE);
+    return {
+      sizes: withSpills(sizes, style),
+      style,
+      blockBytes: { shared: drawBlock(), local: drawBlock() },
+    };
+  });
+}
+
+/** Gives a job a few spills if they cost little, so that most runs check the memory limit. */
+function withSpills(sizes: SizedJob['sizes'], { trouble }: SizedJob['style']): SizedJob['sizes'] {
+  const { spills, splits, badRecords, reduceTasks = 0 } = sizes;
+  const isCheap = spills === 0 && splits === 0 && badRecords === 0 && reduceTasks < 100;
+  return isCheap && trouble !== 'flaky' ? { ...sizes, spills: 12 } : sizes;
+}
+
+/** Returns the key that comes last in the application's order. Its call of reduce takes two worker timeouts. */
+export function lastKeyOf({ style }: SizedJob): string {
+  return style.app === 'scaled' ? 'zz' : 'AA';
 }
 
 const MOST_BAD_KEYS = 12;
@@ -94,14 +112,19 @@ function bulkyLine(bulk: SizedJob['style']['bulk'], i: number): Line {
 }
 
 /** Returns the lines of each input file. */
-function filesOf({ sizes, style }: SizedJob): (readonly Line[])[] {
+function filesOf(drawn: SizedJob): (readonly Line[])[] {
+  const { sizes, style } = drawn;
   const { records = 0, values = 0, recordBytes = 0, keyBytes = 0, counters = 0 } = sizes;
   const { files = 0, splits = 0, reduceTasks = 2, spills = 0, badRecords = 0 } = sizes;
   // With skipping on, a record that fails on two machines would be skipped.
   const flaky = style.trouble === 'flaky' && badRecords === 0 && splits === 0 ? FLAKY : '';
   const late = style.trouble === 'late' ? Math.min(records - 1, LATE_RECORD) : -1;
   return [
-    [['constructor', 1, COUNTED], ...times(Math.min(reduceTasks, 30), (i): Line => [`k${i}`, 1])],
+    [
+      ['constructor', 1, COUNTED],
+      [lastKeyOf(drawn), 1],
+      ...times(Math.min(reduceTasks, 30), (i): Line => [`k${i}`, 1]),
+    ],
     ...times(files + 1, (i): Line[] => [[`k${i % 7}`, 1, i < 12 ? flaky : '']]),
     times(records, (i): Line => [`k${i}`, 1, i === late ? POISON : '']),
     values === 0 ? [] : [['k0', values]],
@@ -160,6 +183,7 @@ export function buildJob(drawn: SizedJob): BuiltJob {
       app: style.app,
       inputs,
       isBad,
+      longCalls: [[lastKeyOf(drawn), 2 * style.workerTimeoutMs]],
       ...(spills > 0 ? { memoryBytes: SPILL_BYTES } : memoryBytes === undefined ? {} : { memoryBytes }),
       blockBytes: {
         shared: Math.max(blockBytes.shared, leastBlock),

@@ -118,6 +118,7 @@ export class Ledger {
   free(worker: NodeId): void {
     for (const { tasks } of [this.#maps, this.#reduces]) {
       for (const { attempts } of tasks) {
+        if (attempts.size === 0) continue;
         for (const { id, worker: at } of attempts.values()) if (at === worker) attempts.delete(id);
       }
     }
@@ -130,7 +131,7 @@ export class Ledger {
 
   progress(workers: number): JobProgress {
     const done = this.#maps.tasks.filter(({ isDone }) => isDone);
-    const tallies = [...this.#maps.tasks, ...this.#reduces.tasks].flatMap(({ tally }) => tally ?? []);
+    const tallies = [this.#maps.tally, this.#reduces.tally];
     return {
       state: this.#failure !== undefined ? 'failed' : this.#reduces.isDone ? 'succeeded' : 'running',
       ...(this.#failure === undefined ? {} : { failure: this.#failure }),

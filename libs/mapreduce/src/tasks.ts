@@ -2,6 +2,7 @@ import { MAX_TASK_FAILURES } from '@lockstep/api';
 import type { NodeId, PhaseProgress } from '@lockstep/api';
 import type { FailedReport, Tally } from './messages.ts';
 import type { MapOutput } from './sources.ts';
+import { addUp } from './tally.ts';
 
 /** An attempt at a task that the coordinator believes is still running. */
 export interface Attempt {
@@ -53,6 +54,8 @@ const BACKUP_WITHOUT_EXAMPLE_MS = 10_000;
 /** The tasks of one phase. */
 export class Phase {
   readonly tasks: readonly Task[];
+  /** The sum of the tasks' tallies. */
+  tally: Tally = { counters: {}, skipped: 0 };
   #done = 0;
   #attempts = 0;
   #backups = 0;
@@ -105,9 +108,14 @@ export class Phase {
     }
     task.isDone = true;
     task.attempts.clear();
+    if (task.tally === undefined) this.#add(tally);
     task.tally ??= tally;
     this.#done++;
     return true;
+  }
+
+  #add(tally: Tally): void {
+    this.tally = { counters: addUp([this.tally, tally]), skipped: this.tally.skipped + tally.skipped };
   }
 
   /** Marks a task as unfinished because its output was lost. */
