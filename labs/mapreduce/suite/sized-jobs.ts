@@ -11,7 +11,7 @@ const MIB = 1_048_576;
 /** The sizes of the data. Each has an input file of its own. */
 const DATA = {
   /** The lines in one file. Each has its own key. */
-  records: { least: 0, usual: 0, most: 6_000 },
+  records: { least: 0, usual: 0, most: 3_000 },
   /** The values of one key. */
   values: { least: 0, usual: 0, most: 180_000 },
   /** The length of one line, which also becomes a value and a line of output. */
@@ -35,7 +35,7 @@ const TASKS = {
 const STYLE = {
   app: ['scaled', 'scaled', 'scaled-with-all'],
   workers: [1, 2, 3],
-  workerTimeoutMs: [100, 1_000, 10_000],
+  workerTimeoutMs: [100, 1_000, 4_000],
   /** The part of the pairs that fills the memory. */
   bulk: ['key', 'text', 'list'],
   /** For a job with large data: the splits of the largest file, and how many times the data fills the memory. */

@@ -43,7 +43,7 @@ export class Ledger {
   ) {
     this.splits = splits;
     this.#options = options;
-    this.#maps = new Phase(splits.length);
+    this.#maps = new Phase(splits.length, (map) => this.#bytesOf(map));
     this.#reduces = new Phase(reduceTasks);
     this.#inputBytes = splits.reduce((sum, { start, end }) => sum + end - start, 0);
     for (const task of this.#reduces.tasks) {
@@ -130,17 +130,13 @@ export class Ledger {
   }
 
   progress(workers: number): JobProgress {
-    const done = this.#maps.tasks.filter(({ isDone }) => isDone);
     const tallies = [this.#maps.tally, this.#reduces.tally];
     return {
       state: this.#failure !== undefined ? 'failed' : this.#reduces.isDone ? 'succeeded' : 'running',
       ...(this.#failure === undefined ? {} : { failure: this.#failure }),
       map: this.#maps.progress(),
       reduce: this.#reduces.progress(),
-      inputBytes: {
-        total: this.#inputBytes,
-        done: done.reduce((sum, { index }) => sum + this.#bytesOf(index), 0),
-      },
+      inputBytes: { total: this.#inputBytes, done: this.#maps.doneBytes },
       counters: addUp(tallies),
       skipped: tallies.reduce((sum, { skipped }) => sum + skipped, 0),
       workers,

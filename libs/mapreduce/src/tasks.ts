@@ -56,6 +56,9 @@ export class Phase {
   readonly tasks: readonly Task[];
   /** The sum of the tasks' tallies. */
   tally: Tally = { counters: {}, skipped: 0 };
+  /** The total input of the finished tasks. */
+  doneBytes = 0;
+  readonly #bytesOf: (task: number) => number;
   #done = 0;
   #attempts = 0;
   #backups = 0;
@@ -63,7 +66,8 @@ export class Phase {
   #tookMs = 0;
   #took = 0;
 
-  constructor(count: number) {
+  constructor(count: number, bytesOf: (task: number) => number = () => 0) {
+    this.#bytesOf = bytesOf;
     this.tasks = Array.from({ length: count }, (_, index) => new Task(index));
   }
 
@@ -111,6 +115,7 @@ export class Phase {
     if (task.tally === undefined) this.#add(tally);
     task.tally ??= tally;
     this.#done++;
+    this.doneBytes += this.#bytesOf(task.index);
     return true;
   }
 
@@ -124,6 +129,7 @@ export class Phase {
     task.isDone = false;
     task.output = undefined;
     this.#done--;
+    this.doneBytes -= this.#bytesOf(task.index);
   }
 
   progress(): PhaseProgress {
