@@ -1,14 +1,15 @@
 import type { NodeId } from '@lockstep/api';
 import { crashAtWork } from '@lockstep/test-harness/services';
-import type { ScriptWorld, Sentence, Violation } from '@lockstep/test-harness/suite';
+import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
 import type { Driver } from './driver.ts';
 import { DiskClient } from './disk-client.ts';
 import { GaugeClient } from './gauge-client.ts';
 import { KvClients } from './kv-clients.ts';
 import { FAILOVER_MS, REPLICA_SCOPE, SETTLED_MS } from './numbers.ts';
 import type { Storage } from './storage.ts';
+import { describeSuccessors } from './successors.ts';
 import type { Switch } from './switch.ts';
-import { broken, say } from './words.ts';
+import { broken } from './words.ts';
 
 /** What a server can be cut off from. */
 export type Lifeline = 'peers' | 'clients' | 'storage';
@@ -88,15 +89,9 @@ export class Cluster {
       const mistaken = { ...values, server, epoch };
       return broken('availability/mistaken', mistaken, { kind: 'liveness' });
     }
-    const others = this.world.servers.filter((one) => one !== before).map((one) => this.#describe(one));
+    const rest = this.world.servers.filter((one) => one !== before);
+    const others = describeSuccessors(rest.map((server) => [server, this.world.driver(server)?.role]));
     return broken('availability/none took over', { ...values, others }, { kind: 'liveness' });
-  }
-
-  #describe(server: NodeId): Sentence {
-    const role = this.world.driver(server)?.role;
-    if (role === undefined) return say('server is down', { server });
-    if (role === 'spare') return say('still a spare', { server });
-    return say(role === 'backup' ? 'still a backup' : 'old primary', { server });
   }
 
   /**

@@ -76,8 +76,8 @@ const ENGLISH = {
   'availability/none took over':
     '{before} is gone, and no other server went live within {limit} ms. {others }',
   'server is down': '{server} is down.',
-  'still a spare':
-    "{server} is a spare, so it can't take over. A primary without a backup must copy its machine to a spare (§3.1).",
+  'still a spare': "{server} is a spare, so it can't take over.",
+  'no backup made': 'A primary without a backup must copy its machine to a spare (§3.1).',
   'still a backup': "{server} is a backup, but hasn't won the next epoch.",
   'old primary': '{server} still reports that it is the primary of an earlier epoch.',
   'availability/mistaken': [

@@ -301,10 +301,12 @@ export class Drawing {
       const step = this.#run.steps[index];
       // If several list items belong to one step, show the last number.
       if (step === undefined || steps[i + 1] === index) continue;
-      const x = this.#x(step.opener.atUs);
+      let x = this.#x(step.opener.atUs);
       const lane = this.#run.lane(step.node ?? this.#run.view.why[i]?.node);
-      let y = lane < 0 ? TOP + 9 : this.#y(lane);
-      while (taken.some(([tx, ty]) => Math.abs(tx - x) < 15 && Math.abs(ty - y) < 15)) y += 8;
+      const y = lane < 0 ? TOP + 9 : this.#y(lane);
+      // A number must stay on its lane, so it moves sideways to make room.
+      const shift = x > this.#view.width - 60 ? -4 : 4;
+      while (taken.some(([tx, ty]) => Math.abs(tx - x) < 15 && Math.abs(ty - y) < 12)) x += shift;
       taken.push([x, y]);
       context.fillStyle = i === steps.length - 1 ? bad : accent;
       context.beginPath();
