@@ -8,13 +8,13 @@ import { divertRejections, drain, SimPromise } from './promise.ts';
  * {@link SimPromise}, and all async functions must have been lowered.
  */
 export function runSimulation(options: RunOptions): RunResult {
-  // No other job is under way between two slices, so a loop does the work of macrotasks.
+  // Nothing else runs between two slices, so a plain loop can stand in for macrotasks.
   const tasks: (() => void)[] = [];
   const engine: Engine = {
     makeDrain: () => drain,
     asMacrotask: (task) => void tasks.push(task),
     divertRejections,
-    // The language has no such test. Only a grader needs it, to protect itself.
+    // JavaScript can't detect a proxy by itself. Only a grader needs this check, to protect itself.
     isProxy: () => false,
   };
   const running: unknown = simulate(options, engine);

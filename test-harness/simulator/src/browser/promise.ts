@@ -2,8 +2,8 @@ import type { RejectionListener } from '../world/engine.ts';
 
 /*
  * A browser can't run its microtasks on demand, so the simulation uses this Promise and its own job queue. It queues
- * the same jobs in the same order as ECMA-262 §27.2, which gives the same trace hashes as Node. Async functions don't
- * use it by themselves: all code must have them lowered to generators.
+ * the same jobs in the same order as ECMA-262 §27.2, which gives the same trace hashes as Node. Native async
+ * functions ignore this class, so they must first be compiled to generators.
  */
 
 type Handler = ((value: unknown) => unknown) | null | undefined;
@@ -18,9 +18,9 @@ interface Reaction {
 
 let jobs: (() => void)[] = [];
 let listener: RejectionListener | undefined;
-/** Rejected since the last drain, and still without a handler. */
+/** The promises that were rejected since the last drain and still have no handler. */
 const unhandled = new Map<SimPromise, unknown>();
-/** Reported as unhandled, and handled since. */
+/** The promises that were reported as unhandled and have since been handled. */
 const handledLate: SimPromise[] = [];
 
 /** Runs all queued jobs and the jobs that they queue. Then it reports rejections, as Node does. */
@@ -47,7 +47,7 @@ export function divertRejections(next: RejectionListener, body: () => void): voi
   }
 }
 
-/** The executor of a promise that is settled from inside this module, and so needs no resolving functions. */
+/** The executor for promises that this module settles itself. They don't need resolving functions. */
 const INTERNAL = (): void => undefined;
 
 /** A replacement for the global `Promise`. It ignores `Symbol.species`: `then` always returns a plain promise. */
@@ -138,7 +138,7 @@ export class SimPromise {
     });
   }
 
-  /** Calls `executor` with a pair of resolving functions, of which only the first call counts. */
+  /** Calls `executor` with `resolve` and `reject` functions. Only the first call to either one has any effect. */
   #execute(executor: (resolve: Settle, reject: Settle) => unknown): void {
     let isDone = false;
     const resolve: Settle = (value) => {
@@ -200,7 +200,7 @@ export class SimPromise {
 }
 Object.defineProperty(SimPromise, 'name', { value: 'Promise' });
 
-/** Calls `finish` with one result for each item, in order, once `watch` has kept them all. */
+/** Calls `finish` with each item's result, in order, once `watch` has collected them all. */
 function gather(
   items: Iterable<unknown>,
   watch: (promise: SimPromise, keep: Settle) => unknown,

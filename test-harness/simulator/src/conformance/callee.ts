@@ -1,7 +1,7 @@
 import type { CallContext, Host } from '@lockstep/api';
 import type { Actions } from './check.ts';
 
-/** A request that is waiting for its reply, named by its argument. */
+/** A request that is waiting for its reply. The request's argument is its name. */
 interface Held {
   readonly name: unknown;
   readonly answer: (value: unknown) => void;

@@ -36,7 +36,8 @@ export interface ConformanceCheck {
   /** The guarantee, as a sentence. */
   readonly name: string;
   /**
-   * True if nodes crash in the check, or would if the guarantee were broken. Each node then deserves its own process.
+   * True if nodes crash in the check, or would if the guarantee were broken. Each node should then get its own
+   * process.
    */
   readonly isAboutCrashes: boolean;
   readonly nodes: Readonly<Record<NodeId, ConformanceService>>;

@@ -6,8 +6,8 @@ import type { Actions, ConformanceCheck, ConformanceWorld } from './check.ts';
 import { eventually, expectSame, expectTrue } from './expectations.ts';
 
 /**
- * Records what code has done since its check began. All boots in one process share it, so it exposes a dead boot that
- * keeps running even though its Host blocks every effect.
+ * Records what the code has done since the check began. All boots in one process share this list, so it reveals code
+ * that keeps running after a crash, even though its Host blocks every effect.
  */
 const traces: string[] = [];
 

@@ -6,7 +6,7 @@ import type { Actions, ConformanceCheck } from './check.ts';
 import { eventually, expectSame } from './expectations.ts';
 import { makeUnplain } from './values.ts';
 
-/** Handlers that fail in every way. */
+/** Handlers that each fail in a different way. */
 function failing(host: Host): Actions {
   host.serve({
     throws: () => {

@@ -24,7 +24,7 @@ function timekeeper(host: Host): Actions {
       early.cancel();
       return ran;
     },
-    /** Returns the sleeps that were too short by this clock. */
+    /** Returns the sleeps that ended too early according to this clock. */
     tooShort: async () => {
       const short: number[] = [];
       const measure = async (ms: number): Promise<void> => {
@@ -92,7 +92,8 @@ async function misplaced(clock: Clock): Promise<string[]> {
   for (const [index, timer] of made.entries()) {
     for (const other of made.slice(index + 1)) {
       const isFirst = ran.indexOf(timer) < ran.indexOf(other);
-      // The process may have stalled between two lines. Then only the order of creation is known.
+      // The process may have stalled between two lines. In that case, we only know the order in which the timers were
+      // created.
       const mustBeFirst = timer.ms === other.ms || timer.dueTo < other.dueFrom;
       const mustBeLast = timer.dueFrom > other.dueTo;
       if ((mustBeFirst && !isFirst) || (mustBeLast && isFirst)) wrong.push(`${timer.ms} and ${other.ms}`);

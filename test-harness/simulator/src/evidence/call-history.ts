@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { cut } from '../trace/bounded.ts';
 
-/** Who calls whom. */
+/** The caller and the target of a call. */
 export interface CallHeader {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -22,7 +22,7 @@ export interface Exchange extends CallHeader {
   returnedMs?: number;
 }
 
-/** A call, which holds its own record. A WeakMap with this many entries would slow the garbage collector down. */
+/** A call that holds its own record. A WeakMap with this many entries would slow down the garbage collector. */
 export interface RecordedCall {
   readonly name: string;
   exchange?: Exchange | undefined;
@@ -31,7 +31,7 @@ export interface RecordedCall {
 /** How much of a message a sentence quotes. */
 const QUOTED_CHARACTERS = 120;
 
-/** The most calls that are kept. Beyond the limit, the older half is dropped. */
+/** The maximum number of calls to keep. When it's exceeded, the older half is dropped. */
 const MAX_CALLS = 100_000;
 
 /** Remembers the calls of a run. It keeps messages as text, because the receiver may change the originals. */

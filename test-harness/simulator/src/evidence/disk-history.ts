@@ -22,7 +22,7 @@ export interface Finding {
   readonly events: readonly Occurrence[];
 }
 
-/** A write that put a value on a disk that lacked it, or removed the disk's last copy. */
+/** A write that added a value to a disk, or removed the disk's last copy of it. */
 interface Move {
   readonly write: Write;
   readonly isDrop: boolean;
@@ -33,8 +33,9 @@ interface Move {
 const QUOTED_CHARACTERS = 160;
 
 /**
- * The most bytes of writes that are kept. Code that rewrites its whole state for every change would otherwise fill the
- * memory. Beyond the limit the history is dropped, because an incomplete one could blame the wrong write.
+ * The maximum total size of the writes that we keep. Without a limit, code that rewrites its whole state on every
+ * change would exhaust memory. If the limit is exceeded, we drop the whole history, because an incomplete one could
+ * blame the wrong write.
  */
 const MAX_BYTES = 48_000_000;
 
@@ -91,8 +92,9 @@ export class DiskHistory {
   }
 
   /**
-   * Looks at the values that the dropping operation names, which its client has read. If a crash took one of them from
-   * the node that later stored the lost value, that node may have given both the same version.
+   * Checks whether a node reused a version number. The operation that dropped the lost value names the values that
+   * its client had read. If the node lost one of those in a crash before it stored the lost value, it may have given
+   * both values the same version.
    */
   #explainReuse({ node, atMs: storedMs }: Write, drop: Write, value: string): Finding | undefined {
     for (const other of String(drop.trigger).match(/<[^<>\s]+>/g) ?? []) {
@@ -138,7 +140,7 @@ export class DiskHistory {
     return findingOf([...parts, say('stored again', values), ...marker], [drop, back]);
   }
 
-  /** Says what became of the record, such as a tombstone, that replaced a value before the value came back. */
+  /** Explains what happened to the record, such as a tombstone, that replaced a value before the value reappeared. */
   #describeMarker(drop: Move, back: Move, boots: readonly Occurrence[]): Sentence[] {
     const {
       key,
@@ -159,7 +161,7 @@ export class DiskHistory {
       : [kept, say('restarted with marker', { node, at: formatMs(boot.atMs) })];
   }
 
-  /** True if a node submitted a write with this text at this time. */
+  /** True if the node submitted a write containing this text at the given time. */
   wroteAt(node: NodeId, atMs: number, text: string): boolean {
     return this.#durable.some(
       (write) => write.node === node && write.atMs === atMs && contains(write.entries, text),

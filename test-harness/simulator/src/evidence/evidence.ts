@@ -23,8 +23,8 @@ interface Position {
 }
 
 /**
- * Collects messages and disk writes while a failing run is recorded, and follows a violation's {@link Lead} to the
- * cause. It sees only what the harness sees, so it works for any implementation. No verdict depends on it.
+ * Collects messages and disk writes while a failing run is recorded, and uses a violation's {@link Lead} to find the
+ * cause. It sees only what the harness sees, so it works for any implementation. It never affects a verdict.
  */
 export class Evidence {
   readonly #world: Position;
@@ -36,7 +36,7 @@ export class Evidence {
   readonly #disks = new Map<NodeId, Map<string, unknown>>();
   /** The disk sizes that the test has read most recently, and when. */
   #sizes = { atUs: -1, bytes: new Map<NodeId, number>() };
-  /** What started an event of the simulation. */
+  /** What triggered the current simulation event. */
   #trigger: { readonly sequence: number; readonly sentence: Sentence } | undefined;
 
   constructor(world: Position) {
@@ -114,7 +114,7 @@ export class Evidence {
     this.#sizes.bytes.set(node, Math.max(bytes, this.#sizes.bytes.get(node) ?? 0));
   }
 
-  /** Returns what the evidence says about a lead, or `undefined`. `node` is where the violation showed. */
+  /** Returns what the evidence shows about a lead, or `undefined`. `node` is where the violation was detected. */
   follow(lead: Lead, node?: NodeId): Finding | undefined {
     const records = { calls: this.#calls, disks: this.#history, boots: this.#boots, crashes: this.#crashes };
     switch (lead.kind) {
@@ -173,7 +173,7 @@ export class Evidence {
       ({ method, arrivalsMs: [atMs = -1] }) => method === largest && atMs >= fromMs && atMs <= toMs,
     );
     const shown = example === undefined ? [] : [{ node: example.to, atMs: example.arrivalsMs[0] ?? 0 }];
-    // The timeline shows only the time that was measured, with an example of the largest part.
+    // The timeline shows only the measured period, with one example of the most common kind of call.
     return { sentence, events: [{ atMs: fromMs }, { atMs: toMs }, ...shown] };
   }
 

@@ -4,13 +4,13 @@ import type { Sentence } from '@lockstep/linearizability';
 import { cut } from '../trace/bounded.ts';
 import { say } from './words.ts';
 
-/** How many parts of an amount a sentence names. */
+/** How many of the largest contributors a sentence lists. */
 export const NAMED_PARTS = 3;
 
 /** A folder with more kinds of keys than this counts as one kind. */
 const MAX_KINDS = 6;
 
-/** Characters of a key or a field's name. */
+/** The maximum length of a key or a field name. */
 const MAX_KEY = 60;
 
 interface Stored {
@@ -27,7 +27,9 @@ export function bytesOf(contents: Contents): number {
   return total(measure(contents));
 }
 
-/** Says which keys take up a disk. Similar keys, such as `log/1` and `log/2`, count together. */
+/**
+ * Describes which keys take up the space on a disk. Similar keys, such as `log/1` and `log/2`, are counted together.
+ */
 export function describeDisk(node: NodeId, contents: Contents): Sentence | undefined {
   const groups = groupsOf(measure(contents)).sort((a, b) => total(b) - total(a));
   if (groups.length === 0) return undefined;
@@ -57,7 +59,7 @@ function groupsOf(stored: readonly Stored[]): Stored[][] {
   });
 }
 
-/** Puts items with the same key together, in the order of their first appearance. */
+/** Groups items by key. The groups are in order of first appearance. */
 export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): T[][] {
   const groups = new Map<string, T[]>();
   for (const item of items) {
@@ -78,7 +80,7 @@ function describeGroup(group: readonly Stored[]): Sentence | undefined {
     : say('in keys', { ...values, count: group.length });
 }
 
-/** Descends into a value for as long as one member makes up more than half of it. */
+/** Descends into a value as long as one member accounts for more than half of its size. */
 function largestPart(value: unknown, path: string): Sentence | '' {
   const isCollection = typeof value === 'object' && value !== null && !(value instanceof Uint8Array);
   const members = isCollection ? Object.entries(value) : [];

@@ -9,13 +9,13 @@ import type { Records } from './records.ts';
 import { describeExchange, hasNews } from './stall.ts';
 import { say } from './words.ts';
 
-/** A message that took longer than this is worth calling late, in ms. */
+/** A message counts as late if it took longer than this, in ms. */
 const LATE_MS = 100;
 
 /** How many calls between servers a sentence lists for one operation. */
 const MAX_CALLS = 4;
 
-/** Lists the last call of each method that a node sent, and that it received, before it acted. */
+/** Lists the calls that a node sent and received before it acted, keeping only the last call of each method. */
 export function explainUnprovoked(
   { calls: { exchanges }, boots }: Records,
   { node, atMs }: Lead & { readonly kind: 'unprovoked' },
@@ -56,7 +56,10 @@ export function explainMisplaced(
   };
 }
 
-/** Lists the calls between servers while an operation ran. They show a second attempt, or an early release. */
+/**
+ * Lists the calls between servers while an operation ran. They can reveal a retry, or a lock that was released too
+ * early.
+ */
 export function explainTorn(
   { calls: { exchanges } }: Records,
   { call, returnedMs }: Lead & { readonly kind: 'torn' },
@@ -69,7 +72,7 @@ export function explainTorn(
     (one) =>
       one.from === answer.to && servers.has(one.to) && one.sentMs >= call.atMs && one.sentMs <= returnedMs,
   );
-  // Of a request that was sent several times, the copy that was answered last says most.
+  // If a request was sent several times, the copy that was answered last is the most informative.
   const distinct = groupBy(during.filter(hasNews), ({ method, request }) => `${method} ${request}`).flatMap(
     (copies) => copies.findLast(({ reply }) => reply !== undefined) ?? copies.slice(0, 1),
   );

@@ -18,7 +18,7 @@ const WRITE_MS = 100;
 /** Only the latest candidates are searched, because each search reads all disk writes. */
 const MAX_CANDIDATES = 8;
 
-/** Says where a lost value was on the disks, and whether it ever reached the node that is missing it. */
+/** Explains which disks held a lost value, and whether it ever reached the node that is missing it. */
 export function explainMissing(
   { calls, disks }: Records,
   text: string,
@@ -57,7 +57,7 @@ export function explainMissing(
   return { sentence: say('sentences', { parts: [...parts, ...early] }), events: [] };
 }
 
-/** Says so if a node's last reply came from a node that wrote the value only afterwards. */
+/** Points out if a node's last reply came from a peer that didn't write the value until after it had replied. */
 function describeEarlyReply(
   { calls, disks }: Pick<Records, 'calls' | 'disks'>,
   text: string,
@@ -73,18 +73,18 @@ function describeEarlyReply(
   return [say('answered too early', { from: last.to, method: last.method, value, ...times })];
 }
 
-/** True if messages carried a text, and it is certain that none of them reached this node. */
+/** True if some messages contained the text, and we are sure that none of them reached this node. */
 function neverReached({ exchanges }: CallHistory, text: string, node: NodeId): boolean {
   const first = exchanges.findIndex(({ request }) => request.includes(text));
   const received = exchanges.slice(first).flatMap(({ from, to, request, arrivalsMs, reply, returnedMs }) => {
     if (to === node && arrivalsMs.length > 0) return [request];
     return from === node && returnedMs !== undefined ? [reply?.text ?? ''] : [];
   });
-  // The text may be in a part that was cut, or in binary data.
+  // The text could be hidden in a truncated part of a message, or in binary data.
   return first >= 0 && !received.some((message) => message.includes(text) || /…| bytes/.test(message));
 }
 
-/** Finds a write that a server stored, and that its client reported as rejected without a reply to go by. */
+/** Finds a write that a server stored, but that the client reported as rejected without having received a reply. */
 export function explainRejected(
   { calls, disks }: Records,
   rejected: readonly { readonly text: string; readonly atMs: number }[],
@@ -105,7 +105,7 @@ export function explainRejected(
   return undefined;
 }
 
-/** Finds a rejected write that a server stored afterwards, when a copy of its request arrived. */
+/** Finds a rejected write that a server stored later, when a duplicate of the request arrived. */
 export function explainLateCopy(
   { calls, disks }: Records,
   rejected: readonly { readonly text: string; readonly atMs: number }[],
@@ -132,7 +132,7 @@ export function explainLateCopy(
   return undefined;
 }
 
-/** Says which server answered a read that missed a value, and where the value was. */
+/** Explains which server answered a read that missed a value, and where the value was. */
 export function explainUnseen(
   { calls, disks }: Records,
   text: string,
@@ -156,7 +156,7 @@ export function explainUnseen(
       : say('read with it', { ...values, key: copy.key, since: formatMs(copy.write.atMs) }),
   ];
   parts.push(...describeSolitude(calls, node, arrivedMs, sentMs));
-  // Hand-overs and transactions show as calls in the client's scope from nodes that also serve it.
+  // Shard transfers and transactions appear as calls in the client's scope from nodes that also serve that scope.
   const inScope = calls.exchanges.filter(({ scope }) => scope === call.scope);
   const servers = new Set(inScope.map(({ to }) => to));
   const writtenMs = inScope.find(({ request }) => request.includes(text))?.sentMs ?? Infinity;
@@ -173,7 +173,10 @@ export function explainUnseen(
   };
 }
 
-/** Says so if a server answered a request without a reply from another server, and how old its latest reply was. */
+/**
+ * Points out if a server answered a request without checking with another server, and how old its latest reply from
+ * one was.
+ */
 function describeSolitude(
   { exchanges }: CallHistory,
   node: NodeId,
@@ -191,7 +194,7 @@ function describeSolitude(
   return [say('read alone since', { at: formatMs(lastMs), age: formatMs(sentMs - lastMs) })];
 }
 
-/** Says where a write arrived a second time, and what had happened to that server since the first copy. */
+/** Explains where a write arrived a second time, and what had happened to that server since the first copy. */
 export function explainRepeated(records: Records, texts: readonly string[]): Finding | undefined {
   const candidates = texts.slice(-MAX_CANDIDATES).map((text) => {
     const arrivals = arrivalsOf(records.calls, text);
@@ -215,7 +218,9 @@ export function explainRepeated(records: Records, texts: readonly string[]): Fin
   return { sentence: say('arrived once', { value: text, node: first.to }), events: [] };
 }
 
-/** Returns each arrival of a request with this text from the node that sent the text first, in order. */
+/**
+ * Returns, in order, each arrival of a request that contains this text. Only requests from the original sender count.
+ */
 function arrivalsOf({ exchanges }: CallHistory, text: string): Arrival[] {
   const carriers = exchanges.filter(({ request }) => request.includes(text));
   return carriers

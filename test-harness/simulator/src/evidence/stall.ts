@@ -8,18 +8,19 @@ import { groupBy, NAMED_PARTS } from './footprint.ts';
 import type { Records } from './records.ts';
 import { say } from './words.ts';
 
-/** A call that is younger than this may still be in flight. */
+/** A call that was sent less than this long ago may still be in flight. */
 const IN_FLIGHT_MS = 500;
 
-/** How often a call must end the same way to count as a loop. */
+/** How many times a call must end the same way to count as a loop. */
 const MIN_REPEATS = 3;
 
-/** Replies that say nothing, as when a poll finds no news. */
+/** Replies that carry no information, such as the reply to a poll when nothing has changed. */
 const EMPTY = new Set(['undefined', 'null', '[]', '{}']);
 
 /**
- * Describes the calls during a wait that timed out: those that kept ending the same way, and a lost one that was never
- * retried. Only the scopes that the waiting nodes use count, which hides the heartbeats of a lower layer.
+ * Describes the calls made during a wait that timed out. It reports calls that kept ending the same way, and a lost
+ * call that was never retried. It looks only at the scopes that the waiting nodes use, so a lower layer's heartbeats
+ * don't show up.
  */
 export function describeStall(
   { calls: { exchanges: all }, boots, crashes }: Records,
@@ -56,7 +57,7 @@ export function describeStall(
   return parts.length === 0 ? undefined : { sentence: say('sentences', { parts }), events };
 }
 
-/** Describes the most frequent call to a node that is down. The caller may never look for another node. */
+/** Describes the most frequent call to a node that is down, since the caller may never try another node. */
 function describeFutileCalls(
   exchanges: readonly Exchange[],
   { boots, crashes }: Pick<Records, 'boots' | 'crashes'>,
@@ -65,7 +66,8 @@ function describeFutileCalls(
   const downSince = new Map(crashes.map(({ node, atMs }) => [node, atMs]));
   for (const node of downSince.keys()) if (isUp(node, boots, crashes)) downSince.delete(node);
   const futile = exchanges.filter(({ to, sentMs }) => sentMs >= (downSince.get(to) ?? Infinity));
-  // A call that other nodes get too, such as a heartbeat or a clerk's search for the leader, isn't stuck on this node.
+  // If other nodes receive the same call, the caller isn't stuck on this node. Examples are heartbeats and a clerk's
+  // search for the leader.
   const delivered = new Set(exchanges.filter(({ to }) => !downSince.has(to)).map(contentOf));
   const [loop = []] = groupBy(futile, ({ to, method }) => `${to} ${method}`)
     .filter((calls) => persists(calls, halfwayMs) && !calls.some((one) => delivered.has(contentOf(one))))
@@ -120,7 +122,7 @@ function loopsOf(
   const isWaiting = ({ from }: Exchange): boolean => waiting.includes(from);
   const nodes = [...new Set(exchanges.flatMap(({ from, to }) => [from, to]))];
   const keyOf = (one: Exchange): string => [isWaiting(one), one.method, outcomeOf(one)].join(' ');
-  // A stuck handler says most about the cause. A redirect, which names a node, and a lost request say least.
+  // A stuck handler is the best clue to the cause. Redirects to another node and lost requests are the weakest.
   const rankOf = ([first]: readonly Exchange[]): number => {
     const text = first?.reply?.text;
     if (text === undefined) return isUnanswered(first) ? 3 : 0;
@@ -140,7 +142,7 @@ function outcomeOf(exchange: Exchange): string {
   return reply === undefined ? String(isUnanswered(exchange)) : quote(reply.text.replace(/\w*\d\w*/g, '#'));
 }
 
-/** Gives an example of each of the last few kinds of calls. Polls that found no news don't count. */
+/** Gives an example of each of the last few kinds of calls. Polls with an empty reply don't count. */
 export function describeKinds(exchanges: readonly Exchange[]): Sentence[] {
   const kinds = groupBy(exchanges.filter(hasNews), (one) => `${one.method} ${outcomeOf(one)}`);
   return kinds
@@ -149,7 +151,7 @@ export function describeKinds(exchanges: readonly Exchange[]): Sentence[] {
     .map(describeExchange);
 }
 
-/** False for a poll that found no news. */
+/** False for a poll that got an empty reply. */
 export function hasNews({ reply }: Exchange): boolean {
   return !EMPTY.has(reply?.text ?? '');
 }
@@ -166,7 +168,7 @@ function describeOutcome(exchange: Exchange): Sentence {
   return say(isUnanswered(exchange) ? 'without a reply' : 'but lost', {});
 }
 
-/** True for a loop that still ran in the second half of the wait, and for a call that a handler sat on. */
+/** True if a loop was still running in the second half of the wait, or if a handler never replied. */
 function persists(loop: readonly Exchange[], halfwayMs: number): boolean {
   const last = loop.at(-1);
   return isUnanswered(last) || (loop.length >= MIN_REPEATS && (last?.sentMs ?? 0) >= halfwayMs);
@@ -189,7 +191,7 @@ function describeLoop(loop: readonly Exchange[]): Sentence | undefined {
   return say(isUnanswered(last) ? 'calls unanswered' : 'calls lost', values);
 }
 
-/** Describes the last request in which a node other than its writer passed on a value. */
+/** Describes the last request in which a value was forwarded by a node other than its writer. */
 function describeTransfer(
   exchanges: readonly Exchange[],
   value: string,
@@ -201,7 +203,7 @@ function describeTransfer(
   const { from, to, method, sentMs } = last;
   const outcome = describeOutcome(last);
   const carried = say('carried', { value, from, to, method, at: formatMs(sentMs), outcome });
-  // The node that should pass it on next may have forgotten to.
+  // The node that now holds the value may have forgotten to forward it.
   const holder = last.arrivalsMs.length === 0 ? from : to;
   const boot = boots.find(({ node, atMs }) => node === holder && atMs > sentMs);
   const restart =
@@ -212,9 +214,10 @@ function describeTransfer(
 }
 
 /**
- * Describes a request that was repeated after a value's last transfer, although it was answered before the transfer
- * before that. Its reply may have been taken for news about the last one. Of several, it picks the one that starts most
- * like the transfer, because that one is probably about the same data.
+ * Describes an old request that was repeated after a value's last transfer. The request had already been answered
+ * before the previous transfer, so the sender may have mistaken the reply for an answer about the last one. If there
+ * are several, this picks the one whose first fields best match the transfer, since it's probably about the same
+ * data.
  */
 function describeOutdated(
   exchanges: readonly Exchange[],
@@ -239,14 +242,17 @@ function describeOutdated(
   ];
 }
 
-/** Counts the leading fields in which two messages agree. */
+/** Counts how many leading fields two messages have in common. */
 function sharedFields(a: string, b: string): number {
   const [mine, others] = [a.split(', '), b.split(', ')];
   const first = mine.findIndex((field, i) => field !== others[i]);
   return first < 0 ? mine.length : first;
 }
 
-/** Describes the latest request that reached nobody and was its caller's last call of that method to that node. */
+/**
+ * Describes the latest request that was lost and never retried. A retry is a later call of the same method between
+ * the same nodes.
+ */
 function describeAbandoned(exchanges: readonly Exchange[], nowMs: number): Sentence | undefined {
   const delivered = new Set(exchanges.filter(({ arrivalsMs }) => arrivalsMs.length > 0).map(contentOf));
   const [last] = groupBy(exchanges, ({ from, to, method }) => `${from} ${to} ${method}`)

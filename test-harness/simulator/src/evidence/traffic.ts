@@ -18,7 +18,7 @@ export interface Item {
   readonly bytes: number;
 }
 
-/** What an amount consists of. */
+/** The parts that make up a measured amount. */
 export interface Breakdown {
   readonly sentence: Sentence;
   readonly fromMs: number;
@@ -30,22 +30,22 @@ export interface Breakdown {
 /** A point at which the test read the counters. */
 interface Reading {
   readonly atMs: number;
-  /** The number of items until then. */
+  /** The number of items recorded up to that point. */
   readonly position: number;
   readonly scope: string | undefined;
 }
 
 type Counted = Exclude<Unit, 'disk'>;
 
-/** The share of an amount that must involve one node for that node to be named. */
+/** A node is named only if it's involved in at least this fraction of the total. */
 const HUB_SHARE = 0.8;
 
-/** With fewer nodes, most messages involve the same one by chance. */
+/** With fewer nodes than this, most messages involve the same node by chance. */
 const MIN_NODES_AROUND_HUB = 4;
 
 const START: Reading = { atMs: 0, position: 0, scope: undefined };
 
-/** Remembers the messages and disk writes of a run, to say which of them made up an amount. */
+/** Records a run's messages and disk writes, so that a report can break down a measured amount. */
 export class Traffic {
   readonly #items: Item[] = [];
   readonly #readings: Reading[] = [START];
@@ -54,7 +54,7 @@ export class Traffic {
     this.#items.push(item);
   }
 
-  /** Notes that the test has read the counters: a measurement begins or ends here. */
+  /** Records that the test has read the counters, which starts or ends a measurement. */
   read(atMs: number, scope: string | undefined): void {
     const last = this.#readings.at(-1);
     const reading = { atMs, position: this.#items.length, scope };
@@ -63,8 +63,9 @@ export class Traffic {
   }
 
   /**
-   * Breaks down the latest measurement. It ends at the last reading. It begins at the reading from which the items add
-   * up to `value`; if there is none, as for an average, it begins at the reading before the last.
+   * Breaks down the latest measurement, which ends at the last reading of the counters. It starts at the reading
+   * after which the items add up to `value`. If there is no such reading, for example because `value` is an average,
+   * it starts at the second-to-last one.
    */
   describeMeasured(unit: Counted, value: number): Breakdown | undefined {
     const end = this.#readings.at(-1) ?? START;

@@ -1,6 +1,6 @@
 import { sentences } from '@lockstep/linearizability';
 
-/** Sentences that point from a violation to its cause. */
+/** Sentences that explain the cause of a violation. */
 export const EVIDENCE = sentences('evidence', {
   sentences: '{parts }',
   uncaught: '{node} threw {error}, and nothing caught it{place}',

@@ -1,14 +1,15 @@
 import type { Draw } from '../suite/types.ts';
 import type { Choice } from '../world/chooser.ts';
 
-/** True for a choice through which a search can set a size, count or time. See `Draw.aimed`. */
+/** True if a search can use this choice to set a size, count or time. See `Draw.aimed`. */
 export function isAim({ site }: Choice): boolean {
   return site.startsWith('aim:');
 }
 
 /**
- * Aims one or two of a plan's dimensions at a constant of the code under test, as fuzzers do with dictionaries. The
- * value is just below the constant, on it, just above it, or well past it. Returns the overrides.
+ * Sets one or two of a plan's dimensions near a constant from the code under test, much as a fuzzer uses a
+ * dictionary. Each value is just below the constant, equal to it, just above it, or far above it. Returns the
+ * overrides.
  */
 export function aimAt(
   draw: Draw,

@@ -17,7 +17,7 @@ export interface ExploreOptions {
   readonly seed?: string;
   /**
    * Runs the scenario from scratch for each schedule, with `explore` and `recordChoices`. Returns the results in the
-   * same order, with `undefined` for a run that wasn't made.
+   * same order, with `undefined` for a run that was skipped.
    */
   readonly run: (schedules: readonly Schedule[]) => Promise<readonly (RunResult | undefined)[]>;
   /**
@@ -40,14 +40,17 @@ export interface ExploreReport {
   readonly classes: number;
   /** The number of crashes in all schedules. */
   readonly crashPoints: number;
-  /** The most deviations in one schedule. These are late or lost messages, changed timeouts and crashes. */
+  /**
+   * The largest number of deviations in any schedule. A deviation is a late or lost message, a changed timeout or a
+   * crash.
+   */
   readonly deviations: number;
   readonly found: readonly Found[];
   /** True if the budget ran out. Otherwise every reachable schedule was run. */
   readonly isCut: boolean;
 }
 
-/** A run that showed something new, and from which others are derived. */
+/** A run that showed new behavior. Other runs are derived from it. */
 interface Known {
   readonly schedule: Schedule;
   readonly result: RunResult;
@@ -59,12 +62,12 @@ const IDLE_BATCHES = 20;
 /**
  * Explores a tiny scenario in two phases.
  *
- * The first phase is systematic. It tries every crash point of the calm run, and every single late or lost message
- * (delay-bounded scheduling: Emmi, Qadeer, Rakamarić 2011). The second phase samples. It takes a run that was new and
- * adds a message fault, a changed timeout or a crash. Most bugs need only a few such deviations (PCT: Burckhardt et
- * al. 2010).
+ * The first phase is systematic. It tries every crash point of the fault-free run, and delays or drops each message
+ * in turn (delay-bounded scheduling: Emmi, Qadeer, Rakamarić 2011). The second phase is random. It takes a run that
+ * showed new behavior and adds a message fault, a changed timeout or a crash. Most bugs need only a few such
+ * deviations (PCT: Burckhardt et al. 2010).
  *
- * A run isn't explored further if it differs from a known one only in the order of independent events. Running code
+ * A run isn't explored further if it differs from a known run only in the order of independent events. Running code
  * can't be forked, so each schedule starts from scratch.
  */
 export async function explore(options: ExploreOptions): Promise<ExploreReport> {
@@ -80,7 +83,7 @@ class Exploration {
   readonly #classes = new Set<string>();
   readonly #known: Known[] = [];
   readonly #found: Found[] = [];
-  /** The starting points of random walks: the calm run, and the runs with rival timeouts. */
+  /** The starting points of the random walks: the fault-free run, and the runs in which timeouts collide. */
   #roots: readonly Known[] = [];
   #schedules = 0;
   #crashPoints = 0;

@@ -4,7 +4,7 @@ import { familyName, SITE } from '../world/chooser.ts';
 import { PURPOSES } from '../world/network.ts';
 import type { CrashPoint, Schedule } from './schedule.ts';
 
-/** The most crashes in one schedule. */
+/** The maximum number of crashes in one schedule. */
 const MAX_CRASHES = 2;
 
 /** A choice in a run that could be made differently. */
@@ -27,8 +27,8 @@ export function crashesOf(schedule: Schedule, result: RunResult): Schedule[] {
 }
 
 /**
- * Gives the shortest first timeout to single nodes, to pairs and to all nodes. By chance, such ties happen once in a
- * thousand runs.
+ * Gives the shortest possible first timeout to each node, to each pair of nodes, and to all nodes. Such ties happen
+ * by chance only once in a thousand runs.
  */
 export function rivalriesOf(schedule: Schedule, result: RunResult): Schedule[] {
   const first = new Map<string, string>();
@@ -73,7 +73,8 @@ function withCrash(schedule: Schedule, result: RunResult, draw: Draw): Schedule 
 }
 
 /**
- * Changes one of a node's random numbers, which in most protocols is a timeout. The smallest value creates rivals.
+ * Changes one of a node's random numbers, which in most protocols sets a timeout. The smallest value makes nodes
+ * compete.
  */
 function withTimeout(schedule: Schedule, result: RunResult, draw: Draw): Schedule {
   const draws = choicesOf(result, (site) => site.startsWith('random:'));

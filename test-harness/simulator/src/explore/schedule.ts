@@ -3,11 +3,12 @@ import { familyName, SITE } from '../world/chooser.ts';
 import { PURPOSES } from '../world/network.ts';
 
 /**
- * Says which nodes crash where, and which messages are late or lost. Together with the seed, it determines the run.
+ * Specifies which nodes crash and when, and which messages are late or lost. Together with the seed, it determines
+ * the run.
  */
 export interface Schedule {
   readonly plan: ScenarioPlan;
-  /** The choices that deviate, as values by site. */
+  /** The choices that differ from the default, keyed by site. */
   readonly overrides: Readonly<Record<string, number>>;
 }
 
@@ -18,8 +19,8 @@ export interface ScenarioPlan {
 }
 
 /**
- * A point at which a node crashes, named by the number of its effects since boot. Points with no effect between them
- * can't be told apart, so they share a name.
+ * A point at which a node crashes, identified by how many effects the node has had since boot. Points with no effect
+ * between them are indistinguishable, so they get the same number.
  */
 export interface CrashPoint {
   readonly node: NodeId;
@@ -31,7 +32,7 @@ export interface CrashPoint {
 /** Nothing crashes, and no message is delayed. */
 export const CALM: Schedule = { plan: { crashes: [] }, overrides: {} };
 
-/** Returns the overrides for a schedule. Every message that it doesn't mention is prompt. */
+/** Returns the overrides for a schedule. Any message that the schedule doesn't mention arrives on time. */
 export function overridesOf({ overrides }: Schedule): Readonly<Record<string, number>> {
   return { [familyName(SITE.message, PURPOSES.deviation)]: 0, ...overrides };
 }

@@ -5,13 +5,13 @@ import type { Choice } from '../world/chooser.ts';
 import { makeDraw } from '../world/draw.ts';
 import { aimAt, isAim } from './aim.ts';
 
-/** The number of runs that are chosen together, without knowing each other's results. */
+/** The number of runs in a batch. They are all chosen before any of their results are known. */
 const BATCH = 32;
-/** The most runs that are kept. The oldest are dropped first. */
+/** The maximum number of runs to keep. The oldest are dropped first. */
 const MAX_KEPT = 1_000;
 /** The search samples this many kept runs, and mutates the one with the rarest feature. */
 const RIVALS = 4;
-/** The share of runs that aim at a constant of the code. */
+/** The fraction of runs that target a constant from the code. */
 const AIMED = 0.2;
 
 /** One run of a search. */
@@ -51,7 +51,8 @@ export interface SearchOptions<Result extends RunResult = RunResult> {
   /** The numbers in the code under test. The search tries sizes, counts and times around them. */
   readonly constants?: readonly number[];
   /**
-   * Makes runs with `explore`. Returns the results in the same order, with `undefined` for a run that wasn't made.
+   * Executes runs with `explore` set. Returns the results in the same order, with `undefined` for a run that was
+   * skipped.
    */
   readonly run: (runs: readonly SearchRun[]) => Promise<readonly (Result | undefined)[]>;
   /** Called after each batch, to decide whether to stop. */
@@ -110,7 +111,7 @@ export async function search<Result extends RunResult>(
   return { state: state() };
 }
 
-/** Repeats a kept run's plan with a new seed, and with some of its dimensions at the code's constants. */
+/** Repeats a kept run's plan with a new seed, and sets some of its dimensions near constants from the code. */
 function aimed(draw: Draw, { test, drawn }: KeptRun, constants: readonly number[], seed: string): SearchRun {
   return { test, seed, overrides: { ...valuesOf(drawn), ...aimAt(draw, drawn.filter(isAim), constants) } };
 }
@@ -132,7 +133,8 @@ function next(
     Array.from({ length: RIVALS }, () => draw.pick(kept)),
     features,
   );
-  // A new seed gives the same plan other latencies and timeouts, and many bugs depend on small differences in timing.
+  // A new seed changes the latencies and timeouts for the same plan, and many bugs depend on small differences in
+  // timing.
   const run = { test: known.test, seed: draw.chance(0.5) ? seed : known.seed };
   const values = valuesOf(known.drawn);
   const spliced = draw.chance(0.25) ? { ...values, ...tailOf(draw, kept, known) } : values;
@@ -147,7 +149,7 @@ function next(
   };
 }
 
-/** A uniform value would nearly always make a dimension huge, so a changed aim is dropped instead. */
+/** A uniformly random value would almost always be huge, so we drop the targeted value instead of changing it. */
 function changedValue(draw: Draw, choice: Choice): number {
   return isAim(choice) ? 0 : draw.integer(0, choice.domain - 1);
 }

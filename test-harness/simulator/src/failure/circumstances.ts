@@ -4,12 +4,12 @@ import { say } from '../suite/words.ts';
 import { formatMs } from '../text/index.ts';
 import { toldBy, type Told } from './told.ts';
 
-/** How long after a restart an exception is probably related to it, in ms. */
+/** An exception within this many ms of a restart is probably related to the restart. */
 const SOON_MS = 2_000;
 
 type Failed = Pick<RunResult, 'verdict' | 'trace' | 'phrases'>;
 
-/** Returns facts about a failed run that may explain it: a recent restart, and the sizes that the test drew. */
+/** Returns facts that may explain a failed run: a recent restart, and the sizes that the test picked. */
 export function circumstancesOf(run: Failed): Told[] {
   return [...describeRestart(run), ...describeScales(run)];
 }

@@ -53,7 +53,7 @@ export const explanationSchema = z.strictObject({
   atMs: z.number(),
 });
 
-/** Handlers that threw. A throw is rarely the violation, but it's often the cause. */
+/** The handlers that threw. An exception is rarely the violation itself, but it's often the cause. */
 const thrownSchema = z.strictObject({
   times: z.int().describe('How many times a handler threw during the run.'),
   node: z.string().describe('The node where it first happened.'),
@@ -264,7 +264,9 @@ function thrownIn(trace: readonly TraceEvent[]): Pick<Failure, 'threw'> {
   };
 }
 
-/** Thrown if a text isn't a valid failure file. The message follows the file's name: "is not JSON". */
+/**
+ * Thrown if a text isn't a valid failure file. The message is worded to follow the file's name, as in "is not JSON".
+ */
 export class NotAFailureFile extends Error {
   override readonly name = 'NotAFailureFile';
 }

@@ -19,7 +19,9 @@ interface Revised {
   readonly trace: { readonly events: readonly TraceEvent[] } | null;
 }
 
-/** Converts a failure of the first three releases, so that it shows and replays like one of this version. */
+/**
+ * Upgrades a failure file from one of the first three releases, so that it displays and replays like a current one.
+ */
 export function upgradeFailure<Failure extends Revised>(failure: Failure): Failure {
   if (failure.revision === REVISION) return failure;
   const { overrides, trace } = failure;

@@ -1,8 +1,8 @@
 import type { NetworkModel } from './network-model.ts';
 
 /**
- * A network with a small, countable set of faults. Each message is prompt, late by one of `delaysMs`, or lost. A draw
- * of 0 means prompt, and exploration changes the draws one message at a time.
+ * A network with a small, finite set of faults. Each message arrives on time, arrives late by one of `delaysMs`, or
+ * is lost. A draw of 0 means on time, and exploration changes the draws one message at a time.
  */
 export function deviations(delaysMs: readonly number[]): NetworkModel {
   const refine: NetworkModel['request'] = (fate, draw) => {

@@ -9,7 +9,10 @@ export interface DiskModel {
   readonly name: string | Sentence;
   /** Which unconfirmed batches survive a crash: a prefix, or any subset. A batch never survives in part. */
   readonly order: 'ordered' | 'reordered';
-  /** The time until a write is confirmed, in µs, from its submission or the end of the previous write. */
+  /**
+   * The time until a write is confirmed, in µs. It's measured from when the write was submitted or the previous write
+   * ended.
+   */
   writeLatencyUs(bytes: number, draw: DiskDraw): number;
   /** The duration of a read, in µs. */
   readLatencyUs(draw: DiskDraw): number;
@@ -19,7 +22,7 @@ export interface DiskModel {
   survives(draw: DiskDraw): boolean;
 }
 
-/** Draws for one disk operation, keyed by node, boot and the operation's number. */
+/** The random draws for one disk operation, keyed by node, boot and operation number. */
 export interface DiskDraw {
   below(purpose: 'latency' | 'failure' | 'fate' | 'rejected-fate', n: number): number;
   chance(purpose: 'latency' | 'failure' | 'fate' | 'rejected-fate', p: number): boolean;

@@ -1,6 +1,6 @@
 /**
  * Decides what happens to messages. A model is pure: it takes all randomness from `draw`, and has no state that
- * changes. Models can be composed, and each then refines the fate that the previous one chose.
+ * changes. Models can be composed. Each one then adjusts the outcome that the previous one chose.
  */
 export interface NetworkModel {
   /** A name with the model's parameters, such as `labrpc(unreliable, longDelays)`. */
@@ -27,8 +27,8 @@ export interface MessageFate {
 }
 
 /**
- * Draws for one message, keyed by its link and its number on that link. A draw of 0 is always the most benign
- * outcome.
+ * The random draws for one message, keyed by its link and its number on that link. A draw of 0 is always the most
+ * benign outcome.
  */
 export interface MessageDraw {
   readonly from: string;

@@ -1,8 +1,8 @@
 import type { NetworkModel } from './network-model.ts';
 
 /**
- * Applies several models in order, each refining the fate that the previous one chose. A lost message stays lost. The
- * first model that sets a failure time for unreachable nodes wins.
+ * Applies several models in order, and lets each one adjust the outcome that the previous one chose. A lost message
+ * stays lost. The first model that sets a failure time for unreachable nodes wins.
  */
 export function compose(...models: readonly NetworkModel[]): NetworkModel {
   return {
@@ -74,7 +74,7 @@ export function longTailDelay(medianMs: number): NetworkModel {
   });
 }
 
-/** Delays `p` of the messages by up to `byMs`, so that later ones overtake them. */
+/** Delays a fraction `p` of the messages by up to `byMs`, so that later messages overtake them. */
 export function reordering(p: number, byMs: number): NetworkModel {
   const span = Math.max(1, Math.round(byMs * 1000));
   return symmetric(`reordering ${p} by up to ${byMs} ms`, (fate, draw) => {
@@ -82,7 +82,7 @@ export function reordering(p: number, byMs: number): NetworkModel {
   });
 }
 
-/** Slows the links from and to the named nodes by `addMs` each way. */
+/** Adds `addMs` to every message to or from the named nodes. */
 export function slowLinks(nodes: readonly string[], addMs: number): NetworkModel {
   const slow = new Set(nodes);
   return symmetric(`slow links of ${nodes.join(' ')}, +${addMs} ms`, (fate, draw) => {

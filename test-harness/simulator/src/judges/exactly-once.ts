@@ -47,7 +47,7 @@ export function tokenOf(text: string): string {
 /**
  * Checks that each append takes effect exactly once:
  * - A token occurs at most once in any value that is read.
- * - Once an append has returned, every later read contains its token, unless the key is ever overwritten.
+ * - Once an append has returned, every later read contains its token, unless the key is overwritten at some point.
  * - A token comes after the tokens of all appends that returned before it was called.
  *
  * Each value is checked on its own, without a search, so this is an independent check on linearizability.

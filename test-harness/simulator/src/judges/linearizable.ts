@@ -17,8 +17,8 @@ import type { HistoryEvent } from './history.ts';
 /** Limits the cost of an explanation, so that a failing run doesn't take much longer than a passing one. */
 const STEPS_PER_QUESTION = 100;
 /**
- * The most operations for which we look for a minimal contradiction, divided by the number of keys involved. For
- * longer histories, we report where the longest linearizable prefix ends.
+ * We look for a minimal contradiction only if the number of operations is at most this, divided by the number of keys
+ * involved. For longer histories, we report where the longest linearizable prefix ends.
  */
 const MAX_EXPLAINED = 240;
 
@@ -109,7 +109,9 @@ function leadToTorn(
   return call === undefined || ret === undefined ? undefined : { kind: 'torn', call, returnedMs: ret.atMs };
 }
 
-/** Only a token can be followed through messages and disks. Other values, such as "100", occur in many places. */
+/**
+ * Only a unique token can be traced through messages and disks. Other values, such as "100", occur in many places.
+ */
 function leadOf<Input, Output>(
   suspects: Suspects<Input, Output>,
   moments: readonly Occurrence[],

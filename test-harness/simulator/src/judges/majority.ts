@@ -4,7 +4,7 @@ import type { Causality, Judge, Mark, Observation, WorldView } from '../suite/ty
 import type { Violation } from '../suite/verdict.ts';
 import { broken, say } from '../suite/words.ts';
 
-/** An observation in the form that {@link majority} needs. It's about the node that made it. */
+/** An observation in the form that {@link majority} needs. It describes the node that reported it. */
 export type MajorityEvent =
   /** A server reports that it's in this term (or ballot, epoch or view). */
   | { readonly kind: 'term'; readonly term: number }
@@ -20,11 +20,14 @@ export type MajorityEvent =
       readonly what: string | Sentence;
       /** The groups that could store the value. A majority of any one of them is enough. */
       readonly groups?: readonly (readonly NodeId[])[];
-      /** True if the value must survive a crash of all servers. A copy then counts only once it can be on disk. */
+      /**
+       * True if the value must survive a crash of all servers. In that case, a copy counts only if it could have been
+       * written to disk.
+       */
       readonly isDurable?: boolean;
     };
 
-/** The first known event of a server in this term or a later one. */
+/** The first event at which a server is known to be in this term or a later one. */
 interface Entry {
   readonly term: number;
   readonly mark: Mark;
@@ -37,11 +40,11 @@ type MajorityWorld = Pick<WorldView, 'servers' | 'causality'> & Partial<Pick<Wor
  * Checks that a leader has the votes of a majority, and that a committed value is stored on a majority.
  *
  * We can't see votes and copies from outside, but causality shows when they can't exist. A server can't have voted
- * unless the leader has received something from it since it entered the term. It can't have acknowledged a value
- * unless something has arrived from it since it could know the value. And it can't have persisted the value unless it
- * has written to disk since then. How votes and acknowledgements travel is up to the implementation.
+ * unless the leader has heard from it since it entered the term. It can't have acknowledged a value unless it sent a
+ * message after the value could have reached it. And it can't have persisted the value unless it has written to disk
+ * since then. The implementation is free to choose how it sends votes and acknowledgements.
  *
- * `among` and `groups` list the servers of which a majority is needed. The default is all servers of the test.
+ * `among` and `groups` list the servers that count toward the majority. The default is all servers in the test.
  *
  * @param read converts an observation to events, in the order in which they apply.
  */
@@ -111,7 +114,7 @@ class MajorityWatch {
     const own = this.#firstIn(term, node);
     const voters = among.filter((server) => {
       if (server === node || this.#hasHeard(node, server, this.#firstIn(term, server))) return true;
-      // It may have voted while booting, or in the event in which it crashed.
+      // The server may have voted while it was booting, or during the event in which it crashed.
       return !this.#hasSaidItsTerm(server) && this.#hasHeard(node, server, own);
     });
     if (isMajority(voters, among)) return undefined;

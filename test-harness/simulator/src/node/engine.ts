@@ -16,7 +16,7 @@ const tick = ticking._tickCallback;
  */
 export const NODE_ENGINE: Engine = {
   makeDrain,
-  // This only leaves the caller's microtask. The simulation doesn't depend on the timing.
+  // This only gets us out of the caller's microtask. The simulation doesn't depend on the timing.
   asMacrotask: (run) => void setImmediate(run),
   divertRejections,
   isProxy: types.isProxy,

@@ -41,15 +41,16 @@ export function drawnNetwork({
 }
 
 /**
- * In one round, a bare majority works on slow disks until some of its servers fail in the middle of a step. Those
- * servers, the bridges, then form a majority with the ones that were away, and must pass on what was agreed.
+ * In each round, a bare majority runs on slow disks until some of its servers fail in the middle of a step. We call
+ * those servers bridges. They then form a new majority with the servers that were left out, and must pass on what was
+ * agreed.
  */
 export interface MajorityRound {
   /** The duration of a write. It ranges from less than a message delay to more than an election. */
   readonly diskMs: number;
   /** The duration of a read, which matters when a server boots. */
   readonly readMs: number;
-  /** Whose disks are slow: those of the whole majority, or only those of the bridges. */
+  /** Which servers have slow disks: the whole majority, or only the bridges. */
   readonly slow: 'all' | 'heirs';
   /** The probability that an unconfirmed write survives a crash. */
   readonly survival: number;
@@ -76,7 +77,7 @@ export interface MajorityRound {
   readonly heir: number;
 }
 
-/** The possible values of each field of a round. */
+/** The possible values for each field of a round. */
 export type MajorityRounds = { readonly [Name in keyof MajorityRound]: readonly MajorityRound[Name][] };
 
 const ROUNDS: MajorityRounds = {
@@ -181,7 +182,7 @@ async function awaitMoment(
   return bridges.some((node) => !world.isUp(node));
 }
 
-/** Picks the first majority, the bridges within it, and the servers that are away. */
+/** Picks the first majority, the bridges within it, and the servers that are left out. */
 function rolesOf(
   { servers, leader }: Replicas,
   { place, heir }: MajorityRound,

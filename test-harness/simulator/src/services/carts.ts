@@ -23,7 +23,7 @@ const SETTLE_MS = 10_000;
 export interface CartStore<Seen extends { readonly values: readonly string[] }> {
   /** Returns one version of a cart, or several concurrent ones. */
   read(cart: string): Promise<Seen>;
-  /** Replaces the versions that were read. Returns `false` if another client got there first. */
+  /** Replaces the versions that were read. Returns `false` if another client changed the cart first. */
   write(cart: string, value: string, seen: Seen): Promise<boolean>;
 }
 

@@ -5,8 +5,8 @@ import type { ScriptWorld } from '../suite/types.ts';
 export type CrashWorld = Pick<ScriptWorld, 'crash' | 'crashAfterEffects' | 'isUp' | 'now' | 'sleep'>;
 
 /**
- * Crashes a node right after `effects` more of its effects, or after `withinMs` if it is too idle for that. Returns
- * whether it reached that many effects.
+ * Crashes a node right after its next `effects` messages and writes, or after `withinMs` if it doesn't make that
+ * many. Returns whether it made that many.
  */
 export async function crashAtWork(
   world: CrashWorld,

@@ -1,7 +1,7 @@
 import type { BootContext } from '../suite/types.ts';
 import { detailOf } from '../trace/detail.ts';
 
-/** The most fields of an inspection that a page shows. */
+/** The maximum number of fields from `inspect()` that a page shows. */
 const MAX_FIELDS = 24;
 
 /**
@@ -19,7 +19,7 @@ export function inspector(subject: unknown, show: BootContext['show']): () => vo
   };
 }
 
-/** A broken `inspect()` shows its error on the page. It must not hide the failure that the page is about. */
+/** If `inspect()` throws, show its error on the page. It must not hide the failure that the page is about. */
 function fieldsOf(subject: { readonly inspect?: unknown }): Map<string, string> {
   try {
     const given: unknown =

@@ -1,6 +1,6 @@
 /**
- * A linear congruential generator with the constants from Numerical Recipes. A load that runs until it is stopped
- * can't be drawn in advance, so the plan only holds this generator's seed.
+ * A linear congruential generator with the constants from Numerical Recipes. An open-ended workload can't be
+ * generated in advance, so the plan holds only this generator's seed.
  */
 export class Lcg {
   #state: number;

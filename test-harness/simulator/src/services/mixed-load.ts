@@ -14,8 +14,8 @@ export interface MixedLoad {
 }
 
 /**
- * Runs a mix of gets, appends and puts until the machine is told to stop. Every second key only gets appends, so that
- * no put hides what happened to it.
+ * Runs a mix of gets, appends and puts until the machine is told to stop. Every other key gets only appends, so that
+ * a put can't hide what happened to it.
  */
 export async function mixedLoad(
   clerk: KvClerk,
@@ -43,8 +43,8 @@ async function thread(
 }
 
 /**
- * Runs one operation of a mixed load, chosen by a number below 10. From 10 on, a conditional put expects a future
- * version.
+ * Runs one operation of a mixed load, selected by a number below 10. A number of 10 or more selects a conditional put
+ * that expects a future version.
  */
 export async function mixedOperation(
   clerk: KvClerk,

@@ -7,14 +7,14 @@ import { say } from '../trace/words.ts';
 /** Only this many entries at the end of a log are shown. */
 const MAX_ENTRIES = 400;
 
-/** How many applied entries a page shows: the last ones. */
+/** How many of the most recently applied entries a page shows. */
 const MAX_APPLIED = 50;
 
 /** A log entry as a page shows it. */
 interface ShownEntry {
   readonly term: number;
   readonly command: unknown;
-  /** Reveals a command that was changed in place, at a fraction of the cost of describing it again. */
+  /** Used to detect a command that was modified in place, which is much cheaper than describing the command again. */
   readonly fields: readonly unknown[] | undefined;
   readonly description: string;
   readonly sentence: Sentence;
@@ -45,7 +45,7 @@ export class RaftStates {
   /** Call this after each event of the server, while its Host rejects all calls. */
   look(raft: Raft): void {
     const inside = raft.inspect?.();
-    // The starter's inspect() goes stale if its author keeps the term in another field.
+    // The starter's inspect() returns stale values if the student keeps the term in another field.
     if (inside === undefined || inside.currentTerm < raft.status().term) return this.#lookAtStatus(raft);
     const { role, currentTerm, votedFor, commitIndex, lastApplied, lastIncludedIndex, lastIndex } = inside;
     const lastTerm = inside.entry(lastIndex)?.term ?? inside.lastIncludedTerm;
@@ -149,7 +149,7 @@ export class RaftStates {
     this.#log = log;
   }
 
-  /** Reuses the sentence of `before` if the entry still looks the same, as nearly all do. */
+  /** Reuses the sentence from `before` if the entry hasn't changed, which is almost always the case. */
   #entryOf({ term, command }: Pick<ShownEntry, 'term' | 'command'>, before?: ShownEntry): ShownEntry {
     const isSameTerm = before?.term === term;
     const isKnown = isSameTerm && command === before.command;
@@ -187,7 +187,7 @@ function newsOfRole({ role, currentTerm: term }: RaftInspection): Sentence | und
   return role === 'candidate' ? say('stands for election', { term }) : undefined;
 }
 
-/** Only a leader's commit is worth reporting, because followers just learn of it. */
+/** Report only a leader's commits, because followers just learn about them from the leader. */
 function newsOfCommit(inside: RaftInspection): Sentence | undefined {
   const { commitIndex: index, currentTerm, role } = inside;
   if (role !== 'leader' || index === 0) return undefined;

@@ -1,10 +1,10 @@
 import type { Draw, ScriptWorld } from '../suite/types.ts';
 import { say } from '../suite/words.ts';
 
-/** A size, count or duration of a world, with the range that the contract allows. All three are whole numbers. */
+/** A size, count or duration in a test, with the range that the contract allows. All values are integers. */
 export interface Dimension {
   readonly least: number;
-  /** The value in a world where this dimension isn't extreme. It should cost little to simulate. */
+  /** The value to use when this dimension isn't extreme. It should be cheap to simulate. */
   readonly usual: number;
   readonly most: number;
 }
@@ -31,16 +31,17 @@ function bitsOf(value: number): number {
 }
 
 /**
- * Draws a value for each dimension. `extremes` of them are extreme, and the others keep their usual value. A search
- * can also aim any of them at a constant from the code under test; see {@link Draw.aimed}.
+ * Draws a value for each dimension. `extremes` is how many dimensions get an extreme value; the others keep their
+ * usual one. A search can also set any dimension near a constant from the code under test; see {@link Draw.aimed}.
  */
 export function drawScales<T extends Dimensions>(draw: Draw, dimensions: T, extremes: number): Scaled<T> {
   return drawValues(draw, dimensions, draw.sample(Object.keys(dimensions), extremes));
 }
 
 /**
- * Draws the scales for several rounds of one run. Each round has `extremes` extreme dimensions, and no dimension gets a
- * second turn before all have had one. So a few seeds cover all dimensions, which independent draws wouldn't.
+ * Draws the scales for several rounds of one run. Each round has `extremes` extreme dimensions, and no dimension gets
+ * a second turn until all have had one. That way a few seeds cover every dimension, which independent draws wouldn't
+ * guarantee.
  */
 export function drawScaledRounds<T extends Dimensions>(
   draw: Draw,
@@ -57,7 +58,7 @@ export function drawScaledRounds<T extends Dimensions>(
 
 function drawValues<T extends Dimensions>(draw: Draw, dimensions: T, extreme: readonly string[]): Scaled<T> {
   const values = Object.entries(dimensions).map(([name, dimension]) => {
-    // Every dimension makes the same draws, so that a search can change one without moving the others.
+    // Every dimension makes the same number of draws, so that a search can change one without affecting the others.
     const drawn = drawExtreme(draw, dimension);
     const aimed = draw.aimed?.(dimension.least, dimension.most);
     return [name, aimed ?? (extreme.includes(name) ? drawn : dimension.usual)];
@@ -66,8 +67,8 @@ function drawValues<T extends Dimensions>(draw: Draw, dimensions: T, extreme: re
 }
 
 /**
- * Most faults of scale show at every value past some threshold, so half of the draws come from the top quarter of the
- * range. One in eight is the least value, and the rest are logarithmic.
+ * Most scaling bugs appear at every value above some threshold, so half of the draws come from the top quarter of the
+ * range. One in eight is the minimum, and the rest follow a logarithmic scale.
  */
 function drawExtreme(draw: Draw, { least, most }: Dimension): number {
   const anywhere = drawLogarithmic(draw, least, most);
@@ -76,9 +77,9 @@ function drawExtreme(draw: Draw, { least, most }: Dimension): number {
 }
 
 /**
- * Notes the numbers of the round that starts now. If the round fails, the report lists them.
+ * Records the sizes for the round that is starting. If the round fails, the report lists them.
  *
- * @param dimensions if given, numbers with their usual value are left out.
+ * @param dimensions if given, sizes that have their usual value are left out.
  */
 export function noteScales(
   world: Pick<ScriptWorld, 'note'>,

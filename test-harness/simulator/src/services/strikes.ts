@@ -4,25 +4,28 @@ import { drawEach } from './drawn.ts';
 import type { Drawn } from './drawn.ts';
 
 /**
- * Faults at single events. Events are selected by count instead of by time, so a small change elsewhere doesn't make
- * a fault miss its target (after PCT, Burckhardt et al. 2010).
+ * A strike is a fault that is injected at one specific event. The event is selected by count rather than by time, so
+ * a small change elsewhere doesn't make the fault miss its target (based on PCT, Burckhardt et al. 2010).
  */
 const STRIKES = {
   /** See `ScriptWorld.event`. */
   kind: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9],
-  /** Which event of that kind to hit, counted from the previous strike. */
+  /** Which event of that kind triggers the fault, counting from the previous fault. */
   count: [1, 1, 1, 2, 3, 6],
-  /** The fault, which hits the message, one of the two servers, or the link between them. */
+  /** The fault to inject. It affects the message, one of the two servers, or the link between them. */
   fault: ['hold', 'hold', 'again', 'crash', 'crash', 'crash', 'pause', 'cut', 'block'],
   whom: ['receiver', 'receiver', 'sender'],
-  /** How many further strikes the fault lasts. With 0, a server is back immediately and a held message is lost. */
+  /**
+   * How many later faults are injected before this one ends. With 0, a server comes back immediately and a held
+   * message is lost.
+   */
   lasts: [0, 0, 1, 1, 2, 4],
 } as const;
 
 /** See {@link STRIKES}. */
 export type Strike = Drawn<typeof STRIKES>;
 
-/** A strike is skipped if its event doesn't happen within this time, which is longer than an election. */
+/** A fault is skipped if its event doesn't happen within this time, which is longer than an election. */
 const WITHIN_MS = 700;
 
 /** The faults that keep a message for later delivery. */
@@ -36,7 +39,7 @@ export function drawStrikes(draw: Draw, count: number): readonly Strike[] {
   return Array.from({ length: count }, () => drawEach(draw, STRIKES));
 }
 
-/** Injects strikes at these servers' events, one after another, and undoes all of them at the end. */
+/** Injects the faults one after another at events on these servers, and undoes them all at the end. */
 export async function strikeEvents(
   world: ScriptWorld,
   servers: readonly NodeId[],

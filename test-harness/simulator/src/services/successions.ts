@@ -17,13 +17,13 @@ const SUCCESSIONS = {
   hears: [0, 0, 1],
   fall: ['cut', 'cut', 'crash'],
   /**
-   * The commands that a leader accepts while it reaches a majority, and how long it then leads before its last
-   * commands.
+   * How many commands a leader accepts while it can reach a majority, and how long it then leads before it gets its
+   * last commands.
    */
   words: [0, 0, 1, 2],
   peaceMs: [0, 5, 30, 200],
   lastWords: [1, 3, 12],
-  /** How long its disk takes to write the last commands. */
+  /** How long the leader's disk takes to write its last commands. */
   lastWriteMs: [0.1, 20, 300],
   /** A returning server crashes again after this many effects, while its log is being repaired. 0 means never. */
   stumbles: [0, 0, 0, 0, 2, 3],
@@ -51,7 +51,7 @@ const LOOK_MS = 20;
 const WRITTEN_MS = 5;
 
 /**
- * Runs the successions. The cluster is healthy before and after.
+ * Runs the series of leader failures. The cluster is healthy before and after.
  *
  * @param propose starts commands on a leader.
  */
@@ -63,7 +63,7 @@ export async function succeed(
 ): Promise<void> {
   if (round.falls === 0) return;
   const { servers } = replicas;
-  /** The failed leaders that are still away, oldest first. They are always a minority. */
+  /** The failed leaders that haven't come back yet, oldest first. They are always a minority. */
   const away: NodeId[] = [];
   const room = Math.ceil(servers.length / 2) - 1;
   repair(world, servers);
@@ -94,7 +94,9 @@ function repair(world: ScriptWorld, servers: readonly NodeId[]): void {
   }
 }
 
-/** Gives a leader its last commands, which few followers receive, and then takes it away. */
+/**
+ * Gives a leader its last commands, which only a few followers receive, and then takes the leader out of the cluster.
+ */
 async function fall(
   world: ScriptWorld,
   leader: NodeId,
@@ -118,7 +120,7 @@ async function fall(
   if (how === 'crash' && world.isUp(leader)) world.crash(leader);
 }
 
-/** Waits a short time for the next leader, and restarts servers that have crashed again meanwhile. */
+/** Waits briefly for the next leader, and restarts any servers that crash again in the meantime. */
 async function nextLeader(
   world: ScriptWorld,
   replicas: Replicas,

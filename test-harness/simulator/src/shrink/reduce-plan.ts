@@ -2,13 +2,14 @@ import { reduceList } from './reduce-list.ts';
 import type { FindFirst } from './reduce-list.ts';
 
 interface Options {
-  /** Only remove items. A smaller number may take away the time or the machines that a deadline counts on. */
+  /** If true, only remove list items. Lowering a number may take away time or machines that a deadline depends on. */
   readonly keepsNumbers?: boolean;
 }
 
 /**
- * Shrinks a plan as long as it still fails, by removing list items and lowering numbers towards 0. A plan is plain
- * data, so this doesn't need to know what it means. A plan that the test can't follow doesn't count as failing.
+ * Shrinks a plan as long as it still fails, by removing list items and lowering numbers toward 0. A plan is plain
+ * data, so this function doesn't need to know what it means. A plan that the test can't execute doesn't count as
+ * failing.
  */
 export async function reducePlan(
   plan: unknown,

@@ -28,12 +28,12 @@ export interface ShrinkOptions {
   readonly violation: Pick<Violation, 'kind' | 'property'>;
   /**
    * Runs the test once for each candidate, with `recordChoices`. Returns the results in the same order, with
-   * `undefined` for a run that couldn't be made, such as one with an invalid plan.
+   * `undefined` for a candidate that couldn't run, such as one with an invalid plan.
    */
   readonly run: (candidates: readonly Candidate[]) => Promise<readonly (RunResult | undefined)[]>;
   /**
-   * Runs a candidate on a correct implementation. If that fails too, the candidate asks for the impossible and is
-   * dropped. This is skipped if the original run fails there as well.
+   * Runs a candidate on a correct implementation. If that fails too, the candidate is impossible to pass, so it is
+   * dropped. This check is skipped if the correct implementation also fails the original run.
    */
   readonly control?: (candidate: Candidate) => Promise<RunResult | undefined>;
   /** The number of candidates that are tried together. It affects the result. Default: 16. */
@@ -67,8 +67,8 @@ export interface Shrunk {
  * Shrinks a failing run while the same property still breaks.
  *
  * It first removes whole families of faults, nodes and stretches of time. Then it repeats these steps: try other
- * seeds, calm the network and disks, cut parts of the script, and shrink the plan. A candidate is aborted once it is
- * larger than the best run so far.
+ * seeds, remove network and disk faults, cut parts of the script, and shrink the plan. A candidate is aborted once it
+ * is larger than the best run so far.
  *
  * The same failure always shrinks to the same run. Returns `undefined` if the original run doesn't fail as expected.
  */
@@ -77,9 +77,12 @@ export async function shrink(options: ShrinkOptions): Promise<Shrunk | undefined
   return shrinking.start();
 }
 
-/** The choices for which 0 is a calm value, such as "not lost". Nodes' random numbers and ties have no such value. */
+/**
+ * The choices for which 0 means no fault, such as "not lost". Nodes' random numbers and tie-breakers have no such
+ * value.
+ */
 const CALMABLE = /^(message|disk):/;
-/** The number of seeds that each variant tries per turn. It is chosen so that the runs total `events` events. */
+/** The number of seeds that each variant tries per turn. It's chosen so that the runs add up to `events` events. */
 const SEEDS = { atLeast: 4, atMost: 128, events: 300_000 };
 /** The maximum number of turns. Shrinking stops early after a turn without progress. */
 const MAX_TURNS = 6;
@@ -94,10 +97,11 @@ class Shrinking {
   #runs = 0;
   #seeds = 0;
   #step = '';
-  /** The place in the current code at which a crash is thrown. */
+  /** Where in the current code the crash's exception is thrown. */
   #place: string | undefined;
   /**
-   * Whether the failure can be shown with parts of the script cut out. Only a judge's verdict counts in such a run.
+   * Whether the failure can be reproduced with parts of the script cut out. In such a run, only a judge's verdict
+   * counts.
    */
   #mayCut = false;
   #control: ShrinkOptions['control'];
@@ -111,7 +115,7 @@ class Shrinking {
     const [first] = await this.#options.run([{ ...this.#run, maxEvents: Infinity }]);
     if (first === undefined || !this.#isSame(first)) return undefined;
     this.#result = first;
-    // All crashes break the same property, so they are told apart by their place.
+    // All crashes violate the same property, so we tell them apart by where they were thrown.
     if (first.verdict.status === 'fail' && first.verdict.kind === 'crash')
       this.#place = placeOf(first.verdict.stack);
     this.#before = sizeOf(first);
@@ -141,7 +145,10 @@ class Shrinking {
     return this.#runs >= this.#options.maxRuns || this.#options.isStopped?.() === true;
   }
 
-  /** True if the failure is a missed deadline or an exceeded bound. Those hold only for what the script really does. */
+  /**
+   * True if the failure is a missed deadline or an exceeded bound. Those limits are valid only for the script as
+   * written.
+   */
   get #isTimed(): boolean {
     return ['liveness', 'budget'].includes(this.#options.violation.kind);
   }
@@ -169,8 +176,8 @@ class Shrinking {
   }
 
   /**
-   * Returns the current run and coarse cuts of it, which may fail only with other seeds: fewer nodes, no faults, no
-   * calls.
+   * Returns the current run, plus versions with fewer nodes, no faults or no calls. Those versions may fail only with
+   * other seeds.
    */
   #variants(): ShrunkRun[] {
     const now = this.#run;
@@ -193,7 +200,7 @@ class Shrinking {
     }
   }
 
-  /** For families that can't be calmed as a whole, calms as many single choices as possible. */
+  /** If a family of faults can't be removed as a whole, removes as many of its individual faults as possible. */
   async #calmChoices(): Promise<void> {
     for (const family of [...new Set(this.#restless().map(familyOf))].sort()) {
       const exceptions = this.#restless().filter((site) => familyOf(site) === family);
@@ -250,13 +257,13 @@ class Shrinking {
     return { ...this.#run, overrides: Object.fromEntries([...others, [family, value], ...exceptions]) };
   }
 
-  /** Returns the sites in the current run whose choice isn't the calm one. */
+  /** Returns the sites at which the current run chose a fault. */
   #restless(): string[] {
     const choices = this.#result?.choices ?? [];
     return choices.filter(({ site, value }) => value !== 0 && CALMABLE.test(site)).map(({ site }) => site);
   }
 
-  /** Returns the sites in the current run that could be cut and aren't. */
+  /** Returns the sites in the current run that could still be cut. */
   #sites(cut: Cut, isWanted = (value: number): boolean => value === 0): string[] {
     const choices = this.#result?.choices ?? [];
     const own = choices.filter(({ site, value }) => familyOf(site) === cutFamily(cut) && isWanted(value));
@@ -290,7 +297,10 @@ class Shrinking {
       this.#take(candidates[found], results[found]);
   }
 
-  /** Runs candidates, and returns the results of those that fail in the same way without cutting a protected part. */
+  /**
+   * Runs the candidates. Returns the results of those that fail in the same way and don't cut a protected part of the
+   * script.
+   */
   async #try(batch: readonly ShrunkRun[]): Promise<(RunResult | undefined)[]> {
     const runs = batch.slice(0, this.#options.maxRuns - this.#runs);
     const maxEvents = Math.min(this.#weight, Number.MAX_SAFE_INTEGER);

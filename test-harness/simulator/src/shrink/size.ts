@@ -21,7 +21,7 @@ export function sizeOf({ counters, faults, simulatedMs }: RunResult): RunSize {
 
 /** How much there is to read in a recorded run. */
 export interface ReadingSize extends RunSize {
-  /** The rows of its timeline, leaving out only repetitions and events without any effect. */
+  /** The number of rows in the timeline. Only repetitions and events with no effect are left out. */
   readonly rows: number;
   /** The number of nodes that booted. */
   readonly nodes: number;
@@ -35,7 +35,7 @@ export function readingSizeOf(result: RunResult): ReadingSize {
   return { ...sizeOf(result), rows, nodes: new Set(booted).size };
 }
 
-/** One fault takes a reader as much effort as this many events. */
+/** One fault takes as much effort to read as this many events. */
 const EVENTS_A_FAULT = 10;
 
 /** Estimates how much effort a run takes to read. */

@@ -1,6 +1,6 @@
 import type { Draw, DrawnWorld, Lab, Observation, Part, Test } from './types.ts';
 
-/** Declares a lab. A folder `labs/<id>` becomes a lab when its `lab.ts` exports the result as its default. */
+/** Declares a lab. A folder `labs/<id>` becomes a lab when the result is the default export of its `lab.ts`. */
 export function defineLab<Driver, Script, Seen extends Observation>(
   lab: Lab<Driver, Script, Seen>,
 ): Lab<Driver, Script, Seen> {
@@ -41,7 +41,7 @@ export function defineLab<Driver, Script, Seen extends Observation>(
   };
 }
 
-/** The names of the situations of a test that a correct design may never reach. */
+/** Returns the names of a test's situations that a correct design may never reach. */
 export function avoidableSituations({
   avoidable = [],
   situations = {},

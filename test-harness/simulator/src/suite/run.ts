@@ -33,7 +33,7 @@ export interface RunOptions {
   /** The implementation under test. `layers` has those of the layers below, by lab id. */
   readonly implementation: Implementation;
   readonly layers?: Readonly<Record<string, Implementation>>;
-  /** Choices that replace the seed's own, as values by site. */
+  /** Choices to use instead of those that the seed would produce, keyed by site. */
   readonly overrides?: Readonly<Record<string, number>>;
   /** Replaces the plan that the test would draw. */
   readonly plan?: unknown;
@@ -105,7 +105,7 @@ export interface RunResult {
 
 /** The data that exploration uses to tell runs apart. */
 export interface Exploration {
-  /** The number of messages and writes of each node. These are its crash points. */
+  /** The number of messages and writes made by each node. The node can crash after any of them. */
   readonly effects: Readonly<Record<NodeId, number>>;
   /**
    * A hash of what each node did and in what order, without times. It is equal for runs with the same happens-before

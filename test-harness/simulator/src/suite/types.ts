@@ -44,9 +44,9 @@ export interface Lab<Driver = unknown, Script = unknown, Seen extends Observatio
   /** Short versions of the general tests, whose plans a search mutates. Their ids are `<lab>/search/<name>`. */
   readonly searched?: readonly Test<Script>[];
   /**
-   * The bounds that measure cost (messages, bytes, time). Each entry lists the names that one bound has in different
-   * tests. A general test that fails on one keeps its points for safety and progress, and the bound is charged once.
-   * Exceeding a bound that isn't listed counts as a wrong answer.
+   * The bounds that measure cost, such as messages, bytes or time. Each entry lists the names that one bound has in
+   * different tests. If a general test exceeds one of these bounds, it keeps its points for safety and progress, and
+   * the bound is penalized only once. Exceeding a bound that isn't listed counts as a wrong answer.
    */
   readonly costs?: readonly (readonly string[])[];
   /** Returns a test's machines other than its servers, such as clients. */
@@ -156,10 +156,7 @@ export interface WorldView {
   isUp(node: NodeId): boolean;
   /** Returns the totals over all boots for one node, one scope of a node, or all nodes. */
   counters(node?: NodeId, scope?: string): Counters;
-  /**
-   * Returns the happens-before relation. Tracking starts at the first call, so a judge should call this when it is
-   * created.
-   */
+  /** Returns the happens-before relation. Tracking starts at the first call, so call this when you create a judge. */
   causality(): Causality;
 }
 
@@ -181,11 +178,11 @@ export interface Causality {
   /** The latest boot of a node. */
   bootOf(node: NodeId): Mark;
   /**
-   * True if the current event of `node` can depend on something that `witness` did after it could know of the mark.
-   * A node counts as a witness for its own marks.
+   * True if the current event of `node` can depend on something that `witness` did after the mark could have reached
+   * `witness`. A node counts as a witness for its own marks.
    */
   hasHeard(node: NodeId, witness: NodeId, since: Mark): boolean;
-  /** True if the disk of `node` holds a write that started after the node could know of the mark. */
+  /** True if the disk of `node` holds a write that started after the mark could have reached the node. */
   hasStored(node: NodeId, since: Mark): boolean;
 }
 
@@ -202,10 +199,10 @@ export interface Test<Script> {
   /** The id, `<lab>/<part>/<name>`. It is stable and never reused. */
   readonly id: string;
   readonly title: string;
-  /** A few sentences that explain the test to someone who reads its failure, with the section of the paper. */
+  /** A few sentences that explain the test to a student who fails it, including the relevant section of the paper. */
   readonly about: string;
   readonly points: number;
-  /** The number of servers, or the most that `world` may pick. They are named `n1`, `n2` and so on. */
+  /** The number of servers, or the maximum if `world` picks the number. They are named `n1`, `n2` and so on. */
   readonly servers: number;
   /**
    * Marks a test that targets no particular bug. Its seeds pick the faults, and perhaps the cluster too. Its points
@@ -213,8 +210,8 @@ export interface Test<Script> {
    */
   readonly general?: true;
   /**
-   * The general test that has taken over this test's job and points. This test then runs only if it is named, or for
-   * a class that was first graded by a release that had it.
+   * The general test that replaces this one and takes over its points. This test then runs only if you name it, or
+   * for a class that was first graded with a release that included it.
    */
   readonly replacedBy?: string;
   /** The course's tests that this one corresponds to, such as `TestBackup3B`. */
@@ -224,15 +221,15 @@ export interface Test<Script> {
   /** Plain data for the lab's `boot` and judges, such as whether the service takes snapshots. */
   readonly settings?: Readonly<Record<string, unknown>>;
   /**
-   * The optional methods that this test needs from each layer below. A layer that lacks one of them is replaced by
-   * its reference, for this test only.
+   * The optional methods that this test needs from each layer below. If a layer lacks one of them, it is replaced by
+   * the reference, for this test only.
    */
   readonly asksOfLayers?: Readonly<Record<string, readonly string[]>>;
   /** Devices other than the network and the disk. `boot` receives them in `deps`. */
   readonly devices?: () => Readonly<Record<string, Device>>;
   /**
-   * The situations that the test sets up. The script or the lab's observers report them with `reached`. A run counts
-   * only if it reaches them, unless they are `avoidable`.
+   * The situations that the test sets up. The script or the lab's per-node code reports them with `reached`. A run
+   * counts only if it reaches them, unless they are `avoidable`.
    */
   readonly situations?: Readonly<Record<string, Situation>>;
   /**
@@ -245,12 +242,12 @@ export interface Test<Script> {
   readonly budget?: Partial<Budget>;
   /** Draws the faults and the workload in advance. The plan is plain data, and is stored in the failure file. */
   plan?(draw: Draw): unknown;
-  /** Returns the parts of the world that the plan chose. They override the test's own fields. */
+  /** Returns the settings that the plan chose for the world. They override the test's own fields. */
   world?(plan: unknown): DrawnWorld;
   run(script: Script, plan: unknown): Promise<void>;
 }
 
-/** The part of a run's world that a plan can draw. */
+/** The settings of a run's world that a plan can choose at random. */
 export type DrawnWorld = Partial<Pick<Test<unknown>, 'servers' | 'network' | 'disk' | 'settings'>>;
 
 /** How often a test should reach a situation: on every seed (`always`), or on `atLeast` out of `of` seeds. */
@@ -281,13 +278,17 @@ export interface Draw {
   pick<T>(items: readonly T[]): T;
   /** Returns `count` distinct items in random order. */
   sample<T>(items: readonly T[], count: number): T[];
-  /** The value from `lo` to `hi` that a search asks for here. A run that only has a seed gets `undefined`. */
+  /**
+   * The value from `lo` to `hi` that a search wants to try here. In a run that has only a seed, this returns
+   * `undefined`.
+   */
   aimed?(lo: number, hi: number): number | undefined;
 }
 
 /**
  * A part of the environment, such as a shared disk, a file system or a switch. It takes part in scheduling, choices,
- * faults and the trace. A node's call is an event of the device, and the answer is an event of the node.
+ * faults and the trace. A call from a node runs as an event on the device, and the answer runs as an event on the
+ * node.
  */
 export interface Device {
   /** The device's handlers. `context` says who called and when. Arguments and results are copied. */
@@ -323,7 +324,7 @@ export interface DeviceContext {
   defer(): DeferredAnswer;
 }
 
-/** A postponed answer to a device call. Give it once, in a later event of the device. */
+/** A postponed answer to a device call. Send it once, in a later event on the device. */
 export interface DeferredAnswer {
   answer(value: unknown): void;
   refuse(error: Error): void;
@@ -371,11 +372,11 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
    * never shortens its pauses or leaves out its faults and calls.
    */
   uncut(part: () => Promise<void>): Promise<void>;
-  /** Starts another thread of the script. The run waits for it, and a violation in it ends the run. */
+  /** Starts another thread of the script. The run waits for it, and a violation in that thread ends the run. */
   spawn(body: () => Promise<void>): Promise<void>;
 
   /**
-   * Runs `body` on the node's driver as an event of that node, and resolves with a copy of the result. Rejects with
+   * Runs `body` on the node's driver as an event on that node, and resolves with a copy of the result. Rejects with
    * `Interrupted` if the node is down, is still booting, or crashes first. A violation or exception inside `body`
    * crashes the node.
    */
@@ -398,8 +399,9 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
   crashAfterEffects(node: NodeId, effects: number): void;
   /**
    * Waits for the `count`-th overlap on one of these nodes. An overlap is a message or timer that arrives while the
-   * node has a write, a device call or a request handler in progress. With `next write`, it is a write that starts as
-   * soon as another has ended. Resolves with the node right after the event, or with `undefined` after `withinMs`.
+   * node has a write, a device call or a request handler in progress. With `next write`, an overlap is a write that
+   * starts as soon as another has ended. Resolves with the node right after the event, or with `undefined` after
+   * `withinMs`.
    */
   overlap(
     nodes: readonly NodeId[],
@@ -435,10 +437,10 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
   /** Ends the run. */
   fail(violation: Violation): never;
   /**
-   * Records a measured value, and fails with kind `budget` when it is outside its bound. The headroom is shown in
-   * reports. With `of`, a failure also lists the messages or keys behind the amount: the messages between the test's
-   * last calls of `counters`, or the keys on the fullest disk. A failure's message ends with `why`, for an amount that
-   * the test breaks down by itself.
+   * Records a measured value, and fails with kind `budget` if it's outside its bound. Reports show the remaining
+   * headroom. With `of`, a failure also breaks the amount down. It lists the messages sent between the test's last
+   * calls to `counters`, or the keys on the fullest disk. To supply your own breakdown, pass `why`, which is appended
+   * to the failure's message.
    */
   bound(
     name: string,
@@ -462,7 +464,7 @@ export interface AwaitedEvent {
   /** Which event of this kind to wait for. 1 is the next one. */
   readonly count: number;
   readonly withinMs: number;
-  /** Holds back the message itself until it is released, or delivers it and holds back a duplicate. */
+  /** `it` holds back the message until it is released. `a copy` delivers the message and holds back a duplicate. */
   readonly keeps?: 'it' | 'a copy';
 }
 
@@ -477,7 +479,7 @@ export interface MetEvent {
 
 /** The script's control over the network. */
 export interface NetworkControl {
-  /** Replaces the model. Messages in flight keep their fate. */
+  /** Replaces the network model. Messages that are already in flight aren't affected. */
   use(model: NetworkModel): void;
   /** Disconnects a node from all others in both directions, until `connect`. Messages in flight are lost too. */
   disconnect(node: NodeId): void;

@@ -18,19 +18,19 @@ export interface Occurrence {
   readonly node?: NodeId | undefined;
   /** Virtual time in ms. */
   readonly atMs: number;
-  /** The node whose acknowledgement was needed first, for something that this node received at `sinceMs`. */
+  /** The node whose acknowledgement this node should have waited for, after it received something at `sinceMs`. */
   readonly needed?: { readonly from: NodeId; readonly sinceMs: number };
 }
 
 /** What a bound counts. `writes` are batches submitted to a disk; `disk` is the bytes stored on one. */
 export type Unit = 'calls' | 'messages' | 'bytes' | 'writes' | 'disk';
 
-/** Where to look for the cause of a violation. The harness follows the lead when it records the failing run. */
+/** A hint about where to look for the cause of a violation. The harness uses it when it records the failing run. */
 export type Lead =
   | {
-      /** The value is missing though it should exist, or it exists though it should be gone. */
+      /** The value should exist but is missing, or should be gone but still exists. */
       readonly kind: 'lost' | 'stale';
-      /** Occurs in every copy of the value, and nowhere else. */
+      /** A text that occurs in every copy of the value, and nowhere else. */
       readonly text: string;
       /** The value's name in sentences. Default: the text. */
       readonly name?: string;
@@ -45,7 +45,7 @@ export type Lead =
       readonly read: Occurrence;
     }
   | {
-      /** One of these values, which are in the order of their writes, took effect twice. */
+      /** One of these values took effect twice. They are listed in the order they were written. */
       readonly kind: 'repeated';
       readonly texts: readonly string[];
       /** Writes that were reported as rejected, and when. One of them may have taken effect instead. */
@@ -61,13 +61,13 @@ export type Lead =
       readonly text?: string;
     }
   | {
-      /** A node did something at `atMs` that its latest calls should explain, such as starting an election. */
+      /** A node did something at `atMs`, such as starting an election, that its latest calls should explain. */
       readonly kind: 'unprovoked';
       readonly node: NodeId;
       readonly atMs: number;
     }
   | {
-      /** A node has put a value in the wrong place. The message that brought it may be an old one. */
+      /** A node has put a value in the wrong place, possibly because of an old message. */
       readonly kind: 'misplaced';
       readonly text: string;
       readonly name: string;
@@ -96,7 +96,7 @@ export interface Violation {
   /** The message as data, for translation. */
   readonly phrase?: Phrase;
   readonly node?: NodeId;
-  /** Earlier events that the current one contradicts. The explanation of the failure starts from them too. */
+  /** Earlier events that contradict the current one. The failure's explanation also traces back from these events. */
   readonly events?: readonly Occurrence[];
   readonly lead?: Lead;
 }
@@ -134,7 +134,7 @@ export type Verdict =
 
 /**
  * Thrown by a script, or by a function that the code under test calls, to end the run with a violation. The code
- * under test may catch it. So it carries a mark that can't be forged, and exposes no way to create another one.
+ * under test may catch this error, so it has a mark that can't be forged and gives no access to its constructor.
  */
 export class ViolationError extends Error {
   override readonly name = 'ViolationError';

@@ -4,7 +4,8 @@ import type { HashedWords, Sentences, Value, ValuesFor, Words } from '@lockstep/
 import type { Violation } from './verdict.ts';
 
 /**
- * The facts of a violation besides its sentence. The defaults are `safety`, the first part of the id, and `{node}`.
+ * The fields of a violation other than its sentence. They default to `safety`, the first part of the id, and
+ * `{node}`.
  */
 type Facts = Partial<Pick<Violation, 'kind' | 'property' | 'node' | 'events' | 'lead'>>;
 

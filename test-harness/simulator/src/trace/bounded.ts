@@ -2,8 +2,8 @@ import { Sentence, type Phrase, type Value } from '@lockstep/linearizability';
 
 /*
  * The runner rejects rows that exceed its limits (see `row-schema.ts`), and so does the reader of failure files. Code
- * under test controls much of a row: its errors, its method and file names, the values it reports. So we cut every
- * text and phrase where we create it.
+ * under test controls much of a row: its errors, its method and file names, the values it reports. So we truncate
+ * every text and phrase when we create it.
  */
 
 /** The maximum length of a message, stack or event text. */

@@ -4,18 +4,19 @@ import { shortenOldValues, type StateChange } from './states.ts';
 /** The maximum number of changes. If there are more, disks and applied entries are kept only for the last event. */
 const MAX_CHANGES = 4_000;
 
-/** The values that change too often in a long run, and how many of them the last event keeps. */
+/** The values that change too often to record in a long run, and how many of them are kept for the last event. */
 const BULKY = /^(disk|applied)\//;
 const MAX_BULKY = 1_000;
 
 /** How many characters of long values a failure file keeps. A class's results hold thousands of these files. */
 const LONG_VALUES = 100_000;
 
-/** These values change with nearly every event and explain little afterward. */
+/** These values change with nearly every event, and are of little use later. */
 const PASSING = /^(timers|writing)\//;
 
 /**
- * Reduces state changes to those visible at the given events. Each change moves to the first event at or after it.
+ * Keeps only the state changes that are visible at the given events. Each change is moved to the first of those
+ * events at or after it.
  */
 export function condensedStates(
   states: readonly StateChange[],

@@ -4,7 +4,10 @@ import { preview } from './preview.ts';
 /** How much of a message is kept for searching. */
 const SEARCHED_CHARACTERS = 600;
 
-/** How many different contents are remembered. With so few, equal hashes and sizes mean equal contents. */
+/**
+ * How many different contents are cached. With so few, we can assume that contents with the same hash and size are
+ * equal.
+ */
 const CAPACITY = 256;
 
 /** The texts that a recording keeps of a message's content. */
@@ -23,7 +26,10 @@ export class ContentText {
     this.#detail = this.start.length < SEARCHED_CHARACTERS ? this.start : undefined;
   }
 
-  /** Returns as much as a page can expand. Pass the content again, because the receiver may have changed the first. */
+  /**
+   * Returns the longer text that a page shows when you expand the message. It takes the content again, because the
+   * receiver may have modified the original.
+   */
   detail(content: unknown): string {
     return (this.#detail ??= detailOf(content));
   }

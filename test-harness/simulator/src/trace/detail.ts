@@ -1,6 +1,6 @@
 import { cut } from './bounded.ts';
 
-/** The most characters of a value that a page can expand. */
+/** The maximum number of characters that a page shows for an expanded value. */
 export const MAX_DETAIL = 2_000;
 
 /** A long array keeps its first and last items, because logs grow at the end. */
@@ -13,7 +13,8 @@ const MAX_DEPTH = 12;
 
 /** Formats a value with its nested data, in at most `characters`. The work is bounded too, however large the value. */
 export function detailOf(value: unknown, characters = MAX_DETAIL): string {
-  // A recording keeps many of these texts. Built with `+=`, each would stay in memory as a tree of its pieces.
+  // A recording keeps many of these strings. If we built them with `+=`, each would stay in memory as a tree of
+  // pieces.
   const pieces: string[] = [];
   let length = 0;
   const add = (piece: string): void => {

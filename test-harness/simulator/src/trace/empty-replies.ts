@@ -28,8 +28,8 @@ export function emptyReplies(
 }
 
 /**
- * Returns the events that a selection must also keep, so that {@link emptyReplies} doesn't blame a method that the
- * whole trace clears.
+ * Returns the events that a shortened trace must keep. Without them, {@link emptyReplies} could blame a method that
+ * the full trace shows is fine.
  */
 export function clearingEvents(trace: readonly TraceEvent[], selection: readonly TraceEvent[]): TraceEvent[] {
   const suspects = suspectsIn(selection);
@@ -38,7 +38,7 @@ export function clearingEvents(trace: readonly TraceEvent[], selection: readonly
   return suspects.flatMap((method) => cleared.get(method) ?? []);
 }
 
-/** A method, and the events that show that its handler doesn't lack a `return`. */
+/** A method, and the events that show that its handler isn't missing a `return`. */
 type Cleared = readonly [method: string, proof: readonly TraceEvent[]];
 
 function suspectsIn(events: readonly TraceEvent[]): string[] {
@@ -73,7 +73,7 @@ function usedReplies(events: readonly TraceEvent[]): Cleared[] {
   });
 }
 
-/** Finds the methods after whose empty reply a client called a different method. */
+/** Finds the methods that gave a client an empty reply, after which the client called a different method. */
 function leftByClients(events: readonly TraceEvent[]): Cleared[] {
   const servers = new Set<string>();
   const answered = new Map<string, { readonly method: string; readonly event: TraceEvent }>();

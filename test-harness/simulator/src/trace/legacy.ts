@@ -49,8 +49,8 @@ function parseMessage(kind: TraceEvent['kind'], text: string, message: string): 
 }
 
 /**
- * Returns the method in a message's text, followed by ` reply` for a reply. This remains for users of earlier
- * releases; `readMessage` now returns `method` and `isReply`.
+ * Returns the method in a message's text, followed by ` reply` for a reply. This is kept for backward compatibility;
+ * `readMessage` now returns `method` and `isReply`.
  */
 export function messageShape(content: string): string {
   const [method = '', second] = content.split(' ', 2);

@@ -9,13 +9,13 @@ export const MAX_NEWS = 300;
 /** How many of the violation's causes we always keep. */
 const MAX_LINEAGE = 40;
 
-/** Readers want to see these events however old they are. Messages matter only near the end. */
+/** These events are worth showing no matter how old they are. Messages matter only near the end of the run. */
 const LANDMARKS: ReadonlySet<TraceKind> = new Set(['boot', 'crash', 'fault', 'note', 'observe', 'violation']);
 
 /** An event that causes one of these is worth showing. */
 const VISIBLE_EFFECTS: ReadonlySet<TraceKind> = new Set([...LANDMARKS, 'log', 'threw', 'device']);
 
-/** Reports whether an event is worth showing however old it is. */
+/** Reports whether an event is a landmark, which is worth showing no matter how old it is. */
 export function isLandmark(event: TraceEvent): boolean {
   return LANDMARKS.has(event.kind);
 }
@@ -79,7 +79,7 @@ export function upToStory(events: readonly TraceEvent[]): TraceEvent[] | undefin
   const violation = events.at(-1);
   const { contradicts = [], node, atUs = 0 } = violation ?? {};
   if (violation === undefined || node !== undefined || contradicts.length === 0) return undefined;
-  // A missing acknowledgment shows only later, when the other node takes over.
+  // A missing acknowledgment becomes visible only later, when the other node takes over.
   if (contradicts.some(({ needed }) => needed !== undefined)) return undefined;
   const endUs = Math.max(...contradicts.map((event) => event.atUs));
   return endUs >= atUs ? undefined : [...events.filter((event) => event.atUs <= endUs), violation];
@@ -136,7 +136,7 @@ function newsFilter(
         // Show a send only if the message was still in flight at the end. The others appear when they arrive.
         return event.message !== undefined && !settled.has(event.message) && !repeats.has(event);
       case 'control':
-        // Show a call by the test if it had an effect that no other row shows.
+        // Show a call that the test made only if it had an effect that no other row shows.
         return causes.has(event.sequence) && !consequential.has(event.sequence);
       case 'disk-write':
       case 'disk-done':

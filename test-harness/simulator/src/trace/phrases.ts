@@ -29,7 +29,7 @@ export class Phrases {
    */
   add(said: string | Sentence, text: string = String(said)): string {
     if (typeof said === 'string') return text;
-    // Deleting first keeps the map in order of last use, so we evict the stalest text.
+    // Deleting first keeps the map in order of last use, so we evict the least recently used text.
     this.#byText.delete(text);
     this.#byText.set(text, cutPhrase(said));
     if (this.#byText.size > CAPACITY) {
@@ -63,7 +63,7 @@ export class Phrases {
     return worded(text, this.#byText.get(text));
   }
 
-  /** Separates the node from the rest of a sentence in which a device reports on that node. */
+  /** Takes a sentence in which a device reports on a node, and splits it into the node and the rest. */
   seenOf(text: string): { readonly node?: NodeId; readonly what: string | Sentence } {
     const { id, values: { node, what } = {} } = this.#byText.get(text) ?? {};
     const form = (['of a node', 'said by a node'] as const).find((one) => id === `trace/${one}`);
@@ -91,7 +91,7 @@ export function violationText(property: string, message: string): string {
   return String(say('broken', { property, what: message }));
 }
 
-/** Lists sentences. A list of one is that sentence, so repeated listing adds no nesting. */
+/** Joins sentences into a list. A single sentence is returned as is, so repeated calls add no nesting. */
 export function listOf(
   id: 'one by one' | 'at once',
   parts: readonly (string | Sentence)[],

@@ -32,16 +32,21 @@ export type StateChange = readonly [
 /** How many changes a recording keeps. At twice this number, the older half is merged into one initial state. */
 const CAPACITY = 400_000;
 
-/** The maximum length of a name, of news, and of a shortened value. */
+/** The maximum length of a name, a change's description, or a shortened value. */
 const MAX_VALUE = 200;
 
-/** The total length of the long values in a recording. Beyond it, the oldest are shortened first. */
+/**
+ * The limit on the total length of the long values in a recording. If it's exceeded, the oldest are shortened first.
+ */
 const LONG_VALUES = 2_000_000;
 
 /** The state that holds the full content of a node's latest message, if the trace abbreviates it. */
 export const RECEIVED = 'message/received';
 
-/** Later messages keep only their preview. A run with more is a message storm, and details would fill the heap. */
+/**
+ * After this many messages, only previews are kept. More than that is a message storm, and the details would fill the
+ * heap.
+ */
 const DETAILED_MESSAGES = 50_000;
 
 /** These states survive a crash. */
@@ -58,7 +63,10 @@ export class StateRecorder {
   #messages = 0;
   /** The last trace event before the current simulation event. */
   #before = 0;
-  /** Characters of long values since the last shortening, and the first change that may still have one. */
+  /**
+   * The characters of long values added since we last shortened them, and the first change that may still have a long
+   * value.
+   */
   #long = { characters: 0, from: 0 };
 
   readonly #nowUs: () => number;
@@ -150,7 +158,7 @@ export function shortenOldValues(changes: StateChange[], characters: number, fro
       first = i;
       continue;
     }
-    // A mere slice would keep the long string in memory.
+    // A plain slice would keep the long string in memory.
     const short = [sequence, atUs, node, name, cut(value, MAX_VALUE).split('').join('')] as const;
     changes[i] = news === undefined ? short : [...short, news];
   }

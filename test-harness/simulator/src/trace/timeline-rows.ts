@@ -47,7 +47,7 @@ export interface Row {
 /** A row mentions a message's delay if it is at least this long, in µs. */
 const LATE_US = 20_000;
 
-/** The share of rows that show the end in detail. The rows before them show only landmarks. */
+/** The fraction of the rows that show the end of the run in detail. Earlier rows show only landmarks. */
 const DETAIL_SHARE = 0.7;
 
 /**
@@ -136,7 +136,7 @@ function scopeStripper(news: readonly TraceEvent[]): Strip {
   });
 }
 
-/** A gap gets its own row if it lasts this long and hides this many events. */
+/** A gap gets its own row if it lasts at least this long and hides at least this many events. */
 const ROUTINE_US = 20_000;
 const ROUTINE_EVENTS = 12;
 
@@ -212,7 +212,7 @@ function cut(
   return { rows: result, detailFrom: rows[detailFrom]?.sequence ?? 0 };
 }
 
-/** Picks the latest landmarks. Half the room is reserved for rare ones, which explain the most. */
+/** Picks the latest landmarks. Half of the space is reserved for rare landmarks, because they explain the most. */
 function chooseLandmarks(rows: readonly Row[], room: number): Row[] {
   const landmarks = rows.filter(isLandmarkRow);
   const rare = landmarks.filter(isRare);
@@ -305,7 +305,7 @@ function messageRow(event: TraceEvent, { news, more, phrases }: Selection, strip
   }
   const same = news.filter(({ message }) => message === event.message);
   if (event.kind === 'send') {
-    // A message gets its row when it arrives. The send gets one only if no arrival is shown.
+    // A message gets a row when it arrives. Its send gets a row only if the arrival isn't shown.
     const isSettled = same.some(({ kind }) => kind === 'deliver' || kind === 'lost');
     return isSettled
       ? []
@@ -408,7 +408,7 @@ function longestRepeat(
     let times = 1;
     while (repeatsAt(keys, at, at + period * times, period)) times++;
     const hides = period * (times - 1);
-    // The fold takes a row itself, so it must hide at least two.
+    // The fold itself takes up a row, so it must hide at least two.
     if (times >= atLeast && hides >= 2 && hides > best.period * Math.max(0, best.times - 1)) {
       best = { period, times };
     }

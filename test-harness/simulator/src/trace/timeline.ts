@@ -233,7 +233,7 @@ class Canvas {
     this.#textColumns = Math.max(24, width - TIME_COLUMNS - this.#lane * nodes.length - 1);
   }
 
-  /** Marks nodes as down if they boot before they crash in these rows. */
+  /** Marks a node as initially down if its first boot in these rows comes before any crash. */
   beginWith(rows: readonly Row[]): void {
     for (const node of this.#nodes) {
       const first = rows.find((row) => row.node === node && (row.kind === 'boot' || row.kind === 'crash'));

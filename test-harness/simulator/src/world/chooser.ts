@@ -23,8 +23,8 @@ export const SITE = {
   /** A cut in the script: (number of the step, -, purpose). Only overrides make cuts; see cuts.ts. */
   cut: 7,
   /**
-   * A size, count or time that a search aims at: (-, number of the draw, least value). Only overrides aim. 0 leaves the
-   * value to the seed, 1 is the least value, and so on.
+   * A size, count or time that a search wants to try: (-, number of the draw, minimum value). Only overrides set
+   * these. 0 leaves the value to the seed, 1 is the minimum, and so on.
    */
   aim: 8,
 } as const;

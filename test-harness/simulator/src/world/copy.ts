@@ -19,7 +19,7 @@ let hash = 0;
 /** Assigning to these names doesn't create an own property, or throws if the intrinsics are frozen. */
 const INHERITED = new Set(Object.getOwnPropertyNames(Object.prototype));
 
-/** The walk throws this. The caller then runs `encode` to find the path of the bad value. */
+/** Thrown during the copy. The caller then runs `encode` to find the path of the bad value. */
 const REFUSED = new NotPlainData('not plain data');
 
 /** The size and hash of the value that {@link copyPlain} copied last. The next copy overwrites them. */
@@ -141,7 +141,9 @@ function addLength(n: number): void {
   mixIn(n);
 }
 
-/** V8 has many kinds of strings. Code that sees them all would look this method up again for each character. */
+/**
+ * V8 has many internal string types. Code that handles them all would look up this method again for each character.
+ */
 const { charCodeAt } = String.prototype;
 
 function addText(text: string): void {

@@ -3,10 +3,10 @@ import type { Violation } from '../suite/verdict.ts';
 import { broken as violation } from '../suite/words.ts';
 
 /*
- * Code under test can call the Host when its stack is almost full. Our code then stops halfway, and the caller can
- * catch the error and continue in an inconsistent world. A judge that missed an event can't be trusted. So we count
- * the calls that were entered and the calls that finished. If the counts differ at the end of an event, the run fails
- * and blames that node.
+ * Code under test can call the Host when its stack is almost full. Our code may then overflow the stack halfway
+ * through the call, and the caller can catch the error and continue in an inconsistent world. A judge that missed an
+ * event can't be trusted, so we count the calls that start and the calls that finish. If the counts differ at the end
+ * of an event, the run fails and blames that node.
  *
  * This is a fallback. Where it can, the runner ends the process on a stack overflow (see `stack-end.ts`).
  */
@@ -45,8 +45,8 @@ export function crossing<A, B, R>(crossings: Crossings, run: (a: A, b: B) => R):
     try {
       result = run(a, b);
     } catch (error) {
-      // Our intended errors leave the world consistent. If this check overflows too, the call rightly stays
-      // unfinished.
+      // Errors that we throw on purpose leave the world consistent. If this check also overflows, the call counts as
+      // unfinished, as it should.
       if (!isOverflow(error)) crossings.left++;
       throw error;
     }

@@ -75,7 +75,10 @@ export class Cuts {
     return (ms * (100 - this.#chooser.choose(SITE.cut, ++this.#sleeps, 0, CUTS.sleep, 100))) / 100;
   }
 
-  /** Only marks the part for the shrinker. Overrides still apply in it, so that stored failures replay. */
+  /**
+   * This only marks the part for the shrinker. Overrides still apply inside it, so that stored failures can be
+   * replayed.
+   */
   protect(part: () => Promise<void>): Promise<void> {
     const mark = (purpose: number): void => void this.#chooser.choose(SITE.cut, 0, 0, purpose, 1);
     const end = (): void => mark(UNCUT.end);

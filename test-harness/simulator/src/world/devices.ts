@@ -11,7 +11,10 @@ import type { Incarnation } from './node.ts';
 import { CODE, Scheduled } from './world.ts';
 import type { World } from './world.ts';
 
-/** The first device's source number for breaking ties. Nodes, links and the script have lower numbers. */
+/**
+ * The number that the first device uses for breaking ties between events. Nodes, links and the script have lower
+ * numbers.
+ */
 const FIRST_DEVICE = 70_000;
 
 /** The default one-way delay of a device call, in µs. */
@@ -88,7 +91,7 @@ export function makeDevicePorts(
   return ports;
 }
 
-/** The boot that calls a device, and the stream that its calls draw from. */
+/** The boot that calls a device, and the random stream for its calls. */
 interface Caller {
   readonly incarnation: Incarnation;
   readonly stream: number;

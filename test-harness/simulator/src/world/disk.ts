@@ -119,7 +119,7 @@ export class SimDisk {
     return Math.max(1, Math.floor(this.#model.writeLatencyUs(bytes, this.#draw(incarnation, operation))));
   }
 
-  /** Schedules the end of a write. If a later end is already scheduled, that one will do nothing. */
+  /** Schedules the end of a write. If it was already scheduled to end later, the later event does nothing. */
   #endAt(endUs: number, write: PendingWrite): void {
     write.endUs = endUs;
     this.#node.world.schedule(endUs, this.#node.index, new WriteEnd(this, write));

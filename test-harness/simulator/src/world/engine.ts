@@ -1,5 +1,6 @@
 /**
- * What a simulation needs from the JavaScript engine beyond the language. The world has no other dependency on it.
+ * The features that a simulation needs from the JavaScript engine, beyond the language itself. The world depends on
+ * nothing else in the engine.
  */
 export interface Engine {
   /**

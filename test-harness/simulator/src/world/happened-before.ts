@@ -25,7 +25,7 @@ interface Process {
   past: Past;
   /** The knowledge last received from each process. We skip the merge if it arrives again. */
   readonly latest: (Knowledge | undefined)[];
-  /** How many marks of each process the node's durable writes reflect. */
+  /** For each process, how many of its marks the node had seen when it submitted its durable writes. */
   stored: readonly number[];
 }
 

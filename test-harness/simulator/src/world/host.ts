@@ -161,7 +161,7 @@ function startCall(
     copy = copyPlain(args, 'the argument');
   } catch (error) {
     const why = describeRefusal(error, world.isProxy);
-    // Record the reason. Code that treats every failed call as lost would hide it.
+    // Record the reason in the trace. Otherwise, code that treats every failed call as lost would hide it.
     world.trace('note', node.id, say('refused', { method: to.method, why }));
     return rejected(new RpcError('invalid-argument', `${to.method}: ${why}`));
   }

@@ -19,7 +19,10 @@ export const EVENT_COST_US = 5;
 /** A node sends or receives one gigabit per second. */
 export const BYTES_PER_US = 125;
 
-/** Events that can reach a node in the middle of a step. That includes the end of one of several writes. */
+/**
+ * The events that can reach a node in the middle of a step. They include a write finishing while others are still
+ * pending.
+ */
 const ARRIVALS: ReadonlySet<number> = new Set([
   CODE.request,
   CODE.reply,
@@ -243,7 +246,10 @@ export class SimNode {
   readonly clock = new NodeClock();
   readonly account = new Account();
   readonly #scopeAccounts = new Map<string, Account>();
-  /** Messages sent and writes submitted in all boots, until the script spares the node. */
+  /**
+   * The number of messages sent and writes submitted in all boots. Counting stops when the script cancels the node's
+   * crash.
+   */
   effects = 0;
   isSpared = false;
   /** A hash of the order of this node's events, without their times. Only exploration uses it. */
@@ -440,7 +446,10 @@ class Wake extends Scheduled {
   }
 }
 
-/** Adds the interrupted writes to a crash's description. Nothing else shows them until the node reads its disk. */
+/**
+ * Adds the interrupted writes to a crash's description. Otherwise they wouldn't be visible until the node reads its
+ * disk.
+ */
 function withPendingWrites(crash: Sentence, { unfinished, lost }: WritesAtCrash): Sentence {
   if (unfinished === 0) return crash;
   const writes = lost.filter((batch) => batch !== '').slice(0, 3);

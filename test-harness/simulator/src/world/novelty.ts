@@ -5,9 +5,9 @@ import type { Observation } from '../suite/types.ts';
 const MAX_FEATURES = 4_000;
 
 /**
- * Collects hashed features that tell a search whether a run did something new. One kind of feature is which event
- * reached a server during which step. The other is how the servers' states compare. Features contain no server names
- * or exact numbers, so the same situation isn't new on another server or at a later time.
+ * Collects hashed features that tell a search whether a run did something new. Some features record which event
+ * reached a server during which step. Others record how the servers' states compare. Features contain no server names
+ * or exact numbers, so a situation doesn't count as new just because it happens on another server or at a later time.
  */
 export class Novelty {
   readonly #features = new Set<number>();

@@ -7,7 +7,8 @@ import type { World } from './world.ts';
 
 /**
  * Reports whether an unhandled rejection could still change the verdict. If so, the run continues until the rejection
- * is handled or overdue. A run can't pass with one pending, and it may be the reason why a node stalled.
+ * is handled or overdue. A run can't pass while a rejection is pending, and the rejection may explain why a node
+ * stalled.
  */
 export function mayHideCrash(verdict: Verdict): boolean {
   return verdict.status === 'pass' || verdict.kind === 'liveness';
@@ -30,7 +31,9 @@ export function toVerdict(
   return { status: 'fail', ...violation, atMs, ...(explanation === undefined ? {} : { explanation }) };
 }
 
-/** Makes a run fail at a rejection that was never handled. Later events can't explain it, so they are cut off. */
+/**
+ * Fails a run at the point of a rejection that was never handled. Later events can't explain it, so they are dropped.
+ */
 export function endedByRejection(
   result: RunResult,
   { failure, atUs, sequence, cause }: FatalRejection,

@@ -25,7 +25,7 @@ interface Uncaught {
   readonly incarnation: Incarnation;
   readonly reason: unknown;
   readonly atMs: number;
-  /** True once its node has survived the grace period without handling it. */
+  /** True if the grace period has passed, and the node is still up but hasn't handled the rejection. */
   isOverdue: boolean;
 }
 
@@ -35,7 +35,7 @@ const ROUTINE = /^(RpcError|DiskError)\b/;
 /**
  * Tracks unhandled rejections. Code that awaits two promises in turn leaves the second unhandled for a while, and
  * that's fine. A rejection that is still unhandled after the grace period crashes the node, as it would crash a
- * process. The crash gets the time of the rejection.
+ * process. The crash is reported at the time of the rejection.
  */
 export class Rejections implements RejectionListener {
   readonly #open = new Map<Promise<unknown>, Incarnation>();
@@ -55,8 +55,8 @@ export class Rejections implements RejectionListener {
   }
 
   /**
-   * The first exception that nothing caught before the run ended. If its node crashed or the run ended within the
-   * grace period, it's not the verdict, but it's the likely cause.
+   * The first exception that was still uncaught when the run ended. It isn't the verdict if its node crashed or the
+   * run ended within the grace period, but it's the likely cause.
    */
   firstUncaught(): (Violation & { readonly atMs: number }) | undefined {
     if (this.#world === undefined) return undefined;

@@ -168,8 +168,8 @@ function transmit(
 }
 
 /**
- * How many messages a node may send per second of virtual time. Whole clusters send fewer in the longest test. This
- * limit stops a message storm long before the run's budget would.
+ * How many messages a node may send per second of virtual time. In the longest test, the whole cluster sends fewer
+ * than this. This limit stops a message storm long before the run's budget would.
  */
 const MAX_MESSAGES_A_SECOND = 40_000;
 
@@ -446,7 +446,7 @@ class Reply extends Message {
   }
 
   override duplicate(): Message {
-    // A duplicate reply finds its call already done. It only costs the caller time.
+    // A duplicate reply arrives after its call is done, so it only costs the caller some time.
     const copy = new Reply(this.call, this.content, this.size, this.hash, this.#error);
     copy.link = this.link;
     copy.number = this.number;
@@ -456,7 +456,7 @@ class Reply extends Message {
 
   execute(world: World): void {
     this.traceDelivery(world);
-    // Other errors come from the network. Only a result or a handler's error carries the callee's knowledge.
+    // Only a result or a handler's error carries information from the callee. Other errors come from the network.
     if (!this.call.done && (this.#error?.code ?? 'handler-failed') === 'handler-failed')
       this.markReceived(world);
     if (this.#error === undefined) this.call.succeed(this.content);

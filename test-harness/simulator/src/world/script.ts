@@ -20,7 +20,7 @@ import { EventWaits, Waits } from './waits.ts';
 import { CODE, Scheduled } from './world.ts';
 import type { World } from './world.ts';
 
-/** The script's source number for breaking ties. */
+/** The number that the script uses for breaking ties between events. */
 const SCRIPT = 65_535;
 
 /** What a script needs besides the world. */
@@ -174,7 +174,7 @@ export function makeScriptWorld(
     reached: (situation) => reach(world, options.situations, situation),
     note: (text) => {
       world.trace('note', undefined, text);
-      // A long trace loses its start, but keeps its phrases.
+      // A long trace drops its oldest events, but keeps their phrases.
       world.recorder?.phrases.add(text);
     },
     fail: (violation) => {

@@ -113,7 +113,7 @@ class Simulation {
     this.#plan = options.plan ?? test.plan?.(makeDraw(planning, SITE.plan, 0));
     if (planning instanceof RecordingChooser) this.#drawn = planning.choices;
     const drawn = test.world?.(this.#plan);
-    // Merge the settings, so that those the lab gives all its tests also apply in random worlds.
+    // Merge the settings, so that the lab's common settings also apply to randomly generated tests.
     this.#test = { ...test, ...drawn, settings: { ...test.settings, ...drawn?.settings } };
     // Freeze the array, because all nodes may receive it.
     this.#servers = Object.freeze(Array.from({ length: this.#test.servers }, (_, index) => `n${index + 1}`));
@@ -382,7 +382,7 @@ function momentAt(world: World, incarnation: Incarnation | undefined): Moment {
 /** A boot's context. `exports` is set once the code has been evaluated. */
 type OpenContext = BootContext & { exports: BootContext['exports'] };
 
-/** The first event of an incarnation. It evaluates the code, and the lab starts it. */
+/** The first event of a boot. It evaluates the code, and then the lab starts the implementation. */
 class Boot extends NodeWork {
   readonly code = CODE.boot;
   readonly #context: OpenContext;

@@ -106,7 +106,7 @@ export class World {
   nowUs = 0;
   /** How many events have run. This is also the current event's position in the total order. */
   sequence = 0;
-  /** The trace event that causes whatever happens now. */
+  /** The trace event that is recorded as the cause of the current activity. */
   cause = 0;
   ending: Ending | undefined = undefined;
   /** A bug in the suite or the harness. If it is set, the run has no verdict. */
@@ -215,8 +215,8 @@ export class World {
   }
 
   /**
-   * Runs up to `count` events, or fewer if they copy a lot of data. The watchdog times each slice, and must not take
-   * large messages for an endless loop. Returns false when the run is over.
+   * Runs up to `count` events, or fewer if they copy a lot of data. The watchdog times each slice, and must not
+   * mistake large messages for an endless loop. Returns false when the run is over.
    */
   runSlice(count: number): boolean {
     const lastByte = allCopies.bytes + SLICE_BYTES;
@@ -228,7 +228,7 @@ export class World {
     return this.ending === undefined;
   }
 
-  /** Runs up to `count` more events after the run has ended. They don't change its ending. */
+  /** Runs up to `count` more events after the run has ended. They don't change how it ended. */
   runOn(count: number): void {
     for (let left = count; left > 0 && this.#next(); left--);
   }
@@ -292,7 +292,7 @@ export class World {
     this.ending ??= {};
   }
 
-  /** Fails a run that has already finished. Some violations show only at the end. */
+  /** Fails a run that has already finished. Some violations can be detected only at the end. */
   judge(violation: Violation): void {
     this.ending = undefined;
     this.fail(violation);

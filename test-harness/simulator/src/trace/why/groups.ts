@@ -41,7 +41,10 @@ export class Groups {
     return node === undefined || !this.#parents.has(node) ? undefined : this.#find(node);
   }
 
-  /** Returns the servers in these works that talked to clients or other groups. If none did, it returns all nodes. */
+  /**
+   * Returns the servers that talked to clients or other groups in these work items. If none did, it returns all
+   * nodes.
+   */
   actorsIn(works: Iterable<Work>): ReadonlySet<NodeId | undefined> {
     const ends = [...works].map((work) => [work.node, messageOf(work)?.from] as const);
     const outer = ends.filter(([to, from]) => from !== undefined && this.of(to) !== this.of(from));
@@ -49,7 +52,7 @@ export class Groups {
     return new Set(served.length > 0 ? served : ends.flat());
   }
 
-  /** Reports whether a message from another group triggered the work. */
+  /** Reports whether a message from another group triggered the work item. */
   isBetween(work: Work): boolean {
     const [from, to] = [this.of(messageOf(work)?.from), this.of(work.node)];
     return from !== undefined && to !== undefined && from !== to;

@@ -14,8 +14,9 @@ import { newsOf, storyOf, triggerOf, type Evidence, type Found, type Rule, type 
 import type { Work } from './works.ts';
 
 /**
- * The rules that find steps, each with a weight. If there are too many steps, the lightest are dropped. Steps that
- * weigh less than 1 appear only in short paths. Each stage sees what the earlier stages found.
+ * The rules that find steps, each with a weight. If there are too many steps, those with the lowest weight are
+ * dropped. Steps with a weight below 1 appear only in short paths. Each stage can use the results of the earlier
+ * stages.
  */
 const STAGES: readonly (readonly (readonly [weight: number, rule: Rule])[])[] = [
   // The events that contradict each other.
@@ -53,7 +54,10 @@ export const MAX_STEPS = 15;
 /** A path with fewer steps has room for minor ones. */
 const FEW_STEPS = 6;
 
-/** How many similar steps a path shows. Doing something twice may be the bug, but a third time adds nothing. */
+/**
+ * How many similar steps a path shows. Doing something twice may be the bug, but showing it a third time adds
+ * nothing.
+ */
 const MAX_ALIKE = 2;
 
 /**
@@ -112,7 +116,7 @@ function choose(story: Story, found: Found): Work[] {
   return chosen;
 }
 
-/** Returns a key that is equal for works that differ only in their numbers. */
+/** Returns a key that is equal for work items that differ only in their numbers. */
 function kindOf(story: Story, work: Work): string {
   const news = newsOf(story, work).map((text) => text.replace(/\d+/g, '#'));
   return news.length === 0 ? triggerOf(work) : [work.node, ...new Set(news)].join();

@@ -30,7 +30,7 @@ const MAX_TEXTS = 3;
 /** In a longer path, each step gets half the space. */
 const LONG_PATH = 10;
 
-/** Describes each work on a path in one line. */
+/** Describes each work item on a path in one line. */
 export class Renderer {
   readonly #story: Story;
   /** How many characters a step may have. */
@@ -42,7 +42,7 @@ export class Renderer {
     this.#room = (length > LONG_PATH ? 1 : 2) * MAX_TEXT;
   }
 
-  /** @param clues what the rules found out about the work. */
+  /** @param clues what the rules found out about the work item. */
   stepOf(work: Work, clues: readonly (string | Sentence)[]): WhyStep {
     const { phrases, works } = this.#story;
     const { opener } = work;
@@ -76,7 +76,7 @@ export class Renderer {
       'one by one',
       parts.map((text) => phrases.of(text)),
     );
-    // Name the timer, because the bug may be that nothing reset it.
+    // Name the timer, because the bug may be that it was never reset.
     const isTimer = opener.kind === 'timer' && texts.length > 0;
     return stepAt(
       opener,
@@ -84,7 +84,7 @@ export class Renderer {
     );
   }
 
-  /** Picks the texts for a work. Texts with the violation's values come first, then the rules' clues. */
+  /** Picks the texts for a work item. Texts with the violation's values come first, then the rules' clues. */
   #textsOf(work: Work, said: readonly (string | Sentence)[]): string[] {
     const { phrases, tokens } = this.#story;
     const news = newsOf(this.#story, work);
@@ -133,7 +133,7 @@ export function stepAt({ sequence, atUs, kind, node }: TraceEvent, text: string)
   return { sequence, atUs, kind, ...(node === undefined ? {} : { node }), text };
 }
 
-/** Describes a delivery by its effects, and adds the message's body if there is room. */
+/** Describes a delivered message by its effects, and adds the message's body if there is room. */
 function describeDelivery(message: Rpc, effects: readonly (string | Sentence)[], room: number): Sentence {
   if (effects.length === 0) return sayBriefly(message, room);
   const { isReply, body } = message;

@@ -10,11 +10,11 @@ import { Groups } from './groups.ts';
 import { Tokens } from './tokens.ts';
 import { insideOf, messageOf, textsOf, Works, type Work } from './works.ts';
 
-/** A work that helps to explain the failure. */
+/** A work item that helps to explain the failure. */
 export interface Clue {
   /** Undefined if the rule found nothing. */
   readonly work: Work | undefined;
-  /** Text to add to the work's own description. */
+  /** Text to add to the work item's own description. */
   readonly says?: string | Sentence;
   /** The fraction of the rule's weight that this clue gets. Default: 1. */
   readonly worth?: number;
@@ -26,7 +26,7 @@ export interface Evidence {
   readonly said: readonly (string | Sentence)[];
 }
 
-/** The works found so far. */
+/** The work items found so far. */
 export type Found = ReadonlyMap<Work, Evidence>;
 
 /** Looks for one kind of clue. `found` has the results of the earlier stages. */
@@ -62,7 +62,7 @@ export function storyOf(
   const violation = trace[end];
   if (violation === undefined) return undefined;
   const whole = trace.slice(0, end + 1);
-  // Events after the last one that the violation refers to can't have caused it.
+  // Anything after the last event that the violation mentions can't have caused it.
   const events = upToStory(whole) ?? whole;
   const last = events === whole ? Infinity : (events.at(-2)?.sequence ?? 0);
   const held = states.filter(([sequence]) => sequence <= last);
@@ -85,7 +85,7 @@ export function storyOf(
   };
 }
 
-/** Returns the texts of a work's visible effects. */
+/** Returns the texts of a work item's visible effects. */
 export function newsOf({ works, tokens, open, violation, explanation }: Story, work: Work): string[] {
   const named = textsOf(work, 'observe', 'device', 'log', 'lost').filter((text) => tokens.areIn(text));
   // If a node reports its internal state, observations matter only if they contain one of the violation's values.
@@ -107,13 +107,13 @@ export function newsOf({ works, tokens, open, violation, explanation }: Story, w
   return [...new Set(all)];
 }
 
-/** Returns a key that is equal for works with the same kind of trigger. */
+/** Returns a key that is equal for work items with the same kind of trigger. */
 export function triggerOf(work: Work): string {
   const message = messageOf(work);
   return [work.node, work.opener.kind, message?.from, message && shapeKey(message)].join();
 }
 
-/** Returns the first matching work for each kind of trigger, up to `most`. */
+/** Returns the first matching work item for each kind of trigger, up to `most`. */
 export function firstOfEach(works: readonly Work[], most: number, matches = (_work: Work) => true): Work[] {
   const first = new Map<string, Work>();
   for (const work of works) {

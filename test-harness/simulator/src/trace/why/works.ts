@@ -3,18 +3,18 @@ import type { TraceEvent, TraceKind } from '../event.ts';
 import { readMessage, type MessagePart } from '../message-event.ts';
 import type { StateChange } from '../states.ts';
 
-/** Everything that a node or the script does in one simulation event. */
+/** A work item: everything that a node or the script does in one simulation event. */
 export interface Work {
   readonly node: NodeId | undefined;
   /** The trigger, such as a delivered message, a timer or a finished write. */
   readonly opener: TraceEvent;
   /** All its trace events, starting with the opener. */
   readonly events: TraceEvent[];
-  /** Its changes to the node's state, except for the states that the harness keeps. */
+  /** The changes to the node's state, except for the parts that the harness tracks itself. */
   readonly changes: StateChange[];
 }
 
-/** The kinds of trace events that start a work. */
+/** The kinds of trace events that start a work item. */
 const OPENERS: ReadonlySet<TraceKind> = new Set([
   'boot',
   'crash',
@@ -26,14 +26,14 @@ const OPENERS: ReadonlySet<TraceKind> = new Set([
   'fault',
 ]);
 
-/** The kinds of trace events with which the test starts a work. */
+/** The kinds of trace events with which the test starts a work item. */
 const SCRIPTED: ReadonlySet<TraceKind> = new Set(['boot', 'control', 'fault', 'note', 'violation']);
 
-/** The states that the harness keeps. */
+/** Matches the parts of a node's state that the harness tracks itself. */
 const OF_HARNESS =
   /^(timers|writing|disk|network|machine|operations|message|applied|inspect|confirmed|returned)\//;
 
-/** Groups a trace into works, and links each work to its cause. */
+/** Groups a trace into work items, and links each work item to its cause. */
 export class Works {
   readonly all: Work[] = [];
   readonly #byEvent = new Map<number, Work>();
@@ -44,36 +44,39 @@ export class Works {
     this.#addChanges(states);
   }
 
-  /** Returns the work that an event belongs to. */
+  /** Returns the work item that an event belongs to. */
   of(sequence: number | undefined): Work | undefined {
     return sequence === undefined ? undefined : this.#byEvent.get(sequence);
   }
 
-  /** Returns the work that directly caused this one, on the same node or on a message's sender. */
+  /** Returns the work item that directly caused this one, on the same node or on a message's sender. */
   causeOf({ opener }: Work): Work | undefined {
     return this.of(opener.parent);
   }
 
-  /** Reports whether the test started a work. Its parent is then only the test's previous action, and no cause. */
+  /**
+   * Reports whether the test started a work item. If so, its parent is just the test's previous action, not its
+   * cause.
+   */
   isScripted(work: Work): boolean {
     const { kind, atUs, node } = work.opener;
     if (kind !== 'crash') return SCRIPTED.has(kind);
-    // A node that is set to crash after some sends or writes does so within one of its own works.
+    // If a node is set to crash after some sends or writes, the crash happens during one of its own work items.
     const cause = this.causeOf(work);
     return cause === undefined || cause.node !== node || cause.opener.atUs !== atUs || this.isScripted(cause);
   }
 
-  /** Returns a node's works in order. `undefined` stands for the script and the world. */
+  /** Returns a node's work items in order. `undefined` stands for the script and the world. */
   ofNode(node: NodeId | undefined): readonly Work[] {
     return this.#byNode.get(node) ?? [];
   }
 
-  /** All nodes that have at least one work. */
+  /** All nodes that have at least one work item. */
   get nodes(): readonly NodeId[] {
     return [...this.#byNode.keys()].filter((node) => node !== undefined);
   }
 
-  /** Returns a node's last work before `sequence` that has this kind of trigger or matches this predicate. */
+  /** Returns a node's last work item before `sequence` that has this kind of trigger or matches this predicate. */
   lastOf(
     node: NodeId | undefined,
     sort: TraceKind | ((work: Work) => boolean),
@@ -121,22 +124,22 @@ export class Works {
   }
 }
 
-/** Returns the message that triggered a work. */
+/** Returns the message that triggered a work item. */
 export function messageOf({ opener }: Work): MessagePart | undefined {
   return opener.kind === 'deliver' ? readMessage(opener) : undefined;
 }
 
-/** Returns the descriptions of a work's changes to its node's internal state. */
+/** Returns the descriptions of a work item's changes to its node's internal state. */
 export function insideOf({ changes }: Work): string[] {
   return changes.flatMap(([, , , , , text]) => text ?? []);
 }
 
-/** Returns the texts of a work's events of these kinds. */
+/** Returns the texts of a work item's events of these kinds. */
 export function textsOf({ events }: Work, ...kinds: readonly TraceKind[]): string[] {
   return events.flatMap(({ kind, text }) => (kinds.includes(kind) && text !== '' ? [text] : []));
 }
 
-/** Returns the facts that a work established, in a form that can be compared across nodes. */
+/** Returns the facts that a work item established, in a form that can be compared across nodes. */
 export function factsOf(work: Work): string[] {
   return [
     ...work.changes.flatMap(([, , , name, value]) => (value === null ? [] : [`${name}: ${value}`])),

@@ -1,10 +1,10 @@
 import { firstOfEach, idOf, newsOf, type Clue, type Found, type Story } from '../story.ts';
 import { factsOf, insideOf, messageOf, type Work } from '../works.ts';
 
-/** How many causes we follow back. */
+/** The maximum length of a chain of causes. */
 const MAX_CHAIN = 200;
 
-/** Follows each work back through messages, timers and writes. Distant causes get less weight. */
+/** Traces each work item back through messages, timers and writes. More distant causes get less weight. */
 export function* causes(story: Story, found: Found): Iterable<Clue> {
   for (const moment of found.keys()) {
     const chain = chainTo(story, found, moment);
@@ -45,7 +45,10 @@ function chainTo(story: Story, found: Found, moment: Work): Work[] {
   return chain;
 }
 
-/** Returns a work's cause. For a timer, that is the work in which the node learned what it now resends. */
+/**
+ * Returns the cause of a work item. For a timer that resends something, it's the work item in which the node first
+ * learned it.
+ */
 function causeOf({ works }: Story, work: Work, after: Work): Work | undefined {
   const { kind, sequence } = work.opener;
   // The test's own actions have no cause in the run.
@@ -55,13 +58,13 @@ function causeOf({ works }: Story, work: Work, after: Work): Work | undefined {
   return works.lastOf(work.node, (one) => factsOf(one).some((fact) => facts.has(fact)), sequence);
 }
 
-/** Reports whether a work changed nothing that is relevant to the failure. */
+/** Reports whether a work item changed nothing that is relevant to the failure. */
 function isMinor(story: Story, work: Work, isFirst: boolean): boolean {
   const { tokens, groups, phrases } = story;
   const news = newsOf(story, work);
   if (tokens.areUnique && !news.some((text) => tokens.areIn(text))) return true;
   if (news.length === 0) return !isFirst;
-  // Under a service, a follower that stores the leader's entries shows nothing new.
+  // When the log sits below a service, a follower that stores the leader's entries shows nothing new.
   const isCopy = groups.isCopy(messageOf(work));
   return isCopy && insideOf(work).every((text) => idOf(phrases.of(text)) === 'trace/stores');
 }

@@ -12,7 +12,7 @@ export function* crashes(story: Story, found: Found): Iterable<Clue> {
     const { node, opener } = crash;
     const own = acts.filter((work) => work.node === node).map((work) => work.opener.sequence);
     const next = Math.min(...own.filter((sequence) => sequence > opener.sequence));
-    // Of several crashes in a row, show only the last.
+    // If a node crashes several times in a row, show only the last crash.
     const isLast = works.lastOf(node, 'crash', next) === crash;
     if (!isLast || !own.some((sequence) => sequence < opener.sequence)) continue;
     // If the node only sent a message, its crash matters only if it acts again.

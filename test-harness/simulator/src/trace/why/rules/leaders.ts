@@ -19,7 +19,7 @@ export function* roles(story: Story, found: Found): Iterable<Clue> {
   }
 }
 
-/** Finds the device call that gave a node its role, and the device's report of it. */
+/** Finds the device call that gave a node its role, and the device's report of that call. */
 function* askedFor({ works }: Story, role: Work): Iterable<Clue> {
   const work = works.causeOf(role);
   const texts = work === undefined || work === role ? [] : textsOf(work, 'device');
@@ -57,18 +57,18 @@ export function* handover(story: Story): Iterable<Clue> {
   ];
 }
 
-/** Returns the role that a work reported for its node, if any. */
+/** Returns the role that a work item reported for its node, if any. */
 function roleIn({ changes }: Work): string | undefined {
   const change = changes.findLast(([, , , name, , news]) => name.endsWith('/role') && news !== undefined);
   return change?.[4] ?? undefined;
 }
 
-/** Returns the work in which each node reported its last role. */
+/** Returns the work item in which each node reported its last role. */
 function lastRoles({ works }: Story): Work[] {
   return works.nodes.flatMap((node) => works.lastOf(node, (work) => roleIn(work) !== undefined) ?? []);
 }
 
-/** Returns the works in which a server took over from another leader. */
+/** Returns the work items in which a server took over from another leader. */
 function takeoversIn({ works, groups, phrases }: Story): { readonly work: Work; readonly from: NodeId }[] {
   const leaders = new Map<NodeId | undefined, NodeId>();
   return works.all.flatMap((work) => {

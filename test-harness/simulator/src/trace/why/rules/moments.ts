@@ -3,7 +3,9 @@ import { say } from '../../words.ts';
 import type { Clue, Story } from '../story.ts';
 import { messageOf, type Work } from '../works.ts';
 
-/** Finds the work in which the violation showed, and the earlier works that it refers to. */
+/**
+ * Finds the work item in which the violation was detected, and the earlier work items that the violation refers to.
+ */
 export function* moments(story: Story): Iterable<Clue> {
   const { violation, works } = story;
   const shown = works.of(violation.parent);
@@ -15,7 +17,7 @@ export function* moments(story: Story): Iterable<Clue> {
   yield* operationsAt(story, new Set(mentioned));
 }
 
-/** Finds the operations that start or return in these works and best match the violation's values. */
+/** Finds the operations that start or return in these work items and best match the violation's values. */
 function* operationsAt(
   { values, states, works, phrases }: Story,
   mentioned: ReadonlySet<Work>,
@@ -39,13 +41,16 @@ function* operationsAt(
   }
 }
 
-/** Finds the work in which the first internal invariant broke. */
+/** Finds the work item in which the first internal invariant broke. */
 export function invariant({ trace, works, explanation }: Story): Clue[] {
   const note = trace.find(({ kind, text }) => kind === 'note' && text === explanation);
   return [{ work: works.of(note?.sequence) }];
 }
 
-/** Finds the acknowledgment that a node needed. If there was none, it marks where the node acted without it. */
+/**
+ * Finds the acknowledgment that a node needed. If there was none, it marks the point where the node went ahead
+ * anyway.
+ */
 export function* acknowledgements({ violation, works }: Story): Iterable<Clue> {
   for (const { node, atUs, needed } of violation.contradicts ?? []) {
     if (node === undefined || needed === undefined) continue;

@@ -12,8 +12,8 @@ const ENOUGH = 4;
 const FIELD = /\b(\w+):? (\d+)/g;
 
 /**
- * Shows who owned a shard. It finds the changes that one group made at another's request (transfers and transaction
- * steps), and the last reassignment that an administrator saw.
+ * Shows which group owned a shard. It finds the changes that one group made at another's request, such as transfers
+ * and transaction steps. It also finds the last reassignment that an administrator saw.
  */
 export function* ownership(story: Story, found: Found): Iterable<Clue> {
   const { works, groups, hints } = story;

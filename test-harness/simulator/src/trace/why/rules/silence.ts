@@ -4,11 +4,11 @@ import { messageOf, type Work } from '../works.ts';
 /** How many steps we show for a timeout. */
 const ENOUGH = 8;
 
-/** How many nodes that are down we show, and how long before the last such crash they may have crashed. */
+/** How many crashed nodes we show, and how long before the latest crash the others may have crashed. */
 const MAX_DOWN = 4;
 const RECENT_US = 60_000_000;
 
-/** How many works we search, counting from the end of the run. */
+/** How many work items we search, counting from the end of the run. */
 const MAX_WORKS = 5_000;
 
 /** Finds the last network fault before the first step, and the last one before the final step. */
@@ -18,7 +18,10 @@ export function* network({ works }: Story, found: Found): Iterable<Clue> {
     yield { work: works.lastOf(undefined, 'fault', at) };
 }
 
-/** Finds the last message that a node received before its timer fired. Most timers detect silence. */
+/**
+ * Finds the last message that a node received before its timer fired, since most timers fire because messages have
+ * stopped.
+ */
 export function* lastReceived({ works }: Story, found: Found): Iterable<Clue> {
   for (const { node, opener } of found.keys())
     if (opener.kind === 'timer') yield { work: works.lastOf(node, 'deliver', opener.sequence) };
@@ -30,7 +33,7 @@ export function* lastReceived({ works }: Story, found: Found): Iterable<Clue> {
  */
 export function* lastRound(story: Story, found: Found): Iterable<Clue> {
   const { violation, works, groups } = story;
-  // If an operation returned, the problem is a wrong answer and not a missing one.
+  // If an operation returned, the problem is a wrong answer rather than a missing one.
   const isWrong = [...found.values()].some(({ said }) => said.some((one) => idOf(one) === 'trace/returns'));
   if (isWrong || (violation.node !== undefined && found.size > 0)) return;
   yield* latestCrashes(story).map((work) => ({ work }));
@@ -40,7 +43,7 @@ export function* lastRound(story: Story, found: Found): Iterable<Clue> {
   const isReplyToWaiter = (work: Work): boolean =>
     areSeveral && isDelivery(work) && groups.of(work.node) === undefined && named.has(work.node ?? '');
   const isNews = (work: Work): boolean => newsOf(story, work).length > 0;
-  // A measurement refers to its start and its end, on no node. Nothing before it counts.
+  // A measurement refers to its start and end times, but not to a node. Events before the start don't count.
   const [start, end] = violation.contradicts ?? [];
   const sinceUs = end !== undefined && (start?.node ?? end.node) === undefined ? (start?.atUs ?? 0) : 0;
   const last = works.all

@@ -13,8 +13,8 @@ export function* values({ tokens, works }: Story): Iterable<Clue> {
 }
 
 /**
- * Finds duplicate messages that contain one of the violation's values. Previews can omit values, so the fallback is
- * the most delayed duplicate with something else that the violation names, such as the key.
+ * Finds duplicate messages that contain one of the violation's values. A preview may omit the value. In that case,
+ * this picks the most delayed duplicate that mentions something else from the violation, such as the key.
  */
 export function copies(story: Story): Clue[] {
   const { tokens, works } = story;
