@@ -94,6 +94,18 @@ describe('what the world sees (§2.2)', () => {
     expect(late.servers.violation).toMatchObject({ property: 'no packet twice', node: 'n2' });
   });
 
+  it('includes an old packet twice if the script has delayed the takeover', () => {
+    const { servers, primary, backup } = two();
+    primary.packet(1);
+    primary.send(1);
+    backup.inject({ kind: 'packet', packet: Uint8Array.of(1) });
+    servers.see({ kind: 'takeover-delayed', ms: 60_000 });
+    servers.atMs = IN_DOUBT_MS + 60_000;
+    servers.won('n2', 2);
+    backup.send(1);
+    expect(servers.verdict()).toBeUndefined();
+  });
+
   it('includes nothing that no guest has sent', () => {
     const { servers, primary } = two();
     primary.packet(1);
@@ -187,6 +199,15 @@ describe('replay (§2.1)', () => {
     primary.send(1, '07');
     expect(servers.violation).toBeUndefined();
     expect(servers.verdict()?.message).toBe('n1: a machine with the same inputs sends a different packet 1');
+  });
+
+  it('counts a read that the backup has completed, although its machine has not run since', () => {
+    const { servers, primary, backup } = two();
+    const read = { kind: 'input', count: backup.count, input: clockAt(0, 0) } as const;
+    primary.see(read);
+    backup.see(read);
+    primary.see({ kind: 'ran', count: 1_000_001 + backup.count });
+    expect(servers.violation).toBeUndefined();
   });
 
   it('keeps the backup near', () => {

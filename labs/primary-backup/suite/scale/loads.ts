@@ -8,7 +8,7 @@ import {
   silentLoss,
   uniformDelay,
 } from '@lockstep/test-harness/faults';
-import { drawEach, drawScaledRounds, drawScales } from '@lockstep/test-harness/services';
+import { drawEach, drawScaledRounds, drawScales, noteScales } from '@lockstep/test-harness/services';
 import type { Drawn, Scaled } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 import { CONFIRMED_MS } from '../redundancy.ts';
@@ -35,7 +35,7 @@ const LOAD = {
   /** The slowdown of the backup's machine. */
   slowness: { least: 1, usual: 1, most: 1_000 },
   confirmMs: CONFIRM_MS,
-  /** The gauge's instructions for one request, or the duration of one disk request in µs × 50. */
+  /** The gauge's instructions for one request. For the disk guest, 20 of these units make a disk request take 1 ms. */
   effort: { least: 0, usual: 40, most: 1_600_000 },
 } as const;
 
@@ -205,6 +205,7 @@ export async function checkPrices(service: Service, bytes: number): Promise<void
   const { cluster, setup } = service;
   const { epoch } = cluster.storage;
   const kinds = setup.guest === 'kv' ? KINDS : (['put', 'junk'] as const);
+  noteScales(cluster.world, { bytes });
   for (const kind of setup.maxLag < ROOMY_LAG ? [] : kinds) {
     const isPass = setup.guest === 'disk' && kind !== 'junk';
     const { ms, ratio } = await measureRequests(cluster, isPass ? 2 : 12, async () => {

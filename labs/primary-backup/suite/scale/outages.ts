@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import { drawEach, drawScales } from '@lockstep/test-harness/services';
 import type { Drawn, Scaled } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
-import { FAILOVER_MS } from '../../src/numbers.ts';
+import { FAILOVER_MS, IN_DOUBT_MS } from '../../src/numbers.ts';
 import { broken } from '../../src/words.ts';
 import { checkIdleTraffic, GONE_MS } from '../costs.ts';
 import { crash, failOver } from './backups.ts';
@@ -51,6 +51,8 @@ export async function runTakeover(service: Service, takeover: Takeover): Promise
   const { cluster } = service;
   const { world, network, storage, live } = cluster;
   const { storageMs, aloneMs, claimMs, confirmMs, fault } = takeover;
+  // Otherwise the survivor might retry all packets of the previous load for minutes.
+  if (aloneMs > IN_DOUBT_MS) await world.sleep(IN_DOUBT_MS);
   const { epoch } = storage;
   const { afterMs } = storage.refusals;
   const { backups } = service;

@@ -1,7 +1,7 @@
 import { CLOCK_SKEW_MS } from '@lockstep/api';
 import { MAX_PACKET_BYTES } from '@lockstep/guest-machine';
 import { labrpc } from '@lockstep/test-harness/faults';
-import { drawEach, drawLogarithmic, drawScales } from '@lockstep/test-harness/services';
+import { drawEach, drawLogarithmic, drawScales, noteScales } from '@lockstep/test-harness/services';
 import type { Dimension, Drawn } from '@lockstep/test-harness/services';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Draw, DrawnWorld, Test } from '@lockstep/test-harness/suite';
@@ -113,6 +113,9 @@ function drawRedundancyPlan(draw: Draw, guest: Guest, isShort: boolean): Plan {
 }
 
 function runEpisode(service: Service, episode: Episode): Promise<void> {
+  const { world } = service.cluster;
+  const { maxLag: maxLagInstructions, maxWaiting: maxWaitingPackets } = service.setup;
+  noteScales(world, { servers: world.servers.length, maxLagInstructions, maxWaitingPackets, ...episode });
   switch (episode.is) {
     case 'load':
       return runLoad(service, episode);
