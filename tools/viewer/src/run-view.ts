@@ -16,7 +16,7 @@ export interface RunView {
   readonly states: readonly StateChange[];
   /** The phrases of the run's texts, for translation. */
   readonly phrases?: readonly PhraseOfText[];
-  /** The role behind each text that a `/role` state has. */
+  /** Maps the text of each `/role` state to its role. */
   readonly roles?: Readonly<Record<string, Role>>;
   /** The events that led to the failure. */
   readonly why: readonly WhyStep[];
@@ -38,7 +38,7 @@ export interface PageLanguage {
   readonly words: Readonly<Record<string, string>>;
 }
 
-/** The violated property, and where the violation showed. */
+/** The violated property, and where the violation was detected. */
 export interface FailureView extends Told {
   readonly headline: string;
   /** Absent if the process died, because then the time is unknown. */

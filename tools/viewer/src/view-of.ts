@@ -34,7 +34,7 @@ export function viewOfFailure(failure: Failure, commands: RunView['commands']): 
   return { ...view, nodes: trace?.nodes ?? [], notes: left > 0 ? [note] : view.notes };
 }
 
-/** What a page shows besides the recording. */
+/** The information that a page shows in addition to the recording. */
 export type ViewFacts = Pick<RunView, 'lab' | 'test' | 'seed' | 'implementation' | 'commands'>;
 
 /** The parts of a failure that a page shows. */

@@ -19,7 +19,9 @@ export interface SavedAnswer {
   readonly command: string;
 }
 
-/** Repeats a page's run with other choices. A server does this for the command line, and a worker for the site. */
+/**
+ * Repeats a page's run with different choices. The command line uses a server for this, and the site uses a worker.
+ */
 export interface Rerunner {
   run(overrides: Overrides): Promise<WhatIfAnswer>;
   /** Absent if the page can't write files. */

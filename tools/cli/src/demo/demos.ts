@@ -8,9 +8,11 @@ export interface Demo {
   readonly seed: string;
   /** The bug from the lab's catalogue that is applied to the reference. */
   readonly bug: string;
-  /** True if the clients' operations show the failure. They are then drawn with and without the bug. */
+  /**
+   * True if the failure is visible in the clients' operations. If so, they are drawn both with and without the bug.
+   */
   readonly isOfClients?: true;
-  /** What happens, for readers who don't know the lab. */
+  /** A description of what happens, for readers who don't know the lab. */
   readonly story: string;
   /** How to prevent the failure, and what that costs. */
   readonly moral: string;

@@ -32,7 +32,7 @@ export interface ReplayOptions {
   readonly to?: number;
 }
 
-/** How many rows to print if the events that led to the failure aren't known. */
+/** How many rows to print if we don't know which events led to the failure. */
 const LAST_ROWS = 80;
 
 const NOT_COMPARED = 'Not compared with the recording: a run that kills its process has no hash.';

@@ -30,7 +30,7 @@ export function readSharedRun(source: string): SharedRun | undefined {
 }
 
 /**
- * Makes a shared run on this machine, in the usual sandbox.
+ * Executes a shared run on this machine, in the usual sandbox.
  *
  * @param impl replaces the code that came with the run.
  * @returns the path of a failure file for it, or an exit status if the run doesn't fail.
@@ -84,7 +84,7 @@ export async function failureOfShared(
   return file;
 }
 
-/** Writes sources into a folder that is named after their content, so it replaces nobody's work. */
+/** Writes the sources to a folder named after their content, so that they can't overwrite anyone's work. */
 function unpack(files: Files): string {
   const folder = join(FOLDER, digestSources(Object.entries(files)).slice(0, 12));
   for (const [path, text] of Object.entries(files)) writeWhole(resolve(folder, path), text);

@@ -19,7 +19,7 @@ import { contextOf, runAgain } from './run-again.ts';
 /** Progress is printed after this many runs or milliseconds, whichever comes first. */
 const SAY_EVERY = { runs: 200, ms: 10_000 };
 
-/** The most rows that a shrunk run may have to be printed in full. */
+/** A shrunk run is printed in full if it has at most this many rows. */
 const ROWS = 60;
 
 /** The time limit for shrinking, in ms. */
@@ -70,7 +70,7 @@ export async function shrinkAndShow(
   return EXIT.interrupted;
 }
 
-/** Takes two more runs and ignores an interrupt. A second Ctrl-C still ends the process. */
+/** This takes two more runs, and ignores the first interrupt. A second Ctrl-C still ends the process. */
 async function writeAndShow(
   io: Io,
   failure: Failure,

@@ -26,7 +26,7 @@ export function labFor(lab: LabInfo, { part, pattern }: TestChoice): LabInfo {
   return { ...lab, parts: [firstSteps, ...(areFirst.includes(false) ? lab.parts : [])] };
 }
 
-/** Returns the lab with the replaced tests that `--test` names put back into their parts. */
+/** Returns the lab, after restoring any replaced tests that `--test` names. */
 export function withNamedTests(lab: LabInfo, { pattern }: TestChoice): LabInfo {
   const named = pattern?.split(',').flatMap((one) => replacedTestsMatching(lab, (id) => matches(id, one)));
   return restoreTests(lab, named ?? []);
@@ -80,7 +80,7 @@ function matching(lab: LabInfo, tests: readonly TestInfo[], pattern: string): Te
   if (named !== undefined) return [named];
   const chosen = tests.filter(({ id }) => matches(id, pattern));
   if (chosen.length > 0) return chosen;
-  // It looks like a whole id but isn't one, so it may be the start of one.
+  // The pattern looks like a full id but doesn't match one, so it may be a prefix.
   const begun = tests.filter(
     ({ id }) => pattern !== '' && id.toLowerCase().startsWith(pattern.toLowerCase()),
   );

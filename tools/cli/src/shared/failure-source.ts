@@ -31,7 +31,7 @@ export function readFailure(file: string): Failure {
 }
 
 /**
- * Returns the options that load the code that failed, or the code in `impl` if that is given.
+ * Returns the options for loading the code that failed, or the code in `impl` if that is given.
  *
  * @param tests the ids of the lab's own tests.
  */

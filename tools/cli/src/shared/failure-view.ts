@@ -24,7 +24,8 @@ export interface FailureViewOptions {
   /** The implementation to replay it with, if the file doesn't name it. */
   readonly impl?: string;
   /**
-   * How many of the timeline's last rows to print. By default, only the events that led to the failure are printed.
+   * How many rows from the end of the timeline to print. By default, only the events that led to the failure are
+   * printed.
    */
   readonly rows?: number;
   /** Prints this range of virtual time instead of the end. */

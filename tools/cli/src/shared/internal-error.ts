@@ -23,7 +23,8 @@ export function asInternalError(text: string): InternalError {
 }
 
 /**
- * Returns the error for runs that gave no result: a usage error if the user's own suite threw, else an internal one.
+ * Returns the error for runs that produced no result. It's a usage error if the user's own suite threw, and an
+ * internal error otherwise.
  */
 export function faultOf(text: string, defects: readonly RunDefect[]): Error {
   const own = defects.find(({ place }) => place !== undefined);

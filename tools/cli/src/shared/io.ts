@@ -11,7 +11,7 @@ export interface Io {
   out(text: string): void;
   /** Prints progress, a warning or an error. */
   err(text: string): void;
-  /** Colours for results. They do nothing when colour is off. */
+  /** The colours for results. They have no effect when colour is turned off. */
   readonly colors: Colors;
   readonly errColors: Colors;
   /** The width of the terminal, or a default if there is no terminal. */

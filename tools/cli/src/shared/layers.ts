@@ -76,7 +76,7 @@ async function loadLayer(
     const hasOwn = existsSync(join(resolve(choice), below.entry));
     return loadFolder(shelf, below, hasOwn ? below : (written ?? below), choice, options);
   }
-  // The students' edition has no references, so use the student's own work.
+  // The student edition has no references, so use the student's own work.
   if (!hasReference(lab)) return loadFolder(shelf, below, lab, ownWork(lab), options);
   const bundle = await shelf.bundle(lab.id);
   if (named === undefined) return { bundle };

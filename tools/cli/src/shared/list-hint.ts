@@ -1,7 +1,7 @@
-/** Options that take a list with commas, and what an item of each list looks like. */
+/** The options that take a comma-separated list, each with a pattern that matches its items. */
 const LISTS = { '--part': /^[a-z0](?:,[a-z0])*,?$/i, '--test': /^[\w*-]+\/[\w*]\/[^\s.]*$/ };
 
-/** Suggests `--part A,B` for a command line that has `--part A B`. Returns `undefined` for any other. */
+/** Suggests `--part A,B` if the command line has `--part A B`. Otherwise returns `undefined`. */
 export function listHint(args: readonly string[]): string | undefined {
   const words = args.flatMap((arg) => (arg.startsWith('--') ? arg.split(/=(.*)/s, 2) : arg));
   for (const [option, item] of Object.entries(LISTS)) {

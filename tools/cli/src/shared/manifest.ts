@@ -1,4 +1,4 @@
-/** The parts of the repository's package.json that a tarball's differs in. */
+/** The fields of package.json that differ between the repository and a tarball. */
 export interface Manifest {
   readonly bin?: Readonly<Record<string, string>>;
   readonly workspaces?: unknown;
@@ -7,8 +7,8 @@ export interface Manifest {
 }
 
 /**
- * Turns the repository's package.json into a tarball's, which has no scripts and declares the command `lockstep`.
- * bin/link-command.mjs explains why the repository doesn't declare it.
+ * Converts the repository's package.json for use in a tarball. The result has no scripts, and declares the `lockstep`
+ * command. bin/link-command.mjs explains why the repository doesn't declare it.
  */
 export function tarballManifest<Given extends Manifest>(
   manifest: Given,

@@ -10,7 +10,7 @@ export function nearest(typed: string, names: readonly string[], count = 3): str
     .map(({ name }) => name);
 }
 
-/** Suggests similar names, or lists the available ones. Follows a message about an unknown name. */
+/** Suggests similar names, or lists the available ones. Append the result to a message about an unknown name. */
 export function suggest(typed: string, names: readonly string[]): string {
   const near = nearest(typed, names);
   if (near.length > 0) return `Did you mean ${near.join(' or ')}?`;

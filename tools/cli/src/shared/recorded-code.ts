@@ -14,7 +14,7 @@ import { loadSuites } from './load.ts';
 /** The folder for saved bundles, next to the failure files. Each file is named after the bundle's hash. */
 const FOLDER = 'code';
 
-/** How many bundles to keep. The ones that failed most recently stay. */
+/** How many bundles to keep. We keep the ones that failed most recently. */
 const MOST = 40;
 
 const bundleSchema = z.strictObject({ name: z.string(), hash: z.string(), js: z.string(), map: z.string() });
@@ -23,7 +23,7 @@ const bundleSchema = z.strictObject({ name: z.string(), hash: z.string(), js: z.
 export function keepCode(failures: string, { bundle, layers }: Pick<Loaded, 'bundle' | 'layers'>): void {
   const own = Object.values(layers).flatMap((layer) => (layer.path === undefined ? [] : [layer.bundle]));
   const folder = resolve(failures, FOLDER);
-  // Rewrite files that exist, too: their time says when the code last failed.
+  // Rewrite existing files too, because their modification time records when the code last failed.
   const written = [bundle, ...own].map(({ name, hash, js, map }) => {
     writeWhole(join(folder, `${hash}.json`), JSON.stringify({ name, hash, js, map }));
     return `${hash}.json`;

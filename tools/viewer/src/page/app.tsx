@@ -13,7 +13,7 @@ import { Why } from './why.tsx';
 interface Props {
   /** The run without any "what if" changes. */
   readonly original: Run;
-  /** Without it, the page has no "what if". */
+  /** If this is absent, the page has no "what if" panel. */
   readonly rerunner?: Rerunner | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** An object or array with no more characters than this stays on one line. */
+/** An object or array stays on one line if it has at most this many characters. */
 const SHORT = 40;
 
 /** A quoted string (its end may be cut off), a separator, or any other character. */

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { indented } from './indented.ts';
 
-/** Longer texts get cut off in a node's card. Data has less room, because it's next to a long name. */
+/** Longer texts are cut off in a node's card. Data gets less space, because it appears next to a long name. */
 const ONE_LINE = { words: 32, data: 20 };
 
 /** A value on one line. If it's long, or has a summary, a click expands it. */

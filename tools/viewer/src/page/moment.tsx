@@ -12,7 +12,7 @@ interface Props {
   readonly onPick: (step: number) => void;
 }
 
-/** The most effects of a step that are listed. */
+/** The maximum number of effects to list for a step. */
 const MAX_EFFECTS = 8;
 
 /** Shows the step at the cursor: its trigger, its actions and its effects. */

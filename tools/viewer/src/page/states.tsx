@@ -8,10 +8,10 @@ import { LongText } from './long-text.tsx';
 import { titleOf, type Run } from './run.ts';
 import { say, sayMessage } from './words.ts';
 
-/** How many values of a group are shown at first: the last ones. */
+/** How many values of a group are shown before it is expanded. These are the last ones. */
 const MAX_VALUES = 8;
 
-/** How many received messages a node lists, and how many steps back the page looks for them. */
+/** How many received messages are listed for a node, and how many steps back the page looks for them. */
 const MAX_MESSAGES = 4;
 const MAX_STEPS_BACK = 2_000;
 
@@ -114,7 +114,7 @@ export function States({ run, cursor, onPick }: Props): VNode {
   );
 }
 
-/** With up to this many nodes, all are shown. */
+/** If there are at most this many nodes, all of them are shown. */
 const FEW_NODES = 7;
 
 /** With many nodes, shows only the active one and those involved in the failure. The rest are collapsed. */
