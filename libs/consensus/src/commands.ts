@@ -2,7 +2,8 @@ import type { Journal } from './journal.ts';
 import type { Command, Place } from './place.ts';
 
 /**
- * Returns the command in the entry after `last`, if it has one for the service. All servers must get the same result.
+ * Returns the service's command from the entry after `last`, if the entry has one. All servers must get the same
+ * result.
  */
 export type ReadCommand<Entry> = (entry: Entry, last: Place) => Command | undefined;
 

@@ -47,9 +47,9 @@ interface Changes {
 const nothing = (): Changes => ({ head: false, snapshot: false, positions: new Set() });
 
 /**
- * The in-memory copy of the persistent state, with a record of what hasn't been written yet. The state consists of a
- * head for the algorithm's promises, a snapshot, and the entries after it, which may have gaps. All changes go
- * through this class, so none of them can bypass the disk. `Storage` decides when to write them.
+ * The in-memory copy of the persistent state, with a record of what hasn't been written yet. The state has three
+ * parts: a head that stores the algorithm's promises, a snapshot, and the later entries, which may have gaps. All
+ * changes go through this class, so none of them can bypass the disk. `Storage` decides when to write them.
  */
 export class Journal<Head, Entry> {
   #head: Head;
@@ -146,8 +146,8 @@ export class Journal<Head, Entry> {
   }
 
   /**
-   * The position up to which the disk matches memory. No entry counts while the head is unwritten, because a leader
-   * that forgets its term in a crash can't vouch for what it committed in that term.
+   * The position up to which the disk matches memory. No entry counts until the head has been written, because a
+   * leader that forgets its term in a crash can't vouch for what it committed in that term.
    */
   get durable(): number {
     if (this.#changed.head || this.#underWay.head) return this.base.position;

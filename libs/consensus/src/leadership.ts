@@ -28,8 +28,8 @@ export interface LeadershipEvents {
 }
 
 /**
- * One server's time as leader of one term. Each term gets a new object, so a late reply reaches a leadership that has
- * ended and is ignored.
+ * One server's time as leader of one term. Each term gets a new object, so a late reply goes to the old object, which
+ * ignores it.
  *
  * The leader starts with a log that contains everything that may have been committed. It commits that whole log
  * before it accepts commands, so it knows the index of its first command immediately.

@@ -37,7 +37,7 @@ export interface CandidacyEvents extends Pick<ServerEvents, 'committedPlace' | '
 export interface Algorithm<Entry> {
   /** The latest term that this server has seen. */
   readonly term: number;
-  /** The only server that this one will follow in that term, if it has promised one. */
+  /** The only server that this server will follow in that term, if it has made a promise. */
   readonly votedFor: NodeId | undefined;
   /**
    * Enters a later term, in which this server hasn't promised anything yet.

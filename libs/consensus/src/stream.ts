@@ -25,7 +25,7 @@ export interface Answer {
 
 /** A connection to one follower, using the algorithm's own messages. */
 export interface Follower<Entry> {
-  /** True if the leader already knows at its start that this follower must be repaired first. */
+  /** True if the leader already knows, when its term starts, that this follower must be repaired first. */
   readonly needsRepair: boolean;
   send(run: Run<Entry>, options: CallOptions): Promise<Answer>;
   /** Sends what the follower needs to catch up, such as a snapshot. Entries up to `committed` are committed. */
@@ -49,8 +49,9 @@ export interface LeaderTerm {
 }
 
 /**
- * Replicates a leader's entries to one follower. `progress` runs ahead of the replies. Every reply reports the
- * follower's position, so the next heartbeat detects a lost message without a retry timer.
+ * Replicates a leader's entries to one follower. `progress` advances when entries are sent, without waiting for
+ * replies. Every reply reports the follower's position, so the next heartbeat detects a lost message without a retry
+ * timer.
  *
  * Followers are independent, so a slow or dead one doesn't delay the others. The number of pending calls to each is
  * limited.

@@ -10,5 +10,5 @@ export const QUESTION_TIMEOUT_MS = ELECTION_TIMEOUT_MAX_MS;
  */
 export const SEND_TIMEOUT_MS = 1000;
 
-/** Repairs get longer because they may be large. Only one is in flight to a follower at a time. */
+/** Repairs get a longer timeout because they may be large. Only one at a time is in flight to a follower. */
 export const REPAIR_TIMEOUT_MS = 2000;

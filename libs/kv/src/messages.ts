@@ -20,7 +20,7 @@ export interface WriteInSession {
   readonly session: number;
   /** The write's number within its session. A retry uses the same number. */
   readonly sequence: number;
-  /** The clerk's first outstanding write. The server can discard the results of all earlier writes. */
+  /** The number of the clerk's oldest unfinished write. The server can discard the results of all earlier writes. */
   readonly settledBelow: number;
   readonly write: Write;
 }

@@ -82,7 +82,8 @@ export class JobCoordinator implements Coordinator, CoordinatorRpc {
   next({ incarnation, turn, report }: NextArgs, from: NodeId = ''): Promise<NextReply> {
     const member = this.#heard(from, incarnation);
     // The request seems to come from an old boot, so usually nobody is waiting for the reply. But a restarted
-    // coordinator can mistake a late message from an old boot for the live worker. Renaming fixes that case.
+    // coordinator can mistake a late message from an old boot for the live worker. Telling the worker to pick a new
+    // id fixes that case.
     if (member === undefined) return Promise.resolve(this.#reply({ kind: 'rename' }));
     // A newer request has already arrived, so the worker isn't waiting for this reply.
     if (turn < member.turn) return Promise.resolve(this.#reply({ kind: 'wait' }));

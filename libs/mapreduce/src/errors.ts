@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 
-/** The application threw an error. `record` is the record's number in the split, or the key, if there was one. */
+/** The application threw an error. `record` is the number of the record or the key that caused it, if any. */
 export class ApplicationFailed extends Error {
   override readonly name = 'ApplicationFailed';
   readonly record: number | string | undefined;

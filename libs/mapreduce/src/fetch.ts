@@ -20,8 +20,8 @@ export async function serveFetch(local: FileStore, { file, offset, length }: Fet
 
 /**
  * Returns a function that fetches map output from another worker or from the local disk. It retries an unresponsive
- * worker for as long as the coordinator would wait for it. If that fails or the file is missing, all the output that
- * this attempt needs from that worker counts as lost.
+ * worker for as long as the coordinator would wait for it. If the worker never replies or the file is missing, the
+ * attempt reports all the output it needs from that worker as lost.
  */
 export function makeFetch(
   host: Host,

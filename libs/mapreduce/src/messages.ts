@@ -128,7 +128,7 @@ export interface FailedReport extends OfAttempt {
   readonly kind: 'failed';
   readonly phase: 'map' | 'reduce';
   readonly message: string;
-  /** The record's number in the split, or the key, if the error occurred on one. */
+  /** The record's number in the split, or the key, if a specific record or key caused the error. */
   readonly record?: number | string;
 }
 

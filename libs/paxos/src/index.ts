@@ -11,7 +11,7 @@ import { Paxos } from './paxos.ts';
 export const contract = RAFT_CONTRACT;
 
 /**
- * Each batch stores the last instance known to be chosen under this name. Otherwise, after the whole cluster
+ * The disk key under which each batch stores the last instance known to be chosen. Otherwise, after the whole cluster
  * restarts, it would have to recover every value that it accepted in the last ballot.
  */
 const CHOSEN = 'chosen';

@@ -5,8 +5,9 @@ import type { Accepted, AcceptorState, Value } from './messages.ts';
 export interface Promised {
   readonly ballot: number;
   /**
-   * The last instance known to be chosen when the promise was made. Any later value that the acceptor learns in this
-   * ballot was also accepted in it. So even after a restart, it can work out what the leader doesn't have to resend.
+   * The last instance known to be chosen when the promise was made. If the acceptor learns a later value during this
+   * ballot, it must have accepted that value in this ballot. So even after a restart, it can work out which values
+   * the leader doesn't have to resend.
    */
   readonly chosen: number;
 }
@@ -28,7 +29,7 @@ export function accept(
   }
 }
 
-/** Returns the last instance up to which every value is either chosen or accepted in this ballot. */
+/** Returns the highest instance up to which every value has been either chosen or accepted in this ballot. */
 export function acceptedIn(instances: Instances, ballot: number, chosen: number): number {
   let last = chosen;
   while (instances.at(last + 1)?.[0] === ballot) last++;

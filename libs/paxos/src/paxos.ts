@@ -33,7 +33,7 @@ export class Paxos implements Algorithm<Accepted> {
     return undefined;
   }
 
-  /** Seeing a ballot counts as promising it, so the server stops accepting earlier ballots. */
+  /** Seeing a ballot counts as a promise, so the server stops accepting earlier ballots. */
   enterTerm(ballot: number, chosen: number): void {
     this.#node.instances.head = { ballot, chosen };
   }

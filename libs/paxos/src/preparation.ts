@@ -8,8 +8,8 @@ import { valueToPropose } from './rules.ts';
 
 /**
  * Phase 1 of one ballot, which makes a server the distinguished proposer. It runs once for all future instances
- * ("Paxos Made Simple" §3). Each ballot gets a new object, so a late promise reaches a preparation that has ended and
- * is ignored.
+ * ("Paxos Made Simple" §3). Each ballot gets a new object, so a late promise goes to the old object, which ignores
+ * it.
  */
 export class Preparation implements Candidacy {
   readonly kind = 'candidate';

@@ -76,7 +76,7 @@ export class Backup {
     if (follows) {
       this.#heardAt = host.clock.now();
       for (const entry of this.#log.take(first, entries)) this.#entries.push(entry);
-      // Trust what the message says about later counts only if no earlier entries are missing.
+      // The message's instruction count is safe to use only if no earlier entries are missing.
       if (first + entries.length - 1 <= this.#log.received) {
         this.#reached = Math.max(this.#reached, reached);
         if (isBinding) this.#isBinding = true;

@@ -122,7 +122,10 @@ export class LogSender {
     }
   }
 
-  /** Returns the last index of a message that starts after `index`, or `index` itself if nothing can be sent. */
+  /**
+   * Returns the last index to include in a message that starts after `index`, or `index` itself if nothing can be
+   * sent.
+   */
   #batchEnd(index: number): number {
     return Math.min(index + MAX_BATCH, this.#acknowledged + MAX_UNACKNOWLEDGED, this.#lastIndex);
   }

@@ -1,7 +1,7 @@
 import type { CallOptions, Client, Host, NodeId } from '@lockstep/api';
 
 /**
- * How long to wait for a server's reply. This is longer than any request that is making progress. It's also short
+ * How long to wait for a server's reply. This is long enough for any request that is making progress. It's also short
  * enough for a client to give up on a disconnected leader while the others elect a new one.
  */
 const CALL_TIMEOUT_MS = 400;
@@ -62,7 +62,7 @@ export class LeaderClient<Rpc extends object> {
       this.#misses = 0;
       return reply as Reply;
     }
-    // If several requests fail on the same server, only the first one moves on.
+    // If several requests fail on the same server, only the first one switches to another server.
     if (place === this.#current) this.moveOn(reply as NotLeader | undefined);
     return undefined;
   }
@@ -102,7 +102,7 @@ export interface NotLeader {
   readonly leader?: NodeId;
 }
 
-/** Builds the reply of server `self`, which isn't the leader and thinks that `leader` is. */
+/** Builds the reply from the server `self`, which isn't the leader but believes that `leader` is. */
 export function notLeader(leader: NodeId | undefined, self: NodeId): NotLeader {
   return leader === undefined || leader === self ? { kind: 'elsewhere' } : { kind: 'elsewhere', leader };
 }

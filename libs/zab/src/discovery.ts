@@ -14,8 +14,8 @@ import type {
 
 /**
  * Phase 1 for a prospective leader. It picks an epoch later than any that a majority has accepted, gets a majority to
- * accept it, and adopts the most recent of their histories. Each attempt gets a new object, so a late reply reaches
- * an attempt that has ended and is ignored.
+ * accept it, and adopts the most recent of their histories. Each attempt gets a new object, so a late reply goes to
+ * the old object, which ignores it.
  */
 export class Discovery implements Candidacy {
   readonly kind = 'candidate';

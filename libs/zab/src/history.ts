@@ -50,13 +50,13 @@ export function differenceAfter(history: History, shared: number): Difference {
   return snapshot === undefined || shared >= base.position ? rest : { snapshot, ...rest };
 }
 
-/** Replaces this server's history with the one that the difference came from. */
+/** Applies a difference, so that this server's history matches the sender's. */
 export function replaceBy(history: History, difference: Difference): void {
   history.cutAfter(difference.snapshot === undefined ? difference.after : history.base.position);
   extendBy(history, difference);
 }
 
-/** Appends whatever directly follows this history. The two histories must match up to that point. */
+/** Appends the transactions that directly follow this history. The two histories must match up to that point. */
 export function extendBy(history: History, { snapshot, after, transactions }: Difference): void {
   if (snapshot !== undefined && snapshot.position > history.end) history.install(snapshot);
   for (const [offset, transaction] of transactions.entries()) {

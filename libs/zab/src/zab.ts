@@ -55,7 +55,7 @@ export class Zab implements Algorithm<Transaction> {
     const leaderId = host.id;
     let shared = known === undefined ? 0 : lastShared(history, known);
     const read = ({ epoch: term, last, outline }: AckReply): Answer => {
-      // A follower loses nothing within an epoch, so a reordered reply must not lower this.
+      // A follower never loses transactions within an epoch, so a reordered reply must not lower this position.
       shared = Math.max(shared, last ?? lastShared(history, outline ?? []));
       return { term, held: last };
     };

@@ -20,7 +20,8 @@ class Clerk implements ShardClerk {
   readonly #router: ShardRouter;
   readonly #name: string;
   /**
-   * Each shard has its own sequence, so a slow operation on one shard doesn't keep another from discarding results.
+   * Each shard has its own sequence numbers, so a slow operation on one shard doesn't stop other shards from
+   * discarding results.
    */
   readonly #numbers = new Map<number, SequenceWindow>();
 
@@ -49,7 +50,8 @@ class Clerk implements ShardClerk {
   }
 
   async transact(reads: readonly string[], writes: readonly ShardWrite[]): Promise<TransactionOutcome> {
-    // The first shard coordinates. If two transactions conflict there, the later one holds no locks elsewhere yet.
+    // The first shard is the coordinator. If two transactions conflict there, the later one doesn't hold any other
+    // locks yet.
     const shard = partsOf(reads, writes)[0]?.shard;
     if (shard === undefined) return { hasCommitted: true, entries: [] };
     return this.#once(shard, async (id) => {

@@ -9,8 +9,8 @@ import type { Command, Configure, Outcome, Read, WriteInSession, Written } from 
 const NOTED = { kind: 'noted' } as const;
 
 /**
- * A group's state machine. Every ownership change goes through the log. So all servers in the group switch
- * configurations, receive a shard or give one away between the same two writes.
+ * A group's state machine. Every ownership change goes through the log. So all servers in the group apply each
+ * configuration change and shard transfer at the same point in the sequence of writes.
  */
 export class GroupMachine implements StateMachine<Command, Outcome> {
   readonly ownership: ShardOwnership;

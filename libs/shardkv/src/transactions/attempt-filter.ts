@@ -3,7 +3,7 @@ export type StoredAttemptFilter = readonly [upTo: number, open: readonly number[
 
 /**
  * Tracks which of a coordinator's attempts a shard may still prepare. A duplicate prepare request can arrive after
- * the decision. At best, it would lock the keys for nothing. At worst, the coordinator would still report the attempt
+ * the decision. At best, it would lock the keys needlessly. At worst, the coordinator would still report the attempt
  * as applied, and the writes would happen twice.
  *
  * Every message about an attempt lists the earlier attempts that are still open. So we only have to store the latest

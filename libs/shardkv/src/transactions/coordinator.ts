@@ -6,7 +6,7 @@ export interface Undecided {
   readonly request: TransactInSession;
 }
 
-/** A committed attempt that some shards haven't been told about yet. */
+/** A committed attempt that some shards haven't been notified of yet. */
 export interface Applied {
   readonly number: number;
   readonly shards: readonly number[];
@@ -58,7 +58,7 @@ export class Coordinator {
     return undefined;
   }
 
-  /** Records the decision to commit, and the shards that still have to be told. */
+  /** Records the decision to commit, and the shards that still have to be notified. */
   apply(applied: Applied): void {
     this.#undecided.delete(applied.number);
     if (applied.shards.length > 0) this.#applied.set(applied.number, applied);

@@ -106,7 +106,7 @@ export class TransactionMachine {
     this.#end(home, id, outcome.hasCommitted && writes.length > 0, partsOf(reads, writes));
   }
 
-  /** Aborts an attempt. Prepared shards in other groups will be told, or will ask. */
+  /** Aborts an attempt. Prepared shards in other groups will be notified, or will ask for the outcome. */
   abandon(id: TransactionId): void {
     const home = this.#ownership.held(id.shard);
     const attempt = home?.coordinator.undecidedAt(id.number);
@@ -144,7 +144,7 @@ export class TransactionMachine {
   }
 
   /**
-   * Applies the decision to local shards. For a commit, it also records the remote shards that must be told.
+   * Applies the decision to local shards. For a commit, it also records the remote shards that must be notified.
    * Otherwise the remote shards only hold locks, and can ask for the outcome.
    */
   #end(home: Shard, id: TransactionId, isApplied: boolean, parts: readonly Part[]): void {

@@ -93,7 +93,7 @@ export interface Votes {
   readonly votes: readonly Vote[];
 }
 
-/** The shards that received the decision, out of those it was sent to. */
+/** The shards that acknowledged the decision. */
 export interface Told {
   readonly kind: 'told';
   readonly shards: readonly number[];
