@@ -57,7 +57,7 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
       const labs = [...new Set(given)];
       const [lab = ''] = labs;
       const areSeveral = given.length > 1;
-      // Children that are kept between changes or labs stay warm.
+      // Reusing children between changes or labs keeps their code optimized.
       const isKept = options.watch === true || areSeveral;
       // A single test may be a single run, which needs only one child process.
       const children = options.test !== undefined && !isKept ? 1 : (options.jobs ?? defaultJobs());

@@ -39,7 +39,7 @@ export function showFurther(io: Io, failures: readonly WrittenFailure[]): void {
   for (const [head, group] of groups) showGroup(io, head, group);
 }
 
-/** Prints a message only once if several differ just in numbers and names. */
+/** If several messages differ only in numbers and names, prints just one of them. */
 function showGroup(io: Io, head: string, group: readonly WrittenFailure[]): void {
   const { colors, columns } = io;
   const tests = said(io, ` (${count(group.length, 'test')})`);

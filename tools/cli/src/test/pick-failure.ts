@@ -48,7 +48,7 @@ export function isNotImplemented({ verdict }: Row): boolean {
   return verdict.status === 'fail' && verdict.notImplemented === true;
 }
 
-/** A run that killed its process has no known length. */
+/** The length of a run is unknown if the run killed its process. */
 function lengthOf({ traceHash, counters }: Row): number {
   return traceHash === '' ? Infinity : counters.events;
 }

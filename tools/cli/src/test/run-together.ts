@@ -2,7 +2,7 @@ import type { Engine } from '@lockstep/grader/runs/engine';
 import { runMany, type RunRequest, type RunsOutcome } from '@lockstep/grader/runs/run-many';
 import type { ChildKeeper, Job, Row } from '@lockstep/test-harness/runner';
 
-/** The runs of one lab, and the code to make them with. */
+/** The runs of one lab, and the code to test. */
 export interface LabRuns {
   readonly base: Omit<Job, 'runs'>;
   readonly requests: readonly RunRequest[];
@@ -12,11 +12,11 @@ export interface LabRuns {
 export type LabOutcome = Pick<RunsOutcome, 'rows' | 'defects' | 'internalError'>;
 
 /**
- * Makes the runs of several labs, with one child process for each keeper. Half of the children begin with the first
- * lab and half with the last, and they work towards each other. V8 then optimizes each lab's code in fewer children,
- * and no child waits at the end of a lab.
+ * Executes the runs of several labs, with one child process for each keeper. Half of the children start with the
+ * first lab and half with the last, and they work toward each other. That way V8 optimizes each lab's code in fewer
+ * children, and no child sits idle at the end of a lab.
  *
- * The batches shrink with the remaining work, so the children finish together (guided self-scheduling).
+ * The batches get smaller as the work runs out, so the children finish together (guided self-scheduling).
  */
 export async function runTogether(
   queues: readonly LabQueue[],
@@ -44,7 +44,7 @@ export class LabQueue {
   readonly #batches: Promise<RunsOutcome>[] = [];
   readonly #rows: Row[] = [];
   #onRow: ((row: Row) => void) | undefined;
-  /** Resolves when no run needs a child any more. */
+  /** Resolves when no more runs need a child. */
   readonly #handedOut: Promise<void>;
   #noteHandedOut: () => void = () => undefined;
 
@@ -64,9 +64,10 @@ export class LabQueue {
     return this.#signal.aborted ? 0 : this.#waiting.length;
   }
 
-  /** Makes the next `size` runs in the keeper's child. */
+  /** Executes the next `size` runs in the keeper's child. */
   async runBatch(size: number, keeper: ChildKeeper): Promise<void> {
-    // Each batch needs seconds to give up on code that kills its child. So such code gets only one more batch.
+    // If the code keeps killing its child, each batch takes seconds to give up. So that code gets only one more
+    // batch.
     const killsChildren = this.#rows.some(({ traceHash }) => traceHash === '');
     const requests = this.#waiting.splice(0, killsChildren ? Infinity : size);
     const onRow = (row: Row): void => this.#take(row);

@@ -20,7 +20,7 @@ export interface SeedRange {
 /** Random seeds are larger than those that people pick by hand, but still valid for `--first-seed`. */
 const [LEAST_DRAWN, MOST_DRAWN] = [100_000, 9_000_000];
 
-/** Turns the options into a range, and draws the first seed if asked to. */
+/** Converts the options to a range of seeds, and picks a random first seed if requested. */
 export function chooseSeeds({ seeds, firstSeed }: SeedOptions): SeedRange {
   if (seeds === RANDOM && firstSeed !== RANDOM && firstSeed !== 1)
     throw new UsageError(

@@ -154,7 +154,7 @@ function rareSituations(test: TestInfo, rows: readonly Row[]): TestReport['rare'
   return Object.entries(test.situations).flatMap(([name, rule]) => {
     if (rule === 'always' || isAvoidable(test, name)) return [];
     const reached = rows.filter((row) => row.reached.includes(name)).length;
-    // With few runs, the share of runs counts, not the number.
+    // With only a few runs, compare the fraction of runs rather than their number.
     const isFrequent = reached >= rule.atLeast || reached * rule.of >= rule.atLeast * rows.length;
     return isFrequent ? [] : [{ name, reached, atLeast: rule.atLeast, of: rule.of }];
   });

@@ -117,7 +117,7 @@ export async function test(
   return watchFolders(io, watched, reports, once);
 }
 
-/** Fills in the default implementation. In a course's package, that's the student's own folder. */
+/** Fills in the default implementation. In a course package, that's the student's own folder. */
 export function withOwnWork(lab: LabInfo, options: TestOptions): TestOptions {
   return options.impl === undefined && options.patch === undefined
     ? { ...options, ...ownInCourse(lab) }
@@ -207,7 +207,7 @@ export async function testOnce(
   return { status: isPass ? EXIT.ok : EXIT.failed, report };
 }
 
-/** Reports for programs, and an explicit choice of tests, always cover every test. */
+/** Machine-readable reports always cover every test, and so does an explicit choice of tests. */
 function showsEveryPart({ json, junit, part, test: pattern }: TestOptions): boolean {
   return [json, junit, part, pattern].some((given) => given !== undefined);
 }

@@ -76,7 +76,7 @@ async function check(
 ): Promise<TypeCheckError[] | undefined> {
   const script = await bundleOf(TYPES_PROGRAM);
   const readable = readFlags([script, join(realpathSync(compiler), '*')]);
-  // A check ends before optimization pays off, so --no-opt saves a third of the time.
+  // A check finishes before optimization pays off, so --no-opt saves a third of the time.
   const speed = ['--no-opt', `--max-old-space-size=${HEAP_MB}`];
   const keeper = new ChildKeeper(undefined, waiting);
   let errors: TypeCheckError[] | undefined;

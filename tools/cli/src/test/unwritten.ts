@@ -3,15 +3,15 @@ import { isNotImplemented } from './pick-failure.ts';
 
 /** The point at which the terminal's report stops. */
 export interface Unwritten {
-  /** The first part that isn't written. */
+  /** The first part that isn't implemented yet. */
   readonly part: string;
   /** The tests of all later parts. */
   readonly later: readonly TestInfo[];
 }
 
 /**
- * Finds the first part that isn't written: the code throws `NotImplemented` in it, and passes none of its tests.
- * Returns `undefined` if there's no such part, or if it's the last one.
+ * Finds the first part that isn't implemented yet: the code throws `NotImplemented` in it, and passes none of its
+ * tests. Returns `undefined` if there's no such part, or if it's the last one.
  */
 export function firstUnwritten(
   { parts }: Pick<LabInfo, 'parts'>,

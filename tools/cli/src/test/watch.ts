@@ -4,7 +4,7 @@ import { EXIT, UsageError } from '../shared/exit.ts';
 import { CODE_CHANGED } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 
-/** Editors save a file in several steps, so a run starts only after this long without a change. */
+/** Editors save a file in several steps, so we wait until nothing has changed for this long before we start a run. */
 const SETTLE_MS = 120;
 
 /** The kinds of files that a submission or a suite can contain. */
