@@ -11,9 +11,9 @@ export class MerkleTree {
   readonly #nodes = new Map<string, number>();
   readonly #leaves = new Map<string, Map<string, number>>();
 
-  /** Sets a key's digest, or removes the key if `digest` is undefined. */
-  set(key: string, digest: number | undefined): void {
-    const path = pathOf(key);
+  /** Sets a key's digest, or removes the key if `digest` is undefined. Several trees can share the key's `path`. */
+  set(key: string, digest: number | undefined, path = pathOf(key)): void {
+    if (this.#leaves.get(path)?.get(key) === digest) return;
     const leaf = this.#leaves.get(path) ?? new Map<string, number>();
     const change = (leaf.get(key) ?? 0) ^ (digest ?? 0);
     for (let length = 0; length <= DEPTH; length++) {
@@ -47,14 +47,15 @@ export class MerkleTree {
   }
 }
 
-function pathOf(key: string): string {
+/** Returns the path of a key's leaf. */
+export function pathOf(key: string): string {
   return digestOf(new TextEncoder().encode(key)).toString(16).padStart(8, '0').slice(0, DEPTH);
 }
 
 /** Returns a 32-bit hash: FNV-1a, followed by MurmurHash3's finalizer to spread the bits. */
 export function digestOf(bytes: Uint8Array): number {
   let hash = 0x811c9dc5;
-  for (const byte of bytes) hash = Math.imul(hash ^ byte, 0x01000193);
+  for (let i = 0; i < bytes.length; i++) hash = Math.imul(hash ^ (bytes[i] ?? 0), 0x01000193);
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
   return (hash ^ (hash >>> 16)) >>> 0;

@@ -17,6 +17,8 @@ export interface Membership {
 export class Ring {
   readonly membership: Membership;
   readonly #copies: number;
+  /** The latest key's preference list. A request looks up the same key many times. */
+  #latest: { readonly key: string; readonly order: readonly NodeId[] } | undefined;
   /** Each position on the ring, with all members in the order they appear from there on. */
   readonly #places: readonly { readonly place: number; readonly order: readonly NodeId[] }[];
 
@@ -29,10 +31,15 @@ export class Ring {
         Array.from({ length: PLACES }, (_, i) => ({ place: placeOf(`${server}/${i}`), server })),
       )
       .toSorted((a, b) => a.place - b.place);
-    this.#places = places.map(({ place }, i) => {
-      const round = [...places.slice(i), ...places.slice(0, i)];
-      return { place, order: [...new Set(round.map(({ server }) => server))] };
-    });
+    // Go backward around the ring. Each position's order is the next one's, with its own server moved to the front.
+    let order = [...new Set(places.map(({ server }) => server))];
+    this.#places = places
+      .toReversed()
+      .map(({ place, server }) => {
+        order = [server, ...order.filter((other) => other !== server)];
+        return { place, order };
+      })
+      .toReversed();
   }
 
   get members(): readonly NodeId[] {
@@ -46,6 +53,11 @@ export class Ring {
 
   /** Returns a key's preference list: its home servers first, followed by the possible stand-ins. */
   order(key: string): readonly NodeId[] {
+    if (this.#latest?.key !== key) this.#latest = { key, order: this.#lookUp(key) };
+    return this.#latest.order;
+  }
+
+  #lookUp(key: string): readonly NodeId[] {
     const place = placeOf(key);
     return (this.#places.find((next) => next.place >= place) ?? this.#places[0])?.order ?? [];
   }

@@ -44,6 +44,8 @@ const AGAIN_MS = 5;
 const KEYS = 50;
 /** A server that doesn't reply in this time counts as unreachable. */
 const CALL = { timeoutMs: 150 };
+/** A request that has waited this long has time for only one more call, so it goes to all remaining servers. */
+const HURRY_MS = 2 * CALL.timeoutMs;
 
 /** One server. It replies to clients as soon as it has a quorum, and synchronizes the replicas in the background. */
 export class Server implements Dynamo {
@@ -73,11 +75,12 @@ export class Server implements Dynamo {
   }
 
   async update(key: string, change: DynamoUpdate): Promise<void> {
+    const since = this.#host.clock.now();
     const known = await this.#known(key);
     await this.#learn(key, known);
     if (change.kind === 'erase') await this.#learn(key, removal(eventsOf(replacedBy(known, '', change))));
     else await this.#store.write(key, (latest, event) => update(latest, event, change));
-    await this.#tell(key);
+    await this.#tell(key, since);
   }
 
   async read(key: string): Promise<DynamoData> {
@@ -114,7 +117,11 @@ export class Server implements Dynamo {
       await this.#host.clock.sleep(COMPARE_MS);
       this.#store.forget(COMPARE_MS);
       const peer = peers[turn % peers.length];
+      const began = this.#host.clock.now();
       if (peer !== undefined) await unlessCutOff(this.#compareWith(peer));
+      // A server that has left may never reply. Its timeouts must not delay the deletion of tombstones.
+      const hasLeft = !this.#store.ring.members.includes(peer ?? this.#host.id);
+      if (hasLeft && this.#host.clock.now() - began > CALL.timeoutMs - 1) this.#store.forget(CALL.timeoutMs);
     }
   }
 
@@ -165,25 +172,36 @@ export class Server implements Dynamo {
   }
 
   /** Waits until a quorum has this server's state for a key. */
-  async #tell(key: string): Promise<void> {
-    await this.#ask(key, undefined, async (server) => {
+  async #tell(key: string, since?: number): Promise<void> {
+    const send = async (server: NodeId): Promise<void> => {
       if (server !== this.#host.id) await this.#exchangeWith(server, [key]);
-    });
+    };
+    await this.#ask(key, undefined, send, since);
   }
 
   /**
    * Calls `width` servers for a key (by default, as many as hold it), and returns the replies once there is a quorum.
    * If a server doesn't reply, the next one stands in for it (Dynamo §4.6, sloppy quorum).
+   *
+   * @param since when the client's request arrived.
    */
-  #ask<T>(key: string, width: number | undefined, call: (server: NodeId) => Promise<T>): Promise<T[]> {
+  #ask<T>(
+    key: string,
+    width: number | undefined,
+    call: (server: NodeId) => Promise<T>,
+    since = this.#host.clock.now(),
+  ): Promise<T[]> {
     const { id } = this.#host;
     const others = this.#store.ring.order(key).filter((server) => server !== id);
     const waiting = this.#holds(key) ? [id, ...others] : [...others, id];
     const answers: T[] = [];
+    const untried = new Set(waiting);
     return new Promise((resolve) => {
       const next = async (): Promise<void> => {
         const server = waiting.shift();
         if (server === undefined || answers.length >= this.#quorum) return;
+        untried.delete(server);
+        if (untried.size > 0 && this.#host.clock.now() - since >= HURRY_MS) void next();
         try {
           answers.push(await call(server));
         } catch (error) {
@@ -195,7 +213,8 @@ export class Server implements Dynamo {
         }
         if (answers.length === this.#quorum) resolve([...answers]);
       };
-      for (let i = 0; i < (width ?? this.#store.ring.homes(key).length); i++) void next();
+      const calls = Math.max(width ?? this.#store.ring.homes(key).length, this.#quorum);
+      for (let i = 0; i < calls; i++) void next();
     });
   }
 

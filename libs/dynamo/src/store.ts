@@ -1,6 +1,6 @@
 import { encode, MESSAGE_LIFETIME_MS } from '@lockstep/api';
 import type { DynamoOptions, Host, NodeId } from '@lockstep/api';
-import { digestOf, MerkleTree } from './merkle.ts';
+import { digestOf, MerkleTree, pathOf } from './merkle.ts';
 import { Ring } from './ring.ts';
 import type { Membership } from './ring.ts';
 import { isSame, merge, NOTHING } from './versions.ts';
@@ -176,12 +176,13 @@ export class Store {
     const isSettled = isRemoved && members.every((server) => copy.knownBy.includes(server));
     const digest = isSettled || isUnknown(copy) ? undefined : digestOfCopy([key, copy]);
     this.#stored.set(key, stored);
+    const path = pathOf(key);
     for (const [peer, tree] of this.#trees) {
       // All members must learn of a removal, because any of them may hold an old version as a stand-in.
       const isShared = isRemoved
         ? members.includes(id) && members.includes(peer) && (homes.includes(id) || homes.includes(peer))
         : homes.includes(id) && homes.includes(peer);
-      tree.set(key, isShared ? digest : undefined);
+      tree.set(key, isShared ? digest : undefined, path);
     }
     const isStray = !isUnknown(copy) && !homes.includes(id) && (!isRemoved || !members.includes(id));
     if (isStray) this.#strays.set(key, new Set());

@@ -9,8 +9,18 @@ import type { Dot, Version, Versions } from './versions.ts';
 
 /** Applies an update with a new dot. An `erase` doesn't need one; see {@link replacedBy}. */
 export function update(known: Versions, event: Dot, change: DynamoUpdate): Versions {
-  const replaced = replacedBy(known, event.actor, change);
+  const replaced = replacedBy(change.kind === 'add' ? summable(known, event) : known, event.actor, change);
   return put(known, eventsOf(replaced), event, contentOf(change, replaced));
+}
+
+/**
+ * Returns the subtotals that a new one may include. A server that has handed a key off may know an old subtotal but not
+ * the one that replaced it, and would count it twice. Only its latest subtotal is sure to be current.
+ */
+function summable(known: Versions, { actor, count }: Dot): Versions {
+  const [all = 0] = known.clock[actor] ?? [];
+  if (all >= count - 1) return known;
+  return { ...known, versions: known.versions.filter((version) => version.count === count - 1) };
 }
 
 /** Returns the known versions that an update replaces. */

@@ -67,13 +67,24 @@ export function merge(a: Versions, b: Versions): Versions {
 
 /** Returns true if two states have the same clock and the same versions. */
 export function isSame(a: Versions, b: Versions): boolean {
-  const show = ({ clock, versions }: Versions): string =>
-    JSON.stringify([Object.entries(clock), versions.map(({ actor, count }) => [actor, count])]);
-  return show(a) === show(b);
+  return (
+    a.versions.length === b.versions.length &&
+    a.versions.every((version, i) => byDot(version, b.versions[i] ?? version) === 0) &&
+    (a.clock === b.clock || JSON.stringify(a.clock) === JSON.stringify(b.clock))
+  );
 }
 
+/** Uses a binary search, because a set has a version for each of its members. */
 function isIn({ versions }: Versions, one: Version): boolean {
-  return versions.some(({ actor, count }) => actor === one.actor && count === one.count);
+  let [lo, hi] = [0, versions.length];
+  while (lo < hi) {
+    const middle = (lo + hi) >> 1;
+    const order = byDot(versions[middle] ?? one, one);
+    if (order === 0) return true;
+    if (order < 0) lo = middle + 1;
+    else hi = middle;
+  }
+  return false;
 }
 
 function byDot(a: Version, b: Version): number {
