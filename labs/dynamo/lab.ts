@@ -11,6 +11,7 @@ import { partA } from './suite/part-a.ts';
 import { partB } from './suite/part-b.ts';
 import { partC } from './suite/part-c.ts';
 import { partD } from './suite/part-d.ts';
+import { searchedScales } from './suite/scale/index.ts';
 import { searched } from './suite/storms.ts';
 
 export default defineLab<Driver, Cluster, DynamoSeen>({
@@ -24,7 +25,7 @@ export default defineLab<Driver, Cluster, DynamoSeen>({
   parts: [partA, partB, partC, partD],
   costs: costBounds,
   firstSteps,
-  searched,
+  searched: [...searched, ...searchedScales],
   boot,
   sample: (driver) => driver.sample(),
   judges,

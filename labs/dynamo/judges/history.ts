@@ -12,30 +12,48 @@ export function leadOf(kind: 'lost' | 'stale', value: string): NonNullable<Viola
   return { kind, text: value.replace(/\.+$/, '') };
 }
 
+/** A write and its causal past. Sets of writes are bit masks, with one bit for each write to the key. */
+interface Entry {
+  readonly write: Writing;
+  readonly asked: Asked;
+  readonly bit: bigint;
+  readonly past: bigint;
+}
+
+/** The writes to one key. */
+interface KeyHistory {
+  /** In the order of their requests. */
+  readonly entries: Entry[];
+  /** In the order of their confirmations. */
+  readonly confirmed: Set<Entry>;
+}
+
 /** The clients' writes, and which earlier writes each one had seen. */
 export class History {
-  readonly #writes = new Map<string, Writing>();
-  readonly #asked = new Map<string, Asked>();
-  readonly #confirmed = new Set<string>();
-  readonly #past = new Map<string, ReadonlySet<string>>();
+  readonly #entries = new Map<string, Entry>();
+  readonly #keys = new Map<string, KeyHistory>();
 
   add(seen: DynamoSeen, { node, atMs }: Asked): void {
-    if (seen.kind === 'written') this.#confirmed.add(seen.id);
+    const confirmed = seen.kind === 'written' ? this.#entries.get(seen.id) : undefined;
+    if (confirmed !== undefined) this.#of(confirmed.write.key).confirmed.add(confirmed);
     if (seen.kind !== 'writing') return;
-    this.#writes.set(seen.id, seen);
-    this.#asked.set(seen.id, { node, atMs });
-    this.#past.set(seen.id, new Set(seen.seen.flatMap((id) => [id, ...(this.#past.get(id) ?? [])])));
+    const { entries } = this.#of(seen.key);
+    const bit = 1n << BigInt(entries.length);
+    const entry = { write: seen, asked: { node, atMs }, bit, past: this.#withPast(seen.seen) };
+    entries.push(entry);
+    this.#entries.set(seen.id, entry);
   }
 
   /** True if a client has tried to write this value to this key. */
   hasAsked(key: string, id: string): boolean {
-    const write = this.#writes.get(id);
+    const write = this.#entries.get(id)?.write;
     return write !== undefined && write.key === key && !write.isRemoval;
   }
 
-  /** True if the client of `write` had seen `other`, or a version that replaced it. */
+  /** True if the client of `write` had seen `other`, or a version that replaced it. Both are writes to one key. */
   knew(write: string, other: string): boolean {
-    return this.#past.get(write)?.has(other) === true;
+    const past = this.#entries.get(write)?.past ?? 0n;
+    return past !== 0n && (past & (this.#entries.get(other)?.bit ?? 0n)) !== 0n;
   }
 
   /**
@@ -43,31 +61,36 @@ export class History {
    * mistake.
    */
   suspects(key: string, id: string): Asked[] {
-    const others = [...this.#writes.values()].filter(
-      (write) => write.key === key && write.seen.length > 0 && !this.knew(write.id, id),
+    const others = this.#of(key).entries.filter(
+      ({ write }) => write.seen.length > 0 && !this.knew(write.id, id),
     );
-    return others.slice(-SUSPECTS).flatMap((write) => this.#asked.get(write.id) ?? []);
-  }
-
-  /** Returns a key's confirmed puts. */
-  confirmedPuts(key: string): string[] {
-    return [...this.#confirmed].filter((id) => this.hasAsked(key, id));
+    return others.slice(-SUSPECTS).map(({ asked }) => asked);
   }
 
   /** Returns a confirmed write whose client had seen `id`, if there is one. */
-  confirmedSuccessor(id: string): Writing | undefined {
-    return this.#successors(id).find((write) => this.#confirmed.has(write.id));
+  confirmedSuccessor(key: string, id: string): Writing | undefined {
+    const { entries, confirmed } = this.#of(key);
+    return entries.find((entry) => confirmed.has(entry) && this.knew(entry.write.id, id))?.write;
   }
 
-  /** True if a version is in `values`, or may have been replaced by one of them or by a removal. */
-  isAccountedFor(id: string, values: readonly string[]): boolean {
-    return (
-      values.includes(id) ||
-      this.#successors(id).some((write) => write.isRemoval || values.includes(write.id))
-    );
+  /** Returns the last confirmed put that isn't in `values`, and that neither they nor a removal can have replaced. */
+  lost(key: string, values: readonly string[]): string | undefined {
+    const { entries, confirmed } = this.#of(key);
+    const removals = entries.filter(({ write }) => write.isRemoval).map(({ write }) => write.id);
+    const accounted = this.#withPast([...values, ...removals]);
+    return [...confirmed].findLast(({ bit }) => (accounted & bit) === 0n)?.write.id;
   }
 
-  #successors(id: string): Writing[] {
-    return [...this.#writes.values()].filter((write) => this.knew(write.id, id));
+  /** Returns these writes and all that their clients had seen. */
+  #withPast(ids: readonly string[]): bigint {
+    return ids
+      .flatMap((id) => this.#entries.get(id) ?? [])
+      .reduce((all, { bit, past }) => all | bit | past, 0n);
+  }
+
+  #of(key: string): KeyHistory {
+    const history = this.#keys.get(key) ?? { entries: [], confirmed: new Set() };
+    this.#keys.set(key, history);
+    return history;
   }
 }

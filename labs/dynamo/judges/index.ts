@@ -1,15 +1,19 @@
 import type { Judge, Moment, Violation, WorldView } from '@lockstep/test-harness/suite';
+import type { DynamoSettings } from '../src/boot.ts';
 import type { DynamoSeen, Read } from '../src/seen.ts';
 import { broken } from '../src/words.ts';
 import { convergence } from './convergence.ts';
 import { dataTypes } from './data-types.ts';
 import { History, leadOf } from './history.ts';
+import { quorums } from './quorums.ts';
+import { unseenInserts } from './unseen-inserts.ts';
 
 /** The allowed size of a context, per server. */
 const CONTEXT_BYTES = 100;
 
 /** Creates the judges for one run. */
-export function judges(world: Pick<WorldView, 'servers'>): readonly Judge<DynamoSeen>[] {
+export function judges(world: WorldView): readonly Judge<DynamoSeen>[] {
+  const { tracesCausality = false, quorum = 1 }: DynamoSettings = world.settings;
   return [
     integrity(),
     needlessConflicts(),
@@ -18,6 +22,7 @@ export function judges(world: Pick<WorldView, 'servers'>): readonly Judge<Dynamo
     removal(),
     durability(),
     ...dataTypes(),
+    ...(tracesCausality ? [quorums(world, quorum), unseenInserts(world)] : []),
   ];
 }
 
@@ -56,7 +61,7 @@ function removal(): Judge<DynamoSeen> {
   return onReads('no resurrection', ({ key, values, settled }, history, node) => {
     if (settled === undefined) return undefined;
     for (const value of values) {
-      const successor = history.confirmedSuccessor(value);
+      const successor = history.confirmedSuccessor(key, value);
       if (successor === undefined) continue;
       const facts = { lead: leadOf('stale', value) };
       return successor.isRemoval
@@ -71,7 +76,7 @@ function removal(): Judge<DynamoSeen> {
 function durability(): Judge<DynamoSeen> {
   return onReads('durability', ({ key, values, settled }, history, node) => {
     if (settled === undefined) return undefined;
-    const value = history.confirmedPuts(key).findLast((id) => !history.isAccountedFor(id, values));
+    const value = history.lost(key, values);
     if (value === undefined) return undefined;
     return broken(
       'durability/lost',

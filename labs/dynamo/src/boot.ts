@@ -20,6 +20,7 @@ import { withKeys } from '@lockstep/test-harness/suite';
 import type { BootContext, Sentence } from '@lockstep/test-harness/suite';
 import { showData } from './seen.ts';
 import type { DynamoSeen, Updating, Writing } from './seen.ts';
+import { idOf, valueOf } from './values.ts';
 import { say } from './words.ts';
 
 /** The result of a client's read. The client passes its context to a later write. */
@@ -40,6 +41,8 @@ export interface Write {
 export interface DynamoSettings extends DynamoOptions {
   /** The minimum length of values. */
   readonly valueBytes?: number;
+  /** Turns on the judges that trace what each server can know. Released tests don't have them. */
+  readonly tracesCausality?: boolean;
 }
 
 /** The lab's handle on one boot of a server. Clients' requests arrive here. */
@@ -60,14 +63,17 @@ export class Driver extends ClientMachine {
   /** Reads a key's versions. `settled` is set if the replicas must have converged by now. */
   read(key: string, settled?: number): Promise<Look> {
     return this.#ask(String(call('get', key)), async () => {
+      const request = this.#reading(key);
       const given: unknown = await this.#store.get(key);
-      const look = readVersions(this.#context.copy(given, 'what get() gave'));
+      const { values, context } = readVersions(this.#context.copy(given, 'what get() gave'));
+      const look = { values: values.map(idOf), context };
       this.#context.observe({
         kind: 'read',
         text: TRACE.say('gives', { operation: call('get', key), answer: show(look.values) }),
         key,
         values: look.values,
         contextBytes: sizeOf(look.context),
+        ...request,
         ...(settled === undefined ? {} : { settled }),
       });
       this.#context.show?.(`returned/${key}`, show(look.values));
@@ -84,8 +90,21 @@ export class Driver extends ClientMachine {
     return this.#change({ kind: 'writing', text, id, key, seen, isRemoval }, () =>
       isRemoval
         ? this.#store.remove(key, context)
-        : this.#store.put(key, id, ...(look === undefined ? [] : [context])),
+        : this.#store.put(key, valueOf(id), ...(look === undefined ? [] : [context])),
     );
+  }
+
+  /** Reads a key whose values aren't unique. The judges can't tell its versions apart, so they don't see it. */
+  async readText(key: string): Promise<Look> {
+    const given: unknown = await this.#ask(call('get', key), () => this.#store.get(key));
+    return readVersions(this.#context.copy(given, 'what get() gave'));
+  }
+
+  /** Writes a value that isn't unique, or removes the key if `text` is undefined. See {@link readText}. */
+  writeText(key: string, text: string | undefined, look?: Look): Promise<void> {
+    const context = this.#context.copy(look?.context, 'a context');
+    if (text === undefined) return this.#ask(call('remove', key), () => this.#store.remove(key, context));
+    return this.#ask(call('put', key, JSON.stringify(text)), () => this.#store.put(key, text, context));
   }
 
   /** Sets the members of the cluster. */
@@ -98,20 +117,44 @@ export class Driver extends ClientMachine {
     const [what] = Object.values(update).slice(1);
     const text = call(update.kind, key, `${JSON.stringify(what)}`);
     const change = this.#optional('update');
-    return this.#change({ kind: 'updating', text, id, key, update }, () => change(key, { ...update }));
+    const seen = { kind: 'updating', text, id, key, update, ...this.#quorumOfData() } as const;
+    return this.#change(seen, () => change(key, { ...update }));
   }
 
   /** Reads a key that merges automatically. See {@link read} for `settled`. */
   readData(key: string, settled?: number): Promise<DynamoData> {
     const read = this.#optional('read');
     return this.#ask(String(call('read', key)), async () => {
+      const request = this.#quorumOfData().quorum === 1 ? {} : this.#reading(key);
       const given: unknown = await read(key);
       const data = readData(this.#context.copy(given, 'what read() gave'));
       const text = TRACE.say('gives', { operation: call('read', key), answer: showData(data) });
-      this.#context.observe({ kind: 'data', text, key, data, ...(settled === undefined ? {} : { settled }) });
+      this.#context.observe({
+        kind: 'data',
+        text,
+        key,
+        data,
+        ...request,
+        ...(settled === undefined ? {} : { settled }),
+      });
       this.#context.show?.(`returned/${key}`, showData(data));
       return data;
     });
+  }
+
+  /** Part D doesn't depend on part C. A store that lacks part C's method may ignore the quorum. */
+  #quorumOfData(): { readonly quorum?: 1 } {
+    const { tracesCausality = false }: DynamoSettings = this.#context.settings;
+    return tracesCausality && this.#store.setMembers === undefined ? { quorum: 1 } : {};
+  }
+
+  /** Reports the start of a read, if a judge counts the servers that respond to it. */
+  #reading(key: string): { readonly request?: string } {
+    const { tracesCausality = false, quorum = 1 }: DynamoSettings = this.#context.settings;
+    if (!tracesCausality || quorum === 1) return {};
+    const request = `${this.#context.host.id}.${this.#context.boot}.${this.#asked}`;
+    this.#context.observe({ kind: 'reading', key, request });
+    return { request };
   }
 
   #change(seen: Writing | Updating, change: () => Promise<void>): Promise<void> {

@@ -6,11 +6,23 @@ import { Interrupted } from '@lockstep/test-harness/suite';
 import type { NetworkControl, ScriptWorld } from '@lockstep/test-harness/suite';
 import { Driver } from './boot.ts';
 import type { DynamoSettings, Look } from './boot.ts';
+import { withLength } from './values.ts';
 import { broken } from './words.ts';
+
+/** How long the script waits for an answer, and how often it checks. Both are in ms. */
+export interface Patience {
+  readonly withinMs: number;
+  readonly everyMs: number;
+}
+
+/** The contract's limit. */
+export const PROMPT: Patience = { withinMs: ANSWER_MS, everyMs: 2 };
 
 /** Lets a test's script drive the servers and their clients. The judges check correctness; this class doesn't. */
 export class Cluster {
   servers: readonly NodeId[];
+  /** Applies to the requests that begin from now on. */
+  patience = PROMPT;
   readonly world: ScriptWorld<Driver>;
   /** The clients' tasks. Each runs on the server that its client talks to. */
   readonly tasks: ClientTasks<Driver, Driver>;
@@ -45,9 +57,9 @@ export class Cluster {
     return this.#ask(server, `get(${key})`, (driver) => driver.read(key, settled));
   }
 
-  /** Writes a new value that replaces the versions in `look`. */
-  async put(server: NodeId, key: string, look?: Look): Promise<void> {
-    const id = this.#name('v').padEnd(this.#valueBytes, '.');
+  /** Writes a new value that replaces the versions in `look`. With `bytes`, the value has at least that length. */
+  async put(server: NodeId, key: string, look?: Look, bytes = 0): Promise<void> {
+    const id = withLength(this.#name('v'), bytes).padEnd(this.#valueBytes, '.');
     await this.#ask(server, `put(${key})`, (driver) => driver.write({ key, id, isRemoval: false, look }));
   }
 
@@ -56,6 +68,17 @@ export class Cluster {
     if (look === undefined) return;
     const id = this.#name('r');
     await this.#ask(server, `remove(${key})`, (driver) => driver.write({ key, id, isRemoval: true, look }));
+  }
+
+  /** Reads a key whose values aren't unique. The script must check the result itself. */
+  readText(server: NodeId, key: string): Promise<Look | undefined> {
+    return this.#ask(server, `get(${key})`, (driver) => driver.readText(key));
+  }
+
+  /** Writes a value that isn't unique, or removes the versions in `look` if `text` is undefined. */
+  async writeText(server: NodeId, key: string, text: string | undefined, look?: Look): Promise<void> {
+    const what = `${text === undefined ? 'remove' : 'put'}(${key})`;
+    await this.#ask(server, what, (driver) => driver.writeText(key, text, look));
   }
 
   /** Updates a key that merges automatically. */
@@ -101,12 +124,15 @@ export class Cluster {
     });
   }
 
-  /** Waits until all servers are up. */
-  async ready(): Promise<void> {
-    await this.world.until(() => this.servers.every((server) => this.world.driver(server) !== undefined), {
-      withinMs: SETTLE_MS,
-      violation: () => broken('boot/late', { waited: SETTLE_MS }, { kind: 'liveness' }),
-    });
+  /** Waits until these servers are up. By default, it waits for all. */
+  async ready(servers?: readonly NodeId[]): Promise<void> {
+    await this.world.until(
+      () => (servers ?? this.servers).every((server) => this.world.driver(server) !== undefined),
+      {
+        withinMs: SETTLE_MS,
+        violation: () => broken('boot/late', { waited: SETTLE_MS }, { kind: 'liveness' }),
+      },
+    );
   }
 
   restart(server: NodeId): void {
@@ -141,8 +167,13 @@ export class Cluster {
 
   /** Reads keys on all servers at a time when they must agree. The judges check that they do. */
   async look(keys: readonly string[]): Promise<void> {
-    const settled = ++this.#settled;
+    const settled = this.nextSettled();
     for (const key of keys) await Promise.all(this.servers.map((server) => this.read(server, key, settled)));
+  }
+
+  /** Numbers a new point at which the replicas must have converged. Reads pass it as `settled`. */
+  nextSettled(): number {
+    return ++this.#settled;
   }
 
   /** Like {@link settle}, for keys that merge automatically. */
@@ -153,7 +184,7 @@ export class Cluster {
 
   /** Like {@link look}, for keys that merge automatically. Returns the servers' answers. */
   async lookAtData(keys: Iterable<string>): Promise<DynamoData[]> {
-    const settled = ++this.#settled;
+    const settled = this.nextSettled();
     const given: (DynamoData | undefined)[] = [];
     for (const key of keys)
       given.push(...(await Promise.all(this.servers.map((server) => this.readData(server, key, settled)))));
@@ -165,6 +196,7 @@ export class Cluster {
     what: string,
     request: (driver: Driver) => Promise<T>,
   ): Promise<T | undefined> {
+    const { patience } = this;
     let answer: T | undefined;
     const begun = await this.tasks
       .begin(server, what, async (driver) => {
@@ -176,10 +208,13 @@ export class Cluster {
     const isExcused = (): boolean =>
       this.world.now >= from + ANSWER_MS - 10 && !this.#wasInReach(server, from);
     await this.world.until(() => this.tasks.isOver(begun) || isExcused(), {
-      withinMs: ANSWER_MS,
-      everyMs: 2,
+      ...patience,
       violation: () =>
-        broken('availability/no answer', { node: server, what, limit: ANSWER_MS }, { kind: 'liveness' }),
+        broken(
+          'availability/no answer',
+          { node: server, what, limit: patience.withinMs },
+          { kind: 'liveness' },
+        ),
     });
     this.#answers.set(server, this.answersOf(server) + 1);
     return answer;

@@ -2,7 +2,7 @@ import type { DynamoData, DynamoUpdate } from '@lockstep/api';
 import type { Sentence } from '@lockstep/test-harness/suite';
 
 /** What this lab's judges observe: clients' requests and answers, but no internal state. */
-export type DynamoSeen = Writing | Written | Read | Updating | ReadData;
+export type DynamoSeen = Writing | Written | Reading | Read | Updating | ReadData;
 
 /** A client requests a write. Each write has a unique value, which is also its id. A removal gets an id too. */
 export interface Writing {
@@ -22,6 +22,14 @@ export interface Written {
   readonly id: string;
 }
 
+/** A client requests a read that needs other servers. Only tests with `tracesCausality` report it. */
+export interface Reading {
+  readonly kind: 'reading';
+  readonly key: string;
+  /** A unique name, which the read's result repeats. */
+  readonly request: string;
+}
+
 /** A read has returned. */
 export interface Read {
   readonly kind: 'read';
@@ -29,6 +37,8 @@ export interface Read {
   readonly key: string;
   readonly values: readonly string[];
   readonly contextBytes: number;
+  /** See {@link Reading.request}. */
+  readonly request?: string;
   /** Numbers the points at which the replicas must have converged. Absent for other reads. */
   readonly settled?: number;
 }
@@ -40,6 +50,8 @@ export interface Updating {
   readonly id: string;
   readonly key: string;
   readonly update: DynamoUpdate;
+  /** Replaces the test's quorum for a store without part C. */
+  readonly quorum?: 1;
 }
 
 /** A read of a key that merges automatically has returned. */
@@ -48,6 +60,8 @@ export interface ReadData {
   readonly text: string | Sentence;
   readonly key: string;
   readonly data: DynamoData;
+  /** See {@link Reading.request}. */
+  readonly request?: string;
   /** See {@link Read.settled}. */
   readonly settled?: number;
 }

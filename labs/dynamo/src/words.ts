@@ -37,6 +37,24 @@ const ENGLISH = {
   'register/foreign': '{node}: the register {key} holds "{value}", which no client assigned.',
   'register/replaced':
     '{node}: the register {key} holds "{value}", although a server that knew this value has assigned a newer one.',
+  'set/unseen': [
+    '{node}: the set {key} is missing "{member}". It was inserted on {other}, and no server that erased it ',
+    'could have seen that insert.',
+  ],
+  'quorum/write': [
+    '{node} confirmed a write to {key} too early. The quorum is {quorum}, but {node} could know of only {count} ',
+    'with the write on disk.',
+  ],
+  'quorum/replies': [
+    '{node} answered a request for {key} too early. The quorum is {quorum}, but only {count} had responded, ',
+    'including {node} itself.',
+  ],
+  'integrity/equal values': [
+    '{node} returned {given} for {key} instead of {expected}. Each write creates its own version, even if its ',
+    'value is empty or equal to another.',
+  ],
+  'availability/still waiting':
+    "{node} can reach a quorum again, but hasn't answered its waiting requests within {limit} ms.",
   'boot/late': 'Some servers are still booting {waited} ms after the last fault.',
   'availability/no answer':
     "{node} didn't answer {what} within {limit} ms, although it can reach enough servers.",

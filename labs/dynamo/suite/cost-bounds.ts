@@ -1,10 +1,12 @@
 /** The bounds that measure cost, each with the names that it has in different tests. See `Lab.costs`. */
 export const costBounds = [
-  ['bytes sent to make ten keys equal'],
+  ['bytes sent to make ten keys equal', 'bytes sent to repair a difference'],
   ['bytes sent by equal copies'],
-  ['bytes on all disks, by those of the values'],
+  ['bytes on all disks, by those of the values', 'bytes on all disks'],
   ['fullest disk, by the mean of all'],
   ['bytes sent when a sixth server joins'],
-  ['bytes on disk after 200 keys were removed'],
-  ['bytes on disk for one key'],
+  ['bytes on disk after 200 keys were removed', 'bytes on disk after all keys were removed'],
+  ['bytes on disk for one key', 'bytes on disk for a counter, a register and a set'],
+  ['disk writes during reads'],
+  ['calls per second, waiting request and server'],
 ];

@@ -1,6 +1,7 @@
 import { labrpc, slowDisk } from '@lockstep/test-harness/faults';
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../src/cluster.ts';
+import { scaleWorlds } from './scale/index.ts';
 import { stormTest } from './storms.ts';
 
 const CART = 'cart';
@@ -124,6 +125,7 @@ const shown = defineTest<Cluster>({
 
 const clients = defineTest<Cluster>({
   id: 'dynamo/A/many-clients',
+  replacedBy: 'dynamo/A/scale-worlds',
   title: 'A hundred clients leave no trace',
   about:
     "A hundred clients replace each other's versions on three servers. The metadata on disk and the " +
@@ -163,5 +165,5 @@ const storms = stormTest({
 export const partA = definePart<Cluster>({
   id: 'A',
   title: 'Always writable',
-  tests: [alone, merged, unseen, carried, shown, clients, storms],
+  tests: [alone, merged, unseen, carried, shown, clients, storms, scaleWorlds.A],
 });

@@ -3,6 +3,7 @@ import { labrpc, compose, repetition } from '@lockstep/test-harness/faults';
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../src/cluster.ts';
 import { boundDifference, boundRemains } from '../src/costs.ts';
+import { scaleWorlds } from './scale/index.ts';
 import { keyNames, stormTest } from './storms.ts';
 
 const FILLING = { keys: keyNames(400), valueBytes: 300 };
@@ -28,6 +29,7 @@ const difference = defineTest<Cluster>({
 
 const away = defineTest<Cluster>({
   id: 'dynamo/B/removed-while-away',
+  replacedBy: 'dynamo/B/scale-worlds',
   title: 'Keys are removed while a server is down',
   about:
     'A server is down for a very long time while clients remove keys that it holds. When it returns, the ' +
@@ -161,5 +163,5 @@ const storms = stormTest({
 export const partB = definePart<Cluster>({
   id: 'B',
   title: 'Replicas converge',
-  tests: [difference, away, twice, forgotten, anew, late, storms],
+  tests: [difference, away, twice, forgotten, anew, late, storms, scaleWorlds.B],
 });

@@ -3,6 +3,7 @@ import { uniformDelay } from '@lockstep/test-harness/faults';
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../src/cluster.ts';
 import { boundDisks, boundJoin, boundLeave, boundShares } from '../src/costs.ts';
+import { quorumWorlds, scaleWorlds } from './scale/index.ts';
 import { keyNames, QUORUMS, stormTest } from './storms.ts';
 import { manyKeys } from './worlds.ts';
 
@@ -76,6 +77,7 @@ const passing = defineTest<Cluster>({
 
 const whichever = defineTest<Cluster>({
   id: 'dynamo/C/whichever-servers',
+  replacedBy: 'dynamo/C/quorum-worlds',
   title: 'Any two servers are enough',
   about:
     'Six servers are partitioned into pairs. Each pair must accept writes to every key, even keys that ' +
@@ -105,6 +107,7 @@ const whichever = defineTest<Cluster>({
 
 const handoff = defineTest<Cluster>({
   id: 'dynamo/C/handoff',
+  replacedBy: 'dynamo/C/scale-worlds',
   title: 'Stand-ins hand keys back to their owners',
   about:
     'Three of six servers are down while clients write 200 keys. The others store the keys and hand them ' +
@@ -181,5 +184,17 @@ const storms = stormTest({
 export const partC = definePart<Cluster>({
   id: 'C',
   title: 'Key placement and quorums',
-  tests: [placement, overlap, passing, whichever, handoff, removed, members, storms, manyKeys],
+  tests: [
+    placement,
+    overlap,
+    passing,
+    whichever,
+    handoff,
+    removed,
+    members,
+    storms,
+    manyKeys,
+    quorumWorlds,
+    scaleWorlds.C,
+  ],
 });

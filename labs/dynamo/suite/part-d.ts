@@ -1,5 +1,6 @@
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../src/cluster.ts';
+import { scaleWorlds } from './scale/index.ts';
 import { stormTest } from './storms.ts';
 
 /** Isolates every server. */
@@ -64,6 +65,7 @@ const set = defineTest<Cluster>({
 
 const register = defineTest<Cluster>({
   id: 'dynamo/D/register',
+  replacedBy: 'dynamo/D/scale-worlds',
   title: 'A register converges to one value',
   about:
     'Partitioned servers assign different values to one register. After the partition heals, all of them ' +
@@ -99,5 +101,5 @@ const storm = stormTest({
 export const partD = definePart<Cluster>({
   id: 'D',
   title: 'Data that merges automatically',
-  tests: [counter, set, register, storm],
+  tests: [counter, set, register, storm, scaleWorlds.D],
 });

@@ -4,7 +4,7 @@ import type { Dynamo, DynamoOptions, Host, NodeId, Value } from '@lockstep/api';
 /*
  * An alternative design that passes parts A and C. It uses rendezvous hashing instead of a ring: a key belongs to the
  * servers whose names hash highest together with it. A write is a small delta of its key that merges like any other
- * copy, so the server that sends it doesn't have to hold the key. Two tests in part B fail, because there is no
+ * copy, so the server that sends it doesn't have to hold the key. It exceeds part B's budgets, because there is no
  * Merkle tree and tombstones are never deleted. Part D is missing.
  */
 
@@ -36,7 +36,7 @@ interface Rpc extends Holder {
 
 const NOTHING: Copy = { versions: {}, upTo: {}, also: [] };
 const EVERY_MS = 100;
-const CALL = { timeoutMs: 120 };
+const CALL = { timeoutMs: 180 };
 
 function hash(text: string): number {
   let sum = 7;
@@ -150,10 +150,12 @@ export default async function (
   /** Calls a key's servers, falls back to all the others if necessary, and returns the first replies. */
   function ask<T>(key: string, call: (server: Holder) => Promise<T>): Promise<T[]> {
     const answers: T[] = [];
+    const answered = new Set<NodeId>();
     return new Promise((resolve) => {
       const one = async (id: NodeId): Promise<void> => {
         try {
           answers.push(await call(at(id)));
+          answered.add(id);
           if (answers.length === quorum) resolve(answers);
         } catch (error) {
           if (!(error instanceof RpcError)) throw error;
@@ -163,7 +165,10 @@ export default async function (
         const others = [host.id, ...rank(key)].filter(
           (id, i, all) => !homes(key).includes(id) && all.indexOf(id) === i,
         );
-        if (answers.length < quorum) await Promise.all(others.map(one));
+        for (let ids = others; answers.length < quorum; ids = [...homes(key), ...others]) {
+          await Promise.all(ids.filter((id) => !answered.has(id)).map(one));
+          await host.clock.sleep(10);
+        }
       });
     });
   }

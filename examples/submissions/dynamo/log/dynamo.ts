@@ -102,6 +102,14 @@ export default async function (host: Host, peers: readonly NodeId[]): Promise<Dy
     }
   }
   for (const peer of peers) void follow(peer);
+  /** Without peers, no call to `fetch` triggers the cleanup. */
+  async function forgetAlone(): Promise<void> {
+    for (;;) {
+      await host.clock.sleep(1000);
+      forget();
+    }
+  }
+  if (peers.length === 0) void forgetAlone();
 
   const write = (key: string, value: string | null, context: Value): Promise<void> =>
     apply([{ by: host.id, number: last(known, host.id) + 1, key, value, replaces: context as Numbers }]);
@@ -130,7 +138,7 @@ export default async function (host: Host, peers: readonly NodeId[]): Promise<Dy
     update,
     async read(key) {
       const inSet = [...keys].filter(([name, { versions }]) => name.startsWith(`key/${key}/`) && versions.length > 0);
-      const values = read(`=${key}`).versions.map(({ by, value }) => [...(value ?? '').split(' '), by]);
+      const values = read(`=${key}`).versions.map(({ by, value }) => [...(value ?? '').split(/ (.*)/s, 2), by]);
       const [latest] = values.toSorted(
         ([a, , one = ''], [b, , other = '']) => Number(b) - Number(a) || (one < other ? -1 : 1),
       );

@@ -25,6 +25,16 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
   'register/empty': '{node}：寄存器 {key} 是空的，但客户端给它赋过值。',
   'register/foreign': '{node}：寄存器 {key} 的值是 "{value}"，但没有客户端赋过这个值。',
   'register/replaced': '{node}：寄存器 {key} 的值是 "{value}"，但一台已知该值的服务器后来赋了新值。',
+  'set/unseen':
+    '{node}：集合 {key} 缺少 "{member}"。它是在 {other} 上插入的，而删除过它的服务器都不可能知道这次插入。',
+  'quorum/write':
+    '{node} 过早确认了对 {key} 的写入。法定人数是 {quorum}，但 {node} 最多只能知道有 {count} 台已将它落盘。',
+  'quorum/replies':
+    '{node} 过早回复了对 {key} 的请求。法定人数是 {quorum}，但包括 {node} 自己在内，只有 {count} 台作出了响应。',
+  'integrity/equal values':
+    '{node} 读 {key} 返回了 {given}，而不是 {expected}。每次写入都产生自己的版本，即使值为空或与其他值相同。',
+  'availability/still waiting':
+    '{node} 连得上的服务器已重新达到法定人数，但它没有在 {limit} ms 内回复等待中的请求。',
   'boot/late': '最后一次故障已过去 {waited} ms，仍有服务器没有启动完毕。',
   'availability/no answer': '{node} 能连上足够多的服务器，却没有在 {limit} ms 内响应 {what}。',
   lacks: 'dynamo.ts 的工厂函数返回的对象没有 {method}() 方法',

@@ -1,0 +1,41 @@
+/*
+ * Long values. Judges and timelines know a write only by its id, such as `<v3-b2c431a9+70000>`. The number after the
+ * plus sign is the length of the value that the store gets.
+ */
+
+const WITH_LENGTH = /^<v\d+-[0-9a-f]+\+(\d+)>/;
+/** The filler consists of numbered blocks of this length, so a value whose pieces were swapped is different. */
+const BLOCK = 61;
+/** A damaged value is shown with this many characters. */
+const SHOWN = 40;
+
+/** The longest filler so far. Every shorter one is its beginning. */
+let filler = '';
+
+/** Adds a length to an id. With 0, the value is the id itself. */
+export function withLength(id: string, length: number): string {
+  return length === 0 ? id : `${id.slice(0, -1)}+${length}>`;
+}
+
+/** Returns the length of the value for an id. */
+export function lengthOf(id: string): number {
+  const length = WITH_LENGTH.exec(id)?.[1];
+  return length === undefined ? id.length : Math.max(Number(length), 2 * id.length);
+}
+
+/** Returns the value for an id. A long value begins and ends with its id. */
+export function valueOf(id: string): string {
+  const length = lengthOf(id) - 2 * id.length;
+  if (length < 0) return id;
+  while (filler.length < length) filler += `${filler.length}`.padEnd(BLOCK, '-');
+  return id + filler.slice(0, length) + id;
+}
+
+/** Reverses {@link valueOf}. For a damaged value, it returns a short text that isn't any write's id. */
+export function idOf(value: string): string {
+  const id = WITH_LENGTH.exec(value)?.[0];
+  if (id === undefined) return value;
+  // Compare the lengths first, because a store could claim any length.
+  const isIntact = value.length === lengthOf(id) && value === valueOf(id);
+  return isIntact ? id : `${value.slice(0, SHOWN)}… (${value.length})`;
+}

@@ -1,0 +1,173 @@
+import { ANSWER_MS, SETTLE_MS } from '@lockstep/api';
+import type { NodeId } from '@lockstep/api';
+import { compose, disk, duplication, labrpc, promptDisk, slowLinks } from '@lockstep/test-harness/faults';
+import { cut, noteScales } from '@lockstep/test-harness/services';
+import { PROMPT } from '../../src/cluster.ts';
+import type { Cluster, Patience } from '../../src/cluster.ts';
+import { DIMENSIONS } from './plan.ts';
+import type { Fault, Plan, Round } from './plan.ts';
+
+/** The servers during a fault. */
+export interface Sides {
+  /** The servers that aren't away. They reach each other, and are a quorum. */
+  readonly present: readonly NodeId[];
+  /** The servers that clients use. Each can reach a quorum. */
+  readonly used: readonly NodeId[];
+  /** The servers that are up but can't reach a quorum. */
+  readonly stranded: readonly NodeId[];
+}
+
+/** The contract's limit, for requests that are likely to wait for a timeout. */
+const STEADY: Patience = { withinMs: ANSWER_MS, everyMs: 25 };
+/** The limit in situations where half a second would demand one particular design. */
+export const LENIENT: Patience = { withinMs: SETTLE_MS, everyMs: 25 };
+/** With slow links or disks, the replicas get this many round trips or writes of extra time. */
+const SLOW_STEPS = 100;
+
+/** Returns the server at a position in a list, wrapping around. */
+export function among(servers: readonly NodeId[], position: number): NodeId {
+  return servers[position % servers.length] ?? '';
+}
+
+/** The links, disks and faults of one round, and the time limits that follow from them. */
+export class Conditions {
+  readonly cluster: Cluster;
+  readonly plan: Plan;
+  readonly round: Round;
+  readonly quorum: number;
+  /** True if every server holds every key and needs no other server to answer. */
+  readonly isLocal: boolean;
+  /** The extra time that slow links or disks give the replicas, in ms. */
+  readonly extraMs: number;
+
+  constructor(cluster: Cluster, plan: Plan, round: Round) {
+    const { members, copies, quorum = 1 } = plan.options;
+    this.cluster = cluster;
+    this.plan = plan;
+    this.round = round;
+    this.quorum = quorum;
+    this.isLocal = members === undefined && copies === undefined && quorum === 1;
+    this.extraMs = SLOW_STEPS * (2 * round.scale.linkMs + round.scale.diskMs);
+  }
+
+  /** The number of members that hold each key. */
+  get copies(): number {
+    return Math.min(this.plan.options.copies ?? Infinity, this.cluster.servers.length);
+  }
+
+  /** Starts the round. If it fails, the report lists its numbers. */
+  start(): void {
+    const { cluster, plan, round } = this;
+    noteScales(cluster.world, { servers: plan.servers, ...plan.options, ...round.scale }, DIMENSIONS);
+    this.apply();
+  }
+
+  /** Sets up the round's links and disks. They aren't faults, so a repair keeps them. */
+  apply(): void {
+    const { cluster, round } = this;
+    const { linkMs, diskMs, duplicateMs } = round.scale;
+    const slow = round.isOneSlow ? [cluster.at(round.faults[1].first)] : cluster.servers;
+    cluster.network.use(
+      compose(
+        labrpc({ longDelays: round.isSilent }),
+        ...(linkMs === 0 ? [] : [slowLinks(slow, linkMs)]),
+        ...(duplicateMs === 0 ? [] : [duplication(0.2, duplicateMs)]),
+      ),
+    );
+    const slowDisk = disk({ writeMs: [diskMs, diskMs], survival: 0 });
+    for (const server of cluster.servers)
+      cluster.world.useDisk(server, diskMs > 0 && slow.includes(server) ? slowDisk : promptDisk());
+    this.#expect(false);
+  }
+
+  /** Replaces the current fault with another, or with none. */
+  async cause(fault: Fault | undefined): Promise<Sides> {
+    const { cluster, quorum } = this;
+    const { servers, network } = cluster;
+    await this.repair();
+    const wanted = { one: 1, half: servers.length >> 1, most: servers.length };
+    const count = fault === undefined ? 0 : Math.min(wanted[fault.size], servers.length - quorum);
+    if (fault === undefined || count === 0) return { present: servers, used: servers, stranded: [] };
+    const { kind, first } = fault;
+    const away = Array.from({ length: count }, (_, i) => cluster.at(first + i));
+    const present = servers.filter((server) => !away.includes(server));
+    if (kind === 'down') cluster.crash(...away);
+    else if (kind === 'isolated') network.partition(present);
+    else if (kind === 'cut') network.partition(present, away);
+    else if (kind === 'bridged') cut(network, away, present.slice(1));
+    else {
+      const [senders, receivers] = kind === 'deaf' ? [present, away] : [away, present];
+      for (const from of senders) for (const to of receivers) network.block(from, to);
+    }
+    this.#expect(true);
+    if (kind === 'down') return { present, used: present, stranded: [] };
+    const reached = kind === 'isolated' ? 1 : count + (kind === 'bridged' ? 1 : 0);
+    if (reached < quorum) return { present, used: present, stranded: away };
+    return { present, used: this.round.usesAllSides ? [...away, ...present] : present, stranded: [] };
+  }
+
+  /** Partitions the servers into these groups, and isolates the rest. */
+  partition(groups: readonly (readonly NodeId[])[]): void {
+    this.cluster.network.partition(...groups);
+    this.#expect(true);
+  }
+
+  /** Ends the current fault, and waits until all members are up. */
+  repair(): Promise<void> {
+    const { cluster } = this;
+    return cluster.world.uncut(async () => {
+      cluster.network.heal();
+      await this.#boot(cluster.servers);
+      this.#expect(false);
+    });
+  }
+
+  /** Crashes these servers at the same moment, and waits until they're up again. */
+  reboot(servers: readonly NodeId[]): Promise<void> {
+    this.cluster.crash(...servers);
+    return this.cluster.world.uncut(() => this.#boot(servers));
+  }
+
+  /** Waits until the servers that reach each other must have converged. */
+  converge(): Promise<void> {
+    const { world } = this.cluster;
+    return world.uncut(() => world.sleep(SETTLE_MS + this.extraMs));
+  }
+
+  /** Runs the requests that `work` begins with another time limit. */
+  async withPatience(patience: Patience, work: () => Promise<void>): Promise<void> {
+    const before = this.cluster.patience;
+    this.cluster.patience = patience;
+    await work();
+    this.cluster.patience = before;
+  }
+
+  /** Sends a request for each item, in bursts. A pause after each burst lets the disks keep up. */
+  async each<T>(items: readonly T[], request: (item: T, index: number) => Promise<unknown>): Promise<void> {
+    const { burst, diskMs } = this.round.scale;
+    const size = diskMs > 0 ? 1 : burst;
+    for (let from = 0; from < items.length; from += size) {
+      const some = items.slice(from, from + size);
+      await Promise.all(some.map((item, i) => request(item, from + i)));
+      await this.pause(some.length);
+    }
+  }
+
+  /** Gives the disks time for a number of requests. Each may cause a write for every other server's message. */
+  pause(requests = 1): Promise<void> {
+    const { world, servers } = this.cluster;
+    return world.sleep(requests * (1 + servers.length * this.round.scale.diskMs));
+  }
+
+  async #boot(servers: readonly NodeId[]): Promise<void> {
+    for (const server of servers) this.cluster.restart(server);
+    await this.cluster.ready(servers);
+  }
+
+  #expect(hasFault: boolean): void {
+    const { linkMs, diskMs } = this.round.scale;
+    const needsStandIns = hasFault && !this.isLocal;
+    if (diskMs > 0 || (needsStandIns && linkMs > 0)) this.cluster.patience = LENIENT;
+    else this.cluster.patience = needsStandIns || linkMs > 0 ? STEADY : PROMPT;
+  }
+}

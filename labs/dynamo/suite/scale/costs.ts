@@ -1,0 +1,123 @@
+import { ANSWER_MS } from '@lockstep/api';
+import type { NodeId } from '@lockstep/api';
+import type { Cluster } from '../../src/cluster.ts';
+import type { Conditions } from './conditions.ts';
+import { below } from './workload.ts';
+import type { Workload } from './workload.ts';
+
+/* The handout's cost limits for clusters and stores of any size. */
+
+/** The limits on metadata hold for up to this many servers, and grow in proportion beyond that. */
+const USUAL_SERVERS = 5;
+/** How long the traffic between converged replicas is measured, in ms. */
+const REST_MS = 2000;
+
+/** Scales a limit on metadata to the size of the cluster. */
+export function forCluster({ world }: Cluster, bytes: number): number {
+  return Math.round(bytes * Math.max(1, world.servers.length / USUAL_SERVERS));
+}
+
+function pairsOf({ world: { servers } }: Cluster): number {
+  return (servers.length * (servers.length - 1)) / 2;
+}
+
+/** Returns the traffic that converged replicas may cause in a given time. */
+function restBytes(cluster: Cluster, ms: number): number {
+  return Math.ceil((pairsOf(cluster) * forCluster(cluster, 2000) * ms) / 1000);
+}
+
+/** Converged replicas must be almost silent, however many keys they hold and whatever happened before. */
+export async function boundRest(cluster: Cluster): Promise<void> {
+  const { world } = cluster;
+  // Slow replicas may still be replying to the last reads.
+  await world.sleep(ANSWER_MS);
+  const before = world.counters().bytes;
+  await world.sleep(REST_MS);
+  world.bound('bytes sent by equal copies', world.counters().bytes - before, {
+    atMost: restBytes(cluster, REST_MS),
+    of: 'bytes',
+  });
+}
+
+/** Reads from converged replicas must not write to disk. The limit leaves room for background work. */
+export async function boundReads(conditions: Conditions, workload: Workload): Promise<void> {
+  const { cluster, round } = conditions;
+  const { world, servers } = cluster;
+  if (round.scale.reads === 0) return;
+  const before = servers.map((server) => world.counters(server).diskWrites);
+  const from = world.now;
+  await conditions.each(below(round.scale.reads), (turn) => workload.read(cluster.at(round.busy), turn));
+  const atMost = 50 + Math.ceil((20 * (world.now - from)) / 1000);
+  for (const [i, server] of servers.entries())
+    world.bound('disk writes during reads', world.counters(server).diskWrites - (before[i] ?? 0), { atMost });
+}
+
+/** A server without a quorum must pause between its retries. Its background work counts as one more request. */
+export async function boundWaiting(
+  cluster: Cluster,
+  server: NodeId,
+  requests: number,
+  ms: number,
+): Promise<void> {
+  const { world } = cluster;
+  const before = world.counters(server).calls;
+  await world.sleep(ms);
+  const calls = world.counters(server).calls - before;
+  const rate = (calls * 1000) / ms / (requests + 1) / world.servers.length;
+  world.bound('calls per second, waiting request and server', Math.round(rate), { atMost: 200 });
+}
+
+/** The size of a difference between replicas, and of the store around it. */
+export interface Difference {
+  readonly keys: number;
+  readonly changed: number;
+  /** The length of the longest key plus that of the longest value. */
+  readonly bytes: number;
+}
+
+/** Waits for the replicas to converge after a repair. Unchanged keys may cost little more than their names. */
+export async function boundDifference(
+  conditions: Conditions,
+  { keys, changed, bytes }: Difference,
+): Promise<void> {
+  const { cluster } = conditions;
+  const { world } = cluster;
+  const [from, before] = [world.now, world.counters().bytes];
+  await conditions.converge();
+  const perPair = 20_000 + 200 * keys + 4 * changed * (bytes + 250);
+  world.bound('bytes sent to repair a difference', world.counters().bytes - before, {
+    atMost: restBytes(cluster, world.now - from) + pairsOf(cluster) * perPair,
+    of: 'bytes',
+  });
+}
+
+/** A key and the lengths of its current values. */
+export type Contents = readonly [key: string, lengths: readonly number[]];
+
+/** The disks may hold each value `copies` times, plus metadata. Any server may hold a key's name and a tombstone. */
+export function boundContents({ cluster, copies }: Conditions, contents: readonly Contents[]): void {
+  const { world, servers } = cluster;
+  const metadata = forCluster(cluster, 300);
+  let atMost = servers.length * forCluster(cluster, 2000);
+  for (const [key, lengths] of contents) {
+    atMost += servers.length * (2 * key.length + (lengths.length === 0 ? metadata : 0));
+    for (const length of lengths) atMost += copies * (length + Math.max(length >> 1, metadata));
+  }
+  const total = servers.reduce((sum, server) => sum + world.diskBytes(server), 0);
+  world.bound('bytes on all disks', total, { atMost, of: 'disk' });
+}
+
+/** No server may store twice its share. With few keys per server, chance alone could exceed that. */
+export function boundBalance({ cluster: { world, servers }, copies }: Conditions, keys: number): void {
+  if (keys * copies < 100 * servers.length) return;
+  const bytes = servers.map((server) => world.diskBytes(server));
+  const share = (Math.max(...bytes) * bytes.length) / bytes.reduce((sum, one) => sum + one, 0);
+  world.bound('fullest disk, by the mean of all', Math.round(share * 100) / 100, { atMost: 2, of: 'disk' });
+}
+
+/** Checks what each server still stores after the clients have removed their data. */
+export function boundLeftovers(cluster: Cluster, name: string, bytes: number): void {
+  const { world, servers } = cluster;
+  for (const server of servers)
+    world.bound(name, world.diskBytes(server), { atMost: forCluster(cluster, bytes), of: 'disk' });
+}

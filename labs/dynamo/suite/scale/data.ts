@@ -1,0 +1,155 @@
+import { FORGET_MS } from '@lockstep/api';
+import type { DynamoUpdate, NodeId } from '@lockstep/api';
+import type { Cluster } from '../../src/cluster.ts';
+import { among } from './conditions.ts';
+import type { Conditions } from './conditions.ts';
+import { boundLeftovers } from './costs.ts';
+import type { Plan } from './plan.ts';
+import { below } from './workload.ts';
+import type { Workload } from './workload.ts';
+
+/** Members that are easy to confuse with each other, with numbers, or with object properties. */
+const ODD_MEMBERS = ['', '__proto__', 'a', 'A', 'a ', 'a/b,c', '-a', '1', '01', 'é\n"\u{1d11e}'];
+/** Each amount is one of these, times the round's power of two. All sums are exact. */
+const FACTORS = [1, -1, 1, 0, -1.5, 0.75, 1, -2];
+/** The disk space for one key without members, in bytes. */
+const KEY_BYTES = 2000;
+/** The disk space for each member of a set, besides its text. */
+const MEMBER_BYTES = 400;
+/** Clients erase this many members at the end. */
+const ERASED = 40;
+
+/**
+ * Clients that use `update` and `read`. The judges assume that a server knows its own updates and all that have
+ * converged. A server that doesn't hold the key may not, so with options, clients erase and assign only between faults.
+ */
+export class DataWorkload implements Workload {
+  readonly #cluster: Cluster;
+  readonly #keys: { readonly counter: string; readonly set: string; readonly register: string };
+  readonly #text: string;
+  /** The set's members when the replicas last converged. */
+  #members: readonly string[] = [];
+  /** The members that the current round inserts. */
+  #batch: readonly string[] = [];
+  #rounds = 0;
+  #updates = 0;
+
+  constructor(cluster: Cluster, { affixes: [prefix, suffix], text }: Plan) {
+    this.#cluster = cluster;
+    // One name is the beginning of the others.
+    const name = `${prefix}data${suffix}`;
+    this.#keys = { counter: `${name}1`, set: name, register: `${name}10` };
+    this.#text = text;
+  }
+
+  async begin(conditions: Conditions): Promise<void> {
+    const { cluster, round } = conditions;
+    const { members, nameBytes } = round.scale;
+    const number = ++this.#rounds;
+    const names = below(members).map((i) => `${number}.${i}`.padStart(i < 2 ? nameBytes : 0, '_'));
+    this.#batch = [...ODD_MEMBERS.filter((_, i) => (i + number) % 3 !== 0), ...names];
+    // The text is assigned only once, because the judges tell assignments apart by their values.
+    const value = number === 2 ? this.#text : this.#value(nameBytes);
+    await this.#update(cluster.at(round.busy), { kind: 'assign', value });
+    const erased = this.#members.filter((_, i) => i % 3 === 0).slice(0, ODD_MEMBERS.length);
+    await conditions.each(erased, (member, i) => this.#update(cluster.at(i), { kind: 'erase', member }));
+  }
+
+  async fill(conditions: Conditions, servers: readonly NodeId[]): Promise<void> {
+    const { busy, rotates } = conditions.round;
+    await conditions.each(this.#batch, (member, i) =>
+      this.#update(among(servers, busy + (rotates || i < ODD_MEMBERS.length ? i : 0)), {
+        kind: 'insert',
+        member,
+      }),
+    );
+    await conditions.each(servers, (server) => this.#add(conditions, server));
+  }
+
+  async change(conditions: Conditions, servers: readonly NodeId[]): Promise<void> {
+    const { round, isLocal } = conditions;
+    await conditions.each(this.#batch.slice(0, ODD_MEMBERS.length), async (member, i) => {
+      // If the two servers can't reach each other, the insert must survive the later erase.
+      if (i % 3 !== 0) await this.#update(among(servers, i >> 1), { kind: 'insert', member });
+      if (isLocal && i % 3 !== 1)
+        await this.#update(among(servers.toReversed(), i >> 2), { kind: 'erase', member });
+    });
+    await conditions.each(servers, (server) => this.#add(conditions, server));
+    if (!isLocal || round.isQuiet) return;
+    await conditions.each(servers, (server) =>
+      this.#update(server, { kind: 'assign', value: this.#value() }),
+    );
+  }
+
+  async rewrite(conditions: Conditions, server: NodeId): Promise<void> {
+    const { round, isLocal } = conditions;
+    await this.#add(conditions, server);
+    if (!isLocal) return this.#update(server, { kind: 'insert', member: 'again' });
+    if (round.isQuiet) return this.#update(server, { kind: 'assign', value: this.#value() });
+    const member = `passing ${this.#updates}`;
+    for (const kind of ['insert', 'erase'] as const) await this.#update(server, { kind, member });
+  }
+
+  request(server: NodeId, turn: number): Promise<unknown> {
+    if (turn % 3 === 1) return this.read(server, 0);
+    return this.#update(
+      server,
+      turn % 3 === 0 ? { kind: 'add', amount: 1 } : { kind: 'insert', member: 'small' },
+    );
+  }
+
+  read(server: NodeId, turn: number): Promise<unknown> {
+    return this.#cluster.readData(server, turn % 2 === 0 ? this.#keys.counter : `missing${turn}`);
+  }
+
+  async look({ cluster }: Conditions, servers: readonly NodeId[]): Promise<void> {
+    const settled = cluster.nextSettled();
+    for (const key of [...Object.values(this.#keys), 'missing']) {
+      const answers = await Promise.all(servers.map((server) => cluster.readData(server, key, settled)));
+      if (key !== this.#keys.set) continue;
+      for (const { members } of answers.flatMap((data) => data ?? [])) {
+        this.#members = members.toSorted();
+        cluster.world.bound('members that a set gives twice', members.length - new Set(members).size, {
+          atMost: 0,
+        });
+      }
+    }
+  }
+
+  /** A set may keep its erased members for a while, so only {@link clear} measures the disks. */
+  measure(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  async clear(conditions: Conditions): Promise<void> {
+    const { cluster, round } = conditions;
+    const server = cluster.at(round.busy);
+    const erased = this.#members.slice(0, ERASED);
+    await conditions.each(erased, (member) => this.#update(server, { kind: 'erase', member }));
+    await this.#update(server, { kind: 'assign', value: this.#value() });
+    await conditions.converge();
+    await cluster.world.uncut(() => cluster.world.sleep(FORGET_MS + conditions.extraMs));
+    await this.look(conditions, cluster.servers);
+    const members = this.#members.reduce((sum, member) => sum + MEMBER_BYTES + 3 * member.length, 0);
+    boundLeftovers(cluster, 'bytes on disk for a counter, a register and a set', 3 * KEY_BYTES + members);
+  }
+
+  #add({ round }: Conditions, server: NodeId): Promise<void> {
+    const factor = FACTORS[this.#updates++ % FACTORS.length] ?? 0;
+    return this.#update(server, {
+      kind: 'add',
+      amount: factor * Number(1n << BigInt(round.scale.amountBits)),
+    });
+  }
+
+  /** Returns a new value for the register. */
+  #value(length = 0): string {
+    return `value ${++this.#updates}`.padStart(length, '_');
+  }
+
+  #update(server: NodeId, update: DynamoUpdate): Promise<void> {
+    const { counter, set, register } = this.#keys;
+    const key = { add: counter, insert: set, erase: set, assign: register }[update.kind];
+    return this.#cluster.update(server, key, update);
+  }
+}

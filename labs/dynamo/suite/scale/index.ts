@@ -1,0 +1,152 @@
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Test } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
+import { DataWorkload } from './data.ts';
+import { KeyWorkload } from './keys.ts';
+import { drawPlan, MOST_SERVERS } from './plan.ts';
+import type { Plan, Scope, Stretch } from './plan.ts';
+import { play, playQuorums, TIME_LIMIT_MS } from './rounds.ts';
+import type { Workload } from './workload.ts';
+
+/* The rounds go from small stores to large ones, so that nobody has to carry a large store through idle minutes. */
+
+const SLOW: Stretch = { oneOf: ['linkMs', 'linkMs', 'linkMs', 'diskMs'], anyOf: ['stallMs', 'duplicateMs'] };
+const LONG: Stretch = {
+  oneOf: ['outageMs', 'outageMs', 'idleMs', 'none'],
+  anyOf: ['waiting'],
+  usual: { outageMs: 25_000 },
+};
+const BUSY: Stretch = {
+  oneOf: ['writes', 'writes', 'versions', 'restarts', 'reads', 'none'],
+  anyOf: ['nameBytes', 'duplicateMs'],
+  usual: { reads: 120, writes: 12, restarts: 2 },
+};
+const LARGE: Stretch = {
+  oneOf: ['keys', 'keys', 'keys', 'valueBytes', 'none'],
+  anyOf: ['burst'],
+  usual: { valueBytes: 500, keys: 24 },
+};
+const BUSY_DATA: Stretch = {
+  oneOf: ['writes', 'restarts'],
+  anyOf: ['nameBytes', 'amountBits'],
+  usual: { reads: 120, writes: 12, restarts: 2 },
+};
+
+interface ScaleTest extends Scope, Pick<Test<Cluster>, 'id' | 'title' | 'about' | 'points'> {
+  workload(cluster: Cluster, plan: Plan): Workload;
+  /** Replaces the usual script. */
+  readonly script?: typeof play;
+}
+
+function scaleTest(test: ScaleTest): Test<Cluster> {
+  const { id, title, about, points, script = play } = test;
+  return defineTest<Cluster, Plan>({
+    id,
+    title,
+    about,
+    points,
+    general: true,
+    servers: MOST_SERVERS,
+    timeLimitMs: TIME_LIMIT_MS,
+    plan: (draw) => drawPlan(draw, test),
+    world: ({ servers, options }) => ({ servers, settings: { ...options, tracesCausality: true } }),
+    run: (cluster, plan) => script(cluster, plan, test, test.workload(cluster, plan)),
+  });
+}
+
+const A: ScaleTest = {
+  id: 'dynamo/A/scale-worlds',
+  title: 'Writes at any scale',
+  about:
+    'The seed picks one to twelve servers, and makes a few things extreme: slow links or disks, huge values, or ' +
+    'many writes, versions or restarts. Servers that reach each other must converge, and metadata must stay small.',
+  points: 3,
+  skippedDraws: 313,
+  servers: [1, 2, 2, 3, 3, 3, 3, 4],
+  options: ['default'],
+  rounds: [
+    SLOW,
+    { ...BUSY, oneOf: ['writes', 'writes', 'none'], anyOf: ['versions', 'restarts', 'nameBytes'] },
+    { ...LARGE, oneOf: ['valueBytes', 'valueBytes', 'none'] },
+  ],
+  workload: (cluster, plan) => new KeyWorkload(cluster, plan, false),
+};
+
+const B: ScaleTest = {
+  id: 'dynamo/B/scale-worlds',
+  title: 'Repairs and removals at any scale',
+  about:
+    'The seed picks one to twelve servers, outages and idle times of up to seven minutes, and up to 1400 keys. ' +
+    'Removed keys must stay removed, repairs must stay cheap, and nothing may remain after clients remove every key.',
+  points: 4,
+  skippedDraws: 282,
+  servers: [1, 2, 2, 2, 3, 3, 3, 4],
+  options: ['default'],
+  rounds: [{ ...SLOW, oneOf: ['linkMs', 'diskMs', 'restarts'] }, LONG, LARGE],
+  workload: (cluster, plan) => new KeyWorkload(cluster, plan, true),
+};
+
+const C: ScaleTest = {
+  id: 'dynamo/C/scale-worlds',
+  title: 'Any copies and quorums, at any scale',
+  about:
+    'The seed picks the members, copies and quorum, and makes a few sizes or durations extreme. A server must answer ' +
+    "in time if it reaches a quorum, and wait if it can't. Stand-ins must hand off their keys while members come " +
+    'and go.',
+  points: 3,
+  skippedDraws: 11,
+  servers: [1, 2, 3, 4, 4, 5, 5, 6],
+  options: ['any'],
+  changesMembers: true,
+  rounds: [
+    SLOW,
+    { ...LONG, oneOf: ['outageMs', 'outageMs', 'none'] },
+    BUSY,
+    { ...LARGE, oneOf: ['keys', 'keys', 'valueBytes', 'none'], usual: { valueBytes: 3000, keys: 40 } },
+  ],
+  workload: (cluster, plan) => new KeyWorkload(cluster, plan, true),
+};
+
+const QUORUMS: ScaleTest = {
+  id: 'dynamo/C/quorum-worlds',
+  title: 'Any quorum of servers is enough',
+  about:
+    'The seed picks the servers, copies and quorum. Each group of exactly a quorum must answer in time for every ' +
+    'key, even a single server with a quorum of one (§4.6: sloppy quorum). With one server too few, ' +
+    'requests must wait.',
+  points: 4,
+  skippedDraws: 99,
+  servers: [3, 5, 5, 6, 6, 6],
+  options: ['one copy', 'one copy', 'several replies', 'several replies', 'any'],
+  rounds: [{ oneOf: ['outageMs'], anyOf: ['waiting'] }],
+  workload: (cluster, plan) => new KeyWorkload(cluster, plan, true),
+  script: playQuorums,
+};
+
+const D: ScaleTest = {
+  id: 'dynamo/D/scale-worlds',
+  title: 'Data types at any scale',
+  about:
+    'The seed picks one to twelve servers, sometimes with quorums. It makes a few things extreme: amounts, the size ' +
+    'of a set, or the number of updates or restarts. Every update must count once, and an erase must not cancel a ' +
+    'concurrent insert.',
+  points: 4,
+  skippedDraws: 12,
+  servers: [1, 2, 2, 3, 3, 3, 4, 5],
+  options: ['default', 'default', 'any'],
+  rounds: [SLOW, BUSY_DATA, { oneOf: ['members', 'members', 'none'], anyOf: ['amountBits', 'burst'] }],
+  workload: (cluster, plan) => new DataWorkload(cluster, plan),
+};
+
+/** The general tests that draw sizes, counts, durations and options, by part. */
+export const scaleWorlds = { A: scaleTest(A), B: scaleTest(B), C: scaleTest(C), D: scaleTest(D) };
+
+/** The general test that draws copies and quorums, and gives each request barely enough servers. */
+export const quorumWorlds = scaleTest(QUORUMS);
+
+/** Short versions with one round each; see `Lab.searched`. */
+export const searchedScales = [
+  { ...B, id: 'dynamo/search/scale-counts', rounds: [BUSY] },
+  { ...B, id: 'dynamo/search/scale-sizes', rounds: [LARGE] },
+  { ...C, id: 'dynamo/search/scale-times', rounds: [{ ...SLOW, oneOf: [...SLOW.oneOf, ...LONG.oneOf] }] },
+].map((test) => scaleTest({ ...test, points: 0, skippedDraws: 0 }));

@@ -1,0 +1,216 @@
+import { FORGET_MS } from '@lockstep/api';
+import type { NodeId } from '@lockstep/api';
+import { uniformDelay } from '@lockstep/test-harness/faults';
+import type { Look } from '../../src/boot.ts';
+import type { Cluster } from '../../src/cluster.ts';
+import { lengthOf } from '../../src/values.ts';
+import { broken } from '../../src/words.ts';
+import { among, LENIENT } from './conditions.ts';
+import type { Conditions } from './conditions.ts';
+import { boundBalance, boundContents, boundDifference, boundLeftovers, boundRest } from './costs.ts';
+import type { Plan } from './plan.ts';
+import { below } from './workload.ts';
+import type { Workload } from './workload.ts';
+
+/** A round writes long values until they add up to this size, and short ones after that. */
+const ROUND_BYTES = 1_000_000;
+/** The costs that depend on placement are measured only with values in this range. One huge value would skew them. */
+const EVEN_BYTES = { least: 500, most: 4000 };
+/** A round has this many long keys, and removes this many of its short ones. */
+const FEW = 3;
+/** Each round writes a key for each of these. The next round changes it, so every replica has the old version. */
+const FATES = ['removed', 'replaced'];
+/** In a large store, each key is read on only one server at a time, and the servers take turns. */
+const MANY_KEYS = 100;
+
+/** Clients that use `get`, `put` and `remove`. */
+export class KeyWorkload implements Workload {
+  readonly #cluster: Cluster;
+  readonly #plan: Plan;
+  /** True from part B on, which asks for cheap repairs and for the deletion of tombstones. */
+  readonly #isFrugal: boolean;
+  /** Every key so far, with its versions when the replicas last converged. */
+  readonly #keys = new Map<string, Look | undefined>();
+  /** The current round's keys. */
+  #batch: readonly string[] = [];
+  #rounds = 0;
+  /** The first read of the busy key. Clients keep using its context. */
+  #oldest: Look | undefined;
+  /** The versions of the key with equal values: how many there must be, and the last read. */
+  #equal: { count: number; look?: Look } = { count: 0 };
+
+  constructor(cluster: Cluster, plan: Plan, isFrugal: boolean) {
+    this.#cluster = cluster;
+    this.#plan = plan;
+    this.#isFrugal = isFrugal;
+  }
+
+  async begin(conditions: Conditions): Promise<void> {
+    const { cluster, round, quorum, copies } = conditions;
+    const { keys, nameBytes } = round.scale;
+    const number = ++this.#rounds;
+    this.#batch = below(keys).map((i) =>
+      this.#name(`${number}.${i}`.padStart(i < 2 * FEW && i % 2 === 0 ? nameBytes : 0, '_')),
+    );
+    if (conditions.isLocal || 2 * quorum <= copies || conditions.extraMs > 0) return;
+    // The quorums overlap, so without faults every read sees the last write (Dynamo §4.5).
+    cluster.network.use(uniformDelay(0, 20));
+    for (const i of below(FEW)) {
+      const key = this.#use(`overlap${i}`);
+      await this.#replace(cluster.at(round.busy + i), key);
+      await cluster.look([key]);
+    }
+    conditions.apply();
+  }
+
+  async fill(conditions: Conditions, servers: readonly NodeId[]): Promise<void> {
+    const { cluster, round } = conditions;
+    const { busy, rotates, scale } = round;
+    const serverFor = (i: number): NodeId => among(servers, busy + (rotates || i < 2 * FEW ? i : 0));
+    for (const key of this.#batch) this.#keys.set(key, undefined);
+    await conditions.each(this.#batch, (key, i) =>
+      cluster.put(serverFor(i), key, undefined, this.#bytes(conditions, i)),
+    );
+    await conditions.each(FATES, (fate, i) => cluster.put(serverFor(i), this.#use(`${fate}${this.#rounds}`)));
+    const crowded = this.#use('crowded');
+    const known = this.#keys.get(crowded);
+    await conditions.each(below(scale.versions), (i) => cluster.put(serverFor(i), crowded, known));
+    const { look } = this.#equal;
+    const count = 1 + (this.#rounds % 2);
+    await conditions.each(below(count), (i) =>
+      cluster.writeText(serverFor(i), this.#name('equal'), this.#plan.text, look),
+    );
+    this.#equal = { count };
+  }
+
+  async change(conditions: Conditions, servers: readonly NodeId[]): Promise<void> {
+    const { cluster, round } = conditions;
+    // The keys at both ends of the batch are the first and the last that a server passes on.
+    const changed = this.#batch.filter((_, i, all) => i < 2 * FEW || i === all.length - 1);
+    await conditions.each(changed, async (key, i) => {
+      const look = await cluster.read(among(servers, round.busy + i), key);
+      const server = among(servers, round.busy + i + (i >> 1));
+      if (i % 2 === 1) await cluster.remove(server, key, look);
+      else if (i !== 2) await cluster.put(server, key, look, this.#bytes(conditions, i));
+    });
+    await conditions.each(this.#rounds === 1 ? [] : FATES, (fate, i) => {
+      const key = this.#name(`${fate}${this.#rounds - 1}`);
+      const [server, look] = [among(servers.toReversed(), i), this.#keys.get(key)];
+      return fate === 'removed' ? cluster.remove(server, key, look) : cluster.put(server, key, look);
+    });
+    if (this.#oldest !== undefined)
+      await cluster.put(among(servers, round.busy), this.#use('busy'), this.#oldest);
+  }
+
+  async rewrite(_: Conditions, server: NodeId): Promise<void> {
+    await this.#replace(server, this.#use('busy'));
+  }
+
+  request(server: NodeId, turn: number): Promise<unknown> {
+    const key = this.#use(`small${turn % 4}`);
+    const look = this.#keys.get(key);
+    if (turn % 4 === 1) return this.#cluster.read(server, key);
+    const isRemoval = turn % 4 === 3 && look !== undefined && look.values.length > 0;
+    return isRemoval ? this.#cluster.remove(server, key, look) : this.#cluster.put(server, key, look);
+  }
+
+  read(server: NodeId, turn: number): Promise<unknown> {
+    return this.#cluster.read(server, this.#name(turn % 2 === 0 ? 'busy' : `missing${turn}`));
+  }
+
+  async look(conditions: Conditions, servers: readonly NodeId[]): Promise<void> {
+    const { cluster, round } = conditions;
+    const settled = cluster.nextSettled();
+    const keys = [...this.#keys.keys()];
+    // The servers that were away come first, because they had the most to catch up on.
+    const suspects = round.faults
+      .map(({ first }) => cluster.at(first))
+      .filter((one) => servers.includes(one));
+    const readersOf = (i: number): readonly NodeId[] =>
+      i < MANY_KEYS ? servers : [among([...suspects, ...servers], i)];
+    const reads = keys.flatMap((key, i) => readersOf(i).map((server) => ({ key, server })));
+    for (let from = 0; from < reads.length; from += MANY_KEYS) {
+      const some = reads.slice(from, from + MANY_KEYS);
+      await Promise.all(
+        some.map(async ({ key, server }) => this.#keys.set(key, await cluster.read(server, key, settled))),
+      );
+    }
+    await Promise.all(servers.map((server) => this.#lookAtEqualValues(server)));
+    this.#oldest ??= this.#keys.get(this.#name('busy'));
+  }
+
+  async measure(conditions: Conditions): Promise<void> {
+    const { cluster, round } = conditions;
+    const { valueBytes, keys, duplicateMs, nameBytes } = round.scale;
+    boundContents(
+      conditions,
+      [...this.#keys].map(([key, look]) => [key, look?.values.map(lengthOf) ?? []]),
+    );
+    if (!this.#isFrugal) return;
+    // Late duplicates cause replies, and long keys make any message large.
+    if (duplicateMs === 0 && nameBytes === 0) await boundRest(cluster);
+    if (valueBytes < EVEN_BYTES.least || valueBytes > EVEN_BYTES.most) return;
+    if (!conditions.isLocal) return boundBalance(conditions, keys);
+    const { present } = await conditions.cause({ kind: 'cut', size: 'one', first: round.busy });
+    const changed = this.#batch.slice(2 * FEW).filter((_, i) => i % (4 << (round.faults[0].first % 6)) === 0);
+    await conditions.each(changed, (key) =>
+      cluster.put(among(present, 0), key, this.#keys.get(key), valueBytes),
+    );
+    await cluster.world.sleep(1000);
+    await conditions.repair();
+    await boundDifference(conditions, { keys: this.#keys.size, changed: changed.length, bytes: valueBytes });
+    await this.look(conditions, cluster.servers);
+  }
+
+  async clear(conditions: Conditions): Promise<void> {
+    const { cluster, round } = conditions;
+    // With options, removing a large store takes too long to simulate. Part B covers that.
+    if (!this.#isFrugal || (!conditions.isLocal && this.#keys.size > MANY_KEYS)) return;
+    const { used, present } = await conditions.cause(round.faults[0]);
+    const serverFor = (i: number): NodeId => among(used, round.busy + (round.rotates ? i : 0));
+    // Servers may rewrite each tombstone many times, which keeps their disks busy.
+    await conditions.withPatience(LENIENT, async () => {
+      await conditions.each([...this.#keys], ([key, look], i) => cluster.remove(serverFor(i), key, look));
+      await cluster.writeText(serverFor(0), this.#name('equal'), undefined, this.#equal.look);
+    });
+    this.#equal = { count: 0 };
+    if (round.losesPower) await conditions.reboot(present);
+    await conditions.repair();
+    await conditions.converge();
+    await cluster.world.uncut(() => cluster.world.sleep(FORGET_MS + conditions.extraMs));
+    await this.look(conditions, cluster.servers);
+    boundLeftovers(cluster, 'bytes on disk after all keys were removed', 1000);
+  }
+
+  async #lookAtEqualValues(node: NodeId): Promise<void> {
+    const key = this.#name('equal');
+    const look = await this.#cluster.readText(node, key);
+    if (look === undefined) return;
+    this.#equal.look = look;
+    const given = JSON.stringify(look.values);
+    const expected = JSON.stringify(below(this.#equal.count).map(() => this.#plan.text));
+    if (given !== expected)
+      this.#cluster.world.fail(broken('integrity/equal values', { node, key, given, expected }));
+  }
+
+  async #replace(server: NodeId, key: string): Promise<void> {
+    await this.#cluster.put(server, key, await this.#cluster.read(server, key));
+  }
+
+  /** Returns the length of the value at a position in the batch. */
+  #bytes({ round: { scale } }: Conditions, position: number): number {
+    return position * scale.valueBytes < ROUND_BYTES ? scale.valueBytes : 0;
+  }
+
+  #name(name: string): string {
+    const [prefix, suffix] = this.#plan.affixes;
+    return prefix + name + suffix;
+  }
+
+  /** Returns a key, and includes it in all later checks. */
+  #use(name: string): string {
+    const key = this.#name(name);
+    if (!this.#keys.has(key)) this.#keys.set(key, undefined);
+    return key;
+  }
+}

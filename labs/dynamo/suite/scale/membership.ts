@@ -1,0 +1,76 @@
+import type { NodeId } from '@lockstep/api';
+import type { Cluster } from '../../src/cluster.ts';
+import { among } from './conditions.ts';
+import type { Conditions } from './conditions.ts';
+import type { Plan, Scope } from './plan.ts';
+import type { Workload } from './workload.ts';
+
+/** The administrator of a run. It keeps `Cluster.servers` equal to the members that clients may use. */
+export class Membership {
+  readonly #cluster: Cluster;
+  readonly #isFixed: boolean;
+  /** The servers that have never been members. */
+  readonly #spare: NodeId[];
+  /** The new members that may not know of their change yet. */
+  #joining: readonly NodeId[] = [];
+  /** The members, in the order of the latest change. */
+  #listed: readonly NodeId[];
+  /** The number of the next change. */
+  #change: number;
+
+  constructor(cluster: Cluster, { options, firstChange }: Plan, { changesMembers }: Scope) {
+    const { members = cluster.servers } = options;
+    this.#cluster = cluster;
+    this.#isFixed = changesMembers === undefined;
+    this.#spare = cluster.servers.filter((server) => !members.includes(server));
+    this.#listed = members;
+    this.#change = firstChange;
+    cluster.servers = cluster.servers.filter((server) => members.includes(server));
+  }
+
+  /** Adds servers during a fault, if the round asks for it. The members that are away must learn of it later. */
+  async grow(conditions: Conditions, present: readonly NodeId[]): Promise<void> {
+    const { change, moving, busy } = conditions.round;
+    if (this.#isFixed || change !== 'join' || this.#spare.length === 0) return;
+    this.#joining = this.#spare.splice(0, moving);
+    await this.#announce(among(present, busy), [...this.#joining, ...this.#cluster.servers]);
+  }
+
+  /** Lets clients use the new members. Call it before the time to converge. */
+  admit(): void {
+    this.#cluster.servers = [...this.#cluster.servers, ...this.#joining];
+    this.#joining = [];
+  }
+
+  /**
+   * Removes or replaces servers, if the round asks for it, and shuts them down when their time is over. They must reach
+   * all the others until then, so there are no faults, and links and disks are fast.
+   */
+  async shrink(conditions: Conditions, workload: Workload): Promise<void> {
+    const cluster = this.#cluster;
+    const { change, moving, busy, faults, isQuiet } = conditions.round;
+    if (this.#isFixed || conditions.extraMs > 0 || change === 'none' || change === 'join') return;
+    const before = cluster.servers;
+    const joining = change === 'replace' ? this.#spare.splice(0, moving) : [];
+    // Keep enough members for later faults, unless the round moves as many as it can.
+    const least = moving < before.length ? Math.max(conditions.quorum + 1, 3) : conditions.quorum;
+    const count = Math.max(0, Math.min(moving, before.length, before.length + joining.length - least));
+    const leaving = Array.from({ length: count }, (_, i) => among(before, faults[0].first + i));
+    const staying = before.filter((server) => !leaving.includes(server));
+    if (count + joining.length === 0) return;
+    const [listed, older] = [this.#listed, this.#change - 1];
+    await this.#announce(among(before, busy), [...staying, ...joining]);
+    // An older change arrives late at another server, and must lose.
+    if (older > 0) await cluster.setMembers(among(before, busy + 1), listed, older);
+    if (!isQuiet && staying.length > 0) await workload.request(among(staying, busy), 0);
+    await conditions.converge();
+    for (const server of leaving) cluster.retire(server);
+    cluster.servers = [...staying, ...joining];
+    await conditions.converge();
+  }
+
+  #announce(server: NodeId, members: readonly NodeId[]): Promise<void> {
+    this.#listed = members;
+    return this.#cluster.world.uncut(() => this.#cluster.setMembers(server, members, this.#change++));
+  }
+}

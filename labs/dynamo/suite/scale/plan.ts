@@ -1,0 +1,232 @@
+import { MESSAGE_LIFETIME_MS } from '@lockstep/api';
+import type { DynamoOptions } from '@lockstep/api';
+import { drawEach, drawLogarithmic, drawScales } from '@lockstep/test-harness/services';
+import type { Dimensions, Drawn, Scaled } from '@lockstep/test-harness/services';
+import type { Draw } from '@lockstep/test-harness/suite';
+
+/** The sizes, counts and durations of a round. The handout lists the largest values. */
+export const DIMENSIONS = {
+  /** The delay of every message on the slow links. */
+  linkMs: { least: 0, usual: 0, most: 70 },
+  /** The duration of every write on the slow disks. */
+  diskMs: { least: 0, usual: 0, most: 50 },
+  /** The duration of a single write on disks that stall. */
+  stallMs: { least: 0, usual: 0, most: 3000 },
+  /** The time without clients or faults before the round. */
+  idleMs: { least: 0, usual: 0, most: 420_000 },
+  /** How long the round's second fault lasts after the clients' work. */
+  outageMs: { least: 0, usual: 500, most: 420_000 },
+  /** Writes to one key, one after another. */
+  writes: { least: 0, usual: 4, most: 1400 },
+  /** Concurrent versions of one key. */
+  versions: { least: 0, usual: 2, most: 150 },
+  /** Members of one set. */
+  members: { least: 0, usual: 4, most: 350 },
+  /** Restarts of one server, each followed by a write. */
+  restarts: { least: 0, usual: 0, most: 140 },
+  /** Reads in a row, with no write between them. */
+  reads: { least: 0, usual: 0, most: 1400 },
+  keys: { least: 0, usual: 6, most: 1400 },
+  valueBytes: { least: 0, usual: 0, most: 1_400_000 },
+  /** The length of the longest keys, set members and register values. */
+  nameBytes: { least: 0, usual: 0, most: 1400 },
+  /** Requests that clients send at the same moment. */
+  burst: { least: 1, usual: 20, most: 350 },
+  /** Requests that wait at a server without a quorum. */
+  waiting: { least: 0, usual: 2, most: 140 },
+  /** The amounts of a counter are about two to this power. */
+  amountBits: { least: 0, usual: 3, most: 40 },
+  /** The longest delay of a duplicate. Together with `linkMs`, it stays within the lifetime of a message. */
+  duplicateMs: { least: 0, usual: 0, most: MESSAGE_LIFETIME_MS - 200 },
+} as const satisfies Dimensions;
+
+type Name = keyof typeof DIMENSIONS;
+
+/** The values of one round. */
+export type Scale = Scaled<typeof DIMENSIONS>;
+
+/** The dimensions that a round stretches. Those of different rounds would be too costly or unfair together. */
+export interface Stretch {
+  /** These are costly, so only one of them is extreme. A name that is listed twice is picked twice as often. */
+  readonly oneOf: readonly (Name | 'none')[];
+  /** Each of these is extreme in half of the rounds. */
+  readonly anyOf: readonly Name[];
+  /** Replaces the usual values. */
+  readonly usual?: Partial<Scale>;
+}
+
+const FAULT = {
+  /**
+   * What happens to the servers that are away. They crash, form their own partition, are each isolated, lose their
+   * links in one direction, or reach only one of the others.
+   */
+  kind: ['down', 'down', 'cut', 'cut', 'isolated', 'deaf', 'mute', 'bridged'],
+  /** How many servers are away: one, half of them, or all but a quorum. */
+  size: ['one', 'one', 'half', 'most', 'most'],
+  /** The position of the first server that is away. */
+  first: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11],
+} as const;
+
+/** Takes some servers away from the others. */
+export type Fault = Drawn<typeof FAULT>;
+
+const SHAPE = {
+  /** If true, a call to an unreachable server hangs until its timeout. */
+  isSilent: [true, true, false],
+  /** If true, only one server's links or disk are slow. */
+  isOneSlow: [false, false, true],
+  /** If true, no fault precedes the round's outage. */
+  startsCalm: [false, false, true],
+  /** If true, clients also use the servers that are away. */
+  usesAllSides: [false, true],
+  /** If true, the servers that aren't away lose power before the outage. */
+  losesPower: [false, false, true],
+  /** If true, no client writes after the outage. Later writes could hide a bug. */
+  isQuiet: [false, true],
+  /** The servers that crash while the others catch up. */
+  interrupted: ['none', 'none', 'one', 'all', 'all'],
+  interruptedAfterMs: [5, 50, 110, 220, 400],
+  /** If true, the servers that are away miss the repeated writes. Otherwise those come before the faults. */
+  missesWrites: [false, true],
+  /** If true, repeated writes go through all servers in turn. */
+  rotates: [false, false, true],
+  /** The position of the server that gets the repeated writes. */
+  busy: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11],
+  /** How the members change, if the test changes them. */
+  change: ['none', 'join', 'join', 'leave', 'leave', 'replace'],
+  /** The most servers that join or leave at once. */
+  moving: [1, 1, 2, 12],
+} as const;
+
+/** One round of faults and work. */
+export interface Round extends Drawn<typeof SHAPE> {
+  readonly scale: Scale;
+  /** Clients write during both faults. The second follows the first without a repair in between. */
+  readonly faults: readonly [Fault, Fault];
+}
+
+const WORLD = {
+  /** The beginning and the end of all keys. */
+  affixes: [
+    ['', ''],
+    ['', ''],
+    ['customers/europe/north/shopping-carts/', ''],
+    ['', '/shopping-cart/items/current/contents'],
+    ['key/é ', ':|,'],
+  ],
+  /** A value that clients write several times. */
+  text: ['', '', 'same', '0', '__proto__', ' é\n"\u{1d11e}\0'],
+  /** The number of the first membership change. The next one has another digit or byte. */
+  firstChange: [1, 9, 9, 99, 255],
+  /** The difference between the clocks of neighboring servers. */
+  skewMs: [0, 2000, 3_600_000],
+} as const;
+
+/** A whole run. */
+export interface Plan extends Drawn<typeof WORLD> {
+  readonly servers: number;
+  readonly options: DynamoOptions;
+  readonly rounds: readonly Round[];
+}
+
+/** What a test draws. */
+export interface Scope {
+  readonly rounds: readonly Stretch[];
+  /** The numbers of servers. A cluster with more than six is as likely as each of these. */
+  readonly servers: readonly number[];
+  /** The options for copies and quorums: the seed picks one of these kinds. */
+  readonly options: readonly ('default' | 'any' | 'one copy' | 'several replies')[];
+  readonly changesMembers?: true;
+  /**
+   * The plan starts after this many draws. Otherwise a seed would give every test the same extremes. The numbers are
+   * chosen so that the first few seeds already differ widely.
+   */
+  readonly skippedDraws: number;
+}
+
+/** The size of the largest cluster. */
+export const MOST_SERVERS = 12;
+/** A cluster takes longer to simulate the more servers it has, so its limits fall. */
+const LIMITS: readonly { readonly servers: number; readonly most: Partial<Scale> }[] = [
+  { servers: 4, most: { members: 130 } },
+  { servers: 6, most: { diskMs: 25, keys: 300, valueBytes: 300_000 } },
+  {
+    servers: 7,
+    most: {
+      diskMs: 10,
+      idleMs: 20_000,
+      outageMs: 20_000,
+      writes: 40,
+      versions: 12,
+      members: 12,
+      keys: 30,
+      valueBytes: 70_000,
+    },
+  },
+];
+
+/** Draws the cluster, its options and its rounds. */
+export function drawPlan(draw: Draw, scope: Scope): Plan {
+  for (let i = 0; i < scope.skippedDraws; i++) draw.uniform();
+  const drawn = draw.pick([...scope.servers, draw.pick([7, 8, 9, 10, 11, 11, 11, MOST_SERVERS])]);
+  const servers = draw.aimed?.(1, MOST_SERVERS) ?? drawn;
+  const options = drawOptions(draw, servers, scope);
+  return {
+    ...drawEach(draw, WORLD),
+    servers,
+    options,
+    rounds: scope.rounds.map((stretch) => ({
+      ...drawEach(draw, SHAPE),
+      scale: fit(drawScale(draw, stretch), servers),
+      faults: [drawEach(draw, FAULT), drawEach(draw, FAULT)],
+    })),
+  };
+}
+
+function drawOptions(draw: Draw, servers: number, scope: Scope): DynamoOptions {
+  const kind = draw.pick(scope.options);
+  const all = Array.from({ length: servers }, (_, i) => `n${i + 1}`);
+  const spare = Math.min(draw.pick([0, 1, 1, servers >> 1]), servers - 1);
+  // `sample` also shuffles. The members come in no particular order.
+  const members = draw.sample(all, servers).slice(scope.changesMembers ? spare : 0);
+  const unusual = [drawLogarithmic(draw, 2, Math.max(2, servers)), servers + 1, undefined];
+  const copies = draw.pick(kind === 'any' ? [1, 1, 2, 2, 3, 3, ...unusual] : [2, 2, 3, 3, 4]);
+  const most = Math.min(copies ?? servers, members.length);
+  const quorum = draw.pick([
+    ...(kind === 'any' ? [undefined, 1] : []),
+    Math.min(2, most),
+    (most >> 1) + 1,
+    most,
+  ]);
+  if (kind === 'default') return {};
+  if (kind === 'one copy') return { copies: 1, quorum: 1 };
+  return {
+    ...(members.length === servers ? {} : { members }),
+    ...(copies === undefined ? {} : { copies }),
+    ...(quorum === undefined ? {} : { quorum }),
+  };
+}
+
+function drawScale(draw: Draw, { oneOf, anyOf, usual = {} }: Stretch): Scale {
+  const scale = { ...usualScale(), ...usual };
+  const chosen = draw.pick(oneOf);
+  for (const name of new Set([...oneOf, ...anyOf])) {
+    if (name === 'none') continue;
+    const isExtreme = anyOf.includes(name) ? draw.chance(0.5) : name === chosen;
+    const dimension = { ...DIMENSIONS[name], usual: scale[name] };
+    scale[name] = drawScales(draw, { dimension }, isExtreme ? 1 : 0).dimension;
+  }
+  return scale;
+}
+
+function usualScale(): Scale {
+  return Object.fromEntries(Object.entries(DIMENSIONS).map(([name, { usual }]) => [name, usual])) as Scale;
+}
+
+/** Keeps a round within the handout's limits, even if a search has aimed at several dimensions. */
+function fit(scale: Scale, servers: number): Scale {
+  const fitted = { ...scale, diskMs: scale.linkMs > 0 ? 0 : scale.diskMs };
+  for (const { most } of LIMITS.filter((limit) => servers >= limit.servers))
+    for (const name of Object.keys(most) as Name[]) fitted[name] = Math.min(fitted[name], most[name] ?? 0);
+  return fitted;
+}

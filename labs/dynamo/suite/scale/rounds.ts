@@ -1,0 +1,240 @@
+import { SETTLE_MS } from '@lockstep/api';
+import type { NodeId } from '@lockstep/api';
+import { disk } from '@lockstep/test-harness/faults';
+import type { Cluster } from '../../src/cluster.ts';
+import { broken } from '../../src/words.ts';
+import { among, Conditions, LENIENT } from './conditions.ts';
+import type { Sides } from './conditions.ts';
+import { boundReads, boundWaiting } from './costs.ts';
+import { Membership } from './membership.ts';
+import type { Plan, Scope } from './plan.ts';
+import { below } from './workload.ts';
+import type { Workload } from './workload.ts';
+
+/** Every run ends long before this virtual time. */
+export const TIME_LIMIT_MS = 3_600_000;
+/** After one fault replaces another, stand-ins get this long to hand off their keys. */
+const HANDOFF_MS = 1500;
+/** The most groups that clients use when each group is exactly a quorum. */
+const BARE_QUORUMS = 3;
+/** A server without a quorum gets most of its requests this long before the repair. */
+const WAITING_MS = 500;
+/** How often the script checks on requests that wait for a quorum. */
+const WAITING_POLL_MS = 250;
+/**
+ * With stand-ins, only this many of the repeated writes happen during a fault. A stand-in doesn't know the earlier
+ * writes, so its context may have to list each new one.
+ */
+const STAND_IN_WRITES = 4;
+
+/** Plays all rounds of a plan, and then removes the data. */
+export async function play(cluster: Cluster, plan: Plan, scope: Scope, workload: Workload): Promise<void> {
+  await cluster.ready();
+  for (const [i, server] of cluster.servers.entries())
+    cluster.world.bendClock(server, { skewMs: i * plan.skewMs });
+  const membership = new Membership(cluster, plan, scope);
+  const rounds = plan.rounds.map((round) => new Conditions(cluster, plan, round));
+  for (const conditions of rounds) {
+    conditions.start();
+    await cluster.world.sleep(conditions.round.scale.idleMs);
+    await workload.begin(conditions);
+    if (!conditions.isLocal && conditions.extraMs === 0) await useBareQuorums(conditions, workload);
+    await stall(conditions, workload);
+    await restartOften(conditions, workload);
+    await workThroughFaults(conditions, workload, membership);
+    await conditions.converge();
+    await membership.shrink(conditions, workload);
+    // A server that holds every key must also return them while isolated.
+    if (conditions.isLocal) cluster.network.partition();
+    await workload.look(conditions, cluster.servers);
+    await conditions.repair();
+    await boundReads(conditions, workload);
+    await workload.measure(conditions);
+    if (conditions === rounds.at(-1)) await workload.clear(conditions);
+  }
+}
+
+/** Plays only the parts of each round that depend on the quorum: just enough servers, and then one too few. */
+export async function playQuorums(cluster: Cluster, plan: Plan, _: Scope, workload: Workload): Promise<void> {
+  await cluster.ready();
+  for (const round of plan.rounds) {
+    // Calls that hang until their timeout take the longest.
+    const conditions = new Conditions(cluster, plan, { ...round, isSilent: true });
+    conditions.start();
+    await workload.begin(conditions);
+    await useBareQuorums(conditions, workload);
+    const stranded = below(conditions.quorum - 1).map((i) => cluster.at(round.busy + i));
+    if (stranded.length > 0) {
+      cluster.crash(...cluster.servers.filter((server) => !stranded.includes(server)));
+      const waiting = await outage(conditions, workload, { present: [], used: [], stranded });
+      await conditions.repair();
+      await waiting();
+    }
+    await conditions.converge();
+    await workload.look(conditions, cluster.servers);
+  }
+}
+
+/** Partitions the servers into groups of exactly a quorum. Each group must answer for keys that it doesn't hold. */
+async function useBareQuorums(conditions: Conditions, workload: Workload): Promise<void> {
+  const { cluster, round, quorum } = conditions;
+  const count = Math.min(BARE_QUORUMS, Math.floor(cluster.servers.length / quorum));
+  const groups = below(count).map((group) =>
+    below(quorum).map((i) => cluster.at(round.busy + group * quorum + i)),
+  );
+  conditions.partition(groups);
+  await Promise.all(
+    groups.flatMap((group) =>
+      below(4).flatMap((turn) => [
+        workload.request(among(group, turn), turn),
+        workload.read(among(group, turn), turn),
+      ]),
+    ),
+  );
+  await conditions.repair();
+  await cluster.world.sleep(HANDOFF_MS);
+}
+
+/** Stalls the disks during one request, and cuts the power as soon as the request is answered. */
+async function stall(conditions: Conditions, workload: Workload): Promise<void> {
+  const { cluster, round } = conditions;
+  const { world, servers } = cluster;
+  const { stallMs } = round.scale;
+  if (stallMs === 0) return;
+  const busy = cluster.at(round.busy);
+  const stalled = conditions.quorum > 1 && round.rotates ? servers.filter((one) => one !== busy) : servers;
+  for (const server of stalled) world.useDisk(server, disk({ writeMs: [stallMs, stallMs], survival: 0 }));
+  const withinMs = 2 * stallMs + SETTLE_MS;
+  cluster.patience = { ...LENIENT, withinMs };
+  const answered = world.spawn(async () => {
+    await workload.request(busy, round.busy);
+    cluster.crash(...servers);
+  });
+  await world.sleep(stallMs);
+  for (const server of stalled) world.useDisk(server, disk({ survival: 0 }));
+  await answered;
+  conditions.apply();
+  await conditions.repair();
+}
+
+async function restartOften(conditions: Conditions, workload: Workload): Promise<void> {
+  const { cluster, round } = conditions;
+  for (const i of below(round.scale.restarts)) {
+    const server = cluster.at(round.busy + (round.rotates ? i : 0));
+    await conditions.reboot([server]);
+    await workload.rewrite(conditions, server);
+  }
+}
+
+async function rewriteOften(
+  conditions: Conditions,
+  workload: Workload,
+  servers: readonly NodeId[],
+  writes: number,
+): Promise<void> {
+  const { busy, rotates } = conditions.round;
+  for (const i of below(writes)) {
+    await workload.rewrite(conditions, among(servers, busy + (rotates ? i : 0)));
+    await conditions.pause();
+  }
+}
+
+/** Has clients work during two faults in a row, and while the servers catch up afterwards. */
+async function workThroughFaults(
+  conditions: Conditions,
+  workload: Workload,
+  membership: Membership,
+): Promise<void> {
+  const { cluster, round, isLocal } = conditions;
+  const { writes } = round.scale;
+  const duringFault = isLocal && round.missesWrites ? writes : Math.min(writes, STAND_IN_WRITES);
+  await rewriteOften(conditions, workload, cluster.servers, writes - duringFault);
+  const first = await conditions.cause(round.startsCalm ? undefined : round.faults[0]);
+  await workload.fill(conditions, first.used);
+  // If clients use only one side, its servers must converge without the others and pass on what they have.
+  const isOneSided = isLocal && !round.usesAllSides;
+  if (isOneSided) await conditions.converge();
+  const second = await conditions.cause(round.faults[1]);
+  await cluster.world.sleep(HANDOFF_MS);
+  await workload.change(conditions, second.used);
+  await rewriteOften(conditions, workload, second.used, duringFault);
+  if (round.losesPower) await conditions.reboot(second.present);
+  await membership.grow(conditions, second.present);
+  const waiting = await outage(conditions, workload, second);
+  if (isOneSided && second.present.some((server) => first.present.includes(server))) {
+    await conditions.converge();
+    await workload.look(conditions, second.present);
+  }
+  await conditions.repair();
+  await waiting();
+  await catchUp(conditions, workload);
+  membership.admit();
+}
+
+/**
+ * Lets the outage pass. Meanwhile, requests wait at a server that can't reach a quorum.
+ *
+ * @returns a function to call after the repair. It waits for their answers.
+ */
+async function outage(
+  conditions: Conditions,
+  workload: Workload,
+  sides: Sides,
+): Promise<() => Promise<void>> {
+  const { cluster, round } = conditions;
+  const { world } = cluster;
+  const [node] = sides.stranded;
+  let unanswered = 0;
+  const send = (turns: readonly number[]): void => {
+    if (node === undefined) return;
+    const { patience } = cluster;
+    cluster.patience = { withinMs: TIME_LIMIT_MS, everyMs: WAITING_POLL_MS };
+    unanswered += turns.length;
+    for (const turn of turns)
+      void world.spawn(async () => {
+        await workload.request(node, round.busy + turn);
+        unanswered--;
+      });
+    cluster.patience = patience;
+  };
+  const turns = below(conditions.extraMs > 0 ? 1 : round.scale.waiting);
+  send(turns.slice(0, 2));
+  await world.sleep(round.scale.outageMs);
+  // After a power failure, the servers may still be catching up.
+  const patience = round.losesPower ? LENIENT : cluster.patience;
+  if (!round.isQuiet)
+    await conditions.withPatience(patience, () => requestOnEach(conditions, workload, sides.used));
+  send(turns.slice(2));
+  if (node !== undefined) await boundWaiting(cluster, node, turns.length, WAITING_MS);
+  const limit = SETTLE_MS + conditions.extraMs;
+  return async () => {
+    await world.until(() => unanswered === 0, {
+      withinMs: limit + WAITING_POLL_MS,
+      violation: () =>
+        broken('availability/still waiting', { node: node ?? '', limit }, { kind: 'liveness' }),
+    });
+  };
+}
+
+/** Sends requests and crashes servers while the missed writes are on their way. */
+async function catchUp(conditions: Conditions, workload: Workload): Promise<void> {
+  const { cluster, round } = conditions;
+  if (round.interrupted !== 'none') {
+    await cluster.world.sleep(round.interruptedAfterMs);
+    await conditions.reboot(
+      round.interrupted === 'all' ? cluster.servers : [cluster.at(round.faults[1].first)],
+    );
+  }
+  if (round.isQuiet) return;
+  await cluster.world.sleep(round.interruptedAfterMs);
+  // The disks may be busy with the missed writes.
+  await conditions.withPatience(LENIENT, () => requestOnEach(conditions, workload, cluster.servers));
+}
+
+function requestOnEach(
+  conditions: Conditions,
+  workload: Workload,
+  servers: readonly NodeId[],
+): Promise<void> {
+  return conditions.each(servers, (server, i) => workload.request(server, conditions.round.busy + i));
+}
