@@ -1,5 +1,6 @@
 import { outputPath } from '@lockstep/api';
 import type { Job, JobProgress, NodeId } from '@lockstep/api';
+import { noteScales } from '@lockstep/test-harness/services';
 import type { Draw, NetworkControl, ScriptWorld, Sentence } from '@lockstep/test-harness/suite';
 import { textOf } from '@lockstep/test-harness/suite';
 import type { Violation } from '@lockstep/test-harness/suite';
@@ -51,8 +52,6 @@ export class Cluster {
   #jobs = 0;
   /** The keys in each output of the latest job. */
   #keys: Sequential['keys'] = [];
-  /** Describes what a test has drawn for the latest job. It's empty in tests that don't call {@link launch}. */
-  #setting: Sentence | '' = '';
 
   constructor(world: ScriptWorld<Driver>, watch: Watch) {
     this.#world = world;
@@ -151,17 +150,11 @@ export class Cluster {
     this.devices.shared.temporaryPrefix = `${output}/tmp-`;
     // These files belong to another job, whose folder has a similar name.
     for (const name of ['tmp-1', 'part-00000']) this.devices.shared.put(`${output}-old/${name}`, '');
-    const values = Object.entries({ ...drawn, workers: workers.length }).filter(([, value]) => value > 0);
-    this.#setting = say('setting', { values: values.map(([name, value]) => `${name}=${value}`) });
-    this.#world.note(this.#setting);
+    const unusual = Object.entries(drawn).filter(([, value]) => value > 0);
+    noteScales(this.#world, { ...Object.fromEntries(unusual), workers: workers.length });
     const expected = this.post({ usesDefaults: true, ...options, job: { id, output, ...options.job } });
     for (const node of [COORDINATOR, ...workers]) this.restart(node);
     return expected;
-  }
-
-  /** Checks a measured value. A failure lists the numbers that were drawn for the job. */
-  bound(name: string, value: number, limits: Parameters<ScriptWorld['bound']>[2]): void {
-    this.#world.bound(name, value, { ...limits, ...(this.#setting === '' ? {} : { why: this.#setting }) });
   }
 
   /** Creates unrelated files whose names resemble the outputs of the next jobs. The jobs must leave them alone. */
@@ -351,12 +344,7 @@ export class Cluster {
 
   #late(withinMs: number): Violation {
     const values = { waited: Math.round(withinMs), progress: this.#describe() };
-    if (this.#setting === '') return broken('job completion/late', values, { kind: 'liveness' });
-    return broken(
-      'job completion/late at scale',
-      { ...values, setting: this.#setting },
-      { kind: 'liveness' },
-    );
+    return broken('job completion/late', values, { kind: 'liveness' });
   }
 
   #describe(): Sentence {

@@ -98,8 +98,6 @@ const ENGLISH = {
   'job completion/failed':
     'The coordinator reports that the job failed ({failure}), but it should have succeeded.',
   'job completion/late': "The job still isn't over after {waited} ms. {progress}",
-  'job completion/late at scale': "The job still isn't over after {waited} ms. {progress} {setting}",
-  setting: 'The test drew these numbers for the job: {values, }.',
   'job completion/never': 'Timed out after {waited} ms waiting for {what}. {progress}',
   'job completion/lines': 'map was called for {count} of the {total} lines of in/0',
   'worker exit/late': "The job ended {waited} ms ago, but these workers haven't finished: {workers and }.",

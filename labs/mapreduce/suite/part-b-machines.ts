@@ -166,6 +166,7 @@ const hung = defineTest<Cluster, Victim>({
     'output or be counted twice, but they can take new tasks (paper §3.3: completion messages for ' +
     'finished tasks are ignored).',
   points: 3,
+  replacedBy: 'mapreduce/B/scale-worlds',
   servers: 4,
   network: reliable,
   situations: {

@@ -25,9 +25,9 @@ interface Plan {
   readonly callMs: number;
 }
 
-function drawPlan(draw: Draw, ofData: number, ofTasks: number): Plan {
+function drawPlan(draw: Draw, dataExtremes: number, taskJobs: number): Plan {
   return {
-    sized: drawSizedJobs(draw, ofData, ofTasks),
+    sized: drawSizedJobs(draw, dataExtremes, taskJobs),
     even: {
       ...drawScales(draw, EVEN_JOB, 1),
       workers: drawLogarithmic(draw, 2, MOST_WORKERS),
@@ -53,7 +53,7 @@ const MOST_REPEATS = 10;
 const SWEEP_MS = 600;
 
 function checkEqual(cluster: Cluster, name: string, value: number | undefined, wanted: number): void {
-  cluster.bound(name, value ?? 0, { atLeast: wanted, atMost: wanted });
+  cluster.world.bound(name, value ?? 0, { atLeast: wanted, atMost: wanted });
 }
 
 async function playSized(cluster: Cluster, drawn: SizedJob): Promise<void> {
@@ -96,7 +96,7 @@ async function playSized(cluster: Cluster, drawn: SizedJob): Promise<void> {
   const oneJob = 10 * (tasks + failures) + fetches * (1 + 2 * badKeys);
   const steady = N.steadyCalls(nodes.length, world.now - before.now, workerTimeoutMs);
   const atMost = 200 + steady + oneJob * (victim === undefined ? 1 : 4);
-  cluster.bound('calls', world.counters().calls - before.calls, { atMost, of: 'calls' });
+  cluster.world.bound('calls', world.counters().calls - before.calls, { atMost, of: 'calls' });
   const bytesRead = devices.shared.bytesRead - before.bytesRead;
   if (failures === 0 && victim === undefined) checkOnce(cluster, built, expected, bytesRead);
   await checkRestart(cluster, nodes, workerTimeoutMs, expected);
@@ -113,7 +113,7 @@ async function checkIdle(cluster: Cluster, workers: number, timeoutMs: number): 
   await cluster.sleep(timeoutMs);
   if (cluster.attempts !== before.attempts || watch.reduceCalls !== before.keys) return;
   const perSecond = Math.floor((1_000 * (world.counters().calls - before.calls)) / timeoutMs);
-  cluster.bound('calls in an idle second', perSecond, {
+  cluster.world.bound('calls in an idle second', perSecond, {
     atMost: N.steadyCalls(workers, 1_000, timeoutMs),
     of: 'calls',
   });
@@ -122,12 +122,14 @@ async function checkIdle(cluster: Cluster, workers: number, timeoutMs: number): 
 /** Checks that a job without failures did everything once, and that no task read much more than its split. */
 function checkOnce(cluster: Cluster, built: BuiltJob, expected: Expected, bytesRead: number): void {
   const { watch } = cluster;
-  cluster.bound('map calls beyond one for each record', watch.mapCalls - expected.records, { atMost: 0 });
-  cluster.bound('reduce calls beyond one for each key', watch.reduceCalls - watch.reduced.size, {
+  cluster.world.bound('map calls beyond one for each record', watch.mapCalls - expected.records, {
+    atMost: 0,
+  });
+  cluster.world.bound('reduce calls beyond one for each key', watch.reduceCalls - watch.reduced.size, {
     atMost: 0,
   });
   const beyondSplit = built.longestLineBytes + 8 * built.options.blockBytes.shared;
-  cluster.bound('input bytes read', bytesRead, {
+  cluster.world.bound('input bytes read', bytesRead, {
     atMost: 2 * expected.inputBytes + expected.mapTasks * beyondSplit,
   });
 }
@@ -141,13 +143,13 @@ async function checkRestart(
 ): Promise<void> {
   for (const node of nodes) cluster.crash(node);
   await cluster.sleep(2 * timeoutMs + SWEEP_MS);
-  cluster.bound('workers after a crash', cluster.progress?.workers ?? 0, { atMost: 0 });
+  cluster.world.bound('workers after a crash', cluster.progress?.workers ?? 0, { atMost: 0 });
   const before = cluster.watch.reduceCalls;
   cluster.crash(COORDINATOR);
   for (const node of [COORDINATOR, ...nodes]) cluster.restart(node);
   await cluster.succeedEventually(N.stretch(N.SLACK_MS, timeoutMs) + mapTasks * TASK_MS);
   const again = cluster.watch.reduceCalls - before;
-  cluster.bound('reduce calls on keys whose output was committed', again, { atMost: 0 });
+  cluster.world.bound('reduce calls on keys whose output was committed', again, { atMost: 0 });
 }
 
 /** The slowdown of the application on a stuck machine. */
@@ -189,7 +191,7 @@ async function playEven(cluster: Cluster, { taskMs, workers, isOneStuck }: Plan[
   await cluster.exit(nodes, N.stretch(N.EXIT_MS, workerTimeoutMs));
   const needed = isOneStuck ? (watch.mappers.get(cluster.worker(0)) ?? 0) : 0;
   const more = (cluster.progress?.map.backups ?? 0) - needed;
-  cluster.bound('backup tasks though none were needed', Math.max(0, more), { atMost: 0 });
+  cluster.world.bound('backup tasks though none were needed', Math.max(0, more), { atMost: 0 });
 }
 
 /** Any function of the application may throw, and it may throw any value. */
@@ -241,7 +243,7 @@ function scaleTest(id: string, plan: (draw: Draw) => Plan, points = 0): Test<Clu
 }
 
 /** Runs jobs with extreme sizes. */
-export const scaleJobs = scaleTest('mapreduce/C/scale-jobs', (draw) => drawPlan(draw, 2, 4), 3);
+export const scaleJobs = scaleTest('mapreduce/C/scale-jobs', (draw) => drawPlan(draw, 3, 4), 3);
 
 /** See `Lab.searched`. */
 export const searchedScaleJobs = scaleTest('mapreduce/search/scale-jobs', (draw) => drawPlan(draw, 1, 1));

@@ -150,8 +150,10 @@ async function playCalm(running: Running): Promise<void> {
   await cluster.sleep(Math.floor(conditions.workerTimeoutMs / 3));
   world.resume(paused);
   await cluster.succeedEventually(jobMs + conditions.workerTimeoutMs, { sinceMs: now });
-  cluster.bound('map calls beyond one for each record', watch.mapCalls - expected.records, { atMost: 0 });
-  cluster.bound('reduce calls beyond one for each key', watch.reduceCalls - KEYS.length, { atMost: 0 });
+  cluster.world.bound('map calls beyond one for each record', watch.mapCalls - expected.records, {
+    atMost: 0,
+  });
+  cluster.world.bound('reduce calls beyond one for each key', watch.reduceCalls - KEYS.length, { atMost: 0 });
 }
 
 /** However long or frequent the faults were, the job must finish soon after the last one. */
@@ -193,7 +195,7 @@ async function playLost(running: Running): Promise<void> {
   for (const node of lost) cluster.crash(node, 'lost');
   await cluster.succeedEventually(jobMs + workMs + lost.length * failureMs);
   const atMost = Math.ceil(1.2 * (expected.records + again)) + KEYS.length;
-  cluster.bound('map calls after the loss of a machine', watch.mapCalls, { atMost });
+  cluster.world.bound('map calls after the loss of a machine', watch.mapCalls, { atMost });
 }
 
 /** Extra time to find the worker that the others can't reach, and to work around it. */
@@ -238,7 +240,7 @@ async function playRound(cluster: Cluster, round: Round): Promise<void> {
   const busyMs = kind === 'calm' ? 10 * stepMs : workMs + failureMs;
   await cluster.exit(nodes, N.stretch(N.EXIT_MS, conditions.workerTimeoutMs) + busyMs);
   const atMost = mostCalls(running, world.now - now);
-  cluster.bound('calls', world.counters().calls - calls, { atMost, of: 'calls' });
+  cluster.world.bound('calls', world.counters().calls - calls, { atMost, of: 'calls' });
   cluster.stop();
   cluster.network.heal();
   // No message or write of this job may reach the next one.
@@ -271,7 +273,7 @@ function scaleTest(id: string, plan: (draw: Draw) => Round[], points = 0): Test<
 }
 
 /** Runs small jobs with extreme durations, delays, options and numbers of faults. */
-export const scaleWorlds = scaleTest('mapreduce/B/scale-worlds', drawRounds, 5);
+export const scaleWorlds = scaleTest('mapreduce/B/scale-worlds', drawRounds, 8);
 
 /** See `Lab.searched`. */
 export const searchedScaleWorlds = scaleTest('mapreduce/search/scale-worlds', drawSearchedRounds);

@@ -1,4 +1,4 @@
-import { drawEach, drawLogarithmic, drawScaledRounds } from '@lockstep/test-harness/services';
+import { drawEach, drawLogarithmic, drawScaledRounds, drawScales } from '@lockstep/test-harness/services';
 import type { Drawn, Scaled } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { JobOptions } from '../src/cluster.ts';
@@ -56,12 +56,12 @@ export interface SizedJob {
   readonly blockBytes: { readonly shared: number; readonly local: number };
 }
 
-/** Draws jobs with large data, and then jobs with many tasks. A job that had both would take too long. */
-export function drawSizedJobs(draw: Draw, ofData: number, ofTasks: number): SizedJob[] {
+/** Draws a job with large data, and then jobs with many tasks. A job that had both would take too long. */
+export function drawSizedJobs(draw: Draw, dataExtremes: number, taskJobs: number): SizedJob[] {
   const drawBlock = (): number => draw.pick([16, 256, drawLogarithmic(draw, 16, MIB)]);
   return [
-    ...drawScaledRounds(draw, DATA, { rounds: ofData, extremes: 2 }),
-    ...drawScaledRounds(draw, TASKS, { rounds: ofTasks, extremes: 1 }),
+    drawScales(draw, DATA, dataExtremes),
+    ...drawScaledRounds(draw, TASKS, { rounds: taskJobs, extremes: 1 }),
   ].map((sizes) => {
     const style = drawEach(draw, STYLE);
     return {

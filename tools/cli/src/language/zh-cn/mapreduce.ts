@@ -75,8 +75,6 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     '应用每次尝试都抛出异常，作业应当失败并说明原因。实际状态是 "{state}"，原因是 "{failure}"。',
   'job completion/failed': '协调者报告作业失败（{failure}），但这个作业应当成功。',
   'job completion/late': '过了 {waited} ms，作业仍未结束。{progress}',
-  'job completion/late at scale': '过了 {waited} ms，作业仍未结束。{progress}{setting}',
-  setting: '测试为这个作业抽取的数值：{values、}。',
   'job completion/never': '等待了 {waited} ms 仍未出现：{what}。{progress}',
   'job completion/lines': 'in/0 共 {total} 行，其中 {count} 行调用了 map',
   'worker exit/late': '作业已结束 {waited} ms，这些 worker 还没有退出：{workers、}。',
