@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { FileStore } from '@lockstep/api';
-import { makeStore } from '../src/file-stores.ts';
+import type { DeviceContext } from '@lockstep/test-harness/suite';
+import { LocalFiles, makeStore, watchAppended } from '../src/file-stores.ts';
 import { HeldBytes } from '../src/held-bytes.ts';
 
 /** A store whose device only keeps what it is asked for. */
@@ -77,5 +78,41 @@ describe('a file store', () => {
     held.emitted('key', 1, 'in/0');
     held.emitted('key', 22, 'in/1');
     expect(held.peak).toEqual({ bytes: 9, pairs: 2, path: 'in/1', writes: 1 });
+  });
+});
+
+describe('a store that watches appended bytes', () => {
+  it('names the file if a buffer is reused, and stays silent for fresh buffers', () => {
+    const changed: string[] = [];
+    const store = watchAppended(kept().store, (path) => void changed.push(path));
+    const buffer = Uint8Array.of(1);
+    void store.append('a', Uint8Array.of(7));
+    void store.append('b', buffer);
+    buffer[0] = 2;
+    void store.append('c', buffer);
+    expect(changed).toEqual(['b']);
+  });
+});
+
+describe('a local disk', () => {
+  const call = (disks: LocalFiles, method: string, args: object): unknown =>
+    disks.handlers[method]?.(args, { from: 'n1', boot: 1 } as DeviceContext);
+
+  it('rejects the given number of appends, some of which take effect', () => {
+    const disks = new LocalFiles();
+    const append = (): unknown => call(disks, 'append', { path: 'a', bytes: Uint8Array.of(1) });
+    disks.fail('append', 2);
+    expect(append).toThrow('the disk failed to append a');
+    expect(append).toThrow('the disk failed to append a');
+    append();
+    expect(call(disks, 'size', { path: 'a' })).toBe(2);
+  });
+
+  it('applies a new block size to disks that are already in use', () => {
+    const disks = new LocalFiles();
+    const append = (): unknown => call(disks, 'append', { path: 'a', bytes: new Uint8Array(17) });
+    append();
+    disks.limitBlocks(16);
+    expect(append).toThrow('17 bytes at once, but a block has 16');
   });
 });
