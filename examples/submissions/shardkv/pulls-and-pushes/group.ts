@@ -94,7 +94,7 @@ class Machine {
     this.pulling.delete(shard);
     this.lost.delete(shard);
     this.shards.set(shard, Shard.load(data));
-    this.thanks.set(shard, errand);
+    this.thanks.set(shard, { ...errand });
   }
 
   save(): unknown {
@@ -159,6 +159,8 @@ class Worker {
   readonly #place: ShardPlace;
   readonly #host: Host;
   readonly #busy = new Set<string>();
+  /** When each errand was first tried. */
+  readonly #started = new WeakMap<Errand, number>();
   #turn = 0;
 
   constructor(replica: Replica<Command, Reply | undefined>, machine: Machine, place: ShardPlace) {
@@ -178,8 +180,20 @@ class Worker {
   #look(): void {
     const { pulling, thanks } = this.#machine;
     if (pulling.size === 0) this.#once('configure', () => this.#followController());
-    for (const [shard, errand] of pulling) this.#once(`pull ${shard}`, () => this.#pull(shard, errand));
-    for (const [shard, errand] of thanks) this.#once(`thank ${shard}`, () => this.#thank(shard, errand));
+    for (const [shard, errand] of pulling) this.#run(`pull ${shard}`, errand, () => this.#pull(shard, errand));
+    for (const [shard, errand] of thanks) this.#run(`thank ${shard}`, errand, () => this.#thank(shard, errand));
+  }
+
+  /** Once an errand has taken two seconds, it pauses long enough that all errands make 25 calls a second together. */
+  #run(name: string, errand: Errand, work: () => Promise<void>): void {
+    this.#once(name, async () => {
+      const { clock } = this.#host;
+      const since = this.#started.get(errand) ?? clock.now();
+      this.#started.set(errand, since);
+      const errands = this.#machine.pulling.size + this.#machine.thanks.size;
+      if (clock.now() - since > 2000) await clock.sleep(40 * errand.servers.length * errands);
+      await work();
+    });
   }
 
   #once(name: string, work: () => Promise<void>): void {

@@ -73,7 +73,10 @@ export class Movers {
       request: (server: Client<GroupRpc>, options: CallOptions) => Promise<InstallReply | NotLeader>,
       timeoutMs?: number,
     ): Promise<InstallReply | undefined> => client.attempt<InstallReply>(request, timeoutMs);
+    const { retries } = this.#replica;
+    if (!retries.admits(shard)) await retries.turn(shard);
     const asked = await ask((server, options) => server.announce({ shard, hop, since }, options));
+    if (asked !== undefined && asked.welcome !== 'early') retries.succeeded(shard);
     if (asked?.welcome !== 'wanted') return asked?.welcome === 'known';
     const contents = this.#replica.machine.ownership.contents(shard);
     if (contents === undefined) return false;

@@ -115,9 +115,10 @@ export class ShardOwnership {
 
   /** All of this group's shards that aren't frozen. */
   get all(): readonly (readonly [number: number, shard: Shard])[] {
-    return [...this.#owned].flatMap(([number, { shard, leaving }]) =>
-      leaving === undefined ? [[number, shard] as const] : [],
-    );
+    const all: [number, Shard][] = [];
+    for (const [number, { shard, leaving }] of this.#owned)
+      if (leaving === undefined) all.push([number, shard]);
+    return all;
   }
 
   /** Returns the unfrozen shards that the next configuration assigns to another group. */
@@ -141,9 +142,11 @@ export class ShardOwnership {
 
   /** The shards that have to be handed over. */
   get leaving(): readonly Leaving[] {
-    return [...this.#owned].flatMap(([shard, { ownershipEpoch, leaving }]) =>
-      leaving === undefined ? [] : [{ shard, ownershipEpoch: ownershipEpoch + 1, destination: leaving }],
-    );
+    const all: Leaving[] = [];
+    for (const [shard, { ownershipEpoch, leaving }] of this.#owned)
+      if (leaving !== undefined)
+        all.push({ shard, ownershipEpoch: ownershipEpoch + 1, destination: leaving });
+    return all;
   }
 
   /** Returns the shard's data for sending to the new owner. */

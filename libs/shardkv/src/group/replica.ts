@@ -5,6 +5,7 @@ import { SnapshotTrigger } from './snapshot-trigger.ts';
 import { GroupMachine } from './machine.ts';
 import type { Command, Outcome } from './messages.ts';
 import { ChangeSignal } from './change-signal.ts';
+import { RetryLimiter } from './retry-limiter.ts';
 
 /** This server's replica of the group's state machine, shared by the RPC handlers and the background tasks. */
 export class Replica {
@@ -12,12 +13,14 @@ export class Replica {
   readonly place: ShardPlace;
   readonly machine: GroupMachine;
   readonly changes: ChangeSignal;
+  readonly retries: RetryLimiter;
   #rsm: ReplicatedStateMachine<Command, Outcome> | undefined;
 
   private constructor(host: Host, place: ShardPlace) {
     this.host = host;
     this.place = place;
     this.changes = new ChangeSignal(host.clock);
+    this.retries = new RetryLimiter(host.clock);
     this.machine = new GroupMachine(place.group);
   }
 
@@ -37,6 +40,7 @@ export class Replica {
       apply: (command: Command) => {
         const outcome = machine.apply(command);
         if (command.kind === 'handed-over') trigger.request();
+        if (command.kind === 'settle') replica.retries.succeeded(command.id.shard);
         changes.notify();
         return outcome;
       },

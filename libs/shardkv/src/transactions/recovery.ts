@@ -165,7 +165,11 @@ export class TransactionRecovery {
         client,
         (server, options) => server.settle(args, options),
         async () => (await this.#submit({ kind: 'settle', ...args })) as Told | undefined,
+        undefined,
+        // An abort is sent only once, on behalf of a client's request.
+        isApplied ? told[0]?.shard : undefined,
       );
+      for (const shard of reply?.shards ?? []) this.#replica.retries.succeeded(shard);
       return reply?.shards ?? [];
     });
     return (await Promise.all(telling)).flat();
@@ -196,6 +200,8 @@ export class TransactionRecovery {
       owner[0],
       (server, options) => server.fate(id, options),
       () => this.#replica.read(() => machine.transactions.fate(id)),
+      undefined,
+      id.shard,
     );
     if (reply?.kind !== 'fate' || reply.fate === 'undecided') return;
     const isApplied = reply.fate === 'applied';
@@ -221,15 +227,22 @@ export class TransactionRecovery {
     return [...groups];
   }
 
-  /** Sends a request to another group, trying its servers in turn, or handles it locally. */
+  /**
+   * Sends a request to another group, trying its servers in turn, or handles it locally.
+   *
+   * @param awaited the shard that the request waits for, if the caller repeats the request until it succeeds.
+   */
   async #ask<Reply extends { readonly kind: string }>(
     client: LeaderClient<GroupRpc> | undefined,
     request: (server: Client<GroupRpc>, options: CallOptions) => Promise<Reply | NotLeader>,
     own: () => Promise<Reply | undefined>,
     timeoutMs?: number,
+    awaited?: number,
   ): Promise<Reply | undefined> {
+    const { retries } = this.#replica;
     if (client === undefined) return own();
     for (let attempt = 0; attempt < client.length; attempt++) {
+      if (awaited !== undefined && !retries.admits(awaited)) await retries.turn(awaited);
       const reply = await client.attempt<Reply>(request, timeoutMs);
       if (reply !== undefined) return reply;
     }

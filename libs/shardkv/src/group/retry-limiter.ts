@@ -1,0 +1,76 @@
+import type { Clock } from '@lockstep/api';
+
+/** A shard counts as stalled once calls about it have failed for this long. An election takes less time. */
+const STALLED_MS = 3000;
+
+/** All stalled shards share one call per interval. Together with polling, that stays below 60 calls a second. */
+const INTERVAL_MS = 33;
+
+/** How many calls may go out at once after a quiet period. */
+const BURST = 8;
+
+/**
+ * A token bucket for a leader's background calls. Any number of handovers and transactions can wait for a group that
+ * is down, so a pause in each task doesn't limit the total. Stalled shards take turns, and other shards never wait.
+ */
+export class RetryLimiter {
+  readonly #clock: Clock;
+  /** For each shard, the time of the first call since the last success. */
+  readonly #since = new Map<number, number>();
+  /** The waiting calls of each shard. The first shard in the map has the next turn. */
+  readonly #queues = new Map<number, (() => void)[]>();
+  /** The time at which the bucket is full again. */
+  #fullAt = -Infinity;
+  #isServing = false;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /** Returns true if a call about this shard may go out now. Otherwise the caller must wait for its {@link turn}. */
+  admits(shard: number): boolean {
+    const now = this.#clock.now();
+    const since = this.#since.get(shard) ?? now;
+    this.#since.set(shard, since);
+    if (now - since < STALLED_MS) return true;
+    if (this.#queues.size > 0 || this.#fullAt - now > (BURST - 1) * INTERVAL_MS) return false;
+    this.#takeToken();
+    return true;
+  }
+
+  /** Resolves when the caller may make one call about this shard. */
+  turn(shard: number): Promise<void> {
+    return new Promise((resolve) => {
+      const queue = this.#queues.get(shard) ?? [];
+      queue.push(resolve);
+      this.#queues.set(shard, queue);
+      if (!this.#isServing) void this.#serve();
+    });
+  }
+
+  /** Reports that a call about this shard has succeeded, and releases the shard's waiting calls. */
+  succeeded(shard: number): void {
+    this.#since.delete(shard);
+    for (const release of this.#queues.get(shard) ?? []) release();
+    this.#queues.delete(shard);
+  }
+
+  async #serve(): Promise<void> {
+    this.#isServing = true;
+    while (this.#queues.size > 0) {
+      await this.#clock.sleep(INTERVAL_MS);
+      const [next] = this.#queues;
+      if (next === undefined) break;
+      const [shard, queue] = next;
+      this.#takeToken();
+      queue.shift()?.();
+      this.#queues.delete(shard);
+      if (queue.length > 0) this.#queues.set(shard, queue);
+    }
+    this.#isServing = false;
+  }
+
+  #takeToken(): void {
+    this.#fullAt = Math.max(this.#fullAt, this.#clock.now()) + INTERVAL_MS;
+  }
+}
