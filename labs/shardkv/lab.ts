@@ -15,6 +15,7 @@ import { partB } from './suite/part-b.ts';
 import { partC } from './suite/part-c.ts';
 import { partD } from './suite/part-d.ts';
 import { partE } from './suite/part-e.ts';
+import { searchedScales } from './suite/scale-worlds.ts';
 import { scenarios } from './suite/scenarios.ts';
 import { searched } from './suite/worlds.ts';
 
@@ -46,7 +47,7 @@ export default defineLab<Driver, Cluster, ShardSeen>({
   costs: costBounds,
   common: { budget },
   scenarios,
-  searched,
+  searched: [...searched, ...searchedScales],
   extraNodes: machinesOf,
   boot,
   sample: (driver) => {

@@ -43,6 +43,7 @@ const sameOnAll = defineTest<Cluster>({
 
 const partitioned = defineTest<Cluster>({
   id: 'shardkv/A/partitioned',
+  replacedBy: 'shardkv/A/scale-worlds',
   title: "The controller's leader is partitioned",
   about:
     "The leader is partitioned with one administrator and accepts a change that it can't commit, while " +

@@ -6,6 +6,7 @@ import type { RecordedAdministrator } from '../src/recorded-administrator.ts';
 import { failures } from './part-a-failures.ts';
 import { reliable, unreliable } from './networks.ts';
 import { changingWorlds } from './worlds.ts';
+import { scaleWorlds } from './scale-worlds.ts';
 
 /** Runs only the controller. Groups are just names. */
 const ALONE = { groups: 0 };
@@ -171,5 +172,15 @@ const empty = defineTest<Cluster>({
 export const partA = definePart<Cluster>({
   id: 'A',
   title: 'The shard controller',
-  tests: [basic, historical, moves, transfers, concurrent, empty, ...failures, changingWorlds],
+  tests: [
+    basic,
+    historical,
+    moves,
+    transfers,
+    concurrent,
+    empty,
+    ...failures,
+    changingWorlds,
+    ...scaleWorlds.A,
+  ],
 });

@@ -8,6 +8,7 @@ import { duplicating, reliable } from './networks.ts';
 
 const uninformed = defineTest<Cluster, number[]>({
   id: 'shardkv/B/uninformed-owner',
+  replacedBy: 'shardkv/B/scale-worlds',
   title: "The old owner can't reach the controller",
   about:
     "A group that can't reach the controller keeps serving while its shards are reassigned. Clients " +

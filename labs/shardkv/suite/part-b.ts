@@ -11,6 +11,7 @@ import { retries } from './part-b-retries.ts';
 import { reliable, unreliable } from './networks.ts';
 import { emptyValues } from './part-b-empty-values.ts';
 import { movingWorlds } from './worlds.ts';
+import { scaleWorlds } from './scale-worlds.ts';
 
 const still = defineTest<Cluster>({
   id: 'shardkv/B/static',
@@ -150,6 +151,7 @@ const missed = defineTest<Cluster>({
 
 const missedByAll = defineTest<Cluster>({
   id: 'shardkv/B/missed-by-a-group',
+  replacedBy: 'shardkv/B/scale-worlds',
   title: 'A whole group misses changes',
   about:
     'A shard is assigned to a group that is down, and reassigned before that group comes back. It must ' +
@@ -253,5 +255,6 @@ export const partB = definePart<Cluster>({
     ...retries,
     ...storms,
     movingWorlds,
+    ...scaleWorlds.B,
   ],
 });

@@ -11,6 +11,7 @@ const KEYS = ALL_SHARDS.slice(0, 6).map((shard) => keyOf(shard));
 /** Tests that groups forget finished requests. */
 export const forgottenRequests = defineTest<Cluster>({
   id: 'shardkv/C/forgotten-requests',
+  replacedBy: 'shardkv/C/scale-worlds',
   title: 'Finished requests are forgotten',
   about:
     'One clerk keeps overwriting the same keys with values of the same length, and no shards move. The ' +

@@ -12,6 +12,7 @@ const WATCHED_MS = 4 * QUIET_MS;
 /** Tests the traffic of idle servers. */
 export const atRest = defineTest<Cluster>({
   id: 'shardkv/C/at-rest',
+  replacedBy: 'shardkv/C/scale-worlds',
   title: 'Idle servers make few calls',
   about:
     'No clients are active, so groups only have to poll the controller. Apart from Raft, no server may ' +

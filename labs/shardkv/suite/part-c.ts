@@ -8,6 +8,7 @@ import { Watch } from '../src/watch.ts';
 import { reliable, unreliable } from './networks.ts';
 import { forgottenRequests } from './part-c-memory.ts';
 import { atRest } from './part-c-rest.ts';
+import { scaleWorlds } from './scale-worlds.ts';
 
 /** The keys of these tests, and the size of each value in bytes. */
 const LARGE_KEYS: readonly string[] = ONE_OF_EACH;
@@ -58,6 +59,7 @@ const deletion = defineTest<Cluster>({
 
 const nothingLeft = defineTest<Cluster>({
   id: 'shardkv/C/nothing-left',
+  replacedBy: 'shardkv/C/scale-worlds',
   title: 'A group without shards keeps nothing',
   about:
     'A group that owns all shards leaves while one of its servers is down and the next owner restarts. ' +
@@ -244,5 +246,15 @@ const noPause = defineTest<Cluster, number[]>({
 export const partC = definePart<Cluster>({
   id: 'C',
   title: 'Deletion and availability during changes',
-  tests: [deletion, nothingLeft, unaffected, partial, deadNewOwner, noPause, forgottenRequests, atRest],
+  tests: [
+    deletion,
+    nothingLeft,
+    unaffected,
+    partial,
+    deadNewOwner,
+    noPause,
+    forgottenRequests,
+    atRest,
+    ...scaleWorlds.C,
+  ],
 });

@@ -12,6 +12,7 @@ import { administrators } from './part-d-administrators.ts';
 import { reliable, unreliable } from './networks.ts';
 import { secondLeadership } from './part-d-leads-again.ts';
 import { longWorlds } from './worlds.ts';
+import { scaleWorlds } from './scale-worlds.ts';
 
 /** The group whose leader fails in the middle of a handover. */
 type Driver = 'old owner' | 'new owner' | 'controller';
@@ -86,6 +87,7 @@ async function underFaults(
 
 const crashes = defineTest<Cluster, DriverPlan>({
   id: 'shardkv/D/crashes',
+  replacedBy: 'shardkv/D/scale-worlds',
   title: 'A leader crashes in the middle of a handover',
   about:
     'The leader of the old owner, the new owner or the controller crashes during a handover. It stays ' +
@@ -278,5 +280,6 @@ export const partD = definePart<Cluster>({
     controllerAway,
     ...administrators,
     longWorlds,
+    ...scaleWorlds.D,
   ],
 });

@@ -149,6 +149,7 @@ const powerFailures = defineTest<Cluster, FailurePlan>({
 
 const pauses = defineTest<Cluster, FailurePlan>({
   id: 'shardkv/E/paused-leaders',
+  replacedBy: 'shardkv/E/scale-worlds',
   title: 'Leaders are paused in the middle of transactions',
   about:
     "A group's leader is paused in the middle of transactions, and other servers decide them. Then it " +
@@ -170,6 +171,7 @@ const pauses = defineTest<Cluster, FailurePlan>({
 
 const moves = defineTest<Cluster, FailurePlan>({
   id: 'shardkv/E/moves',
+  replacedBy: 'shardkv/E/scale-worlds',
   title: 'Shards move in the middle of transactions',
   about:
     'A few shards keep moving between groups while clients use their keys in transactions. Both decided ' +

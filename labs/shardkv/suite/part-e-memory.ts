@@ -9,6 +9,7 @@ import { reliable } from './networks.ts';
 /** Tests that groups forget finished transactions. */
 export const forgottenTransactions = defineTest<Cluster>({
   id: 'shardkv/E/forgotten-transactions',
+  replacedBy: 'shardkv/E/scale-costs',
   title: 'Finished transactions are forgotten',
   about:
     'One clerk keeps writing the same keys in three groups, two keys per transaction. A decision can be ' +

@@ -15,7 +15,7 @@ interface PromisePlan {
 function promiseTest({
   maxLogBytes,
   ...rest
-}: Pick<Test<Cluster>, 'id' | 'title' | 'about' | 'points'> & {
+}: Pick<Test<Cluster>, 'id' | 'title' | 'about' | 'points' | 'replacedBy'> & {
   readonly maxLogBytes?: number;
 }): Test<Cluster> {
   return defineTest<Cluster, PromisePlan>({
@@ -64,6 +64,7 @@ function promiseTest({
 export const promises = [
   promiseTest({
     id: 'shardkv/E/promises',
+    replacedBy: 'shardkv/E/scale-worlds',
     title: 'A shard moves after voting, while the coordinator is down',
     about:
       'The group that coordinates a transaction loses power partway through. Another shard in the ' +
@@ -73,6 +74,7 @@ export const promises = [
   }),
   promiseTest({
     id: 'shardkv/E/promises-in-snapshots',
+    replacedBy: 'shardkv/E/scale-worlds',
     title: 'A shard moves after voting, and only snapshots are left',
     about:
       'Like shardkv/E/promises, but servers take a snapshot after every entry. A server that restarts or ' +

@@ -17,6 +17,7 @@ import { forgottenTransactions } from './part-e-memory.ts';
 import { duplicating, reliable, unreliable } from './networks.ts';
 import { emptyCoordinator, silentGroup } from './part-e-silent.ts';
 import { transactionWorlds } from './worlds.ts';
+import { scaleWorlds } from './scale-worlds.ts';
 
 const basic = defineTest<Cluster>({
   id: 'shardkv/E/basic',
@@ -253,5 +254,6 @@ export const partE = definePart<Cluster>({
     ...transactionFailures,
     forgottenTransactions,
     transactionWorlds,
+    ...scaleWorlds.E,
   ],
 });

@@ -1,0 +1,186 @@
+import { SHARDS } from '@lockstep/api';
+import type { ShardClerk } from '@lockstep/api';
+import type { Cluster, Task } from '../src/cluster.ts';
+import { ALL_SHARDS, keyOf } from '../src/keys.ts';
+import * as N from '../src/numbers.ts';
+import { Kept, readAll } from '../src/tasks.ts';
+import { reboot } from './scale-outage.ts';
+import { Owners } from './scale-owners.ts';
+import type { Move } from './scale-owners.ts';
+import type { Plan, Round } from './scale-plan.ts';
+import { forEach, Stage, upTo } from './scale-stage.ts';
+import { fill } from './scale-store.ts';
+
+/** The roles of the three groups. */
+const [HOME, OTHER, DEAD] = [1, 2, 3];
+/** The limits for the growth of all disks, and for the disk of a server without shards. */
+const LONGER_NUMBERS = 600;
+const EMPTY_BYTES = 3000;
+
+/** Measures what requests, restarts and waiting shards cost. Servers take a snapshot after every entry. */
+export async function playCosts(cluster: Cluster, plan: Plan): Promise<void> {
+  const owners = await Owners.ofAllGroups(cluster);
+  const stage = stageOf(cluster, plan);
+  await checkGrowth(stage, owners, requests);
+  await checkWaiting(stage, owners);
+  await checkDeletion(stage);
+}
+
+/** Measures what transactions leave on the disks. Servers take a snapshot after every entry. */
+export async function playTransactionCosts(cluster: Cluster, plan: Plan): Promise<void> {
+  const owners = await Owners.ofAllGroups(cluster);
+  await checkGrowth(stageOf(cluster, plan), owners, transactions);
+}
+
+/** Sets up the only round. Each write copies the whole state here, so the sizes are a quarter of the drawn ones. */
+function stageOf(cluster: Cluster, { rounds: [round] }: Plan): Stage {
+  if (round === undefined) throw new RangeError('the plan has no round');
+  const { keys, clients, valueBytes, handovers } = round;
+  const smaller = {
+    keys: keys >> 2,
+    clients: clients >> 2,
+    valueBytes: valueBytes >> 2,
+    handovers: handovers >> 2,
+  };
+  return new Stage(cluster, { ...round, ...smaller, isSilent: false, isLossy: false });
+}
+
+type Amounts = Pick<Round, 'reads' | 'writes' | 'refusals' | 'handovers' | 'restarts'>;
+
+/** Returns the requests of one measurement, which run one after another. Only writes may use the same keys twice. */
+type Work = (stage: Stage, amounts: Amounts, phase: string) => ((clerk: ShardClerk) => Promise<unknown>)[];
+
+const requests: Work = (stage, { reads, writes, refusals }, phase) => {
+  const { cluster, round } = stage;
+  return [
+    ...stage.keys(round.shard, `${phase}-read`, reads).map((key) => (clerk: ShardClerk) => clerk.get(key)),
+    ...upTo(writes).map(() => (clerk: ShardClerk) => clerk.put(keyOf(round.shard), cluster.token())),
+    ...stage
+      .keys(round.shard, `${phase}-refused`, refusals)
+      .map((key) => (clerk: ShardClerk) => clerk.putIf(key, 'x', 1)),
+  ];
+};
+
+/** A transaction costs about four requests. The writes come in pairs that conflict with each other. */
+const transactions: Work = (stage, { reads, writes, refusals }, phase) => {
+  const { cluster, round } = stage;
+  const shards = [round.shard, (round.shard + SHARDS / 2) % SHARDS];
+  const unwritten = (purpose: string, count: number): string[][] =>
+    upTo(count >> 2).map((i) => shards.map((shard) => stage.key(shard, `${phase}-${purpose}${i}-`)));
+  const write = (clerk: ShardClerk): Promise<unknown> =>
+    clerk.transact(
+      [],
+      shards.map((shard) => ({ key: keyOf(shard), value: cluster.token() })),
+    );
+  const twice = (clerk: ShardClerk): Promise<unknown> => Promise.all([write(clerk), write(clerk)]);
+  return [
+    ...unwritten('read', reads).map((keys) => (clerk: ShardClerk) => clerk.transact(keys, [])),
+    ...unwritten('refused', refusals).map(
+      (keys) => (clerk: ShardClerk) =>
+        clerk.transact(
+          [],
+          keys.map((key) => ({ key, value: 'x', version: 1 })),
+        ),
+    ),
+    ...upTo(1 + (writes >> 3)).map(() => twice),
+    // A later transaction may have to clear the results of earlier ones.
+    write,
+    write,
+  ];
+};
+
+/** Creates the state that each kind of work may leave behind once. */
+const WARM_UP: Amounts = { reads: 8, writes: 16, refusals: 8, handovers: 2, restarts: 1 };
+
+/** Checks that finished requests, handovers and restarts leave nothing on the disks. */
+async function checkGrowth(stage: Stage, owners: Owners, work: Work): Promise<void> {
+  const { cluster, round } = stage;
+  const [client, kept] = [cluster.client(0), new Kept()];
+  const [home, away] = [owners.of(round.shard), owners.onward(round.shard)[1]];
+  // A write to each group replaces the last results there, and whatever a new leader has added to its log.
+  const shards = cluster.groups.map(({ id }) => ALL_SHARDS.findLast((one) => owners.of(one) === id) ?? 0);
+  // There are two at once, because a design may keep state for each operation in flight.
+  const last = [round.shard, ...shards].map(
+    (shard) => (clerk: ShardClerk) =>
+      forEach([0, 1], (place) => clerk.put(keyOf(shard, place), cluster.token())),
+  );
+  const bytesAfter = async (amounts: Amounts, phase: string): Promise<number> => {
+    for (let i = 0; i < amounts.handovers + (amounts.handovers % 2); i++) {
+      await owners.move(stage, [[round.shard, i % 2 === 0 ? away : home]]);
+      await cluster.sleep(N.PER_CONFIGURATION_MS);
+      await stage.run(client, 'a write after a move', 1, async (machine) => {
+        await kept.of(machine).put(keyOf(round.shard), cluster.token());
+      });
+    }
+    await reboot(cluster, amounts.restarts);
+    const all = [...work(stage, amounts, phase), ...last];
+    const task: Task = (machine) => forEach(all, (request) => request(kept.of(machine)), 1);
+    await cluster.run(client, `${all.length} requests`, task, N.TRANSACTIONS_MS + all.length * N.QUIET_MS);
+    await cluster.sleep(N.DELETION_MS);
+    return cluster.groupBytes();
+  };
+  const before = await bytesAfter(WARM_UP, 'first');
+  const growth = (await bytesAfter(round, 'later')) - before;
+  cluster.world.bound('bytes kept of what is over', growth, { atMost: LONGER_NUMBERS, of: 'disk' });
+}
+
+/** Checks that any number of shards can wait for a group that is down, cheaply and without blocking other shards. */
+async function checkWaiting(stage: Stage, owners: Owners): Promise<void> {
+  const { cluster, round } = stage;
+  const client = cluster.client(0);
+  const waiting = upTo(round.waiting);
+  const [passing, staying] = [ALL_SHARDS.length - 2, ALL_SHARDS.length - 1];
+  const isIncoming = round.down === 'old owner';
+  const to = (group: number, shards: readonly number[]): Move[] => shards.map((shard) => [shard, group]);
+  const places = [...to(isIncoming ? DEAD : HOME, waiting), ...to(HOME, [passing, staying])];
+  const look = (what: string, shards: readonly number[]): Promise<void> =>
+    cluster.run(client, what, readAll(shards.map((shard) => keyOf(shard))), N.BACKLOG_MS);
+  await owners.move(
+    stage,
+    places.filter(([shard, group]) => owners.of(shard) !== group),
+  );
+  await look('a look at all shards', ALL_SHARDS);
+  // The answers may have come from the former owners.
+  await cluster.sleep(N.DELETION_MS / 2);
+  const { servers } = cluster.group(DEAD);
+  cluster.crash(...servers.slice(round.minority === 'alone' ? servers.length >> 1 : 0));
+  if (isIncoming) await cluster.leave(DEAD);
+  else await owners.move(stage, to(DEAD, waiting));
+  const calls = await stage.idle(N.IDLE_MS);
+  cluster.world.bound('calls a second of a server, while a group is down', calls, {
+    atMost: N.CALLS_AT_REST,
+    of: 'calls',
+  });
+  // A group may have to receive all shards of one configuration before it starts on the next.
+  if (!isIncoming) {
+    await owners.move(stage, to(OTHER, [passing]));
+    await look(`a look at two shards that have nothing to do with group ${DEAD}`, [passing, staying]);
+  }
+  cluster.restart(...servers);
+  await look('a look at all shards', ALL_SHARDS);
+}
+
+/** Checks that a group keeps nothing of a large shard, even on a server that missed the handover. */
+async function checkDeletion(stage: Stage): Promise<void> {
+  const { cluster, round } = stage;
+  const client = cluster.client(0);
+  await cluster.move(round.shard, HOME);
+  await cluster.run(client, 'a look', readAll([keyOf(round.shard)]));
+  const written = await fill(stage);
+  const { servers } = cluster.group(HOME);
+  const absent = servers.slice(0, (servers.length - 1) >> 1);
+  cluster.crash(...absent);
+  await cluster.leave(HOME);
+  await cluster.run(client, 'a look at all shards', readAll(), N.BACKLOG_MS);
+  // The answers may have come from the former owner.
+  await cluster.sleep(N.PER_CONFIGURATION_MS);
+  await cluster.run(client, 'another look at all shards', readAll());
+  cluster.restart(...absent);
+  await cluster.sleep(N.DELETION_MS);
+  const bytes = Math.max(...servers.map((server) => cluster.world.diskBytes(server)));
+  await cluster.run(client, 'a look at the last writes', readAll(written.slice(-3)));
+  cluster.world.bound('bytes on the disk of a server that has no shard', bytes, {
+    atMost: EMPTY_BYTES,
+    of: 'disk',
+  });
+}

@@ -1,0 +1,147 @@
+import { SHARDS } from '@lockstep/api';
+import type { NodeId } from '@lockstep/api';
+import type { Begun, Cluster } from '../src/cluster.ts';
+import { keyOf } from '../src/keys.ts';
+import * as N from '../src/numbers.ts';
+import type { Owners } from './scale-owners.ts';
+import { slownessOf } from './scale-plan.ts';
+import { forEach, upTo } from './scale-stage.ts';
+import type { Stage } from './scale-stage.ts';
+import { beginInterrupted } from './scale-transactions.ts';
+
+/** Usually long enough for a group to learn of a configuration, and for a restarted group to elect a leader. */
+const LEARNED_MS = 250;
+const ELECTED_MS = 700;
+/** A client with more unanswered transactions is paused, because their retries would dominate the run. */
+const MOST_RETRYING = 10;
+
+/**
+ * Partitions all groups from each other while shards have to move. Handovers, transactions, clerks and an
+ * administrator all wait through the same outage, and must finish soon after it.
+ *
+ * @returns the calls per second of the busiest server, or 0 if the servers weren't idle for long enough.
+ */
+export async function outage(stage: Stage, owners: Owners, hasTransactions: boolean): Promise<number> {
+  const { cluster, round } = stage;
+  const [client, unanswered, transacting] = [cluster.client(0), cluster.client(1), cluster.client(2)];
+  const interrupted = hasTransactions ? await beginInterrupted(stage, owners) : undefined;
+  partition(stage, owners);
+  const isPaused = hasTransactions && (round.interrupted > MOST_RETRYING || !round.isSilent);
+  if (isPaused) cluster.world.pause(transacting);
+  const moved = await reassign(stage, owners);
+  const locked = interrupted?.keys ?? [];
+  const waiting = [
+    await beginWaiting(stage, locked.slice(0, 2)),
+    ...(interrupted === undefined ? [] : [interrupted.begun]),
+  ];
+  if (round.reboots || round.restarts > 1) await reboot(cluster, round.restarts);
+  if (round.losesController) waiting.push(await loseController(cluster));
+  const calls = await wait(stage);
+  await stage.pauseAll(unanswered, ...(isPaused ? [transacting] : []));
+
+  const isLacking = heal(stage);
+  cluster.world.resume(transacting);
+  stage.allowBacklog(round.configurations + moved.length);
+  const baseMs = hasTransactions ? N.TRANSACTIONS_MS : N.SETTLE_MS;
+  // While a server is missing, any step may include a call that times out.
+  const withinMs = stage.limitMs({ baseMs, operations: locked.length }) * (isLacking ? 2 : 1);
+  const looking = await cluster.begin(client, 'a look at the shards that have moved', async (machine) => {
+    await forEach([...moved.map((shard) => keyOf(shard)), ...locked], (key) => machine.makeClerk().get(key));
+  });
+  await cluster.ended([...waiting, looking], 'the outage is over', withinMs);
+  cluster.network.heal();
+  cluster.restart(...cluster.servers);
+  // A group that has seen no new configuration for a long time must still notice the next one.
+  await owners.handOver(stage, round.shard);
+  return calls;
+}
+
+/**
+ * Lets the outage pass, and returns the highest rate of calls without requests. At first no client gets through and
+ * calls fail quickly, which makes retries most frequent.
+ */
+async function wait(stage: Stage): Promise<number> {
+  const { cluster, round } = stage;
+  const firstMs = round.outageMs < N.IDLE_MS ? 0 : N.IDLE_MS;
+  stage.useNetwork({ isSilent: false });
+  const first = await stage.idle(firstMs);
+  stage.useNetwork();
+  if (round.hasRequests) cluster.network.connect(cluster.client(0));
+  const later = await stage.idle(round.outageMs - firstMs);
+  return round.hasRequests ? first : Math.max(first, later);
+}
+
+function partition({ cluster, round }: Stage, owners: Owners): void {
+  for (const one of cluster.groups)
+    for (const other of cluster.groups)
+      if (one.id !== other.id && !(round.isOneWay && one.id < other.id))
+        for (const from of one.servers) for (const to of other.servers) cluster.network.block(from, to);
+  cluster.network.disconnect(cluster.client(2));
+  cluster.network.disconnect(cluster.client(0));
+  if (round.down === 'none') return;
+  const [, next] = owners.onward(round.shard);
+  cluster.crash(...cluster.group(round.down === 'old owner' ? owners.of(round.shard) : next).servers);
+}
+
+/** Creates the round's configurations, and returns the shards that have a new owner in the last ones. */
+async function reassign(stage: Stage, owners: Owners): Promise<number[]> {
+  const { shard, configurations, waiting } = stage.round;
+  const staying = (shard + SHARDS - 1) % SHARDS;
+  await owners.move(
+    stage,
+    upTo(configurations).map(() => [staying, owners.of(staying)]),
+  );
+  const moved = upTo(waiting).map((i) => (shard + i) % SHARDS);
+  await owners.move(
+    stage,
+    moved.map((one) => owners.onward(one)),
+  );
+  await stage.cluster.sleep(LEARNED_MS + 4 * slownessOf(stage.round));
+  return moved;
+}
+
+/** Starts a write to the round's shard, and reads of keys that may be locked. */
+function beginWaiting(stage: Stage, locked: readonly string[]): Promise<Begun> {
+  const { cluster, round } = stage;
+  const key = stage.key(round.shard, 'busy');
+  return cluster.begin(cluster.client(0), 'operations during the outage', async (machine) => {
+    const clerk = machine.makeClerk();
+    await Promise.all([clerk.append(key, cluster.token()), ...locked.map((one) => clerk.get(one))]);
+    await clerk.get(key);
+  });
+}
+
+/** Restarts the groups that are up. */
+export async function reboot(cluster: Cluster, times: number): Promise<void> {
+  const up = cluster.groups.flatMap(({ servers }) => servers).filter((server) => cluster.world.isUp(server));
+  for (let i = 0; i < times; i++) {
+    cluster.crash(...up);
+    cluster.restart(...up);
+    await cluster.sleep(ELECTED_MS);
+  }
+}
+
+function loseController(cluster: Cluster): Promise<Begun> {
+  cluster.crash(...cluster.controllers);
+  return cluster.begin(cluster.administrator(1), 'a query during the outage', async (machine) => {
+    await machine.makeAdministrator().query();
+  });
+}
+
+/** Ends the outage, perhaps without one server of each group. Returns true if any server is still missing. */
+function heal({ cluster, round }: Stage): boolean {
+  cluster.network.heal();
+  const all: (readonly NodeId[])[] = [cluster.controllers, ...cluster.groups.map(({ servers }) => servers)];
+  const lacking = round.minority === 'back' ? [] : all.filter((servers) => servers.length > 2);
+  cluster.restart(...cluster.servers);
+  for (const servers of lacking) {
+    const missing = cluster.leader(servers) ?? servers[0] ?? '';
+    if (round.minority === 'down') cluster.crash(missing);
+    else
+      cluster.cut(
+        [missing],
+        servers.filter((server) => server !== missing),
+      );
+  }
+  return lacking.length > 0;
+}

@@ -1,0 +1,179 @@
+import { shardOf } from '@lockstep/api';
+import type { NodeId } from '@lockstep/api';
+import { compose, disk, limitedBandwidth, promptDisk } from '@lockstep/test-harness/faults';
+import type { NetworkModel } from '@lockstep/test-harness/faults';
+import { noteScales } from '@lockstep/test-harness/services';
+import type { Begun, Cluster, Task } from '../src/cluster.ts';
+import * as N from '../src/numbers.ts';
+import { STORE_SCOPE } from '../src/scopes.ts';
+import { reliable } from './networks.ts';
+import { SCALES, slownessOf } from './scale-plan.ts';
+import type { Round } from './scale-plan.ts';
+
+/** At this speed, the largest value takes 30 ms to arrive. */
+const BYTES_PER_MS = 50_000;
+/** The share of a client's messages that a lossy round drops. */
+const LOSS = 0.01;
+/** The number of operations in flight during a long series. */
+const WIDTH = 32;
+/** The number of slow steps that one operation or one handover may take. */
+const STEPS = 16;
+
+/** One round of a test at scale. It sets the speed of links and disks, and derives time limits from them. */
+export class Stage {
+  readonly cluster: Cluster;
+  readonly round: Round;
+  readonly #number: number;
+  /** Until this time, a group may still be working through a backlog of configurations. */
+  #caughtUpAtMs: number;
+
+  constructor(cluster: Cluster, round: Round, previous?: Stage) {
+    this.cluster = cluster;
+    this.round = round;
+    this.#number = previous === undefined ? 0 : previous.#number + 1;
+    this.#caughtUpAtMs = previous === undefined ? 0 : previous.#caughtUpAtMs;
+    const scales = Object.entries(round).filter(([name]) => name in SCALES);
+    noteScales(cluster.world, Object.fromEntries(scales), SCALES);
+    const { diskMs } = round;
+    for (const server of cluster.servers)
+      cluster.world.useDisk(server, diskMs === 0 ? promptDisk() : disk({ writeMs: [diskMs * 0.8, diskMs] }));
+    this.useNetwork();
+  }
+
+  /** Switches to the round's network. The options change it for one step of the round. */
+  useNetwork({ isLossy = false, groupsApartMs = 0, isSilent = this.round.isSilent } = {}): void {
+    const { round, cluster } = this;
+    const models = [limitedBandwidth(BYTES_PER_MS), links(cluster, round, groupsApartMs, isLossy)];
+    cluster.network.use(compose(...(isSilent ? [] : [reliable()]), ...models));
+  }
+
+  /**
+   * Extends the next time limits while groups catch up. A script can't see when they are done, because a former owner
+   * may answer until then.
+   */
+  allowBacklog(configurations: number): void {
+    const ms = configurations * (N.PER_CONFIGURATION_MS + STEPS * slownessOf(this.round));
+    this.#caughtUpAtMs = Math.max(this.#caughtUpAtMs, this.cluster.world.now) + ms;
+  }
+
+  /** The time limit for a series of operations. */
+  limitMs({ operations = 0, baseMs = N.SETTLE_MS }: { operations?: number; baseMs?: number }): number {
+    const slowMs = STEPS * slownessOf(this.round) * (1 + operations);
+    const backlogMs = Math.max(0, this.#caughtUpAtMs - this.cluster.world.now);
+    return baseMs + operations * N.PER_OPERATION_MS + slowMs + backlogMs;
+  }
+
+  /** Returns keys in one shard that no other round or purpose uses. */
+  keys(shard: number, purpose: string, count: number, length = 0): string[] {
+    const keys: string[] = [];
+    for (let i = 0; keys.length < count; i++) {
+      const key = `${purpose}${this.#number}-`.padEnd(length - 2, '-') + i;
+      if (shardOf(key) === shard) keys.push(key);
+    }
+    return keys;
+  }
+
+  key(shard: number, purpose: string, length = 0): string {
+    return this.keys(shard, purpose, 1, length)[0] ?? '';
+  }
+
+  /** Returns a value of this size in UTF-8. No part of it repeats, so a misplaced piece changes the value. */
+  value(valueBytes: number): string {
+    const { isAscii } = this.round;
+    const nonce = this.cluster.world.nonce();
+    // Both fillers take 70 bytes in UTF-8.
+    const filler = isAscii ? '.'.repeat(70) : '鍵😀'.repeat(10);
+    const blocks = Array.from(
+      { length: Math.floor(valueBytes / 94) },
+      (_, i) => `${nonce}${`${i}`.padStart(8)}${filler}`,
+    );
+    return blocks.join('') + nonce.repeat(6).slice(0, valueBytes % 94);
+  }
+
+  /** Runs a task that makes about this many requests. */
+  run(machine: NodeId, what: string, operations: number, task: Task): Promise<void> {
+    return this.cluster.run(machine, what, task, this.limitMs({ operations }));
+  }
+
+  /** Starts a task whose replies are lost, and pauses its machine. The task retries when the machine resumes. */
+  async beginUnanswered(machine: NodeId, what: string, task: Task): Promise<Begun> {
+    const { cluster } = this;
+    for (const server of cluster.servers) cluster.network.block(server, machine);
+    const begun = await cluster.begin(machine, what, task);
+    await cluster.sleep(20 + 4 * slownessOf(this.round));
+    cluster.world.pause(machine);
+    for (const server of cluster.servers) cluster.network.unblock(server, machine);
+    return begun;
+  }
+
+  /** Pauses every machine that is up, apart from those that are paused already. */
+  async pauseAll(...paused: readonly NodeId[]): Promise<void> {
+    const { world } = this.cluster;
+    if (this.round.pausedMs === 0) return;
+    const nodes = world.nodes.filter((node) => world.isUp(node) && !paused.includes(node));
+    for (const node of nodes) world.pause(node);
+    await world.sleep(this.round.pausedMs);
+    for (const node of nodes) world.resume(node);
+    // Let the servers act on their expired timers before the outage ends.
+    await world.sleep(N.ELECTION_MS);
+  }
+
+  /** Lets time pass. Returns the busiest server's calls per second, not counting the first five seconds or Raft. */
+  async idle(ms: number): Promise<number> {
+    const { world, servers } = this.cluster;
+    const calls = (): number[] => servers.map((server) => world.counters(server, STORE_SCOPE).calls);
+    const windows = Math.max(0, Math.floor((ms - N.SETTLE_MS) / N.WINDOW_MS));
+    await world.sleep(ms - windows * N.WINDOW_MS);
+    let most = 0;
+    for (let i = 0; i < windows; i++) {
+      const before = calls();
+      await world.sleep(N.WINDOW_MS);
+      most = Math.max(most, ...calls().map((count, place) => count - (before[place] ?? 0)));
+    }
+    return Math.round((most * 1000) / N.WINDOW_MS);
+  }
+}
+
+/** Calls `work` for each item, with a limited number in flight. */
+export async function forEach<Item>(
+  items: readonly Item[],
+  work: (item: Item) => Promise<unknown>,
+  width = WIDTH,
+): Promise<void> {
+  const left = items.values();
+  const worker = async (): Promise<void> => {
+    for (const item of left) await work(item);
+  };
+  await Promise.all(Array.from({ length: Math.min(width, items.length) }, worker));
+}
+
+/** Returns the numbers from 0 to `count - 1`. */
+export function upTo(count: number): number[] {
+  return Array.from({ length: count }, (_, i) => i);
+}
+
+/** Delays each message according to its two ends. */
+function links(
+  cluster: Cluster,
+  { linkMs, peerMs }: Round,
+  groupsApartMs: number,
+  isLossy: boolean,
+): NetworkModel {
+  const CONTROLLER = 0;
+  const sites = new Map<NodeId, number>([
+    ...cluster.controllers.map((node) => [node, CONTROLLER] as const),
+    ...cluster.groups.flatMap(({ id, servers }) => servers.map((node) => [node, id] as const)),
+  ]);
+  const delayMs = (from: number | undefined, to: number | undefined): number => {
+    if (from === to) return peerMs;
+    if (from === CONTROLLER || to === CONTROLLER) return Math.min(linkMs, N.SLOWEST_CONTROLLER_MS);
+    return from === undefined || to === undefined ? linkMs : Math.max(linkMs, groupsApartMs);
+  };
+  const refine: NetworkModel['request'] = (fate, draw) => {
+    const [from, to] = [sites.get(draw.from), sites.get(draw.to)];
+    fate.delayUs += 1000 * delayMs(from, to);
+    if (isLossy && (from === undefined || to === undefined) && draw.chance('loss', LOSS)) fate.lost = true;
+  };
+  const name = `+${linkMs} ms, +${peerMs} ms within groups${isLossy ? `, client loss ${LOSS}` : ''}`;
+  return { name, request: refine, reply: refine, unreachable: () => undefined };
+}

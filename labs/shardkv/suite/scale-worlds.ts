@@ -1,0 +1,216 @@
+import type { Dimension } from '@lockstep/test-harness/services';
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Test } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../src/cluster.ts';
+import * as N from '../src/numbers.ts';
+import { reliable } from './networks.ts';
+import { playController } from './scale-controller.ts';
+import { playCosts, playTransactionCosts } from './scale-costs.ts';
+import { drawPlan, worldOf } from './scale-plan.ts';
+import type { Plan, Ranges } from './scale-plan.ts';
+import { playStore } from './scale-store.ts';
+
+/** Each step has its own time limit, and a round may pause for hours. */
+const DAY_MS = 86_400_000;
+
+function fixed(value: number): Dimension {
+  return { least: value, usual: value, most: value };
+}
+
+/** Other tests have three servers per group. Here one is usual, because long and large runs are cheapest that way. */
+const CLUSTER: Ranges['cluster'] = {
+  controllers: { least: 1, usual: 1, most: 5 },
+  groups: { least: 2, usual: 2, most: 3 },
+  groupSize: { least: 1, usual: 1, most: 5 },
+  /** 0 means no snapshots. */
+  logBytes: { least: 0, usual: 300, most: 100_000 },
+};
+
+interface ScaleTest extends Pick<Test<Cluster>, 'title' | 'about'> {
+  readonly ranges: Ranges;
+  readonly play: (cluster: Cluster, plan: Plan) => Promise<void>;
+}
+
+function scaleTest(id: string, points: number, { ranges, play, title, about }: ScaleTest): Test<Cluster> {
+  return defineTest<Cluster, Plan>({
+    id,
+    title,
+    about,
+    points,
+    general: true,
+    servers: ranges.cluster.controllers.most,
+    network: reliable,
+    timeLimitMs: DAY_MS,
+    budget: { events: 3_000_000, messages: 1_000_000, bytes: 400_000_000 },
+    plan: (draw) => drawPlan(draw, ranges),
+    world: worldOf,
+    run: play,
+  });
+}
+
+const CONTROLLER: ScaleTest = {
+  title: 'A controller of any size',
+  about:
+    'The seed picks the number of servers, configurations, administrators and groups, the speed of links and ' +
+    'disks, and the length of an outage. One administrator loses its replies and retries after all of that. ' +
+    'Each change must be applied once, and old configurations must still be there.',
+  ranges: {
+    cluster: {
+      ...CLUSTER,
+      controllers: { least: 1, usual: 1, most: 7 },
+      groups: fixed(0),
+      groupSize: fixed(1),
+    },
+    scales: [
+      'configurations',
+      'clients',
+      'inFlight',
+      'joining',
+      'firstId',
+      'listedServers',
+      'outageMs',
+      'pausedMs',
+      'linkMs',
+      'diskMs',
+    ],
+    rounds: 2,
+    extremes: 4,
+    skipped: 0,
+  },
+  play: playController,
+};
+
+const SIZES: ScaleTest = {
+  title: 'Shards of any size move',
+  about:
+    'The seed picks the number of groups and servers, the size of a value, and the number of keys, clerks, ' +
+    'handovers and missed configurations. One clerk loses its replies and retries after all of that. Nothing ' +
+    'may be lost or applied twice.',
+  ranges: {
+    cluster: {
+      ...CLUSTER,
+      controllers: { least: 1, usual: 1, most: 2 },
+      groups: { least: 2, usual: 2, most: 15 },
+      groupSize: { least: 1, usual: 1, most: 3 },
+    },
+    scales: ['valueBytes', 'keyBytes', 'keys', 'clients', 'inFlight', 'handovers', 'configurations'],
+    rounds: 2,
+    extremes: 3,
+    skipped: 100,
+  },
+  play: (cluster, plan) => playStore(cluster, plan, { hasTransactions: false, limitsCalls: false }),
+};
+
+const COSTS: ScaleTest = {
+  title: 'Costs stay low at any scale',
+  about:
+    'The seed picks the number of reads, writes, rejected writes, handovers and restarts. The disks must not ' +
+    'grow. Then up to ten shards wait for a group that is down. Other shards must still move, and no ' +
+    `server may make more than ${N.CALLS_AT_REST} calls a second. Finally a group leaves and must delete its shards.`,
+  ranges: {
+    cluster: {
+      ...CLUSTER,
+      groups: fixed(3),
+      groupSize: { least: 1, usual: 1, most: 4 },
+      logBytes: fixed(N.AT_ONCE),
+    },
+    scales: [
+      'reads',
+      'writes',
+      'refusals',
+      'handovers',
+      'restarts',
+      'waiting',
+      'keys',
+      'clients',
+      'valueBytes',
+    ],
+    rounds: 1,
+    extremes: 5,
+    skipped: 200,
+  },
+  play: playCosts,
+};
+
+const DURATIONS: ScaleTest = {
+  title: 'Long outages, and slow links and disks',
+  about:
+    'Groups are partitioned from each other while shards have to move. The seed picks how long that lasts, how ' +
+    'often servers restart, and how slow links and disks are throughout. Nobody may give up or forget a clerk, ' +
+    'idle servers must make few calls, and every operation must finish soon after the outage.',
+  ranges: {
+    cluster: CLUSTER,
+    scales: ['outageMs', 'pausedMs', 'restarts', 'waiting', 'linkMs', 'peerMs', 'diskMs'],
+    rounds: 2,
+    extremes: 4,
+    skipped: 300,
+  },
+  play: (cluster, plan) => playStore(cluster, plan, { hasTransactions: false, limitsCalls: true }),
+};
+
+const TRANSACTIONS: ScaleTest = {
+  title: 'Transactions at any scale',
+  about:
+    'The seed picks the size and number of transactions, and the speed of links and disks. Then groups are ' +
+    'partitioned in the middle of many transactions, perhaps for hours, while shards move and servers restart. ' +
+    'Each transaction must take effect completely and once, and idle servers must make few calls.',
+  ranges: {
+    cluster: CLUSTER,
+    scales: [
+      'transactionKeys',
+      'transactionBytes',
+      'transactions',
+      'contenders',
+      'interrupted',
+      'outageMs',
+      'pausedMs',
+      'linkMs',
+      'diskMs',
+    ],
+    rounds: 2,
+    extremes: 4,
+    skipped: 400,
+  },
+  play: (cluster, plan) => playStore(cluster, plan, { hasTransactions: true, limitsCalls: true }),
+};
+
+const TRANSACTION_COSTS: ScaleTest = {
+  title: 'Transactions of any kind leave nothing behind',
+  about:
+    'The seed picks how many transactions only read, conflict with each other or have a condition that fails. ' +
+    "It also picks the number of handovers and restarts. A group's state must not grow with any of them.",
+  ranges: {
+    cluster: { ...COSTS.ranges.cluster, groups: fixed(2), groupSize: { least: 1, usual: 1, most: 3 } },
+    scales: ['reads', 'writes', 'refusals', 'handovers', 'restarts'],
+    rounds: 1,
+    extremes: 3,
+    skipped: 500,
+  },
+  play: playTransactionCosts,
+};
+
+/** The general tests that draw sizes, counts and durations, by part. */
+export const scaleWorlds = {
+  A: [scaleTest('shardkv/A/scale-worlds', 2, CONTROLLER)],
+  B: [scaleTest('shardkv/B/scale-worlds', 4, SIZES)],
+  C: [scaleTest('shardkv/C/scale-worlds', 4, COSTS)],
+  D: [scaleTest('shardkv/D/scale-worlds', 1, DURATIONS)],
+  E: [
+    scaleTest('shardkv/E/scale-worlds', 4, TRANSACTIONS),
+    scaleTest('shardkv/E/scale-costs', 1, TRANSACTION_COSTS),
+  ],
+};
+
+/** The same tests with one round each. See `Lab.searched`. */
+export const searchedScales = Object.entries({
+  'scale-sizes': SIZES,
+  'scale-durations': DURATIONS,
+  'scale-transactions': TRANSACTIONS,
+  'scale-controller': CONTROLLER,
+  'scale-costs': COSTS,
+}).map(([name, test]) =>
+  scaleTest(`shardkv/search/${name}`, 0, {
+    ...test,
+    ranges: { ...test.ranges, rounds: 1, extremes: 2, skipped: 0 },
+  }),
+);
