@@ -28,7 +28,7 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
     const values = { node, ...entries, since: rounded(first.atMs) };
     const events = { events: [first] };
     if (first.command !== command) {
-      const moved = shifted(terms, { node, index, term, command }, snapshots.get(node));
+      const moved = shifted(terms, { node, index, term, command, boot: moment.boot }, snapshots.get(node));
       if (moved !== undefined) return moved;
       const restarted = since(first, boots);
       const both = { ...values, term, first: first.term, restarted, cause: terms.blameOldTerm(first) };
@@ -90,13 +90,20 @@ function since({ node, boot }: FirstApplied, boots: ReadonlyMap<NodeId, number>)
  */
 function shifted(
   terms: Terms,
-  { node, index, term, command }: { node: NodeId; index: number; term: number; command: Command },
+  {
+    node,
+    boot,
+    index,
+    term,
+    command,
+  }: { node: NodeId; boot: number; index: number; term: number; command: Command },
   last = 0,
 ): Violation | undefined {
   const place = terms.indexOf(command, term);
   const home = terms.at(place);
   if (home === undefined) return undefined;
-  const cause = place <= last ? say('behind a snapshot', { node, last }) : '';
+  const restart = boot > 1 ? say('read back', { node }) : '';
+  const cause = place <= last ? say('behind a snapshot', { node, last }) : restart;
   const name = show(command);
   const values = { node, command: name, index, place, other: home.node, since: rounded(home.atMs), cause };
   return broken('state machine safety/shifted', values, {

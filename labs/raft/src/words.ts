@@ -92,6 +92,7 @@ const ENGLISH = {
     " {node}'s snapshot ends at index {last}, so it already covered the entry. Skip such entries in a request, and ",
     'check how you convert an index to a position in the log.',
   ],
+  'read back': ' {node} has restarted, so check that it reads its log back from disk complete and in order.',
   'old term': [
     ' {node} applied that entry of term {term} while in term {inTerm}, but no entry of term {inTerm} was ',
     'ever applied. A leader may count replicas only for entries of its own term (Figure 8, §5.4.2).',

@@ -130,6 +130,7 @@ describe('state machine safety (Raft, Figure 3)', () => {
     expect(verdict(...rows, applied('n2', 2, 'a#1'))?.message).toBe(
       'n2 applied "a" at index 2, but that entry belongs at index 1, where n1 applied it at 5 ms.',
     );
+    expect(verdict(...rows, applied('n2', 2, 'a#1', { boot: 2 }))?.message).toContain('n2 has restarted');
     expect(verdict(...rows, restored('n2', 1, ['a#1']), applied('n2', 2, 'a#1'))?.message).toContain(
       "n2's snapshot ends at index 1, so it already covered the entry.",
     );

@@ -53,19 +53,20 @@ export function explainMissing(
     const id = nowMs - atMs < WRITE_MS ? 'got it just now' : 'got it in a request';
     parts.push(say(id, { node, at: formatMs(atMs), method, from }));
   } else if (copy === undefined && neverReached(calls, text, node)) parts.push(say('never got it', { node }));
-  const early = copy === undefined ? describeEarlyReply({ calls, disks }, text, value, node) : [];
+  const hasGotIt = (copy ?? request ?? poll) !== undefined;
+  const early = hasGotIt ? [] : describeEarlyReply({ calls, disks }, { text, value }, node, nowMs);
   return { sentence: say('sentences', { parts: [...parts, ...early] }), events: [] };
 }
 
 /** Points out if a node's last reply came from a peer that didn't write the value until after it had replied. */
 function describeEarlyReply(
   { calls, disks }: Pick<Records, 'calls' | 'disks'>,
-  text: string,
-  value: string,
+  { text, value }: { readonly text: string; readonly value: string },
   node: NodeId,
+  nowMs: number,
 ): Sentence[] {
   const [last] = calls.exchanges
-    .filter(({ from, returnedMs }) => from === node && returnedMs !== undefined)
+    .filter(({ from, returnedMs = -Infinity }) => from === node && nowMs - returnedMs < WRITE_MS)
     .sort((a, b) => (b.returnedMs ?? 0) - (a.returnedMs ?? 0));
   const storedMs = last && disks.copyOn(last.to, Infinity, text)?.write.atMs;
   if (last?.reply === undefined || storedMs === undefined || storedMs <= last.reply.sentMs) return [];

@@ -1,7 +1,7 @@
-import type { Phrase } from '@lockstep/linearizability';
 import type { RunResult } from '../suite/run.ts';
 import { say } from '../suite/words.ts';
 import { formatMs } from '../text/index.ts';
+import { isScalesNote } from '../trace/hints.ts';
 import { toldBy, type Told } from './told.ts';
 
 /** An exception within this many ms of a restart is probably related to the restart. */
@@ -30,10 +30,8 @@ function describeRestart({ verdict, trace = [] }: Failed): Told[] {
 
 /** Repeats the last note of `noteScales`. */
 function describeScales({ trace = [], phrases = [] }: Failed): Told[] {
-  const isScales = (phrase: Phrase | undefined): boolean =>
-    phrase?.id === 'world/scales' || phrase?.id === 'world/usual scales';
-  const note = trace.findLast(({ phrase }) => isScales(phrase));
+  const note = trace.findLast(({ phrase }) => isScalesNote(phrase));
   const [message, phrase] =
-    note === undefined ? (phrases.findLast(([, one]) => isScales(one)) ?? []) : [note.text, note.phrase];
+    note === undefined ? (phrases.findLast(([, one]) => isScalesNote(one)) ?? []) : [note.text, note.phrase];
   return message === undefined || phrase?.id !== 'world/scales' ? [] : [{ message, phrase }];
 }

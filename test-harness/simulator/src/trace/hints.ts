@@ -1,4 +1,4 @@
-import type { Value } from '@lockstep/linearizability';
+import type { Phrase, Value } from '@lockstep/linearizability';
 import { isPhrase } from './bounded.ts';
 
 /** What a lab declares about its system, so that the simulator can explain failures. Verdicts don't depend on it. */
@@ -24,4 +24,9 @@ export function valuesNamed(name: string, value: Value): Value[] {
   return Object.entries(value.values).flatMap(([key, one]) =>
     key === name ? [one] : valuesNamed(name, one),
   );
+}
+
+/** Reports whether a phrase is a note of `noteScales`, which starts a round of a test. */
+export function isScalesNote(phrase: Phrase | undefined): boolean {
+  return phrase?.id === 'world/scales' || phrase?.id === 'world/usual scales';
 }

@@ -291,6 +291,7 @@ describe('a node that is missing a value', () => {
     expect(run.explain(LOST, 'n3')).toContain(
       'n2 answered its last read at 2.0 ms, but wrote <v7> only at 3.0 ms.',
     );
+    expect(run.wait(600).explain(LOST, 'n3')).not.toContain('answered');
   });
 
   it('may have ignored it in a request or a reply', () => {

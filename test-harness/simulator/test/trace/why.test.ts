@@ -140,6 +140,17 @@ describe("the path from a failure's cause to the failure", () => {
     expect(whyPath(trace.events, []).map(({ node }) => node)).toEqual(['n2', undefined]);
   });
 
+  test('shows only the last round of a test that notes its sizes', () => {
+    const trace = new TraceWriter();
+    trace.at(1).add('crash', 'n4', 'crash');
+    trace.at(2).add('note', undefined, 'keys = 4096');
+    trace.at(3).message('n2', 'n1', 'fetch {}');
+    trace.at(900).violation(undefined, 'The job is not over.', {});
+    const phrase = { id: 'world/scales', values: {} };
+    const events = trace.events.map((one) => (one.kind === 'note' ? { ...one, phrase } : one));
+    expect(whyPath(events, []).map(({ kind }) => kind)).toEqual(['deliver', 'violation']);
+  });
+
   test('includes warnings if the test timed out', () => {
     const trace = new TraceWriter();
     const fetched = trace.at(1).message('n2', 'n1', 'fetch reply {}');

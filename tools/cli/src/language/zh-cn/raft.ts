@@ -74,6 +74,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '{node} 在索引 {index} 应用了 {command}，但这个条目属于索引 {place}，{other} 于 {since} ms 在该处应用过它。{cause}',
   'behind a snapshot':
     '{node} 的快照截止到索引 {last}，已经包含了这个条目。请跳过请求中的这类条目，并检查索引到日志位置的换算。',
+  'read back': '{node} 重启过，请检查它是否从磁盘完整、按顺序地读回了日志。',
   'old term': [
     '{node} 在任期 {inTerm} 应用了这个任期 {term} 的条目，但任期 {inTerm} 的条目从未被应用过。',
     '领导者只能靠统计副本数来提交自己任期的条目（图 8，§5.4.2）。',

@@ -1,4 +1,5 @@
 import { firstOfEach, idOf, newsOf, type Clue, type Found, type Story } from '../story.ts';
+import { isScalesNote } from '../../hints.ts';
 import { messageOf, type Work } from '../works.ts';
 
 /** How many steps we show for a timeout. */
@@ -36,7 +37,12 @@ export function* lastRound(story: Story, found: Found): Iterable<Clue> {
   // If an operation returned, the problem is a wrong answer rather than a missing one.
   const isWrong = [...found.values()].some(({ said }) => said.some((one) => idOf(one) === 'trace/returns'));
   if (isWrong || (violation.node !== undefined && found.size > 0)) return;
-  yield* latestCrashes(story).map((work) => ({ work }));
+  // A test with several rounds notes the sizes of each. Earlier rounds don't explain a timeout in this one.
+  const round = story.trace.findLast(({ phrase }) => isScalesNote(phrase))?.sequence ?? 0;
+  const isInRound = ({ opener }: Work): boolean => opener.sequence > round;
+  yield* latestCrashes(story)
+    .filter(isInRound)
+    .map((work) => ({ work }));
   const named = new Set(story.values.flatMap((value) => value.split(/[^\w-]+/)));
   const { areSeveral } = groups;
   const isDelivery = (work: Work): boolean => messageOf(work) !== undefined;
@@ -48,6 +54,7 @@ export function* lastRound(story: Story, found: Found): Iterable<Clue> {
   const sinceUs = end !== undefined && (start?.node ?? end.node) === undefined ? (start?.atUs ?? 0) : 0;
   const last = works.all
     .filter(({ node, opener }) => node !== undefined && opener.atUs >= sinceUs)
+    .filter(isInRound)
     .slice(-MAX_WORKS)
     .toReversed();
   const all = [isReplyToWaiter, isNews, isDelivery].flatMap((matches) => last.filter(matches));
