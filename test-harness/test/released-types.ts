@@ -1,4 +1,4 @@
-/** Types that suites outside of this repository import: the compiler sees that all are still exported. */
+/** The types that external suites import. The compiler checks that they are all still exported. */
 export type {
   BootContext as MainBootContext,
   BoundResult as MainBoundResult,

@@ -107,7 +107,7 @@ const RELEASED: Readonly<Record<string, readonly string[]>> = {
   world: ['UNHANDLED_GRACE_MS', 'copyPlain', 'copyValue', 'lastCopy', 'runSimulation'],
 };
 
-describe('suites find what was released', () => {
+describe('suites can still import the released names', () => {
   test.each(Object.entries(RELEASED))('@lockstep/test-harness/%s', async (subpath, names) => {
     const module: object = await import(
       subpath === '' ? '@lockstep/test-harness' : `@lockstep/test-harness/${subpath}`
@@ -115,7 +115,7 @@ describe('suites find what was released', () => {
     expect(Object.keys(module)).toEqual(expect.arrayContaining([...names]));
   });
 
-  test('and each subpath is a file of its own', () => {
+  test('and each subpath has its own file', () => {
     const files = readdirSync(new URL('../src', import.meta.url));
     for (const subpath of Object.keys(RELEASED)) expect(files).toContain(`${subpath || 'index'}.ts`);
   });

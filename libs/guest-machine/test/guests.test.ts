@@ -36,7 +36,7 @@ describe('the built-in guests', () => {
   });
 
   it.each(['compute', 'corners'] as const)(
-    '%s prints what an emulator once printed for its Linux build',
+    '%s prints the same output as its Linux build did in an emulator',
     (name) => {
       const expected = readFileSync(new URL(`expected/${name}.txt`, import.meta.url), 'utf8');
       expect(`${start(name).lines.join('\n')}\n`).toBe(expected);

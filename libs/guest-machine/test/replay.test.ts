@@ -30,7 +30,7 @@ function record(name: GuestName, seed: number): Driver {
 
 describe('a recording', () => {
   it.each(['echo', 'counter', 'kv', 'disk'] as const)(
-    'of the guest %s leads another machine to the same outputs, at the same counts, and to the same state',
+    'of the guest %s gives another machine the same outputs at the same counts, and the same state',
     (name) => {
       for (let seed = 1; seed <= 5; seed++) {
         const { machine, log, outputs } = record(name, seed);

@@ -7,8 +7,8 @@ import { ProcessClock } from '../src/clock.ts';
 import { Life } from '../src/life.ts';
 import { TimerHeap } from '../src/timer-heap.ts';
 
-describe('the heap of timers', () => {
-  it('gives out what was not cancelled, in the order of due time and making', () => {
+describe('the timer heap', () => {
+  it("returns the timers that weren't cancelled, by due time and then by creation order", () => {
     const timers = fc.array(fc.record({ dueMs: fc.nat({ max: 20 }), isCancelled: fc.boolean() }), {
       maxLength: 400,
     });
@@ -32,7 +32,7 @@ describe('the heap of timers', () => {
     );
   });
 
-  it('does not keep what was cancelled', () => {
+  it('drops cancelled timers', () => {
     const heap = new TimerHeap();
     for (let n = 0; n < 10_000; n++) {
       const timer = { dueMs: n, sequence: n, isCancelled: false };
@@ -49,7 +49,7 @@ describe('the clock of a process', () => {
   beforeEach(() => (clock = new ProcessClock(new Life())));
   afterEach(() => clock.stop());
 
-  it('runs timers in the order of their due times, even when it wakes up late', async () => {
+  it('runs timers in order of their due times, even if it wakes up late', async () => {
     const order: number[] = [];
     const delays = [37, 12, 22, 2, 27, 7, 32];
     const all = delays.map(
@@ -61,7 +61,7 @@ describe('the clock of a process', () => {
     expect(order).toEqual([2, 7, 12, 22, 27, 32, 37]);
   });
 
-  it('lets a process that has stood still hear what it was sent meanwhile before a late timer runs', async () => {
+  it('delivers the messages that arrived during a pause before it fires a late timer', async () => {
     const order: string[] = [];
     const server = createServer((socket) => socket.on('data', () => setImmediate(() => order.push('news'))));
     server.listen(0, '127.0.0.1');
@@ -78,18 +78,18 @@ describe('the clock of a process', () => {
     server.close();
   });
 
-  it('can wait for longer than the system can', async () => {
+  it("can wait longer than Node's timers allow", async () => {
     let hasRun = false;
     for (const ms of [2 ** 31, 1e15, Infinity]) clock.after(ms, () => (hasRun = true));
     await clock.sleep(20);
     expect(hasRun).toBe(false);
   });
 
-  it('takes a negative delay for none', async () => {
+  it('treats a negative delay as zero', async () => {
     await expect(clock.sleep(-5)).resolves.toBeUndefined();
   });
 
-  it('refuses what is no delay, or no function', () => {
+  it('rejects an invalid delay or callback', () => {
     expect(() => clock.after(NaN, () => undefined)).toThrow(TypeError);
     expect(() => clock.after(1, 'x' as unknown as () => void)).toThrow(TypeError);
   });

@@ -11,6 +11,6 @@ beforeAll(async () => {
 afterAll(() => program.remove());
 
 it.each(named(CONFORMANCE_CHECKS.filter(({ isAboutCrashes }) => isAboutCrashes)))(
-  'a process of the operating system keeps its promise: %s',
+  'a Host in its own process conforms: %s',
   (_name, check) => runIn(makeProcessWorld(check, program.path), check),
 );

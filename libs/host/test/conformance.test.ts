@@ -2,6 +2,6 @@ import { CONFORMANCE_CHECKS } from '@lockstep/test-harness/conformance';
 import { it } from 'vitest';
 import { makeInProcessWorld, named, runIn } from './support/worlds.ts';
 
-it.each(named(CONFORMANCE_CHECKS))('a real Host keeps its promise: %s', (_name, check) =>
+it.each(named(CONFORMANCE_CHECKS))('a real Host conforms: %s', (_name, check) =>
   runIn(makeInProcessWorld(check), check),
 );

@@ -29,7 +29,7 @@ describe('a child process', () => {
   const start = (settings: PlainSettings, received?: (news: PlainNews) => void) =>
     startChild({ program: program.path, settings, ...(received === undefined ? {} : { received }) });
 
-  it('is given its settings, and tells its parent in order', async () => {
+  it('receives its settings, and sends messages to its parent in order', async () => {
     const heard: unknown[] = [];
     const child = start({ words: WORDS }, (word) => heard.push(word));
     await until(() => heard.length === 2);
@@ -38,7 +38,7 @@ describe('a child process', () => {
     expect(await child.ended).toMatchObject({ status: null, signal: 'SIGKILL' });
   });
 
-  it('that fails ends with status 1, and its parent has the reason', async () => {
+  it('that fails exits with status 1, and its parent gets the reason', async () => {
     const ending = await start({ words: [], fails: true }).ended;
     expect(ending.status).toBe(1);
     expect(ending.output).toContain('this child fails');
@@ -58,13 +58,13 @@ describe('a child process', () => {
     await child.ended;
   });
 
-  it('whose program is not there ends with the reason', async () => {
+  it('whose program is missing exits with an explanation', async () => {
     const child = startChild({ program: join(program.path, 'none.mjs'), settings: {} });
     expect((await child.ended).output).toMatch(/Cannot find module/);
   });
 
   // oxlint-disable-next-line no-restricted-properties -- it looks a process up in /proc, which is Linux's alone
-  it.skipIf(!existsSync('/proc/self'))('ends when its parent is killed', async () => {
+  it.skipIf(!existsSync('/proc/self'))('exits when its parent is killed', async () => {
     // The parent is a separate process here. It starts the child, prints its pid, and is killed.
     const source = `
       const { fork } = require('node:child_process');

@@ -6,8 +6,8 @@ import { LogLines } from '../src/log-lines.ts';
 import { makeRandom } from '../src/random.ts';
 import { LogSink } from './support/nodes.ts';
 
-describe('the randomness of a node', () => {
-  it('is the same for the same seed, and else is not', () => {
+describe("a node's random numbers", () => {
+  it('repeat only for the same seed', () => {
     const draw = (seed?: string): number[] => {
       const random = makeRandom(seed);
       return Array.from({ length: 40 }, () => random.uniform());
@@ -17,7 +17,7 @@ describe('the randomness of a node', () => {
     expect(draw()).not.toEqual(draw());
   });
 
-  it('lies within its bounds, both included, however far they are apart', () => {
+  it('stay within their inclusive bounds, however far apart those are', () => {
     const random = makeRandom('bounds');
     fc.assert(
       fc.property(fc.maxSafeInteger(), fc.nat(), (lo, width) => {
@@ -30,7 +30,7 @@ describe('the randomness of a node', () => {
     expect(random.integer(0, Number.MAX_SAFE_INTEGER)).toBeGreaterThan(0);
   });
 
-  it('is spread evenly', () => {
+  it('are evenly distributed', () => {
     const random = makeRandom('even');
     const counts = Array.from({ length: 10 }, () => 0);
     for (let n = 0; n < 20_000; n++) counts[random.integer(0, 9)] = (counts[random.integer(0, 9)] ?? 0) + 1;
@@ -52,8 +52,8 @@ describe('the randomness of a node', () => {
   });
 });
 
-describe('the log of a node', () => {
-  it('is a JSON object a line, with node, scope, level and both times', () => {
+describe("a node's log", () => {
+  it('has one JSON object per line, with the node, scope, level and both times', () => {
     const sink = new LogSink();
     const life = new Life();
     const log = new LogLines(sink, 'n1', () => 12.34567);
@@ -75,7 +75,7 @@ describe('the log of a node', () => {
     ]);
   });
 
-  it('takes anything, and never throws', () => {
+  it('accepts any value, and never throws', () => {
     const sink = new LogSink();
     const log = new LogLines(sink, 'n1', () => 0).scope('', new Life());
     const cyclic: Record<string, unknown> = {};
@@ -112,7 +112,7 @@ describe('the log of a node', () => {
     expect(sink.lines.at(-1)).toMatchObject({ message: '(too long)' });
   });
 
-  it('drops lines rather than piling them up for a reader that does not read, and says how many', () => {
+  it('drops lines instead of buffering them for a stalled reader, and reports how many', () => {
     let readMore = (): void => undefined;
     const written: string[] = [];
     const slow = new Writable({
@@ -133,7 +133,7 @@ describe('the log of a node', () => {
     });
   });
 
-  it('survives a writable that fails', async () => {
+  it('survives a stream that fails', async () => {
     const broken = new Writable({ write: (_chunk, _encoding, done) => done(new Error('no reader')) });
     const log = new LogLines(broken, 'n1', () => 0).scope('', new Life());
     log.info('one');

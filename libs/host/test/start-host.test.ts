@@ -19,7 +19,7 @@ beforeEach(async () => {
 afterEach(() => nodes.close());
 
 describe('starting a host', () => {
-  it('lets the system choose a port, and says which', async () => {
+  it('lets the system choose a port, and reports it', async () => {
     const running = await startHost({ ...nodes.options('n1'), address: { host: '127.0.0.1', port: 0 } });
     expect(running.address).toEqual({ host: '127.0.0.1', port: expect.any(Number) });
     expect(running.address).not.toMatchObject({ port: 0 });
@@ -28,14 +28,14 @@ describe('starting a host', () => {
     await running.close();
   });
 
-  it('listens at all addresses when asked to, and still reaches itself', async () => {
+  it('listens on all addresses if asked to, and can still call itself', async () => {
     const running = await startHost({ ...nodes.options('n1'), address: { host: '0.0.0.0', port: 0 } });
     running.host.serve({ hold: () => 'held' });
     expect(await running.host.peer<Service>('n1').hold(undefined, LONG)).toBe('held');
     await running.close();
   });
 
-  it('fails with what to do when the port is taken, and leaves the directory free', async () => {
+  it('fails with advice if the port is taken, and releases the directory', async () => {
     await nodes.start('n1');
     const taken = { ...nodes.options('n2'), address: nodes.address('n1') };
     const { host, port } = nodes.address('n1');
@@ -45,7 +45,7 @@ describe('starting a host', () => {
     await expect(nodes.start('n2')).resolves.toBeDefined();
   });
 
-  it('fails when the directory is in use, until it no longer is', async () => {
+  it('fails as long as the directory is in use', async () => {
     const first = await nodes.start('n1');
     const second = { ...nodes.options('n1'), address: { host: '127.0.0.1', port: 0 } };
     await expect(startHost(second)).rejects.toThrow(DiskError);
@@ -53,7 +53,7 @@ describe('starting a host', () => {
     await (await startHost(second)).close();
   });
 
-  it('refuses options that make no sense, before it does anything', async () => {
+  it('rejects invalid options before it does anything', async () => {
     const good = nodes.options('n1');
     const wrong = [
       [{ ...good, id: '' }, 'id must be a name of 1 to 100 characters, not ""'],
@@ -87,7 +87,7 @@ describe('a host that was closed', () => {
     rmSync(join(nodes.directory, 'n1'), { recursive: true });
   });
 
-  it('is inert: nothing that it was asked for ever happens, and no promise of it ever settles', async () => {
+  it('does nothing more, and none of its promises settle', async () => {
     const [one, two] = [await nodes.start('n1'), await nodes.start('n2')];
     const happened: string[] = [];
     const note = (what: string) => (): void => void happened.push(what);
@@ -119,7 +119,7 @@ describe('a host that was closed', () => {
     expect(nodes.log.messages).not.toContain('late line');
   });
 
-  it('drops the answers of its handlers', async () => {
+  it("drops its handlers' replies", async () => {
     const [one, two] = [await nodes.start('n1'), await nodes.start('n2')];
     let answer: (text: string) => void = () => undefined;
     two.host.serve({ hold: () => new Promise((resolve) => (answer = resolve)) });
@@ -133,13 +133,13 @@ describe('a host that was closed', () => {
 });
 
 describe('a host', () => {
-  it('is frozen, so that the layers of a node cannot change it for each other', async () => {
+  it("is frozen, so that one layer of a node can't change it for another", async () => {
     const { host } = await nodes.start('n1');
     for (const part of [host, host.clock, host.random, host.disk, host.log, host.scope('a')])
       expect(Object.isFrozen(part)).toBe(true);
   });
 
-  it('says what fell off the end of its disk at a crash', async () => {
+  it('reports the torn tail that it dropped after a crash', async () => {
     const running = await nodes.start('n1');
     await running.host.disk.write({ a: 1 });
     await running.close();
@@ -149,7 +149,7 @@ describe('a host', () => {
     expect(nodes.log.messages).toContain('dropped 9 bytes of unfinished writes after a crash');
   });
 
-  it('refuses batches that are no plain objects', async () => {
+  it("rejects batches that aren't plain objects", async () => {
     const { host } = await nodes.start('n1');
     for (const batch of [null, 5, [], new Map(), new (class Batch {})()]) {
       expect(() => host.disk.write(batch as Record<string, unknown>)).toThrow(

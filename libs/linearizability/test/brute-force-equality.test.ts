@@ -99,16 +99,16 @@ const UNIQUE = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i', 'j', 'k', 'l', 'm',
 /** These values share prefixes and suffixes, so some strings can be split in two ways. */
 const OVERLAPPING = ['a', 'ab', 'abc', 'b', 'bc', 'c', 'cd', 'd', 'xa', 'xab', 'xy', 'z'];
 
-describe('the verdict is that of brute force', () => {
+describe('the verdict matches brute force', () => {
   test('kv, values mostly unique', () => {
     const tally = compare(kv, histories(kv, kvActions(UNIQUE, false), kvOutputs));
     expect(tally).toMatchObject({ ...both(0.1), fast: atLeast(0.6), orders: atLeast(0.2) });
   });
-  test('kv, values that begin and end each other', () => {
+  test('kv, values that are prefixes and suffixes of each other', () => {
     const tally = compare(kv, histories(kv, kvActions(OVERLAPPING, false), kvOutputs));
     expect(tally).toMatchObject({ ...both(0.1), fast: atLeast(0.4) });
   });
-  test('kv, values that repeat and run together', () => {
+  test('kv, values that repeat and can be split in several ways', () => {
     const tally = compare(kv, histories(kv, kvActions(['a', 'b', 'ab', ''], false), kvOutputs));
     expect(tally).toMatchObject(both(0.1));
   });

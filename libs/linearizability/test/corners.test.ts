@@ -77,7 +77,7 @@ describe('times', () => {
     expect(verdict(kv, [put(1, 'a', 5, 5), get(2, '', 5, 5), get(3, 'a', 5, 5)])).toBe('linearizable');
     expect(verdict(kv, [put(1, 'a', 5, 5), get(2, '', 6, 6)])).toBe('violated');
   });
-  test('only the order of times matters: negative and fractional ones will do', () => {
+  test('only the order of times matters, so they may be negative or fractional', () => {
     expect(verdict(kv, [put(1, 'a', -9.5, -9.25), get(2, 'a', -9, 1e300)])).toBe('linearizable');
   });
   test('a client may have several operations open', () => {
@@ -86,7 +86,7 @@ describe('times', () => {
 });
 
 describe('pending writes', () => {
-  test('applied never', () => {
+  test('never applied', () => {
     expect(verdict(kv, [put(1, 'a', 0), get(2, '', 10, 11), get(2, '', 12, 13)])).toBe('linearizable');
   });
   test('applied at once', () => {
@@ -96,7 +96,7 @@ describe('pending writes', () => {
     const history = [put(1, 'a', 0), put(2, 'b', 10, 11), get(2, 'b', 12, 13), get(3, 'a', 14, 15)];
     expect(verdict(kv, history)).toBe('linearizable');
   });
-  test('applied after everything, which nobody sees', () => {
+  test('applied after everything else, and never seen', () => {
     expect(verdict(kv, [append(1, 'a', 0), put(2, 'b', 1, 2), get(2, 'b', 3, 4)])).toBe('linearizable');
   });
   test('not before its call', () => {
@@ -118,7 +118,7 @@ describe('pending writes', () => {
     );
     expect(verdict(kv, [put(1, 'a', 0, 1), cas(2, 'c', 'b', true, 2), get(3, 'b', 3, 4)])).toBe('violated');
   });
-  test('pending reads say nothing', () => {
+  test('pending reads constrain nothing', () => {
     const pending: KvOperation = { client: 3, call: 0, input: { op: 'get', key: 'x' } };
     expect(verdict(kv, [pending, put(1, 'a', 1, 2), get(2, 'a', 3, 4)])).toBe('linearizable');
   });
@@ -146,7 +146,7 @@ describe('values', () => {
   test('the empty string, put', () => {
     expect(verdict(kv, [put(1, 'a', 0, 1), put(1, '', 2, 3), get(2, '', 4, 5)])).toBe('linearizable');
   });
-  test('a completed write that nobody sees needs its place, too', () => {
+  test('a completed write needs a place in the order, even if nobody sees it', () => {
     const history = [put(1, 'a', 0, 1), put(2, 'b', 3, 4), get(3, 'a', 2, 5), get(3, 'a', 6, 7)];
     expect(verdict(kv, history)).toBe('violated');
     expect(verdict(kv, history.slice(0, 3))).toBe('linearizable');
@@ -159,12 +159,12 @@ describe('values', () => {
   test('an append that is lost', () => {
     expect(verdict(kv, [append(1, 'a', 0, 1), append(2, 'b', 2, 3), get(3, 'b', 4, 5)])).toBe('violated');
   });
-  test('a value that begins another is not taken for it', () => {
+  test("a value isn't mistaken for another that it is a prefix of", () => {
     const writes = [put(1, 'x', 0, 1), append(1, 'a', 2, 3), append(2, 'abz', 2, 3)];
     expect(verdict(kv, [...writes, get(3, 'xa', 2, 3), get(4, 'xabza', 4, 5)])).toBe('violated');
     expect(verdict(kv, [...writes, get(3, 'xabz', 2, 3), get(4, 'xabza', 4, 5)])).toBe('linearizable');
   });
-  test('a cas that failed though the value was there all the time', () => {
+  test('a cas that failed although the expected value was there the whole time', () => {
     expect(verdict(kv, [put(1, 'a', 0, 1), cas(2, 'a', 'b', false, 2, 3)])).toBe('violated');
     expect(verdict(kv, [put(1, 'a', 0, 2), cas(2, 'a', 'b', false, 2, 3)])).toBe('linearizable');
   });
@@ -185,7 +185,7 @@ describe('values', () => {
 });
 
 describe('other models', () => {
-  test('a versioned put that was refused, though its version was there', () => {
+  test('a versioned put that was rejected although its version was current', () => {
     const made = {
       client: 1,
       call: 0,
@@ -231,7 +231,7 @@ describe('other models', () => {
     expect(verdict(lease, [acquire(1, 0, 1), acquire(2, 2, null)])).toBe('linearizable');
     expect(verdict(lease, [acquire(1, 0, 1), acquire(2, 2, 1)])).toBe('violated');
   });
-  test('a queue that is said to be empty while values pass the baton', () => {
+  test('a queue that reports being empty although it always holds some value', () => {
     const enqueue = (value: number, call: number, ret: number) =>
       ({ client: 1, call, ret, input: { op: 'enqueue', key: '', value } }) as const;
     const dequeue = (output: { value: number } | 'empty', call: number, ret: number) =>
@@ -250,10 +250,10 @@ describe('other models', () => {
 describe('limits', () => {
   const busy = Array.from({ length: 8 }, (_, index) => append(index, 'a'.repeat(index + 1), 0, 9));
   const impossible = [...busy, get(9, 'b', 0, 9)];
-  test('without one, the check decides', () => {
+  test('without a limit, the check reaches a verdict', () => {
     expect(check(kv, impossible, { fastPaths: false })).toMatchObject({ verdict: 'violated' });
   });
-  test('beyond one, the verdict is unknown and says which', () => {
+  test('past a limit, the verdict is unknown and names the limit', () => {
     const unknown = (reached: string): object => ({ verdict: 'unknown', reached });
     expect(check(kv, impossible, { fastPaths: false, limit: { steps: 100 } })).toMatchObject(
       unknown('steps'),
@@ -265,7 +265,7 @@ describe('limits', () => {
     const limit = { now: () => (now += 1), deadline: 0 };
     expect(check(kv, impossible, { fastPaths: false, limit })).toMatchObject(unknown('time'));
   });
-  test('times that are none are refused', () => {
+  test('invalid times are rejected', () => {
     expect(() => check(kv, [put(1, 'a', 2, 1)])).toThrow('Operation 0: `ret` is earlier than `call`');
     expect(() => check(kv, [put(1, 'a', Number.NaN, 1)])).toThrow('`call` must be a finite number');
   });

@@ -140,7 +140,7 @@ describe('in words', () => {
         'no other operation can explain this.',
     });
   });
-  test('when each operation ran, where a clock tells, and in the end what time they all lie in', () => {
+  test('the time of each operation if there is a clock, followed by the overall range', () => {
     const history = [put(2, 'a', 0, 1), put(1, 'b', 2, 3), get(3, 'a', 5, 5)];
     expect(explain(kv, history, { msAt: (moment) => moment * 100.25 })?.sentence).toBe(
       'get(x) = "a" by client 3 (at 501.3 ms), but put(x, "b") by client 1 (200.5 to 300.8 ms) had returned before ' +
@@ -149,12 +149,12 @@ describe('in words', () => {
         'no other operation can explain this. This all happened between 0.0 and 501.3 ms.',
     );
   });
-  test('a value from nowhere', () => {
+  test('a value that was never written', () => {
     expect(explain(kv, [put(2, 'a', 0, 1), get(3, 'c', 5, 6)])?.sentence).toBe(
       'get(x) = "c" by client 3: no ordering of the operations in this history can produce this result.',
     );
   });
-  test('a value that others would have led to, had they begun in time', () => {
+  test('a value that other writes would have produced if they had started in time', () => {
     const cas = { client: 0, call: 0, input: { op: 'cas', key: 'x', from: 'aa', to: 'b' } } as const;
     const append = { client: 4, call: 3, input: { op: 'append', key: 'x', value: 'a' } } as const;
     expect(explain(kv, [cas, put(2, 'a', 0, 1), get(3, 'b', 1, 2), append])?.sentence).toBe(
@@ -167,11 +167,11 @@ describe('in words', () => {
     const early = { client: 2, call: 2, ret: 3, input: { op: 'get', key: 'y' }, output: 'z' } as const;
     expect(explain(kv, [...late, early])).toMatchObject({ partition: 'y', failing: 2 });
   });
-  test('a history that is in order has no explanation', () => {
+  test('a linearizable history has no explanation', () => {
     expect(check(kv, [put(1, 'a', 0, 1)]).verdict).toBe('linearizable');
     expect(explain(kv, [put(1, 'a', 0, 1)])).toBeUndefined();
   });
-  test('where the longest prefix ends, and what was going on there', () => {
+  test('where the longest prefix ends, and which operations were running there', () => {
     const history = [
       put(2, 'a', 0, 1),
       put(1, 'b', 2, 3),
@@ -192,7 +192,7 @@ describe('in words', () => {
         'Concurrent writes: put(x, "c") by client 5.',
     });
   });
-  test('a bound on the steps is owned up to', () => {
+  test('reports that it hit the step limit', () => {
     const history = [put(1, 'a', 0, 1), put(2, 'b', 2, 3), get(3, 'a', 4, 5), get(3, 'a', 6, 7)];
     const quickOnTheWhole: typeof kv = {
       ...kv,

@@ -14,14 +14,14 @@ function verdictOf(model: string, text: string, piece = 7): string {
   return check(formatOf(model).model, reader.end()).verdict;
 }
 
-test('an integer that JSON would round is refused', () => {
+test('an integer that JSON would round is rejected', () => {
   const line = '{"client":1,"op":"write","arg":1789012345678901248,"call":0,"ret":1}';
   expect(() => verdictOf('register', line)).toThrow(
     'Line 1: 1789012345678901248 is too large to be represented exactly',
   );
 });
 
-test('a queue that grows too large for the limit is given up, and not the memory', () => {
+test('the check gives up on a queue that outgrows the limit, instead of running out of memory', () => {
   const format = formatOf('queue');
   const reader = new HistoryReader(format);
   for (let i = 0; i < 2_000; i++) {
@@ -32,7 +32,7 @@ test('a queue that grows too large for the limit is given up, and not the memory
   expect(verdict).toBe('unknown');
 });
 
-describe('times of more digits than a number holds', () => {
+describe('times with more digits than a number can hold', () => {
   const history = (ends: readonly [string, string]): string =>
     `{"client":1,"key":"k","op":"put","arg":"a","call":${ends[0]}01,"ret":${ends[0]}02}
      {"client":2,"key":"k","op":"get","out":"","call":${ends[1]}03,"ret":${ends[1]}04}`;
@@ -45,21 +45,21 @@ describe('times of more digits than a number holds', () => {
       expect(reader.end().map(({ call }) => reader.timeOf(call))).toEqual([`${start}01`, `${start}03`]);
     },
   );
-  test('are refused where they are too far from the first one', () => {
+  test('are rejected if they are too far from the first one', () => {
     expect(() => verdictOf('kv', history(['0.', '17662464001234567']))).toThrow(
       "Line 2: `call` 1766246400123456703 is too far from the first line's `call` to be represented exactly.",
     );
   });
 });
 
-describe('what a history does not need', () => {
+describe('an unknown field', () => {
   const put = '{"client":1,"key":"k","op":"put","arg":"a","call":0,"ret":1,"note":"slow","time":1766246400}';
-  test('is skipped and named once', () => {
+  test('is skipped and reported once', () => {
     const reader = new HistoryReader(formatOf('kv'));
     reader.push(`${put}\n${put}\n`);
     expect([reader.end().length, reader.skippedFields]).toEqual([2, ['note', 'time']]);
   });
-  test('may be a `ret` under another name where no operation has one', () => {
+  test('may be another name for `ret` if no operation has one', () => {
     expect(() => verdictOf('kv', put.replace('"ret"', '"end"'))).toThrow(
       'Line 1: unknown field "end", perhaps a misspelled `ret`, which no line has.',
     );
@@ -169,7 +169,7 @@ describe('a history in a file', () => {
     expect(verdictOf(model, withIt(',"out":false'))).toBe('linearizable');
     expect(verdictOf(model, withIt(''))).toBe('violated');
   });
-  test('counts operations by their places in the file, failed ones too', () => {
+  test('numbers operations by their position in the file, including failed ones', () => {
     const reader = new HistoryReader(formatOf('counter'));
     for (const out of [false, null, false, false, null])
       reader.push(`{"client":1,"op":"add","arg":1,"out":${out},"call":0,"ret":1}\n`);
@@ -177,7 +177,7 @@ describe('a history in a file', () => {
   });
 });
 
-describe('a malformed line is named with its reason', () => {
+describe('a malformed line is reported with the reason', () => {
   const good = '{"client":1,"key":"k","op":"get","out":"","call":0,"ret":1}';
   test.each([
     ['{"client":1,', 'not a JSON object'],
@@ -232,12 +232,12 @@ describe('a malformed line is named with its reason', () => {
       reader.end();
     }).toThrow(`Line 3: ${reason}.`);
   });
-  test('the letters of an operation may be large', () => {
+  test("an operation's name may be in upper case", () => {
     const reader = new HistoryReader(formatOf('kv'));
     reader.push(good.replace('"get"', '"GET "'));
     expect(reader.end()).toHaveLength(1);
   });
-  test('the last line need not end', () => {
+  test("the last line doesn't need a newline", () => {
     const reader = new HistoryReader(formatOf('kv'));
     reader.push(`${good}\n{"client":1`);
     expect(() => reader.end()).toThrow('Line 2: not a JSON object.');

@@ -55,7 +55,7 @@ function compare<State, Input, Output>(
   return compared;
 }
 
-describe('longer histories: all ways give the same verdict', () => {
+describe('longer histories: all strategies give the same verdict', () => {
   const tokens = Array.from({ length: 60 }, (_, n) => `${n.toString(36)};`);
   const numbers = Array.from({ length: 60 }, (_, n) => n);
   test('kv', () => {

@@ -63,7 +63,7 @@ describe('fewer versions than there were writes', () => {
   });
 });
 
-test('versions of two keys that were never there at once are a skew', () => {
+test('versions of two keys that never coexisted are a skew', () => {
   const write = (key: string, version: number, call: number): Stored => ({
     client: 'c1',
     call,
@@ -97,7 +97,7 @@ describe('more versions than there were writes', () => {
     );
   });
 
-  test('are seen by the answer to a write, too, and the last writes are named', () => {
+  test("are also detected in a write's response, and the last writes are listed", () => {
     const writes = [0, 1, 2, 3].map((i) => put(`${i}`, i * 2, i * 2 + 1));
     const last: Stored = { ...put('4', 8, 9), output: 7 };
     const sentence = findSurplus(store, [...writes, last]);
@@ -107,14 +107,14 @@ describe('more versions than there were writes', () => {
     expect(sentence).toContain('The last 3 writes are put(k, "2") by client c1,');
   });
 
-  test('are counted when they were seen: writes that were called later are no excuse', () => {
+  test("are counted when they are seen, so later writes don't explain them", () => {
     const history = [put('a', 0, 1), get('a', 2, 2, 3), put('b', 4, 5)];
     expect(findSurplus(store, history)).toContain(
       'only 1 write to it had started by then: it took effect twice. The write is put(k, "a") by client c1.',
     );
   });
 
-  test('are more than writes that were not refused', () => {
+  test("are compared with only the writes that weren't rejected", () => {
     const refused: Stored = {
       client: 'c3',
       call: 1,
@@ -128,15 +128,15 @@ describe('more versions than there were writes', () => {
     );
   });
 
-  test('are not found where each version may have a write of its own', () => {
+  test("aren't reported if each version could have its own write", () => {
     expect(findSurplus(store, [put('a', 0, 1), put('b', 2), get('b', 2, 2, 3)])).toBeUndefined();
   });
 
-  test('are not spoken of where nobody had written: nothing took effect twice', () => {
+  test("aren't reported if there were no writes, since nothing took effect twice", () => {
     expect(findSurplus(store, [get('a', 1, 0, 1)])).toBeUndefined();
   });
 
-  test('are those of each key where transactions write several, each once', () => {
+  test('are counted per key if transactions write several keys', () => {
     type Some = Operation<TransactionsInput, TransactionsOutput>;
     const write: Some = {
       client: 'c1',

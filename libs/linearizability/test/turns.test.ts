@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { check, counter, explain } from '../src/index.ts';
 import { easyAt, endless, odd } from './endless.ts';
 
-describe('no partition keeps another one waiting', () => {
-  test('a violation is found behind a search that would not end', () => {
+describe('no partition blocks another', () => {
+  test("a violation is found even if an earlier partition's search would never end", () => {
     const history = [...endless, odd, ...easyAt(2)];
     expect(check(counter, history)).toMatchObject({ verdict: 'violated', partition: 'easy' });
     expect(explain(counter, history)).toMatchObject({ partition: 'easy', failing: 43, isEarliest: true });

@@ -20,7 +20,10 @@ const BROWSERS = {
 
 export type BrowserName = keyof typeof BROWSERS;
 
-/** The browser that its variable names, or the first on the PATH; `undefined` when there is none. */
+/**
+ * Returns the browser that its environment variable names, or the first one on the PATH, or `undefined` if there is
+ * none.
+ */
 function findBrowser(browser: BrowserName): string | undefined {
   const { variable, names } = BROWSERS[browser];
   const { [variable]: own, PATH = '' } = process.env;

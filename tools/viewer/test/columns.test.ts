@@ -34,7 +34,7 @@ const change = fc.oneof(
   fc.tuple(fc.nat(), fc.nat(), fc.string(), fc.string(), fc.option(fc.string()), fc.string()),
 ) as fc.Arbitrary<StateChange>;
 
-test('a run is the same when it has been packed and unpacked', () => {
+test('a run is unchanged after being packed and unpacked', () => {
   fc.assert(
     fc.property(fc.array(event), fc.array(change), (trace, states) => {
       const run = { ...EMPTY, trace, states };

@@ -29,7 +29,7 @@ const errors: unknown[] = [];
 
 afterEach(() => expect(errors.splice(0)).toEqual([]));
 
-/** Opens a page as its file is opened by those who got it. */
+/** Opens a page from its file, as a student would. */
 async function open(file = FILE): Promise<Page> {
   const page = await (browser as Browser).newPage();
   page.on('pageerror', (error) => errors.push(error));
@@ -56,7 +56,7 @@ test('a page is one small file that loads nothing', async () => {
 
 // oxlint-disable-next-line no-restricted-properties -- the browser is optional; the title says when it is missing
 describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
-  test('begins at the violation, and shows what every node holds there', async () => {
+  test("starts at the violation, and shows each node's state there", async () => {
     const page = await open();
     expect(await textOf(page, 'header')).toContain('state machine safety on n5');
     const held = await heldBy(page, 'n5');
@@ -64,7 +64,7 @@ describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
     expect(held).toMatch(/2\s+committed "overwrites" \(term 2\)/);
   });
 
-  test('goes to each step of the way that led there', async () => {
+  test('jumps to each step that led to the failure', async () => {
     const page = await open();
     await click(page, 'commits index 2, an entry from term 1', '//li');
     expect(await heldBy(page, 'n2')).toMatch(/commitIndex\s+2 \(was 0\)/);
@@ -72,7 +72,7 @@ describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
     expect(await heldBy(page, 'n2')).toMatch(/commitIndex\s+0/);
   });
 
-  test('is moved by keys alone, on all nodes or on one', async () => {
+  test('can be navigated by keyboard, across all nodes or on one', async () => {
     const page = await open();
     await page.keyboard.press('Home');
     expect(await moment(page)).toContain('boot');
@@ -83,14 +83,14 @@ describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
     expect(node).toBe(view.trace[1]?.node);
   });
 
-  test('is moved by keys when a checkbox was the last thing clicked', async () => {
+  test('can be navigated by keyboard after a checkbox was clicked', async () => {
     const page = await open();
     await page.click('[type=checkbox]');
     await page.keyboard.press('Home');
     expect(await moment(page)).toContain('boot');
   });
 
-  test('shows what users have named as text', async () => {
+  test('escapes names that users chose', async () => {
     const implementation = '<img src=x onerror="document.title=1"></script><b>bold</b>';
     const file = join(folder, 'hostile.html');
     writeFileSync(file, await renderRunPage({ ...view, implementation }));

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 const labs = await discoverLabs();
-/** References of layers below, each built once. */
+/** The references of the lower layers, each built once. */
 const below = new Map<string, Promise<Bundle>>();
 
 async function build(id: string, patch?: string): Promise<Bundle> {
@@ -22,7 +22,7 @@ function reference(id: string): Promise<Bundle> {
   return known;
 }
 
-/** The paths to the failures that a bug of a catalogue comes to with these seeds. */
+/** Returns the paths to the failures that a catalogue bug causes with these seeds. */
 async function pathsOf(
   id: string,
   bug: string,
@@ -53,8 +53,8 @@ async function pathsOf(
 }
 
 /**
- * The words that a path must have, line by line: the cause that the bug's description names, and what it comes to. A
- * line begins with who did it, after who sent the message that set it off.
+ * The words that each line of a path must contain. They cover the cause from the bug's description, and its effect. A
+ * line starts with the sender of the triggering message, followed by the node that acted.
  */
 const BUGS: readonly (readonly [lab: string, bug: string, says: RegExp])[] = [
   [

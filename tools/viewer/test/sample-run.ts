@@ -3,7 +3,7 @@ import { whyPath } from '@lockstep/test-harness/trace';
 import { join } from 'node:path';
 import { viewOf, type RunView } from '../src/index.ts';
 
-/** A run in which a leader commits an entry of an earlier term, which another one then replaces. */
+/** A run in which a leader commits an entry from an earlier term, and another leader then overwrites it. */
 const TEST = 'raft/E/figure-8-exact';
 const BUG = 'figure-8-commit';
 

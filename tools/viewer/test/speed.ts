@@ -1,6 +1,6 @@
 /**
- * `nx run viewer:speed`: how long the page of a run of 100,000 events takes to show another moment or stretch:
- * from the key or the click to the painted picture. Needs Chromium, and a machine that does nothing else.
+ * `nx run viewer:speed` measures how quickly the page responds for a run of 100,000 events. It times each key press
+ * or click until the next frame is painted. It needs Chromium and an idle machine.
  */
 import type { StateChange } from '@lockstep/test-harness/trace';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -16,7 +16,7 @@ const EVENTS = 100_000;
 const TIMES = 60;
 const SIZE = { width: 1400, height: 900 };
 
-/** Runs in the page: notes for each input how long it took until its frame was painted. */
+/** Runs in the page, and records how long each input took to be painted. */
 const STOPWATCH = `
   globalThis.taken = [];
   for (const kind of ['keydown', 'pointerdown']) {
@@ -35,7 +35,7 @@ const ACTIONS: readonly (readonly [title: string, limitMs: number, act: Action])
   ['cursor to the next step, zoomed in', 50, (page) => page.keyboard.press('ArrowRight')],
 ];
 
-/** The run again and again, one after the other, until there are so many events. */
+/** Repeats the run until it has this many events. */
 function prolonged(view: RunView): RunView {
   const { sequence: length = 1, atUs: durationUs = 1 } = view.trace.at(-1) ?? {};
   const rounds = Array.from({ length: Math.ceil(EVENTS / view.trace.length) }, (_, round) => round);

@@ -13,7 +13,7 @@ const folder = mkdtempSync(join(tmpdir(), 'lockstep-what-if-'));
 let browser: Browser | undefined;
 let server: ChildProcess | undefined;
 
-/** Starts a command of ours, which sees no browser to open. */
+/** Starts a Lockstep command in an environment with no browser to open. */
 function lockstep(...args: readonly string[]): ChildProcess {
   const binary = join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs');
   return spawn(process.execPath, [binary, ...args], { cwd: folder, env: { CI: '1', HOME: folder } });
@@ -47,7 +47,7 @@ afterAll(async () => {
 
 // oxlint-disable-next-line no-restricted-properties -- the browser is optional; the title says when it is missing
 describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
-  test('a run that passes fails with one choice made otherwise, and is kept as a failure', async () => {
+  test('a passing run fails after one choice is changed, and can be saved as a failure', async () => {
     server = lockstep('view', 'raft/C/figure-8', '--impl', IMPLEMENTATION, '--serve');
     const address = await outputOf(server, /http:\S+(?=\n)/);
     const page = await (browser as Browser).newPage();

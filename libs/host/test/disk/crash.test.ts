@@ -85,7 +85,7 @@ async function writeUntil(
 }
 
 describe('a disk whose machine loses power', () => {
-  it('keeps every confirmed batch, and of the others a prefix, each whole, over crashes at any step', async () => {
+  it('keeps every confirmed batch and a prefix of the others, each one whole, after a crash at any step', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.array(fc.record({ plan: writes, crashAt: fc.integer({ min: 1, max: 60 }), seed: fc.nat() }), {
@@ -118,7 +118,7 @@ describe('a disk whose machine loses power', () => {
     );
   });
 
-  it('does not act upon what a killed process had written but not made durable', async () => {
+  it("doesn't rely on data that a killed process wrote but never synced", async () => {
     const files = new MemoryFiles();
     const crashed = files.crashAt(8);
     const storage = await Storage.open(files, 'n1', OPTIONS);

@@ -47,7 +47,7 @@ describe('a large value', () => {
     expect(await read('a')).toEqual(LARGE);
   });
 
-  it('stays when it is read while the log does not refer to it yet', async () => {
+  it('survives being read before the log refers to it', async () => {
     let isWritten = false;
     const written = write({ a: LARGE }).then(() => (isWritten = true));
     while (!isWritten) {
@@ -59,7 +59,7 @@ describe('a large value', () => {
     expect(await read('a')).toEqual(LARGE);
   });
 
-  it('comes back after a restart, counts what it takes, and leaves the log small', async () => {
+  it('survives a restart, counts toward the disk usage, and keeps the log small', async () => {
     await write({ a: LARGE, small: encode(1) });
     const bytes = storage.contents.bytesOf('s');
     expect(bytes).toBe(encode('a').length + LARGE.length + encode('small').length + encode(1).length);
@@ -70,7 +70,7 @@ describe('a large value', () => {
     expect(statSync(join(directory, 'disk.log')).size).toBeLessThan(1_000);
   });
 
-  it('takes its file with it when it is overwritten or deleted, unless the file holds another one', async () => {
+  it('has its file removed when it is overwritten or deleted, unless the file holds another value', async () => {
     await write({ a: LARGE, b: OTHER });
     await write({ a: undefined });
     expect(await read('b')).toEqual(OTHER);
@@ -82,7 +82,7 @@ describe('a large value', () => {
     expect(await read('b')).toEqual(encode('small now'));
   });
 
-  it('stays when it is deleted and another one is written in the same step', async () => {
+  it('survives if it is deleted and another one is written in the same step', async () => {
     await Promise.all([write({ a: LARGE }), write({ a: undefined }), write({ b: OTHER })]);
     expect(await read('b')).toEqual(OTHER);
     await reopen();
@@ -90,7 +90,7 @@ describe('a large value', () => {
     expect(await read('a')).toBeUndefined();
   });
 
-  it('can be read to its end though it is overwritten meanwhile', async () => {
+  it('can be read to the end even if it is overwritten during the read', async () => {
     await write({ a: LARGE });
     const reads = Array.from({ length: 20 }, () => read('a'));
     await write({ a: OTHER });
@@ -98,7 +98,7 @@ describe('a large value', () => {
     expect(await read('a')).toEqual(OTHER);
   });
 
-  it('does not come back by a file that a crash has left without a record', async () => {
+  it("isn't restored from a file that a crash left without a log record", async () => {
     await storage.close();
     writeFileSync(join(directory, 'values-17'), LARGE);
     storage = await open();
@@ -107,7 +107,7 @@ describe('a large value', () => {
     expect(valueFiles()).toEqual(['values-18']);
   });
 
-  it.each(['shortened', 'removed'])('whose file was %s is found out at the start', async (how) => {
+  it.each(['shortened', 'removed'])('whose file was %s is detected at startup', async (how) => {
     await write({ a: LARGE });
     await storage.close();
     const path = join(directory, 'values-0');
@@ -118,7 +118,7 @@ describe('a large value', () => {
     storage = await open();
   });
 
-  it('that is missing at the start leaves no file open', async () => {
+  it('that is missing at startup leaves no file open', async () => {
     await write({ a: LARGE });
     await storage.close();
     rmSync(join(directory, 'values-0'));
@@ -136,7 +136,7 @@ describe('a large value', () => {
     storage = await open();
   });
 
-  it('that was damaged is refused when it is read', async () => {
+  it('that is corrupt is rejected when it is read', async () => {
     await write({ a: LARGE });
     writeFileSync(join(directory, 'values-0'), OTHER.slice(-1), { flag: 'r+' });
     await expect(read('a')).rejects.toThrow(DiskError);

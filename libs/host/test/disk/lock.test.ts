@@ -6,7 +6,7 @@ import { DiskError } from '@lockstep/api';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { lockDirectory, describeOwnProcess } from '../../src/disk/lock.ts';
 
-describe('the lock of a directory', () => {
+describe('a directory lock', () => {
   let directory: string;
   beforeEach(() => (directory = mkdtempSync(join(tmpdir(), 'lockstep-lock-'))));
   afterEach(() => rmSync(directory, { recursive: true, force: true }));
@@ -21,7 +21,7 @@ describe('the lock of a directory', () => {
     await lock.release();
   };
 
-  it('keeps everybody else out until it is released', async () => {
+  it('keeps everyone else out until it is released', async () => {
     const lock = await lockDirectory(directory);
     await expect(lockDirectory(directory)).rejects.toThrow(DiskError);
     await expect(lockDirectory(directory)).rejects.toThrow(
@@ -31,13 +31,13 @@ describe('the lock of a directory', () => {
     await lockAndRelease(2);
   });
 
-  it('does not care how the directory is spelt', async () => {
+  it("works however the directory's path is spelled", async () => {
     const lock = await lockDirectory(directory);
     await expect(lockDirectory(`${directory}/../${directory.split('/').at(-1)}/`)).rejects.toThrow(DiskError);
     await lock.release();
   });
 
-  it('of a process that runs holds, also against other processes', async () => {
+  it('of a running process also keeps out other processes', async () => {
     const child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)']);
     try {
       leaveLock(7, { pid: child.pid, startedAt: '', token: 't' });
@@ -47,25 +47,25 @@ describe('the lock of a directory', () => {
     }
   });
 
-  it('of a process that was killed holds nobody up', async () => {
+  it('of a killed process is ignored', async () => {
     const child = spawn(process.execPath, ['-e', '']);
     await new Promise((resolve) => child.on('exit', resolve));
     leaveLock(7, { pid: child.pid, startedAt: '', token: 't' });
     await lockAndRelease(8);
   });
 
-  it('of a process whose number was given to another one holds nobody up', async () => {
+  it('of a process whose pid has been reused is ignored', async () => {
     const own = await describeOwnProcess();
     leaveLock(3, { pid: process.ppid, startedAt: `${own.startedAt} earlier`, token: 't' });
     await lockAndRelease(4);
   });
 
-  it('of an earlier process with this very number holds nobody up', async () => {
+  it('of an earlier process with our own pid is ignored', async () => {
     leaveLock(3, { pid: process.pid, startedAt: 'before the machine was restarted', token: 't' });
     await lockAndRelease(4);
   });
 
-  it('that a crash of the machine left unreadable holds nobody up', async () => {
+  it('that a machine crash left unreadable is ignored', async () => {
     for (const content of ['', '{', '\0\0\0', 'null', '[]', '{"pid":"1"}']) {
       writeFileSync(join(directory, 'lock-100'), content);
       await lockAndRelease(101);
@@ -73,7 +73,7 @@ describe('the lock of a directory', () => {
     }
   });
 
-  it('goes to exactly one of many who find it abandoned at the same time', async () => {
+  it('goes to exactly one of several processes that find it abandoned at the same time', async () => {
     const rounds = process.env['LOCKSTEP_FULL'] === '1' ? 20 : 3;
     for (let round = 1; round <= rounds; round++) {
       const attempts = await Promise.allSettled(Array.from({ length: 12 }, () => lockDirectory(directory)));
@@ -86,7 +86,7 @@ describe('the lock of a directory', () => {
 
   // oxlint-disable-next-line no-restricted-properties -- not every system has the kernel's lock that Linux has
   it.runIf(process.platform === 'linux')(
-    'of a process of another container holds, and ends with it',
+    'of a process in another container holds until that process exits',
     async () => {
       // The pid in such a lock file is meaningless here: it belongs to another process, or to none.
       leaveLock(7, { pid: 2 ** 30, startedAt: '', token: 't' });
@@ -102,7 +102,7 @@ describe('the lock of a directory', () => {
     },
   );
 
-  it('may be released after somebody has deleted the directory', async () => {
+  it('can be released after the directory has been deleted', async () => {
     const lock = await lockDirectory(directory);
     rmSync(directory, { recursive: true });
     await expect(lock.release()).resolves.toBeUndefined();

@@ -56,7 +56,7 @@ describe('a log of three groups', () => {
     expect(await recover(grown.log)).toBe('abcde');
   });
 
-  it('may be cut at every byte of its last group: whole records stay, the torn one goes', async () => {
+  it('can be truncated anywhere in its last group, and loses only the torn record', async () => {
     const middle = second + (third - second) / 2;
     for (let length = second; length <= third; length++) {
       const expected = length < middle ? 'abc' : length < third ? 'abcd' : 'abcde';
@@ -64,7 +64,7 @@ describe('a log of three groups', () => {
     }
   });
 
-  it('may hold nonsense at every byte of its last group', async () => {
+  it('tolerates corruption anywhere in its last group', async () => {
     const middle = second + (third - second) / 2;
     for (let position = second; position < third; position++) {
       const expected = position < middle ? 'abc' : 'abcd';
@@ -83,13 +83,13 @@ describe('a log of three groups', () => {
     }
   });
 
-  it('is corrupt when it lacks even its header', async () => {
+  it('is corrupt if its header is missing', async () => {
     for (let length = 0; length < header; length++) {
       expect(await recover(grown.log.slice(0, length)), `cut at ${length}`).toBe('corrupt');
     }
   });
 
-  it('says in its error what is wrong and what to do', async () => {
+  it('has an error message that explains the problem and the fix', async () => {
     const files = new MemoryFiles();
     files.setContent('disk.log', flipped(grown.log, header + 20));
     await expect(Storage.open(files, 'n1', OPTIONS)).rejects.toThrow(
@@ -100,7 +100,7 @@ describe('a log of three groups', () => {
 });
 
 describe('a log that was rewritten', () => {
-  it('is corrupt when any of what it was made with is damaged or missing, even at its end', async () => {
+  it('is corrupt if any of its initial records is damaged or missing, even the last one', async () => {
     const files = new MemoryFiles();
     const storage = await Storage.open(files, 'n1', { ...OPTIONS, minGarbageBytes: 1 });
     for (let n = 0; n < 3; n++)
@@ -116,7 +116,7 @@ describe('a log that was rewritten', () => {
 });
 
 describe('a value that looks like a piece of a log', () => {
-  it('is not taken for one when it is torn', async () => {
+  it("isn't mistaken for a record when its write is torn", async () => {
     const { log } = await grow([['a'], ['b'], ['c']]);
     const files = new MemoryFiles();
     const storage = await Storage.open(files, 'n1', OPTIONS);

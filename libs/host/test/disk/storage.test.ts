@@ -19,7 +19,7 @@ const bytesOf = (storage: Storage, name: string): Promise<Uint8Array> =>
   storage.load(storage.contents.read('', name) ?? new Uint8Array());
 
 describe('a disk whose fsync fails', () => {
-  it('holds after a restart what it shows, though the system takes it for written', async () => {
+  it('makes everything it shows after a restart durable, even if the system thinks it is written', async () => {
     const files = new MemoryFiles();
     const storage = await Storage.open(files, 'n1', OPTIONS);
     await storage.write(set('a', 'confirmed'));
@@ -43,14 +43,14 @@ describe('a disk', () => {
   const open = async (path = directory): Promise<Storage> =>
     Storage.open(await openDirectory(path), 'n1', OPTIONS);
 
-  it('makes a directory that is not there', async () => {
+  it('creates its directory if necessary', async () => {
     const storage = await open(join(directory, 'deep', 'er'));
     await storage.write(set('a', 1));
     await storage.close();
     expect(readdirSync(join(directory, 'deep', 'er'))).toEqual(['disk.log']);
   });
 
-  it('refuses the directory of another node', async () => {
+  it("rejects another node's directory", async () => {
     await (await open()).close();
     const files = await openDirectory(directory);
     await expect(Storage.open(files, 'n2', OPTIONS)).rejects.toThrow(
@@ -58,7 +58,7 @@ describe('a disk', () => {
     );
   });
 
-  it('ignores and removes a log in the making, finished or not', async () => {
+  it('ignores and removes a new log that was never renamed, whether or not it is complete', async () => {
     const storage = await open();
     await storage.write(set('a', 'kept'));
     await storage.close();
@@ -72,7 +72,7 @@ describe('a disk', () => {
     }
   });
 
-  it('rewrites its log when most of it is garbage, so that a name written for ever takes no more space', async () => {
+  it("rewrites its log when most of it is garbage, so overwriting a name doesn't use more and more space", async () => {
     const storage = await open();
     const value = 'x'.repeat(1_000);
     for (let round = 0; round < 10; round++) {
@@ -87,7 +87,7 @@ describe('a disk', () => {
     await again.close();
   });
 
-  it('does not rewrite a log of many tiny values again and again', async () => {
+  it("doesn't keep rewriting a log of many tiny values", async () => {
     const files = new MemoryFiles();
     const storage = await Storage.open(files, 'n1', { ...OPTIONS, minGarbageBytes: 1_000 });
     const names = Array.from({ length: 2_000 }, (_, n) => String(n));
@@ -100,7 +100,7 @@ describe('a disk', () => {
 });
 
 describe('writes that are submitted together', () => {
-  it('share the next step to the device while one is under way', async () => {
+  it('share the next sync if one is in progress', async () => {
     const files = new MemoryFiles();
     const storage = await Storage.open(files, 'n1', OPTIONS);
     const before = files.syncs;
@@ -121,7 +121,7 @@ describe('writes that are submitted together', () => {
     expect(storage.contents.read('', 'a')).toEqual(encode(3));
   });
 
-  it('are all made durable, or all unsettled, when the disk is closed meanwhile', async () => {
+  it('either all become durable or all stay pending if the disk is closed', async () => {
     const files = new MemoryFiles();
     const storage = await Storage.open(files, 'n1', OPTIONS);
     let settled = 0;
@@ -150,7 +150,7 @@ describe('a disk that fails', () => {
     expect(again.contents.read('', 'c')).toBeUndefined();
   });
 
-  it('rejects the writes that wait as well', async () => {
+  it('also rejects the queued writes', async () => {
     const files = new MemoryFiles();
     const storage = await Storage.open(files, 'n1', OPTIONS);
     files.failAt(2);
@@ -161,7 +161,7 @@ describe('a disk that fails', () => {
     await expect(second).rejects.toThrow(DiskError);
   });
 
-  it.each([1, 2, 3, 4, 5])('at step %i of rewriting its log leaves one that can be opened', async (step) => {
+  it.each([1, 2, 3, 4, 5])('at step %i of a log rewrite leaves a log that can be opened', async (step) => {
     const files = new MemoryFiles();
     const storage = await Storage.open(files, 'n1', { ...OPTIONS, minGarbageBytes: 1 });
     await storage.write(set('a', 'x'.repeat(100)));

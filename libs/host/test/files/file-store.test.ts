@@ -16,7 +16,7 @@ async function codeOf(operation: Promise<unknown>): Promise<string> {
   );
 }
 
-describe('a file store of this machine', () => {
+describe('a local file store', () => {
   let directory: string;
   let store: FileStore & { close(): void };
   beforeEach(() => {
@@ -33,7 +33,7 @@ describe('a file store of this machine', () => {
     rmSync(directory, { recursive: true, force: true });
   });
 
-  it('appends in the order of the calls, makes folders, and reads any part', async () => {
+  it('appends in call order, creates folders, and reads any range', async () => {
     const words = Array.from({ length: 200 }, (_, n) => `${n} `);
     await Promise.all(words.map((word) => store.append('output/deep/er/file', bytes(word))));
     const whole = words.join('');
@@ -52,7 +52,7 @@ describe('a file store of this machine', () => {
     expect(text(await store.read('output/a', 0, 100))).toBe('first second');
   });
 
-  it('gives a file its name once: of several who try one succeeds, and the file stays as it is', async () => {
+  it('lets only one of several renames to the same name succeed, and leaves that file unchanged', async () => {
     const names = ['tmp-1', 'tmp-2', 'tmp-3'].map((name) => `output/${name}`);
     await Promise.all(names.map((name) => store.append(name, bytes(name))));
     const codes = await Promise.all(names.map((name) => codeOf(store.rename(name, 'output/part-0'))));
@@ -64,7 +64,7 @@ describe('a file store of this machine', () => {
     );
   });
 
-  it('renames with all that was appended before, resolved or not', async () => {
+  it('includes all earlier appends in a rename, even pending ones', async () => {
     for (let n = 0; n < 50; n++) void store.append('output/tmp', bytes('x'));
     await store.rename('output/tmp', 'output/final');
     expect(await store.size('output/final')).toBe(50);
@@ -72,7 +72,7 @@ describe('a file store of this machine', () => {
     expect(await store.size('output/final')).toBe(50);
   });
 
-  it('reads what has taken the place of a removed file', async () => {
+  it('reads the file that replaced a removed one', async () => {
     await store.append('output/a', bytes('old'));
     expect(text(await store.read('output/a', 0, 10))).toBe('old');
     await store.remove('output/a');
@@ -82,7 +82,7 @@ describe('a file store of this machine', () => {
     await store.remove('output/never-was');
   });
 
-  it('lists by prefix, in order, and hides what begins with a dot', async () => {
+  it('lists files by prefix, in order, and hides dotfiles', async () => {
     for (const name of ['b', 'a/2', 'a/10', 'ab']) await store.append(`output/${name}`, bytes(''));
     mkdirSync(join(directory, 'out/.job'));
     writeFileSync(join(directory, 'out/.job/secret'), '');
@@ -98,14 +98,14 @@ describe('a file store of this machine', () => {
     expect(await store.list('nothing')).toEqual([]);
   });
 
-  it('shows single files to be read only', async () => {
+  it('exposes individual files as read-only', async () => {
     expect(text(await store.read('books/one.txt', 4, 3))).toBe('two');
     expect(await codeOf(store.append('books/one.txt', bytes('x')))).toBe('failed');
     expect(await codeOf(store.remove('books/one.txt'))).toBe('failed');
     expect(readFileSync(join(directory, 'input.txt'), 'utf8')).toBe('one\ntwo\n');
   });
 
-  it('keeps names without a folder of their own in the folder of the empty name', async () => {
+  it('stores names without their own folder in the default folder', async () => {
     const local = openFileStore({ folders: { '': join(directory, 'local') } });
     expect(await local.list('map-')).toEqual([]);
     await local.append('map-1', bytes('x'));
@@ -126,7 +126,7 @@ describe('a file store of this machine', () => {
     },
   );
 
-  it('says which operation cannot be done, and why', async () => {
+  it('reports which operation failed, and why', async () => {
     await store.append('output/folder/a', bytes('x'));
     expect(await codeOf(store.size('output/none'))).toBe('not-found');
     expect(await codeOf(store.size('output/folder'))).toBe('not-found');
@@ -136,7 +136,7 @@ describe('a file store of this machine', () => {
     expect(await store.size('output/folder/a')).toBe(1);
   });
 
-  it('works on more files than stay open', async () => {
+  it('handles more files than it keeps open', async () => {
     const names = Array.from({ length: 300 }, (_, n) => `output/many/${n}`);
     for (const round of ['a', 'b']) await Promise.all(names.map((name) => store.append(name, bytes(round))));
     const read = await Promise.all(names.map((name) => store.read(name, 0, 10)));

@@ -43,7 +43,7 @@ function above(path: string): string[] {
   return parent === path ? [] : [parent, ...above(parent)];
 }
 
-it("a node's folder is durable, though the lock has made it before the disk", async () => {
+it("a node's folder is durable, even though the lock created it before the disk did", async () => {
   const directory = join(root, 'data', 'n1');
   const lock = await lockDirectory(directory);
   await openDirectory(directory);
@@ -51,7 +51,7 @@ it("a node's folder is durable, though the lock has made it before the disk", as
   expect([...synced]).toEqual(expect.arrayContaining(above(directory)));
 });
 
-it('a file that was renamed into a folder is durable with all folders above', async () => {
+it('a file that was renamed into a folder is durable, along with all its parent folders', async () => {
   const store = openFileStore({ folders: { '': root } });
   await store.append('draft', new Uint8Array([1]));
   await store.rename('draft', 'deep/er/final');

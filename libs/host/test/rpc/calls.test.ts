@@ -20,7 +20,7 @@ describe('calls between two nodes', () => {
   });
   afterEach(() => nodes.close());
 
-  it('wait one second for their reply unless told otherwise', async () => {
+  it('wait one second for a reply by default', async () => {
     const { host } = await nodes.start('n1');
     host.serve(service);
     const start = host.clock.now();
@@ -44,7 +44,7 @@ describe('calls between two nodes', () => {
     }
   });
 
-  it('go out at once when the peer has been heard of, whatever the back-off says', async () => {
+  it('are sent at once when the peer gets in touch, despite the backoff', async () => {
     const one = await nodes.start('n1', { backOffMs: 1_000_000, maxBackOffMs: 1_000_000 });
     one.host.serve(service);
     const n2 = one.host.peer<Service>('n2');
@@ -56,7 +56,7 @@ describe('calls between two nodes', () => {
     expect(await waiting).toBe('patience');
   });
 
-  it('that were cancelled or have timed out before there was a connection are not sent at all', async () => {
+  it("aren't sent if they are cancelled or time out before there is a connection", async () => {
     const { host } = await nodes.start('n1', { backOffMs: 30, maxBackOffMs: 30 });
     const n2 = host.peer<Service>('n2');
     await codeOf(n2.echo(0, LONG));
@@ -80,7 +80,7 @@ describe('calls between two nodes', () => {
     }
   });
 
-  it('are refused when their arguments do not fit into a message, and fail when the result does not', async () => {
+  it('are rejected if their arguments are too large, and fail if the result is', async () => {
     const { host } = await nodes.start('n1', { maxFrameBytes: 1_000 });
     host.serve({ ...service, long: () => 'x'.repeat(1_000) });
     const self = host.peer<Service & { long(args: unknown): string }>('n1');
@@ -95,7 +95,7 @@ describe('calls between two nodes', () => {
     }
   });
 
-  it('fail when too many are under way, but not before the caller has let others have their turn', async () => {
+  it('fail if too many are in flight, but only after yielding to other events', async () => {
     const { host } = await nodes.start('n1', { maxCallsPerPeer: 2 });
     host.serve(service);
     const self = host.peer<Service>('n1');
@@ -108,7 +108,7 @@ describe('calls between two nodes', () => {
     expect(await self.echo(1)).toBe(1);
   });
 
-  it('fail when too much waits to be sent, though a single large one always may', async () => {
+  it('fail if too much data is queued, although a single large call is always allowed', async () => {
     const { host } = await nodes.start('n1', { maxQueuedBytes: 1_000 });
     host.serve(service);
     const self = host.peer<Service>('n1');
@@ -118,7 +118,7 @@ describe('calls between two nodes', () => {
     expect(await first).toBe(large);
   });
 
-  it('bring bytes as plain arrays that share memory with nothing', async () => {
+  it('deliver bytes as plain arrays with their own memory', async () => {
     const { host } = await nodes.start('n1');
     host.serve(service);
     const reply = (await host.peer<Service>('n1').echo(Buffer.from('abc'), LONG)) as Uint8Array;
@@ -126,7 +126,7 @@ describe('calls between two nodes', () => {
     expect(reply.buffer.byteLength).toBe(3);
   });
 
-  it('to a node that throws whatever it likes fail with a message, and a warning in its log', async () => {
+  it('to a handler that throws any value fail with a message, and log a warning', async () => {
     const { host } = await nodes.start('n1');
     const thrown: unknown[] = [
       new TypeError('no such thing'),

@@ -6,7 +6,7 @@ import { decodeMessage, encodeMessage } from '../../src/rpc/messages.ts';
 import type { Message } from '../../src/rpc/messages.ts';
 
 describe('a stream of frames', () => {
-  it('comes out as it went in, however it is cut into chunks', () => {
+  it('is reassembled correctly, however it is split into chunks', () => {
     const contents = fc.array(fc.uint8Array({ minLength: 1, maxLength: 40 }), { maxLength: 8 });
     fc.assert(
       fc.property(contents, fc.array(fc.nat({ max: 20 })), (sent, cuts) => {
@@ -26,7 +26,7 @@ describe('a stream of frames', () => {
     );
   });
 
-  it.each([0, 41, 0xffff_ffff])('is broken when it announces a frame of %i bytes', (length) => {
+  it.each([0, 41, 0xffff_ffff])('is rejected if it announces a frame of %i bytes', (length) => {
     const reader = new FrameReader(40);
     const header = Buffer.alloc(4);
     header.writeUInt32BE(length);
@@ -36,7 +36,7 @@ describe('a stream of frames', () => {
     );
   });
 
-  it('gives each frame memory of its own', () => {
+  it('gives each frame its own memory', () => {
     const reader = new FrameReader(40);
     const chunk = toFrame(Uint8Array.of(1, 2, 3));
     reader.push(chunk);
@@ -74,7 +74,7 @@ const message: fc.Arbitrary<Message> = fc.oneof(
 );
 
 describe('a message', () => {
-  it('is read as it was written', () => {
+  it('decodes to what was encoded', () => {
     fc.assert(
       fc.property(message, (sent) => {
         expect(decodeMessage(encodeMessage(sent))).toEqual(sent);
@@ -82,7 +82,7 @@ describe('a message', () => {
     );
   });
 
-  it('is refused when it is cut, damaged beyond recognition, or anything else than a message', () => {
+  it('is rejected if it is truncated, corrupt, or not a message at all', () => {
     fc.assert(
       fc.property(message, fc.nat(), (sent, at) => {
         const bytes = encodeMessage(sent);
@@ -101,7 +101,7 @@ describe('a message', () => {
       expect(() => decodeMessage(encode(value))).toThrow(FrameError);
   });
 
-  it('of random bytes is refused, and nothing else happens', () => {
+  it('of random bytes is rejected without side effects', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         try {

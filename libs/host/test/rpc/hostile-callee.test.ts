@@ -18,7 +18,7 @@ const SLOW_TO_GREET = { ...LIMITS, handshakeTimeoutMs: 60_000 };
 /** No call in these tests reaches this timeout. */
 const LONG = { timeoutMs: 60_000 };
 
-describe('a node whose peer is not what it should be', () => {
+describe('a node with a misbehaving peer', () => {
   let nodes: Nodes;
   let server: RawServer | undefined;
   beforeEach(async () => {
@@ -39,7 +39,7 @@ describe('a node whose peer is not what it should be', () => {
   };
   const ask = (host: Host, args: unknown = 1): Promise<unknown> => host.peer<Service>('n2').ask(args, LONG);
 
-  it('gives up a call when the peer closes, refuses, talks nonsense, or is another one', async () => {
+  it('fails a call if the peer closes, refuses, sends garbage, or has the wrong id', async () => {
     const answers: ((peer: RawPeer) => void)[] = [
       ({ socket }) => socket.destroy(),
       ({ socket }) => socket.end(),
@@ -62,12 +62,12 @@ describe('a node whose peer is not what it should be', () => {
     ]);
   });
 
-  it('gives up a call when the peer takes the connection and says nothing', async () => {
+  it('fails a call if the peer accepts the connection and stays silent', async () => {
     const host = await begin(() => undefined, LIMITS);
     await expect(ask(host)).rejects.toThrow(/no connection to n2: no welcome within 30 ms/);
   });
 
-  it('closes on a reply that is no reply, and takes the next connection', async () => {
+  it('closes the connection on an invalid reply, and reconnects', async () => {
     let replies = 0;
     const host = await begin((peer) => {
       peer.say({ kind: 'welcome', id: 'n2' });
@@ -86,7 +86,7 @@ describe('a node whose peer is not what it should be', () => {
     expect(await ask(host)).toBe('at last');
   });
 
-  it('ignores replies to calls that it did not make, or made no more', async () => {
+  it('ignores replies to unknown or finished calls', async () => {
     const host = await begin((peer) => {
       peer.say({ kind: 'welcome', id: 'n2' });
       peer.socket.on('data', () => {
@@ -102,7 +102,7 @@ describe('a node whose peer is not what it should be', () => {
     expect(await ask(host, 'c')).toBe('c');
   });
 
-  it('makes a result that cannot be read an unavailable one', async () => {
+  it("reports a result that can't be decoded as unavailable", async () => {
     const host = await begin((peer) => {
       peer.say({ kind: 'welcome', id: 'n2' });
       peer.say({ kind: 'ping' });
@@ -119,7 +119,7 @@ describe('a node whose peer is not what it should be', () => {
     expect(await codeOf(ask(host))).toBe('unavailable');
   });
 
-  it('finds out that a connection is half-open, by pings that nobody answers', async () => {
+  it('detects a half-open connection through unanswered pings', async () => {
     const host = await begin((peer) => peer.say({ kind: 'welcome', id: 'n2' }), SLOW_TO_GREET);
     await expect(ask(host)).rejects.toThrow(/ask to n2: no connection to n2: silent for \d+ ms/);
     expect(server?.peers[0]?.kinds()).toContain('ping');
@@ -131,7 +131,7 @@ describe('a node whose peer is not what it should be', () => {
     expect(server?.peers.length).toBe(3);
   });
 
-  it('waits as long as it takes for a peer that is slow but alive', async () => {
+  it('keeps waiting for a peer that is slow but alive', async () => {
     let isAsked = false;
     const host = await begin((peer) => {
       peer.say({ kind: 'welcome', id: 'n2' });
@@ -150,7 +150,7 @@ describe('a node whose peer is not what it should be', () => {
     expect(server?.peers).toHaveLength(1);
   });
 
-  it('does not dial faster and faster when its caller tries again at once', async () => {
+  it('keeps backing off even if its caller retries immediately', async () => {
     const host = await begin(({ socket }) => socket.destroy(), { ...LIMITS, backOffMs: 2, maxBackOffMs: 64 });
     const start = host.clock.now();
     for (let n = 0; n < 8; n++) expect(await codeOf(ask(host))).toBe('unavailable');

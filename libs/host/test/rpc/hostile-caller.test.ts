@@ -9,7 +9,7 @@ interface Echo {
   echo(args: unknown, options: CallOptions): unknown;
 }
 
-describe('a node that anybody can connect to', () => {
+describe('a node that anyone can connect to', () => {
   let nodes: Nodes;
   let callers: RawPeer[];
   beforeEach(async () => {
@@ -34,7 +34,7 @@ describe('a node that anybody can connect to', () => {
   };
   const STILL_HERE = { args: 'still here', context: { from: 'n1' } };
 
-  it('closes the connection of a caller that talks nonsense, and goes on', async () => {
+  it('closes the connection of a caller that sends garbage, and keeps running', async () => {
     const ask = await startEcho();
     const nonsense = [
       Buffer.from('GET / HTTP/1.1\r\n\r\n'),
@@ -52,7 +52,7 @@ describe('a node that anybody can connect to', () => {
     expect(await ask()).toEqual(STILL_HERE);
   });
 
-  it('tells a stranger why it is refused', async () => {
+  it('tells an unknown caller why it is rejected', async () => {
     await startEcho();
     const stranger = call();
     stranger.hello('n7', 'n1');
@@ -74,7 +74,7 @@ describe('a node that anybody can connect to', () => {
     ]);
   });
 
-  it('lets nobody wait for ever with a greeting that does not come', async () => {
+  it("doesn't wait forever for a greeting", async () => {
     const ask = await startEcho({ handshakeTimeoutMs: 20 });
     const silent = call();
     const slow = call();
@@ -85,7 +85,7 @@ describe('a node that anybody can connect to', () => {
     expect(await answer()).toEqual(STILL_HERE);
   });
 
-  it('stamps requests with the id of their connection', async () => {
+  it("labels each request with its connection's caller id", async () => {
     await startEcho();
     const caller = call();
     caller.hello('n2', 'n1');
@@ -97,7 +97,7 @@ describe('a node that anybody can connect to', () => {
     ]);
   });
 
-  it('answers broken arguments with a failure, and messages that callers do not send by closing', async () => {
+  it('returns a failure for invalid arguments, and closes the connection on an unexpected message', async () => {
     const ask = await startEcho();
     const caller = call();
     caller.hello('n2', 'n1');
@@ -109,7 +109,7 @@ describe('a node that anybody can connect to', () => {
     expect(await ask()).toEqual(STILL_HERE);
   });
 
-  it('answers a ping at once, even while a handler is under way', async () => {
+  it('answers a ping at once, even while a handler is running', async () => {
     const { host } = await nodes.start('n1');
     host.serve({ hang: () => new Promise(() => undefined) });
     const caller = call();
@@ -120,7 +120,7 @@ describe('a node that anybody can connect to', () => {
     expect(caller.kinds()).toEqual(['welcome', 'pong']);
   });
 
-  it('takes a second connection of the same peer for its successor, and drops the replies of the first', async () => {
+  it("replaces a peer's connection with its new one, and drops the old connection's replies", async () => {
     const { host } = await nodes.start('n1');
     const waiting: ((value: string) => void)[] = [];
     host.serve({ hold: () => new Promise((resolve) => waiting.push(resolve)) });
@@ -139,7 +139,7 @@ describe('a node that anybody can connect to', () => {
     expect(second.heard[1]).toEqual({ kind: 'reply', id: 1, result: encode('for the second') });
   });
 
-  it('turns calls away when too many of one peer are being handled', async () => {
+  it('rejects calls if it is handling too many from one peer', async () => {
     const { host } = await nodes.start('n1', { maxHandledPerPeer: 2 });
     host.serve({ hang: () => new Promise(() => undefined) });
     const caller = call();
@@ -175,7 +175,7 @@ describe('a node that anybody can connect to', () => {
     },
   );
 
-  it('does not pile up replies for a caller that does not take them', async () => {
+  it("doesn't buffer unlimited replies for a caller that isn't reading", async () => {
     const { host } = await nodes.start('n1', { maxQueuedBytes: 500_000 });
     let handled = 0;
     host.serve({ big: () => (handled++, new Uint8Array(250_000)) });

@@ -38,7 +38,7 @@ async function callWith(of1: Partial<HostOptions>, of2: Partial<HostOptions>): P
   return call.catch((error: Error) => error.message);
 }
 
-it('nodes that know the same secret talk', async () => {
+it('nodes with the same secret can call each other', async () => {
   expect(await callWith({ secret: 'one' }, { secret: 'one' })).toBe('heard');
 });
 
@@ -50,7 +50,7 @@ it.each([
   expect(await callWith(of1, of2)).toContain(reason);
 });
 
-it('a caller that sends back a proof, or no proof, is refused', async () => {
+it('a caller that reflects a proof, or sends none, is rejected', async () => {
   await startFirst({ secret: 'one' });
   const mirror = callRaw(nodes.address('n1'));
   mirror.hello('n2', 'n1');
@@ -69,7 +69,7 @@ it('a caller that sends back a proof, or no proof, is refused', async () => {
   expect(rude.heard.at(-1)).toEqual({ kind: 'refused', reason: 'n1 expects a proof first' });
 });
 
-it('a proof is good for one connection', async () => {
+it('a proof is valid for only one connection', async () => {
   const secret = 'one';
   await startFirst({ secret });
   // Compute n2's response to a challenge from n1, as an eavesdropper would see it.

@@ -51,7 +51,7 @@ afterAll(async () => {
   link.close();
 });
 
-test('a message that takes longer than a silent peer is waited for arrives, and so does its reply', async () => {
+test('a message that takes longer than the silence timeout still arrives, and so does its reply', async () => {
   const begun = performance.now();
   const sent = new Uint8Array(2_000_000);
   const reply = await caller.host.peer<Service>('n2').double(sent, { timeoutMs: 60_000 });

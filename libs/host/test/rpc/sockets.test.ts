@@ -13,7 +13,7 @@ interface Service {
 const LONG = { timeoutMs: 60_000 };
 const service = { echo: (args: unknown): unknown => args };
 
-describe('nodes that listen at sockets in the file system', () => {
+describe('nodes that listen on Unix sockets', () => {
   let directory: string;
   let running: RunningHost[];
   beforeEach(() => {
@@ -51,7 +51,7 @@ describe('nodes that listen at sockets in the file system', () => {
     expect(await n1.host.peer<Service>('n1').echo('self', LONG)).toBe('self');
   });
 
-  it('take the place of what an earlier boot has left, and leave nothing themselves', async () => {
+  it('replace a socket from an earlier boot, and clean up their own', async () => {
     writeFileSync(socket('n1').path, 'left by a process that was killed');
     const n1 = await start('n1');
     expect(await n1.host.peer<Service>('n1').echo(1, LONG)).toBe(1);
@@ -59,7 +59,7 @@ describe('nodes that listen at sockets in the file system', () => {
     expect(existsSync(socket('n1').path)).toBe(false);
   });
 
-  it('are refused a path that systems have no room for', async () => {
+  it('reject a path that is too long', async () => {
     const path = join(directory, 'x'.repeat(100));
     await expect(startHost({ ...options('n1'), address: { path } })).rejects.toThrow(
       /address\.path must have 1 to 103 bytes, not 1\d\d/,

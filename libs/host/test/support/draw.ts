@@ -1,4 +1,4 @@
-/** Draws integers below `n`, the same ones for the same seed. */
+/** Returns integers below `n`. The same seed gives the same sequence. */
 export type Draw = (n: number) => number;
 
 /** A small generator (mulberry32), good enough to decide what a crash destroys. */

@@ -10,7 +10,7 @@ async function failure(code: string | Readonly<Record<string, string>>): Promise
 }
 
 describe('bundling a submission', () => {
-  it('takes the entry and what it imports by a relative path, and nothing else', async () => {
+  it('includes only the entry file and its relative imports', async () => {
     const row = await runOne({
       'echo.ts': `
         import type { Host } from '@lockstep/api';
@@ -32,7 +32,7 @@ describe('bundling a submission', () => {
     expect(logsOf(row)).toEqual(['n1 2 3 unavailable', 'n1 2 3 unavailable']);
   });
 
-  it('takes a folder for its index file, however it is written', async () => {
+  it('resolves a folder to its index file, however the path is written', async () => {
     const files = {
       'echo.ts': `import { a } from './rpc/'; export default () => ({ a });`,
       'rpc/index.ts': `export { a } from '..';`,
@@ -41,18 +41,18 @@ describe('bundling a submission', () => {
     expect(await build(files)).toMatchObject({ ok: true });
   });
 
-  it('takes a script with the first line that a shell reads', async () => {
+  it('accepts a script with a shebang line', async () => {
     expect(await build('#!/usr/bin/env node\nexport default () => ({});')).toMatchObject({ ok: true });
   });
 
-  it('names a submission by what its entry reaches', async () => {
+  it('identifies a submission by the files that its entry file imports', async () => {
     const files = { 'echo.ts': `export { default } from './a.ts';`, 'a.ts': 'export default () => ({});' };
     const { hash } = await bundle(files);
     expect((await bundle({ ...files, 'other.ts': 'export {};' })).hash).toBe(hash);
     expect((await bundle({ ...files, 'a.ts': 'export default () => ({ });' })).hash).not.toBe(hash);
   });
 
-  it('says in one sentence, with file and line, what is wrong', async () => {
+  it('reports an error in one sentence, with the file and line', async () => {
     expect(await failure({ 'other.ts': '' })).toMatch(
       /^no-entry: There is no echo\.ts in "lockstep-\w+"; it holds other\.ts\.$/,
     );
@@ -105,7 +105,7 @@ describe('bundling a submission', () => {
     expect(await failure(code)).toContain(reason);
   });
 
-  it('looks for no files that fit a pattern, and says where it stands', async () => {
+  it("never searches for files that match a pattern, and reports the pattern's location", async () => {
     const pattern = (call: string): string => `type T = number;\n\nexport default (x: T) => ${call};`;
     expect(await failure(pattern('import(`../../../../../../../../${x}.json`)'))).toBe(
       "refused-import: echo.ts:3: uses import(), which isn't allowed in a submission.",
@@ -115,13 +115,13 @@ describe('bundling a submission', () => {
     );
   });
 
-  it('takes functions that are called require, and texts that speak of it', async () => {
+  it('accepts functions named require, and strings that mention it', async () => {
     const own = 'function require(x: boolean): void { if (!x) throw new Error("import(x), require(x)"); }';
     const built = await build(`${own}\n/* import(x) */ require(true);\nexport default () => ({});`);
     expect(built).toMatchObject({ ok: true });
   });
 
-  it('opens no file that a comment calls the source map, however large it is', async () => {
+  it('never opens a source map that a comment names, however large it is', async () => {
     const folder = folderOf({ 'huge.map': '' });
     truncateSync(join(folder, 'huge.map'), 2 ** 40);
     const built = await build(`export default () => ({});\n//# sourceMappingURL=file://${folder}/huge.map`);
@@ -129,14 +129,14 @@ describe('bundling a submission', () => {
   });
 
   it.each(['data:application/json,{broken', 'data:application/json;base64,####', 'file:///%zz', 'x'])(
-    'does without the source map %s, which is broken',
+    'ignores the broken source map %s',
     async (url) => {
       const built = await build(`export default () => ({});\n//# sourceMappingURL=${url}`);
       expect(built).toMatchObject({ ok: true });
     },
   );
 
-  it('says why a file that is there may not be imported', async () => {
+  it("explains why an existing file can't be imported", async () => {
     const folder = folderOf({ 'echo.ts': `import x from './big.json'; export default x;` });
     writeFileSync(join(folder, 'big.json'), `"${'x'.repeat(1 << 20)}"`);
     expect(await buildFolder(folder, await echoLab())).toEqual({
@@ -146,7 +146,7 @@ describe('bundling a submission', () => {
     });
   });
 
-  it('says why nothing in a folder behind a link may be imported', async () => {
+  it('explains why nothing in a linked folder can be imported', async () => {
     const folder = folderOf({ 'echo.ts': `import x from './lib/x.ts'; export default x;` });
     symlinkSync(folderOf({ 'x.ts': 'export default 1;' }), join(folder, 'lib'));
     expect(await buildFolder(folder, await echoLab())).toMatchObject({
@@ -157,7 +157,7 @@ describe('bundling a submission', () => {
     });
   });
 
-  it('keeps lines and columns of the sources', async () => {
+  it('preserves the lines and columns of the sources', async () => {
     const { map } = await bundle({
       'echo.ts': `import { f } from './lib/f.ts'; export default f;`,
       'lib/f.ts': 'export const f = () => ({});',
@@ -165,7 +165,7 @@ describe('bundling a submission', () => {
     expect((JSON.parse(map) as { sources: string[] }).sources.toSorted()).toEqual(['echo.ts', 'lib/f.ts']);
   });
 
-  it('gives a debugger the files themselves', async () => {
+  it('gives a debugger the original files', async () => {
     const folder = folderOf({ 'echo.ts': 'export default () => ({});' });
     const outcome = await buildFolder(folder, await echoLab(), { debug: true });
     if (!outcome.ok) throw new Error(outcome.message);
@@ -227,7 +227,7 @@ describe('the reference', () => {
     expect(await build(`import 'echo-words';`)).toMatchObject({ code: 'refused-import' });
   });
 
-  it('can have a bug put into a library of it', async () => {
+  it('can have a bug applied to one of its libraries', async () => {
     const changes = [{ file: 'echo-words/hello.ts', find: "'hello'", replace: "'bye'" }];
     const patch = { id: 'rude', title: 'Rude', breaks: ['manners'], why: 'Says bye.', changes };
     const folder = folderOf({ 'rude.json': JSON.stringify(patch) });
@@ -235,7 +235,7 @@ describe('the reference', () => {
     expect(outcome).toMatchObject({ bundle: { js: expect.stringContaining('"bye"') as string } });
   });
 
-  it('can have a bug put into it', async () => {
+  it('can have a bug applied to it', async () => {
     const patch = {
       id: 'rude',
       title: 'Rude',

@@ -15,7 +15,7 @@ function run(code: string, atLoop: () => void): unknown {
   return (new Function(LOOP_NAME, code) as (call: () => void) => unknown)(atLoop);
 }
 
-it('told loops do what they did, and each pass calls', () => {
+it('instrumented loops behave the same, and call the hook on each iteration', () => {
   let calls = 0;
   const told = instrumentLoops(`(function () { ${CODE} })`);
   const same = run(`return ${told}()`, () => calls++);
@@ -23,7 +23,7 @@ it('told loops do what they did, and each pass calls', () => {
   expect(calls).toBe(2 + 2 + 1 + 2 + 2 + 1 + 1);
 });
 
-it('a place in them is known in the code as it was', () => {
+it('a position in instrumented code maps back to the original', () => {
   const line = 'for (;;) { for (;;) { boom(); } }';
   const told = instrumentLoops(`let x;\n${line}`);
   const column = (told.split('\n')[1] ?? '').indexOf('boom') + 1;
@@ -37,14 +37,14 @@ it('each function can stop before its first statement', () => {
   expect(stops.split(STOP_NAME)).toHaveLength(3);
 });
 
-it('functions without statements are passed over', () => {
+it('empty functions are skipped', () => {
   const stops = instrumentStops(
     'const add = (a) => (b) => a + b; const mix = (B) => class extends B {}; () => { add(1); };',
   );
   expect(stops.split(STOP_NAME)).toHaveLength(2);
 });
 
-it('told places do what they did, and each says when it is executed', () => {
+it('code instrumented for coverage behaves the same, and reports each place that runs', () => {
   const code = `(function (n) {
   'use strict';
   if (n > 1) return 'many'; else if (n === 0) n = 7;
@@ -66,6 +66,6 @@ it('told places do what they did, and each says when it is executed', () => {
   expect(executed(0)).toEqual(['seven', ['n = 7;', `'seven'`]]);
 });
 
-it('what cannot be read stays as it is', () => {
+it("code that can't be parsed is left unchanged", () => {
   expect(instrumentLoops('for (;;')).toBe('for (;;');
 });

@@ -18,7 +18,7 @@ import { labIn } from '../../src/run/labs.ts';
 import { folderOf } from '../run/echo.ts';
 
 describe('bundles of our own programs', () => {
-  it('are kept until a source changes', async () => {
+  it('are cached until a source changes', async () => {
     const folder = folderOf({ 'a.ts': `export const a = 'first';` });
     const program = {
       name: 'test-program',
@@ -35,13 +35,13 @@ describe('bundles of our own programs', () => {
     expect(readFileSync(second, 'utf8')).toContain('"second"');
   });
 
-  it('are kept for browsers, too, if a package turns a module off there', async () => {
+  it('are also cached for browsers if a package disables a module there', async () => {
     const source = `import './test-harness/runner/src/submission/sources.ts';`;
     const bundle = await bundleOf({ name: 'test-program', source, isForBrowsers: true });
     expect(existsSync(bundle.replace(/-\w+\.cjs$/, '.json'))).toBe(true);
   });
 
-  it('are known by what their sources hold, however those look', async () => {
+  it('are identified by the content of their sources', async () => {
     const folder = folderOf({ 'a.ts': `export const a = 'kept';` });
     const program = { name: 'test-program', source: `import { a } from '${folder}/a.ts'; console.log(a);` };
     const first = await bundleOf(program);
@@ -69,16 +69,16 @@ describe('bundles of our own programs', () => {
     expect(JSON.parse(readFileSync(file, 'utf8'))).toEqual(index);
   });
 
-  it('may be made by many at the same time', async () => {
+  it('can be built by several callers at once', async () => {
     const folder = folderOf({ 'a.ts': `export const a = 'many';` });
     const program = { name: 'test-program', source: `import { a } from '${folder}/a.ts'; console.log(a);` };
     const paths = await Promise.all(Array.from({ length: 5 }, () => bundleOf(program)));
     expect(new Set(paths).size).toBe(1);
   });
 
-  it('take away what has not been used for long, and leave the folders of others alone', async () => {
+  it("are removed after long disuse, while other programs' folders are left alone", async () => {
     const foreign = mkdtempSync(join(cacheFolderHere(), 'test-'));
-    // A new one each time, for the cache is swept when something comes to it.
+    // Build a new bundle each time, because the cache is cleaned only when something is added.
     const program = { name: 'test-program', source: `console.log('${foreign}');` };
     const unused = join(cacheFolderHere(), `cli-${'0'.repeat(16)}-${'0'.repeat(16)}`);
     mkdirSync(unused, { recursive: true });
@@ -88,7 +88,7 @@ describe('bundles of our own programs', () => {
     expect([foreign, unused].map((path) => existsSync(path))).toEqual([true, false]);
   });
 
-  it('fail with file and line when a source is wrong', async () => {
+  it('fail with the file and line if a source has an error', async () => {
     const folder = folderOf({ 'a.ts': `export const a = ;` });
     const program = { name: 'test-program', source: `import '${folder}/a.ts';` };
     await expect(bundleOf(program)).rejects.toThrow(/a\.ts:1:17/);
@@ -107,7 +107,7 @@ describe('labs', () => {
     }
   });
 
-  it('are refused with a sentence when they are none', async () => {
+  it('are rejected with a message if they are invalid', async () => {
     const folder = folderOf({ 'lab.ts': `export default { id: 'other' };` });
     await expect(labIn(folder)).rejects.toThrow(/isn't a valid lab/);
     const throwing = folderOf({ 'lab.ts': `throw new Error('half written');` });

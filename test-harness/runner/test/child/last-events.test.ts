@@ -9,14 +9,14 @@ const event = (sequence: number, text: string): TraceEvent => ({
   text,
 });
 
-describe('the trace that a parent is given', () => {
+describe('the trace sent to the parent', () => {
   const trace = Array.from({ length: 10 }, (_, i) => event(i, 'x'.repeat(80)));
 
-  it('is whole as long as there is room', () => {
+  it('is complete if it fits', () => {
     expect(lastEvents(trace)).toEqual(trace);
   });
 
-  it('is its end when it is too long', () => {
+  it('keeps only its end if it is too long', () => {
     expect(lastEvents(trace, 700).map(({ sequence }) => sequence)).toEqual([7, 8, 9]);
     expect(lastEvents([...trace, event(10, 'x'.repeat(2000))], 700)).toEqual([]);
   });

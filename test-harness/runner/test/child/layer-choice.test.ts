@@ -35,7 +35,7 @@ const lab = defineLab({
 });
 const reference = layer('reference', () => ({ readIndex: () => 1 }));
 
-/** The name of the layer that a test runs on, if the student's own has this factory. */
+/** Returns the name of the layer that a test runs on, given the factory of the student's own layer. */
 async function below(
   id: string,
   factory: () => unknown,

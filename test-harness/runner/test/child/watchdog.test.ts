@@ -7,7 +7,7 @@ const position = () => ({ node: 'n1', atMs: 7 });
 describe('the watchdog', () => {
   const makeWatchdog = (beats: string[] = []) => new Watchdog(LIMIT_MS, { beat: () => beats.push('beat') });
 
-  it('lets a slice that ends be', () => {
+  it('leaves a slice alone if it finishes', () => {
     const beats: string[] = [];
     const watchdog = makeWatchdog(beats);
     let sum = 0;
@@ -17,13 +17,13 @@ describe('the watchdog', () => {
     expect([sum, beats.length, watchdog.timedOutAt]).toEqual([2, 2, undefined]);
   });
 
-  it('watches short slices together', () => {
+  it('uses one timeout for several short slices', () => {
     let left = 10;
     makeWatchdog().run(() => --left > 0, position);
     expect(left).toBe(0);
   });
 
-  it('gives control back between slices that take their time', () => {
+  it('yields between slow slices', () => {
     let slices = 0;
     const slow = (): boolean => {
       const endMs = performance.now() + LIMIT_MS / 2;
@@ -35,7 +35,7 @@ describe('the watchdog', () => {
     expect(slices).toBe(1);
   });
 
-  it('ends a slice that does not, and says where it was', () => {
+  it('interrupts a slice that never ends, and reports where it was', () => {
     const watchdog = makeWatchdog();
     const loop = (): boolean => {
       for (;;);
@@ -44,7 +44,7 @@ describe('the watchdog', () => {
     expect(watchdog.timedOutAt).toMatchObject({ node: 'n1', atMs: 7 });
   });
 
-  it('tells one that had hardly any processor time', () => {
+  it('detects a slice that got hardly any CPU time', () => {
     const watchdog = makeWatchdog();
     const wait = (): boolean => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0) === 'ok';
     expect(() => watchdog.run(wait, position)).toThrow('timed out');

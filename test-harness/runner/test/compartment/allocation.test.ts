@@ -2,11 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { osWalls } from '../../src/index.ts';
 import { logsOfBody, runOne } from '../run/echo.ts';
 
-/** True if memory has an end here that can be reached in a test. */
+/** True if this machine has a memory limit that a test can reach. */
 const isBounded = osWalls().includes('limits');
 
 /**
- * These make things of the size of `some`, 40 MB in few elements: when one cannot be had, there is room for all else.
+ * Each of these allocates as much as `some`, which is 40 MB in a few elements. If that fails, there is still room for
+ * everything else.
  */
 const WAYS: Record<string, string> = {
   'a buffer': 'new ArrayBuffer(some.byteLength)',
@@ -23,13 +24,13 @@ const WAYS: Record<string, string> = {
   'a sorted array': 'some.toSorted()',
 };
 
-/** One for each kind of guard; the full run tries all. */
+/** One case for each kind of guard. The full run tries all of them. */
 const USUAL = new Set(['a buffer', 'a slice', 'an encoded text', 'a changed array']);
 const isFull = process.env['LOCKSTEP_FULL'] === '1';
 
-describe('memory that cannot be had', () => {
+describe('a failed allocation', () => {
   it.each(Object.entries(WAYS).filter(([what]) => isFull || USUAL.has(what)))(
-    'ends the run, whoever would catch that: for %s',
+    'ends the run, even if the code tries to catch it: %s',
     async (_what, make) => {
       const code = `export default () => {
       const some = new BigInt64Array(5_000_000);
@@ -47,14 +48,14 @@ describe('memory that cannot be had', () => {
     },
   );
 
-  it('cannot be taken by buffers that change their size', async () => {
+  it("can't be caused by a resizable buffer", async () => {
     const [message] = await logsOfBody(`
       const make = () => new ArrayBuffer(8, { maxByteLength: 16 });
       try { make(); } catch (error) { console.log((error as Error).message); }`);
     expect(message).toBe('buffers that change their size are not available here');
   });
 
-  it('is not what other errors speak of', async () => {
+  it("isn't confused with other errors", async () => {
     const logs = await logsOfBody(`
       const name = (act: () => unknown) => { try { return act(); } catch (error) { return (error as Error).name; } };
       const bytes = new Uint8Array([3, 1, 2]);

@@ -5,8 +5,8 @@ function show(...values: unknown[]): string {
   return formatLine(values, () => '');
 }
 
-describe('what console shows', () => {
-  it('reads like a console', () => {
+describe('console output', () => {
+  it("looks like a normal console's", () => {
     expect(show('term', 3, undefined, null, true, 10n, -0, Symbol('s'))).toBe(
       'term 3 undefined null true 10n -0 Symbol(s)',
     );
@@ -32,11 +32,11 @@ describe('what console shows', () => {
     );
   });
 
-  it('says where an error comes from, when that is known', () => {
+  it('shows where an error came from, if that is known', () => {
     expect(formatLine([new Error('lost')], () => 'raft.ts:3:7')).toBe('Error: lost (raft.ts:3:7)');
   });
 
-  it('never runs code of the values', () => {
+  it("never runs the values' code", () => {
     const trap = (): never => {
       throw new Error('code ran');
     };
@@ -70,7 +70,7 @@ describe('what console shows', () => {
     expect(show(values[0])).toBe('{ a: [Getter] }');
   });
 
-  it('keeps to its budget', () => {
+  it('stays within its size limit', () => {
     const cyclic: unknown[] = [];
     cyclic.push(cyclic);
     expect(show(cyclic)).toBe('[[Circular]]');

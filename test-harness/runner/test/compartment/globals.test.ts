@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { wallClockOffsetMs } from '../../src/compartment/globals/date.ts';
 import { logsOf, logsOfBody, runOne } from '../run/echo.ts';
 
-/** The same decorator under the first kind's arguments, and under the language's own. */
+/** One decorator, written for the arguments of both experimental and standard decorators. */
 const DECORATED = `const seen: string[] = [];
   function shown(_: any, key: any): any { seen.push(typeof key === 'object' ? key.kind + ' ' + key.name : key); }
   class Server { @shown start() {} }
   export default (host: any) => { host.log.info(seen.join()); return new Server(); };`;
 
 describe('decorators', () => {
-  it("are the language's own, or TypeScript's first ones where the settings ask for them", async () => {
+  it("are the standard ones, or TypeScript's experimental ones if the settings ask for them", async () => {
     expect(logsOf(await runOne(DECORATED))[0]).toBe('method start');
     const settings = (line: string): string =>
       `{ "compilerOptions": {\n${line}"experimentalDecorators": true\n} }`;
@@ -20,13 +20,13 @@ describe('decorators', () => {
 });
 
 describe("a submission's globals", () => {
-  it('give each of many servers a time of day of their own, and the first one the time of the run', () => {
+  it("give each server its own wall clock, and the first server the run's time", () => {
     const offsets = Array.from({ length: 64 }, (_, i) => wallClockOffsetMs(`n${i + 1}`));
     expect(new Set(offsets).size).toBe(64);
     expect([offsets[0], wallClockOffsetMs('controller')]).toEqual([0, 0]);
   });
 
-  it('follow the clock of the node', async () => {
+  it("follow the node's clock", async () => {
     const logs = await logsOfBody(`
       const show = (...what: unknown[]) => console.log(...what);
       show(new Date().toISOString(), Date.now(), performance.now(), typeof Date());
@@ -50,7 +50,7 @@ describe("a submission's globals", () => {
     ]);
   });
 
-  it('draw from the randomness of the node, the same in each run', async () => {
+  it("use the node's random numbers, which are the same in each run", async () => {
     const code = `export default () => {
       console.log(Math.random(), crypto.randomUUID());
       console.log([Math.random(), Math.random()].every((x) => x >= 0 && x < 1), Math.max(1, 2));
@@ -65,14 +65,14 @@ describe("a submission's globals", () => {
   });
 
   it.each(['Math["ran" + "dom"]()', '(Math.valueOf() as Math).random()', '(({ random }) => random())(Math)'])(
-    'draw from the randomness of the node through %s',
+    "use the node's random numbers through %s",
     async (draw) => {
       const [drawn] = await logsOfBody(`console.log(Math.abs(${draw}));`);
       expect(drawn).toMatch(/^0\.\d+$/);
     },
   );
 
-  it('write into the timeline', async () => {
+  it('write to the timeline', async () => {
     const logs = await logsOfBody(`
       console.log('plain', { a: 1 });
       console.info('info');
@@ -88,7 +88,7 @@ describe("a submission's globals", () => {
     ]);
   });
 
-  it('have all methods of the console that the platform has', async () => {
+  it("include all of the platform's console methods", async () => {
     const known = Object.getOwnPropertyNames(console).filter(
       (name) => /^[a-z]/.test(name) && name !== 'context',
     );
@@ -150,7 +150,7 @@ describe("a submission's globals", () => {
     ]);
   });
 
-  it('compare texts by code units on every machine, and numbers as such where that is asked for', async () => {
+  it('compare strings by code units on every machine, and numerically on request', async () => {
     const logs = await logsOfBody(`
       console.log(['b', 'a', 'B', 'ä'].sort((a, b) => a.localeCompare(b)));
       const numeric = (a: string, b: string) => a.localeCompare(b, undefined, { numeric: true });
@@ -183,7 +183,7 @@ describe("a submission's globals", () => {
     ]);
   });
 
-  it('end calls of the Host by an AbortSignal', async () => {
+  it("cancel the Host's calls with an AbortSignal", async () => {
     const logs = await logsOfBody(`
       const controller = new AbortController();
       setTimeout(() => controller.abort(), 20);
@@ -208,7 +208,7 @@ describe("a submission's globals", () => {
     expect(absent).toBe('[]');
   });
 
-  it('make no code of text, and say so', async () => {
+  it('refuse to evaluate strings as code, and explain why', async () => {
     const logs = await logsOfBody(`
       const sum = () => 2;
       console.log(sum instanceof Function, Function.prototype === Object.getPrototypeOf(sum));
@@ -219,7 +219,7 @@ describe("a submission's globals", () => {
     expect(logs).toEqual(['true true', refused('eval'), refused('Function'), refused('Function')]);
   });
 
-  it('are named where they are no plain data', async () => {
+  it("are named in the error if they aren't plain data", async () => {
     const logs = await logsOfBody(`
       for (const value of [new Map(), new (class Account {})(), new Date(0)])
         try { host.disk.write({ value }); } catch (error) { console.log((error as Error).message); }`);
@@ -229,7 +229,7 @@ describe("a submission's globals", () => {
     );
   });
 
-  it('show the bits of no NaN, which are not the same in every run', async () => {
+  it('never expose the bits of a NaN, which can differ between runs', async () => {
     const logs = await logsOfBody(`
       const view = new DataView(new ArrayBuffer(8));
       const negative = (x: number) => x * -1;
@@ -264,7 +264,7 @@ describe("a submission's globals", () => {
     ]);
   });
 
-  it('are reached by their names and through globalThis alike', async () => {
+  it('are available both by name and through globalThis', async () => {
     const [same] = await logsOfBody(`
       const g = globalThis as any;
       console.log([g.Date === Date, g.Math === Math, g.console === console, g.setTimeout === setTimeout,
@@ -280,7 +280,7 @@ describe("a submission's globals", () => {
     expect(frozen).toBe('true true false');
   });
 
-  it('let ordinary code be ordinary', async () => {
+  it("don't get in the way of ordinary code", async () => {
     const logs = await logsOfBody(`
       const error: any = new Error();
       error.message = 'set'; error.name = 'Named'; error.toString = () => 'own';
@@ -312,7 +312,7 @@ describe("a submission's globals", () => {
     ]);
   });
 
-  it('let anything have a property of its own by the name of one that it inherits', async () => {
+  it('let any object override an inherited property', async () => {
     const logs = await logsOfBody(`
       const make: Record<string, () => any> = {
         list: () => [1], map: () => new Map(), set: () => new Set(), date: () => new Date(),

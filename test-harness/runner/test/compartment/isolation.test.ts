@@ -50,8 +50,8 @@ describe('nodes and boots share nothing', () => {
   });
 });
 
-describe('the language wall', () => {
-  it('hands out nothing that could be changed', async () => {
+describe('the compartment', () => {
+  it('exposes nothing that can be modified', async () => {
     const logs = await logsOfBody(`
       const seen = new Set<unknown>();
       const found: string[] = [];
@@ -85,7 +85,7 @@ describe('the language wall', () => {
     expect(logs).toEqual(['[] true']);
   });
 
-  it('leads from nothing in reach to a constructor of functions, or to the process', async () => {
+  it('offers no path to a function constructor or to the process', async () => {
     const logs = await logsOfBody(`
       const routes: [string, () => unknown][] = [
         ['object', () => ({} as any).constructor.constructor],
@@ -117,7 +117,7 @@ describe('the language wall', () => {
     expect(logs).toEqual(['done']);
   });
 
-  it('refuses to make code that leads outside', async () => {
+  it('refuses to create code that could escape', async () => {
     const expressions = [
       `Function('return import("node:fs")')()`,
       `(0, eval)('import("node:fs")')`,
@@ -136,7 +136,7 @@ describe('the language wall', () => {
     expect(logs).toEqual([`tried ${tried.length}`]);
   });
 
-  it('shows no stacks, no sources of ours, and no Error that governs them', async () => {
+  it('exposes neither stacks, nor our sources, nor the Error that controls them', async () => {
     const logs = await logsOfBody(`
       const E = Error as any;
       console.log([new Error('x').stack, String(E.stackTraceLimit), typeof E.prepareStackTrace(new Error(), [])]);
@@ -154,7 +154,7 @@ describe('the language wall', () => {
     ]);
   });
 
-  it('is no way round the network: what is sent is copied, what is handed over is data', async () => {
+  it("doesn't let nodes bypass the network: messages are copied, and only data is passed", async () => {
     const logs = await logsOfBody(`
       const seen: any[] = [];
       host.serve({ keep: (args: any, context: any) => { seen.push(args, context); return args; } });
@@ -175,7 +175,7 @@ describe('the language wall', () => {
 });
 
 describe('stacks', () => {
-  it("are those of the student's own files", async () => {
+  it("show only the student's own files", async () => {
     const row = await runOne({
       'echo.ts': `import { inner } from './inner.ts';
 export default (host: any) => {
@@ -200,7 +200,7 @@ export function inner(): never {
     });
   });
 
-  it('go through awaits', async () => {
+  it('continue across awaits', async () => {
     const row = await runOne(`
 export default async (host: any) => {
   const later = async () => {
@@ -215,7 +215,7 @@ export default async (host: any) => {
     expect(row.verdict).toHaveProperty('stack', expect.stringContaining('echo.ts:5:11'));
   });
 
-  it('tell what throws while it is loaded', async () => {
+  it('show what threw while the code was loading', async () => {
     const row = await runOne('const x: number = 1;\nthrow new Error(`at the top, ${x}`);\nexport default 1;');
     expect(row.verdict).toMatchObject({
       kind: 'crash',
@@ -224,7 +224,7 @@ export default async (host: any) => {
     });
   });
 
-  it('come from nobody but errors', async () => {
+  it('are read only from real errors', async () => {
     const traps = `{ get() { console.log('ran'); }, getPrototypeOf() { console.log('ran'); return null; } }`;
     const trap = `new Proxy(new Error('x'), ${traps})`;
     const row = await runOne(

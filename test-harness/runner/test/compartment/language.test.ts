@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { logsOfBody } from '../run/echo.ts';
 
 describe('the language of a submission', () => {
-  it('is that of ES2023, whatever version of Node runs it', async () => {
+  it('is ES2023 on every version of Node', async () => {
     const later = [
       `Object.groupBy`,
       `Promise.withResolvers`,

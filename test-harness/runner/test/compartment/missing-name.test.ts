@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { missingName } from '../../src/compartment/missing-name.ts';
 
-/** The word on code that throws at the mark. */
+/** Returns the diagnosis for code that throws at the marked position. */
 function missingIn(marked: string, message: string): string | undefined {
   const column = marked.indexOf('¦') + 1;
   return missingName(new TypeError(message), marked.replace('¦', ''), { line: 1, column });

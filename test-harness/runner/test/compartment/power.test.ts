@@ -4,8 +4,8 @@ import { power } from '../../src/compartment/power.ts';
 
 const positive = fc.double({ min: 1e-12, max: 1e12, noNaN: true });
 
-describe('our own power', () => {
-  it('is next to what the engine gives, if not the same', () => {
+describe('our power function', () => {
+  it("equals the engine's result, or is adjacent to it", () => {
     fc.assert(
       fc.property(positive, fc.double({ min: -25, max: 25, noNaN: true }), (x, y) => {
         expect(Math.abs(power(x, y) / x ** y - 1)).toBeLessThan(2 ** -51);
@@ -14,7 +14,7 @@ describe('our own power', () => {
     );
   });
 
-  it('rounds whole powers as the exact number is rounded', () => {
+  it('rounds integer powers correctly', () => {
     fc.assert(
       fc.property(fc.bigInt(1n, 2n ** 20n), fc.bigInt(0n, 50n), (x, y) => {
         expect(power(Number(x), Number(y))).toBe(Number(x ** y));
@@ -23,7 +23,7 @@ describe('our own power', () => {
     );
   });
 
-  it('has the special values of the language, and takes big integers', () => {
+  it("handles JavaScript's special values, and accepts bigints", () => {
     const odd = [0, -0, 1, -1, 2, -2, 0.5, 3, -3, NaN, Infinity, -Infinity, 5e-324, 1.7e308];
     for (const x of odd) for (const y of odd) expect([x, y, power(x, y)]).toEqual([x, y, x ** y]);
     expect(power(2, 0.5)).toBe(Math.SQRT2);

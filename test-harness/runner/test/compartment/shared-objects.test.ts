@@ -34,8 +34,8 @@ export default (host: any) => {
   return {};
 };`;
 
-describe('what two servers can both come to', () => {
-  it('can be written on by neither', async () => {
+describe('something that two servers can both reach', () => {
+  it("can't be modified by either", async () => {
     const row = await runOne(CODE);
     expect(row.verdict).toMatchObject({ status: 'pass' });
     expect(logsOf(row, 'n2')).toEqual(['found nothing']);
@@ -43,7 +43,7 @@ describe('what two servers can both come to', () => {
   });
 
   it.each(Object.getOwnPropertyNames(Object.prototype).filter((name) => name !== '__proto__'))(
-    'is not a variable by the name of %s, which no code declares',
+    'is not an undeclared variable named %s',
     async (name) => {
       const row = await runOne(`declare let ${name}: any;
         export default (host: any) => {
@@ -55,7 +55,7 @@ describe('what two servers can both come to', () => {
     },
   );
 
-  it('is not how far a pattern backtracks, which changes once it has been compiled', async () => {
+  it('is not the backtracking limit of a pattern, which changes once it is compiled', async () => {
     const logs = await logsOfBody(`
       const pattern = (name: string) => new RegExp('^(?:z|x(?:a|b|){3355435}(?!#' + name + '))');
       const tryIt = (name: string) => {
@@ -66,7 +66,7 @@ describe('what two servers can both come to', () => {
     expect(logs).toEqual(['true']);
   });
 
-  it("is not a buffer of Node's, whatever length an array claims to have", async () => {
+  it("is not one of Node's buffers, whatever length an array claims to have", async () => {
     const logs = await logsOfBody(`
       const hi = () => new Uint8Array([104, 105]);
       const claims = (length: unknown) => Object.defineProperty(hi(), 'length', { value: length });
@@ -76,8 +76,8 @@ describe('what two servers can both come to', () => {
   });
 });
 
-describe('the answer of a handler', () => {
-  it('is one, whatever its promise makes of being awaited', async () => {
+describe("a handler's reply", () => {
+  it('is sent only once, however its promise behaves when awaited', async () => {
     const row = await runOne(`
       const answers = {
         own: () => Object.defineProperty(Promise.resolve('first'), 'then', {

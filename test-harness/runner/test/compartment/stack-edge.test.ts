@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { osWalls, useOsWalls } from '../../src/index.ts';
 import { logsOf, runOne } from '../run/echo.ts';
 
-/** Calls `act` at every distance from the end of the stack: somewhere it runs out inside of our code. */
+/** Calls `act` at every distance from the stack limit, so that at some point the stack overflows inside our code. */
 const AT_THE_EDGE = `
   const atTheEdge = (act: () => void): number => {
     let ends = 0;
@@ -24,18 +24,21 @@ const CALLS: Record<string, string> = {
   'a random number': `host.random.integer(1, 6)`,
 };
 
-describe('code that calls us with no stack left, where the engine throws', () => {
+describe('code that calls us with no stack left, on a machine where overflows are thrown', () => {
   beforeEach(() => useOsWalls('off'));
   afterEach(() => useOsWalls('auto'));
 
-  it.each(Object.entries(CALLS))('fails for it, and for nothing of ours: %s', async (_name, call) => {
-    const row = await runOne(`export default (host: any) => {
+  it.each(Object.entries(CALLS))(
+    'fails because of the overflow, not with an internal error: %s',
+    async (_name, call) => {
+      const row = await runOne(`export default (host: any) => {
       ${AT_THE_EDGE}
       atTheEdge(() => { ${call}; });
       return {};
     };`);
-    expect(row.verdict).toMatchObject({ status: 'fail', kind: 'crash', property: 'bounded stack' });
-  });
+      expect(row.verdict).toMatchObject({ status: 'fail', kind: 'crash', property: 'bounded stack' });
+    },
+  );
 
   it('may run out of stack in its own code', async () => {
     const row = await runOne(`export default (host: any) => {
@@ -49,7 +52,7 @@ describe('code that calls us with no stack left, where the engine throws', () =>
     expect(logsOf(row)).toContain('caught RangeError');
   });
 
-  it('may get errors that we mean to throw, as often as it likes', async () => {
+  it('may trigger our intended errors any number of times', async () => {
     const row = await runOne(`export default (host: any) => {
       for (let i = 0; i < 100; i++) {
         try { host.clock.after('soon', () => {}); } catch {}
@@ -64,7 +67,7 @@ describe('code that calls us with no stack left, where the engine throws', () =>
 });
 
 describe('a value that changes while it is read', () => {
-  it('is refused with an error of its own, which nobody shares', async () => {
+  it('is rejected with a new error that no other node shares', async () => {
     const row = await runOne(`export default (host: any) => {
       const errors: any[] = [];
       for (let i = 0; i < 2; i++) {
@@ -79,7 +82,10 @@ describe('a value that changes while it is read', () => {
   });
 });
 
-/** True if the end of the stack is the process's here; elsewhere the engine throws an error, which code may catch. */
+/**
+ * True if a stack overflow kills the process on this machine. Otherwise the engine throws an error that code can
+ * catch.
+ */
 const isFatal = osWalls().includes('limits');
 const TOO_DEEP = { status: 'fail', kind: 'crash', property: 'bounded stack' } as const;
 
@@ -87,7 +93,7 @@ const CATCHES = `let depth = 0;
   const dive = (n: number): number => { depth = n; return 1 + dive(n + 1); };
   try { dive(0); } END`;
 
-describe('the end of the stack', () => {
+describe('a stack overflow', () => {
   it.each([
     ['code that calls nothing of ours', CATCHES.replace('END', 'catch {}')],
     ['a promise', `(async () => { ${CATCHES.replace('END', 'finally {}')} })().catch(() => {});`],
@@ -102,7 +108,7 @@ describe('the end of the stack', () => {
     expect(row.verdict).toMatchObject(isFatal ? TOO_DEEP : { status: 'pass' });
   });
 
-  it('has its place in the source, when nobody catches it', async () => {
+  it('is located in the source if nothing catches it', async () => {
     const row = await runOne(`const dive = (n: number): number => 1 + dive(n + 1);
       export default (host: any) => {
         if (host.id === 'n1') host.clock.after(20, () => { dive(0); });
@@ -118,7 +124,7 @@ describe('the end of the stack', () => {
     expect(row.trace?.filter(({ kind }) => kind === 'violation')).toHaveLength(1);
   });
 
-  it('is told of a handler that came to it', async () => {
+  it('is reported if it happens in a handler', async () => {
     const row = await runOne(`const dive = (n: number): number => 1 + dive(n + 1);
       export default (host: any) => {
         host.serve({ look: () => dive(0) });
@@ -129,7 +135,7 @@ describe('the end of the stack', () => {
     expect(row.verdict).toMatchObject(isFatal ? { ...TOO_DEEP, node: 'n2', message } : { status: 'pass' });
   });
 
-  it('is far away: calls may go five thousand deep', async () => {
+  it('leaves room for five thousand nested calls', async () => {
     const row = await runOne(`export default () => {
       const add = (n: number): number => (n === 0 ? 0 : 1 + add(n - 1));
       add(5_000);

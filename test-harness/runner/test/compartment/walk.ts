@@ -1,7 +1,7 @@
 /**
- * Code under test that looks for places where all servers can write. `share(host, roots)` has each node write its id on
- * all that it can come to from `roots`: by properties, by what getters give, and by prototypes. Later it logs where it
- * finds the id of another one, or `found nothing`.
+ * Code under test that looks for objects that all servers can modify. With `share(host, roots)`, each node writes its
+ * id to everything it can reach from `roots` through properties, getters and prototypes. Later it logs where it finds
+ * another node's id, or `found nothing`.
  */
 export const WALK = `
 const isObject = (value: unknown): value is object =>

@@ -8,8 +8,8 @@ import { bundleOf } from '../../src/bundle/program-cache.ts';
 import { labProgram } from '../../src/bundle/programs.ts';
 import { folderOf, jobFor } from '../run/echo.ts';
 
-describe('the start of a program', () => {
-  it('reads it as UTF-8, and keeps its lines', () => {
+describe('starting a program', () => {
+  it('reads it as UTF-8, and preserves its line numbers', () => {
     const program = join(
       folderOf({ 'program.cjs': `console.log(/é𝄞/.source.length);\nthrow new Error('here');` }),
       'program.cjs',
@@ -17,7 +17,7 @@ describe('the start of a program', () => {
     const starter = fileURLToPath(new URL('../../src/process/start-program.cjs', import.meta.url));
     const { stdout, stderr } = spawnSync(process.execPath, [starter, program, 'none'], {
       encoding: 'utf8',
-      // A runner of tests may ask for colours.
+      // The test runner may have turned on colours.
       env: { PATH: process.env['PATH'] },
     });
     expect(stdout).toBe('3\n');
@@ -25,8 +25,8 @@ describe('the start of a program', () => {
   });
 });
 
-describe('what the engine has compiled of a run child', () => {
-  it('is kept by the first child, and makes no difference to a run', async () => {
+describe("a run child's compiled code", () => {
+  it("is cached by the first child, and doesn't affect a run", async () => {
     const job = await jobFor('export default (host: any) => { host.serve({}); return {}; };', {
       record: false,
     });
@@ -48,7 +48,7 @@ describe('what the engine has compiled of a run child', () => {
     damaged.fill(0xff, 50_000, 55_000);
     writeFileSync(file, damaged);
     expect([second, await hash()]).toEqual([first, first]);
-    // It was made anew.
+    // The cache file was recreated.
     expect(readFileSync(file).equals(damaged)).toBe(false);
     rmSync(file, { force: true });
   });

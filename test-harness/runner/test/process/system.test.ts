@@ -4,14 +4,17 @@ import { systemOf } from '../../src/process/system.ts';
 const secrets = { PATH: '/bin', TOKEN: 'secret', SystemRoot: 'D:\\Windows' };
 
 describe('a child process', () => {
-  it.each(['linux', 'darwin', 'win32'] as const)('gets nothing of our environment on %s', (platform) => {
-    const { env, cwd } = systemOf(platform, secrets).spawnOptions;
-    expect(env).not.toHaveProperty('TOKEN');
-    expect(env).not.toHaveProperty('PATH');
-    expect(cwd).toBe(platform === 'win32' ? 'D:\\' : '/');
-  });
+  it.each(['linux', 'darwin', 'win32'] as const)(
+    'inherits nothing from our environment on %s',
+    (platform) => {
+      const { env, cwd } = systemOf(platform, secrets).spawnOptions;
+      expect(env).not.toHaveProperty('TOKEN');
+      expect(env).not.toHaveProperty('PATH');
+      expect(cwd).toBe(platform === 'win32' ? 'D:\\' : '/');
+    },
+  );
 
-  it('is ended with its whole group where there are groups, and on Windows by its handle, never by its id', () => {
+  it('is killed with its process group, or on Windows by its handle and never by its pid', () => {
     const kill = vi.fn<(pid: number, signal: string) => void>();
     const child = { pid: 42, kill: vi.fn<() => boolean>() };
     for (const platform of ['linux', 'darwin', 'win32'] as const)
@@ -23,7 +26,7 @@ describe('a child process', () => {
     ]);
   });
 
-  it('finds the system folder on Windows, without which Node does not start there', () => {
+  it('gets the system folder on Windows, which Node needs in order to start', () => {
     expect(systemOf('win32', secrets).spawnOptions.env).toHaveProperty('SystemRoot', 'D:\\Windows');
   });
 });

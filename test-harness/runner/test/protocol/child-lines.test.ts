@@ -13,13 +13,13 @@ function line(message: object): string {
   return JSON.stringify({ token: TOKEN, ...message });
 }
 
-describe('a line of a child', () => {
+describe('a line from a child', () => {
   const { wallMs, ...result } = failedRow(
     { test: 't', seed: '1' },
     { kind: 'hang', property: 'p', message: 'm' },
   );
 
-  it('counts with the token of its request alone', () => {
+  it("counts only if it has the request's token", () => {
     expect(parseChildLine(line({ kind: 'start', run: 0 }), TOKEN)).toEqual({ kind: 'start', run: 0 });
     expect(parseChildLine(JSON.stringify({ kind: 'start', run: 0 }), TOKEN)).toBeUndefined();
     expect(parseChildLine(JSON.stringify({ token: 'guess', kind: 'end' }), TOKEN)).toBeUndefined();
@@ -27,7 +27,7 @@ describe('a line of a child', () => {
     expect(parseChildLine('null', TOKEN)).toBeUndefined();
   });
 
-  it('must have the form of a message', () => {
+  it('must be a valid message', () => {
     expect(parseChildLine(line({ kind: 'row', run: 0, wallMs, result }), TOKEN)).toMatchObject({
       kind: 'row',
     });
@@ -42,7 +42,7 @@ describe('a line of a child', () => {
   });
 });
 
-/** Not even a zombie that nobody has fetched yet. */
+/** Not even a zombie that hasn't been reaped yet. */
 function isAlive(pid: string): boolean {
   const file = `/proc/${pid}/stat`;
   return existsSync(file) && !/\) Z /.test(readFileSync(file, 'utf8'));
@@ -50,7 +50,7 @@ function isAlive(pid: string): boolean {
 
 describe('a child process', () => {
   const options = { nodeFlags: [], input: '', dataMb: 1000, maxLineBytes: 1000, onLine: () => undefined };
-  /** The child may be another user, who has to be able to read it. */
+  /** The child may run as another user, who must be able to read this. */
   const script = (code: string): string => {
     const folder = folderOf({ 'child.cjs': code });
     chmodSync(folder, 0o755);
@@ -68,7 +68,7 @@ describe('a child process', () => {
     expect(end).toMatchObject({ exitCode: 0, signal: null });
   });
 
-  it('is ended when it takes too long, says nothing, or says too much', async () => {
+  it('is killed if it takes too long, stays silent, or prints too much', async () => {
     const wait = script('setInterval(() => {}, 1000)');
     expect((await runChild({ ...options, script: wait, wallMs: 300 })).killed).toBe('wall-time');
     expect((await runChild({ ...options, script: wait, silenceMs: 300 })).killed).toBe('silence');
@@ -79,7 +79,7 @@ describe('a child process', () => {
     expect((await runChild({ ...options, script: flood })).killed).toBe('flood');
   });
 
-  it('leaves nobody behind, even without the walls of the system', async () => {
+  it("leaves no processes behind, even without the system's sandbox", async () => {
     const lines: string[] = [];
     useOsWalls('off');
     onTestFinished(() => useOsWalls('auto'));
@@ -100,7 +100,7 @@ describe('a child process', () => {
     ).toBe('the process ran out of memory (64 MiB)');
     expect(describeExit({ ...end, signal: 'SIGABRT' }, 64).message).toBe('the process was killed by SIGABRT');
     expect(describeExit({ ...end, signal: 'SIGSEGV' }, 64).property).toBe('bounded stack');
-    // As a wall reports it that is the process's parent.
+    // This is how a sandbox layer reports the signal if it is the process's parent.
     expect(describeExit({ ...end, signal: null, exitCode: 139 }, 64).property).toBe('bounded stack');
     expect(describeExit({ exitCode: 7, signal: null, errorText: '\n\u001b[31mbad\n' }, 64).message).toBe(
       'the process died with exit status 7: [31mbad',

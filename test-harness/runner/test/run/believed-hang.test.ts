@@ -2,11 +2,11 @@ import { afterAll, expect, it, vi } from 'vitest';
 import { runJob } from '../../src/index.ts';
 import { jobFor } from './echo.ts';
 
-// As on a machine with nothing else to do: what little processor time a slice gets on a busy one is no evidence, and a
-// longer slice follows. See hang-evidence.test.ts for that.
+// Simulate an idle machine. On a busy one, a slice gets too little CPU time to prove a hang, so it is retried with a
+// higher limit. hang-evidence.test.ts covers that case.
 vi.mock('../../src/run/hang-evidence.ts', () => ({ isLikely: () => true, isProven: () => true }));
 
-// Files share a process: this one imports everything anew, and so does the next.
+// Test files share a process, so reset the modules before and after this one.
 vi.hoisted(() => vi.resetModules());
 afterAll(() => {
   vi.doUnmock('../../src/run/hang-evidence.ts');
@@ -14,7 +14,7 @@ afterAll(() => {
 });
 
 it.each([false, true])(
-  'a hang is believed at the first limit after hangs in three tests (recorded: %s)',
+  "after hangs in three tests, a further hang isn't retried (recorded: %s)",
   async (record) => {
     const job = await jobFor(
       'export default (host: any) => { host.clock.after(5, () => { for (;;); }); return {}; };',

@@ -17,8 +17,8 @@ export default (host: any) => {
 };`;
 
 /**
- * A port that nothing listens on, and that the system gives to no connection of its own: a client that tries one of
- * those again and again is connected to itself in the end.
+ * Finds an unused port outside the system's ephemeral range. A client that keeps retrying an ephemeral port
+ * eventually connects to itself.
  */
 async function freePort(): Promise<number> {
   for (let port = 10_000 + (process.pid % 20_000); ; port++) {
@@ -37,7 +37,7 @@ it('a debugger stops on the first line of what an event calls, and at breakpoint
   const port = await freePort();
   const job = await jobFor(CODE, { debug: { node: 'n1', fromMs: 2, port } });
   const client = join(import.meta.dirname, 'debugger-client.mjs');
-  // Later versions of Node have it without being asked.
+  // Later versions of Node enable this by default.
   const flags = typeof WebSocket === 'undefined' ? ['--experimental-websocket'] : [];
   const editor = promisify(execFile)(process.execPath, [...flags, client, String(port), '5']);
   const [{ stdout }, { rows }] = await Promise.all([editor, runJob(job, () => undefined)]);

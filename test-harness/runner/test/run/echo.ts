@@ -10,12 +10,12 @@ import { withKeptChild } from './kept-children.ts';
 
 export const FIXTURES = join(dirname(fileURLToPath(import.meta.url)), '../fixtures');
 
-/** The lab in which an implementation may do what it likes. */
+/** A lab that lets an implementation do anything. */
 export function echoLab(): Promise<LabInfo> {
   return labIn(join(FIXTURES, 'echo'));
 }
 
-/** A folder of its own with these files. */
+/** Creates a new folder with these files. */
 export function folderOf(files: Readonly<Record<string, string>>): string {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-'));
   for (const [path, content] of Object.entries(files)) {
@@ -25,14 +25,14 @@ export function folderOf(files: Readonly<Record<string, string>>): string {
   return folder;
 }
 
-/** Reads and bundles a submission to the echo lab, in this process: one file's text, or several files. */
+/** Reads and bundles a submission for the echo lab in this process. Pass either one file's text or several files. */
 export async function build(code: string | Readonly<Record<string, string>>): Promise<BuildOutcome> {
   const path = folderOf(typeof code === 'string' ? { 'echo.ts': code } : code);
   const read = await readSubmission({ name: 'echo', path }, { isOwn: true });
   return read.ok ? bundleOwnSources(read.sources, 'echo.ts', { name: 'echo', debug: false }) : read;
 }
 
-/** Bundles code that is made to run, in this process. What cannot be bundled fails the test. */
+/** Bundles code in this process, and fails the test if it can't be bundled. */
 export async function bundle(code: string | Readonly<Record<string, string>>): Promise<Bundle> {
   const files = new Map(Object.entries(typeof code === 'string' ? { 'echo.ts': code } : code));
   const sources = { name: 'echo', root: '/', files, unread: new Map<string, string>() };
@@ -41,7 +41,7 @@ export async function bundle(code: string | Readonly<Record<string, string>>): P
   return outcome.bundle;
 }
 
-/** A job of the echo lab: `echo/A/boot` with seed 1, recorded, unless told otherwise. */
+/** Creates a job for the echo lab. By default, it records `echo/A/boot` with seed 1. */
 export async function jobFor(
   code: string | Readonly<Record<string, string>>,
   more: Partial<Job> = {},
@@ -56,7 +56,7 @@ export async function jobFor(
   };
 }
 
-/** Runs a job of one run, in a child that others may have used before, and gives its row. */
+/** Runs a job with a single run, possibly in a reused child, and returns its row. */
 export async function runOne(
   code: string | Readonly<Record<string, string>>,
   more: Partial<Job> = {},
@@ -75,7 +75,7 @@ export function logsOf(row: Row, node = 'n1'): string[] {
     .map(({ text }) => text);
 }
 
-/** Runs code at each node's boot, and gives what it logged at the first boot of `n1`. */
+/** Runs the code at each node's boot, and returns what it logged during the first boot of `n1`. */
 export async function logsOfBody(body: string): Promise<string[]> {
   const row = await runOne(`export default async function make(host: any) { ${body}\n return {}; }`, {
     runs: [{ test: 'echo/A/single', seed: '1' }],

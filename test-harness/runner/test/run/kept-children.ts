@@ -1,7 +1,7 @@
 import { ChildKeeper } from '../../src/index.ts';
 import { shareChildren } from '../../src/process/child-keeper.ts';
 
-/** Lends a child that may have done other jobs: most of a small run's time is its child's start. */
+/** Lends out a child that may have run other jobs, because starting a child takes most of a small run's time. */
 export async function withKeptChild<T>(work: (keeper: ChildKeeper) => Promise<T>): Promise<T> {
   const endSharing = shareChildren();
   const keeper = new ChildKeeper();

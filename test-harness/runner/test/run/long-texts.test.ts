@@ -10,14 +10,14 @@ import { jobFor, runOne } from './echo.ts';
 
 const LONG = 'x'.repeat(20_000);
 
-/** The parent of a child would believe that this is a row. */
+/** Checks that a child's parent would accept this as a row. */
 function expectRow(result: RunResult): void {
   const line = JSON.stringify({ token: 't', kind: 'row', run: 0, wallMs: 1, result });
   expect(parseChildLine(line, 't')).toMatchObject({ kind: 'row' });
 }
 
-describe('a run has a row, however much the code under test says', () => {
-  it('by paths of its files', async () => {
+describe('a run gets a row, however much text the code under test produces', () => {
+  it('through the paths of its files', async () => {
     const folder = Array.from({ length: 4 }, (_, i) => `${i}`.repeat(200)).join('/');
     const row = await runOne({
       'echo.ts': `import { dive } from './${folder}/deep.ts';
@@ -63,14 +63,14 @@ export default (host: any) => { host.clock.after(5, () => { ${body} }); return {
   });
 });
 
-it('a message says where it goes, however long its method is called', async () => {
+it('a message shows its destination, however long its method name is', async () => {
   const code = `export default (host: any) => { void host.peer('n2')['x'.repeat(300)]({}); return {}; };`;
   const { trace = [] } = await runOne(code);
   const sent = trace.filter(({ kind, node }) => kind === 'send' && node === 'n1');
   expect(sent[0]?.text).toMatch(/^x{199}… \{\} → n2$/);
 });
 
-it('a fault of ours is told, however long its text is', async () => {
+it('an internal error is reported, however long its text is', async () => {
   const job = await jobFor('export default () => ({});', { runs: [{ test: LONG, seed: '1' }] });
   const { internalError } = await runJob(job, () => undefined);
   expect(internalError).toContain('the lab echo has no test "xxx');

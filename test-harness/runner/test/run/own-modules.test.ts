@@ -3,7 +3,7 @@ import { runJob } from '../../src/index.ts';
 import type { Job } from '../../src/index.ts';
 import { bundle, jobFor, logsOf } from './echo.ts';
 
-/** Each boot logs how many the module has seen before it. */
+/** Each boot logs how many earlier boots the module has seen. */
 const CODE = `const seen = new Map<number, string>();
   export default (host: any) => {
     host.log.info(String(seen.size));
@@ -19,12 +19,12 @@ async function seenBy(more: Partial<Job> = {}): Promise<string[]> {
   return rows.flatMap((row) => [...logsOf(row, 'n1'), ...logsOf(row, 'n2')]);
 }
 
-describe('what a module keeps', () => {
-  it('is seen by one boot of one server alone', async () => {
+describe("a module's state", () => {
+  it('is visible to only one boot of one server', async () => {
     expect(await seenBy()).toEqual(['0', '0', '0', '0', '0', '0']);
   });
 
-  it('would be seen by all, where all code is references, which keep nothing', async () => {
+  it('is shared if all the code is reference code, which keeps no state', async () => {
     const implementation = { ...(await bundle(CODE)), isReference: true as const };
     expect((await seenBy({ implementation })).toSorted()).toEqual(['0', '1', '2', '3', '4', '5']);
     const layers = { below: await bundle(CODE) };

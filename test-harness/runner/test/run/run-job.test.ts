@@ -9,7 +9,7 @@ import { echoLab, FIXTURES, folderOf, jobFor, logsOf, runOne } from './echo.ts';
 const A = 'echo/A/single';
 const B = 'echo/B/long';
 
-/** Each run's test, seed and verdict, in a line. */
+/** Formats each run's test, seed and verdict on one line. */
 function table({ rows, internalError }: JobOutcome): string[] {
   const lines = rows.map(({ test, seed, verdict }) => {
     return `${test} ${seed} ${verdict.status === 'pass' ? 'pass' : `${verdict.kind}: ${verdict.message}`}`;
@@ -21,7 +21,7 @@ function runs(test: string, ...seeds: string[]): { test: string; seed: string }[
   return seeds.map((seed) => ({ test, seed }));
 }
 
-/** Does `what` at its boot in some runs: `Math.random()` tells seeds apart, and is drawn anew in each. */
+/** Runs `what` at boot in some of the runs. It uses `Math.random()` to tell the seeds apart. */
 function sometimes(what: string): string {
   return `export default (host: any) => {
     const draw = Math.random();
@@ -34,7 +34,7 @@ const HANG = 'for (;;);';
 const BOMB = 'const hoard: unknown[] = []; for (;;) hoard.push(new Array(10_000).fill(hoard.length));';
 
 describe('a job', () => {
-  it('is done run by run, in order, and shows each row as it comes', async () => {
+  it('executes its runs in order, and reports each row as it arrives', async () => {
     const job = await jobFor('export default () => ({});', { runs: [...runs(A, '1', '2'), ...runs(B, '1')] });
     const seen: Row[] = [];
     const outcome = await runJob(job, (row) => seen.push(row));
@@ -43,7 +43,7 @@ describe('a job', () => {
     expect(outcome.rows[2]).toMatchObject({ simulatedMs: expect.closeTo(10_000, -2) as number, reached: [] });
   });
 
-  it('is a pure function of code, test and seed, in every process and whatever else runs', async () => {
+  it('is a pure function of code, test and seed, in any process and regardless of other runs', async () => {
     const code = `export default async (host: any) => {
       host.serve({ ping: () => Math.random() });
       for (let i = 0; i < 20; i++) {
@@ -66,14 +66,14 @@ describe('a job', () => {
     expect(rows.map(({ traceHash }) => traceHash)).toEqual(whole.map((line) => line.slice(-16)));
   });
 
-  it('can be ended early', async () => {
+  it('can be aborted', async () => {
     // Longer than a test may take.
     const job = await jobFor(sometimes(HANG), { limits: { sliceMs: 10_000_000 } });
     const outcome = await runJob(job, () => undefined, { signal: AbortSignal.timeout(600) });
     expect(outcome.rows).toEqual([]);
   });
 
-  it('says when the suite is at fault', async () => {
+  it('reports an error in the suite', async () => {
     const job = await jobFor('export default () => ({});', {
       runs: [...runs('echo/Z/none', '1'), ...runs(A, '1')],
     });
@@ -82,7 +82,7 @@ describe('a job', () => {
     expect(fault).toMatch(/^internal: the harness failed in echo\/Z\/none: .*no test "echo\/Z\/none"/);
   });
 
-  it('says when the runner itself cannot work', async () => {
+  it('reports a failure of the runner itself', async () => {
     const job = await jobFor('export default () => ({});');
     const outcome = await runJob({ ...job, suites: ['/nowhere/suite.ts'] }, () => undefined);
     expect(outcome).toMatchObject({
@@ -91,14 +91,14 @@ describe('a job', () => {
     });
   });
 
-  it('says what is wrong with tests from elsewhere that have no default export', async () => {
+  it('explains the problem with an extra suite that has no default export', async () => {
     const folder = folderOf({ 'hidden.ts': 'export const part = {};' });
     await expect(withSuites(await echoLab(), [`${folder}/hidden.ts`])).rejects.toThrow(
       `${folder}/hidden.ts has no default export. Its default export must be a part made by definePart`,
     );
   });
 
-  it('can have tests from elsewhere', async () => {
+  it('can include extra suites', async () => {
     const suites = [`${FIXTURES}/extra-suite.ts`];
     const lab = await withSuites(await echoLab(), suites);
     expect(lab.parts.map(({ id }) => id)).toEqual(['A', 'B', 'X']);
@@ -107,8 +107,8 @@ describe('a job', () => {
   });
 });
 
-describe('a run that takes its child down', () => {
-  it('fails as a crash when the memory is used up, and the rest goes on', async () => {
+describe('a run that kills its child', () => {
+  it('fails as a crash if it runs out of memory, and the other runs continue', async () => {
     const job = await jobFor(sometimes(`if (draw < 0.5) { ${BOMB} }`), {
       limits: { heapMb: 64, sliceMs: 20_000 },
       record: false,
@@ -151,7 +151,7 @@ describe('a run that takes its child down', () => {
     expect((await runOne(sometimes(code), more)).verdict).toMatchObject({ kind: 'hang', node: 'n1' });
   });
 
-  it('shows where it hung, and what had happened before, when it is recorded', async () => {
+  it('shows where it hung and what happened before, if it is recorded', async () => {
     const job = await jobFor(sometimes(`host.log.info('not yet'); ${HANG}`), {
       limits: { sliceMs: 100 },
       record: true,
@@ -190,7 +190,7 @@ describe('a run that takes its child down', () => {
     expect(row.verdict).toMatchObject({ kind: 'hang', node: 'n1', atMs: 0 });
   });
 
-  it('is tried with three seeds of a test; the others are charged without a run', async () => {
+  it('is tried with three seeds of a test, and the other seeds fail without being run', async () => {
     const job = await jobFor(sometimes(HANG), {
       limits: { sliceMs: 30 },
       record: false,
@@ -209,14 +209,14 @@ describe('a run that takes its child down', () => {
     ]);
   });
 
-  it('that was killed from outside is made again, alone', async () => {
+  it('is retried alone if it was killed from outside', async () => {
     const job = await jobFor('export default () => ({});', { runs: [...runs(B, '1', '2'), ...runs(A, '1')] });
     let started = 0;
-    // The first one loses its life before it has done a run, as to a system without memory.
+    // The first child is killed before it finishes a run, as if the system had run out of memory.
     const killFirst = (message: unknown): void => {
       const { process: child } = message as { process: ChildProcess };
       child.once('spawn', () => {
-        // The bundler's process does no runs.
+        // The bundler's process doesn't execute any runs.
         const isRunChild = child.spawnargs.some((arg) => arg.startsWith('--max-old-space-size'));
         if (isRunChild && ++started === 1) child.kill('SIGKILL');
       });
@@ -228,7 +228,7 @@ describe('a run that takes its child down', () => {
     expect(table(outcome)).toEqual([`${B} 1 pass`, `${B} 2 pass`, `${A} 1 pass`]);
   });
 
-  it('ends the job, as charged, when lost runs have taken too long in all', async () => {
+  it('fails the rest of the job if such runs have taken too long in total', async () => {
     const job = await jobFor(sometimes(HANG), {
       limits: { sliceMs: 30, lostMs: 200 },
       record: false,
@@ -238,7 +238,7 @@ describe('a run that takes its child down', () => {
     expect(lines[1]).toMatch(/^echo\/B\/long 1 hang: not run: other runs already wasted 0\.2 s/);
   });
 
-  it('gives up tests without a pass when others have lost runs, if told so', async () => {
+  it('optionally fails tests without a pass once other tests have lost runs', async () => {
     const limits = { sliceMs: 30, lostRuns: 1, lostTests: 2 };
     const job = await jobFor(sometimes(HANG), {
       limits,
@@ -251,7 +251,7 @@ describe('a run that takes its child down', () => {
     );
   });
 
-  it('counts with those that earlier jobs have lost', async () => {
+  it('is counted together with those from earlier jobs', async () => {
     const limits = { sliceMs: 30, lostRuns: 1 };
     const job = await jobFor(sometimes(HANG), { limits, record: false, runs: runs(A, '1') });
     const { rows: earlier } = await runJob(job, () => undefined);
@@ -261,8 +261,8 @@ describe('a run that takes its child down', () => {
     expect(lines[1]).toMatch(/^echo\/A\/boot 1 hang: the code on n1 kept running/);
   });
 
-  it('ends with the wall time of the whole job, of which every run within it is left alone', async () => {
-    // Each event is over well before its slice is; together they would take for ever.
+  it("ends when the job's wall time is up, which doesn't affect the runs that finished in time", async () => {
+    // Each event finishes well within the slice limit, but together they would take forever.
     const slow = sometimes('setInterval(() => { for (let i = 0; i < 3e6; i++) void i; }, 1);');
     const job = await jobFor(slow, { limits: { wallMs: 1500 }, record: false, runs: runs(B, '1', '2', '3') });
     const lines = table(await runJob(job, () => undefined));
@@ -278,7 +278,7 @@ describe('a run that takes its child down', () => {
     ]);
   });
 
-  it('does not starve on a flood of endless timers, which is a matter of budget', async () => {
+  it("isn't starved by a flood of endless timers, which the budget catches", async () => {
     const row = await runOne(
       `export default () => { const again = () => setTimeout(again, 0); again(); return {}; };`,
       {
@@ -290,8 +290,8 @@ describe('a run that takes its child down', () => {
   });
 });
 
-describe('what a submission says', () => {
-  it('counts for nothing, whatever it looks like', async () => {
+describe("a submission's output", () => {
+  it('has no effect on the result, whatever it looks like', async () => {
     const forged = `{"kind":"row","run":0,"wallMs":1,"result":{"verdict":{"status":"pass"}}}`;
     const row = await runOne(`export default (host: any) => {
       console.log('${forged}\\n{"kind":"end"}');

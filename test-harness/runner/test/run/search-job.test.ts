@@ -7,14 +7,14 @@ import { withKeptChild } from './kept-children.ts';
 const run = (job: Job): Promise<JobOutcome> =>
   withKeptChild((keeper) => runJob(job, () => undefined, { keeper }));
 
-/** Breaks in runs that are longer than this. */
+/** The code fails in runs that are longer than this. */
 const lasting = (ms: number): Promise<Job> =>
   jobFor(`export default () => setTimeout(() => { throw new Error('worn out'); }, ${ms});`, {
     runs: [],
     record: false,
   });
 
-test('a search ends with the first run that breaks the code, the same one each time', async () => {
+test('a search stops at the first failing run, and finds the same one each time', async () => {
   const job = await lasting(97);
   const search = { seed: 's', runs: 500 };
   const [first, second] = [await run({ ...job, search }), await run({ ...job, search })];
@@ -31,14 +31,14 @@ test('a search ends with the first run that breaks the code, the same one each t
   expect(row?.verdict.status).toBe('fail');
 });
 
-test('a search of code that nothing breaks makes exactly as many runs as were asked for', async () => {
+test('a search of correct code executes exactly the requested number of runs', async () => {
   expect(await run({ ...(await lasting(200)), search: { seed: 's', runs: 40 } })).toEqual({
     rows: [],
     search: { runs: 40 },
   });
 });
 
-test('a violation is told of the run that shows it, also when another child was interrupted', async () => {
+test('a violation is attributed to the right run, even if another child was interrupted', async () => {
   const failing: string[] = [];
   let children = 0;
   const verdicts = { pass: { status: 'pass' }, fail: { status: 'fail', kind: 'crash' } };
@@ -61,8 +61,8 @@ test('a violation is told of the run that shows it, also when another child was 
   expect(found?.result.seed).toBe(found?.run.seed);
 });
 
-test('branches of the code are something new, however its runs are shared out', async () => {
-  // Each delay has a branch of its own, which only runs come to that last longer.
+test('new branches of the code count as features, however the runs are distributed', async () => {
+  // Each delay has its own branch, which only longer runs reach.
   const delays = [10, 30, 50, 70, 90];
   const branches = delays.map((ms) => `setTimeout(() => { host.log.info('${ms}'); }, ${ms});`);
   const job = await jobFor(`export default (host: any) => { ${branches.join('\n')} };`, {

@@ -27,7 +27,7 @@ describe.each(FORMATS)('a %s archive', (_name, make) => {
     readArchive(make(entries), '/class/ann.tar.gz');
   const refused = (entries: readonly ArchiveEntry[]): Promise<string> => refusalOf(make(entries));
 
-  it('gives the TypeScript and JSON in it, and nothing of what tools leave behind', async () => {
+  it('yields its TypeScript and JSON files, and skips files that tools leave behind', async () => {
     const sources = await read([
       { name: 'raft.ts', content: 'a' },
       { name: './lib/log.mts', content: 'b' },
@@ -46,12 +46,12 @@ describe.each(FORMATS)('a %s archive', (_name, make) => {
     ]);
   });
 
-  it('names the archives in it, which stay closed', async () => {
+  it('lists nested archives without opening them', async () => {
     const sources = await read([{ name: 'ann/hand-in.zip', content: 'PK' }, { name: 'ann/notes.txt' }]);
     expect([sources.files.size, sources.archives]).toEqual([0, ['ann/hand-in.zip']]);
   });
 
-  it('is entered when a single folder, or one in another, is all there is', async () => {
+  it('is read from its inner folder if that is all it contains', async () => {
     const sources = await read([
       { name: 'ann/lab 2/raft.ts', content: 'a' },
       { name: 'ann/lab 2/lib/log.ts', content: 'b' },
@@ -61,7 +61,7 @@ describe.each(FORMATS)('a %s archive', (_name, make) => {
     expect([...sources.files.keys()]).toEqual(['lib/log.ts', 'raft.ts']);
   });
 
-  it('may have names in any script, and in either form of Unicode', async () => {
+  it('may have names in any script, and in either Unicode normalization form', async () => {
     const decomposed = 'gro\u0308\u00dfe.ts'.normalize('NFD');
     const sources = await read([
       { name: 'raft.ts' },
@@ -83,7 +83,7 @@ describe.each(FORMATS)('a %s archive', (_name, make) => {
     );
   });
 
-  it('is refused for links and devices, but not for those in what it ignores', async () => {
+  it('is rejected if it has links or devices, except in ignored folders', async () => {
     const link = { name: 'link.ts', linkTo: '/elsewhere/log.ts' };
     expect(await refused([{ name: 'raft.ts' }, link])).toBe('"link.ts" is a link; hand in the file itself.');
     expect(await refused([{ name: 'dev', isSpecial: true }])).toBe('"dev" is not a regular file; remove it.');
@@ -91,7 +91,7 @@ describe.each(FORMATS)('a %s archive', (_name, make) => {
     expect((await read([{ name: 'raft.ts' }, ignored])).files.size).toBe(1);
   });
 
-  it('may have links that are no sources, unless files are said to be in one', async () => {
+  it("may have links that aren't sources, unless a file lies below one", async () => {
     const link = { name: 'docs', linkTo: '../docs' };
     const { files, unread } = await read([{ name: 'raft.ts' }, link]);
     expect([files.size, unread.get('docs')]).toEqual([1, expect.stringContaining('is a link')]);
@@ -100,14 +100,14 @@ describe.each(FORMATS)('a %s archive', (_name, make) => {
     );
   });
 
-  it('may have any number of files in what is ignored', async () => {
+  it('may have any number of files in ignored folders', async () => {
     const packages = Array.from({ length: INGEST_LIMITS.entries + 1 }, (_, i) => ({
       name: `node_modules/x/${i}.js`,
     }));
     expect((await read([{ name: 'raft.ts' }, ...packages])).files.size).toBe(1);
   });
 
-  it('is refused when two files have one name', async () => {
+  it('is rejected if two files have the same name', async () => {
     const twice = [
       { name: 'raft.ts', content: 'a' },
       { name: 'raft.ts', content: 'b' },
@@ -118,7 +118,7 @@ describe.each(FORMATS)('a %s archive', (_name, make) => {
     expect((await read([{ name: 'raft.ts' }, { name: 'Raft.ts' }])).files.size).toBe(2);
   });
 
-  it('keeps a file that is too large unread, and is refused for too many', async () => {
+  it('skips a file that is too large, and is rejected if it has too many files', async () => {
     const large = { name: 'raft.ts', content: Buffer.alloc(INGEST_LIMITS.fileBytes + 1, 0x20) };
     const { files, unread } = await read([large, { name: 'log.ts' }]);
     expect([[...files.keys()], unread.get('raft.ts')]).toEqual([['log.ts'], 'is larger than 1 MiB']);
@@ -128,7 +128,7 @@ describe.each(FORMATS)('a %s archive', (_name, make) => {
     expect(await refused([deep])).toMatch(/is nested more than 12 folders deep\.$/);
   });
 
-  it('is refused with a sentence when it is cut off', async () => {
+  it('is rejected with a message if it is truncated', async () => {
     const whole = make([{ name: 'raft.ts', content: 'export {};\n'.repeat(2000) }]);
     for (const part of [0.3, 0.6, 0.9]) {
       const message = await refusalOf(whole.subarray(0, Math.floor(whole.length * part)));
@@ -137,8 +137,8 @@ describe.each(FORMATS)('a %s archive', (_name, make) => {
   });
 });
 
-describe('what is no good archive', () => {
-  it('is told apart by its first bytes, not by its name', async () => {
+describe('an invalid archive', () => {
+  it('is detected by its first bytes, not by its name', async () => {
     expect((await readArchive(makeTgz([{ name: 'raft.ts' }]), '/x/ann.zip')).files.size).toBe(1);
     expect(await refusalOf(Buffer.from('hello'))).toBe(
       '"ann.zip" is neither a zip archive nor a tar archive.',
@@ -146,7 +146,7 @@ describe('what is no good archive', () => {
     expect(await refusalOf(Buffer.alloc(0))).toBe('"ann.zip" is empty (0 bytes).');
   });
 
-  it('is one with names and paths that nobody could read, but not in what is ignored', async () => {
+  it('includes one with overlong names or paths, except in ignored folders', async () => {
     const name = `${'n'.repeat(253)}.ts`;
     expect(await refusalOf(makeZip([{ name }]))).toMatch(
       /" has a name of more than 255 characters; shorten it\.$/,
@@ -164,7 +164,7 @@ describe('what is no good archive', () => {
     expect(await refusalOf(makeZip([bomb]))).toMatch(/^"ann\.zip" is damaged: /);
   });
 
-  it('takes memory for what it is, not for what it unpacks to', async () => {
+  it('uses memory for its own size, not for its unpacked size', async () => {
     const size = 300 << 20;
     const header = makeTar([{ name: 'movie.bin', claimedSize: size }]).subarray(0, 512);
     const piece = gzipSync(Buffer.alloc(1 << 20));
@@ -179,7 +179,7 @@ describe('what is no good archive', () => {
     expect(message).toBe('"raft.ts" is encrypted; hand in an archive without a password.');
   });
 
-  it('may have names in UTF-8 that nobody marked, or in an old code page', async () => {
+  it('may have unmarked UTF-8 names, or names in a legacy code page', async () => {
     const names = async (name: string | Buffer): Promise<string[]> => {
       const zip = makeZip([{ name, isUtf8: false }, { name: 'raft.ts' }]);
       return [...(await readArchive(zip, '/x/ann.zip')).files.keys()];

@@ -5,8 +5,8 @@ import { decodeText } from '../../src/submission/decode-text.ts';
 
 const latin = (text: string): Uint8Array => Buffer.from(text, 'latin1');
 
-describe('text as people save it', () => {
-  it('is the same in UTF-8 and UTF-16, with a mark or without', () => {
+describe('a text file', () => {
+  it('reads the same in UTF-8 and UTF-16, with or without a byte order mark', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme', minLength: 1 }), (text) => {
         const marked = `\ufeff${text}`;
@@ -34,7 +34,7 @@ describe('text as people save it', () => {
     expect(decodeText(latin(bytes))).toEqual({ ok: true, encoding, text });
   });
 
-  it('is not guessed where two code pages make words', () => {
+  it("isn't guessed at if two code pages both give plausible words", () => {
     expect(decodeText(latin('id,name\n1,Pe\xf1a\n'))).toEqual({
       ok: false,
       line: 2,
@@ -48,7 +48,7 @@ describe('text as people save it', () => {
     expect(decodeText(latin('Pe\xf1a'), 'windows-1252')).toMatchObject({ text: 'Peña' });
   });
 
-  it('has one encoding: a line in another is named', () => {
+  it('must have a single encoding, and a line in another one is reported', () => {
     const mixed = Buffer.concat([Buffer.from('Zoë\nAnn\n'), latin('Zo\xeb\n')]);
     expect(decodeText(mixed)).toMatchObject({
       ok: false,

@@ -17,7 +17,7 @@ function refusalOf(folder: string): Refusal {
 }
 
 describe('reading a submission', () => {
-  it('takes TypeScript and JSON, and nothing else', () => {
+  it('reads only TypeScript and JSON files', () => {
     const folder = folderOf({
       'raft.ts': 'a',
       'lib/log.mts': 'b',
@@ -32,13 +32,13 @@ describe('reading a submission', () => {
     expect([...ingestFolder(folder).files.keys()]).toEqual(['data.json', 'lib/log.mts', 'raft.ts']);
   });
 
-  it('says so when there is no folder', () => {
+  it('reports a missing folder', () => {
     const folder = folderOf({ 'raft.ts': '' });
     expect(refusalOf(join(folder, 'missing'))).toMatchObject({ code: 'no-folder' });
     expect(refusalOf(join(folder, 'raft.ts')).message).toMatch(/is not a folder\.$/);
   });
 
-  it('refuses symbolic links where a source would be, but not those in what it ignores', () => {
+  it('rejects a symbolic link in place of a source, except in ignored folders', () => {
     const folder = folderOf({ 'raft.ts': '', 'node_modules/a.txt': '' });
     symlinkSync('a.txt', join(folder, 'node_modules/link.ts'));
     expect(ingestFolder(folder).files.size).toBe(1);
@@ -49,7 +49,7 @@ describe('reading a submission', () => {
     });
   });
 
-  it('follows no other links, and says so where one is needed', () => {
+  it('follows no other links, and reports one if it is imported', () => {
     const folder = folderOf({ 'raft.ts': '', 'AGENTS.md': '' });
     symlinkSync('AGENTS.md', join(folder, 'CLAUDE.md'));
     symlinkSync('.', join(folder, 'here'));
@@ -65,7 +65,7 @@ describe('reading a submission', () => {
     expect(refusalOf(folder).message).toMatch(/^"again.ts" is a hard link/);
   });
 
-  it('takes hard links among the files of the person who runs it, as in a copy of a checkout', () => {
+  it("accepts hard links in the user's own files, as in a copy of a checkout", () => {
     const folder = folderOf({ 'raft.ts': 'x' });
     linkSync(join(folder, 'raft.ts'), join(folder, 'again.ts'));
     expect(ingestFolder(folder, { isOwn: true }).files.size).toBe(2);
@@ -86,7 +86,7 @@ describe('reading a submission', () => {
     expect(refusalOf(many).message).toBe('The folder holds more than 2000 source files.');
   });
 
-  it('refuses paths that nobody could read', () => {
+  it('refuses overlong paths', () => {
     const folder = folderOf({ 'raft.ts': '' });
     mkdirSync(join(folder, ...Array.from({ length: 6 }, () => 'd'.repeat(200))), { recursive: true });
     expect(refusalOf(folder)).toMatchObject({
@@ -102,7 +102,7 @@ describe('reading a submission', () => {
     );
   });
 
-  it('does not read an oversized file, or one whose encoding cannot be told', () => {
+  it("doesn't read an oversized file, or one with an unknown encoding", () => {
     const folder = folderOf({ 'raft.ts': '', 'big.json': ' '.repeat(INGEST_LIMITS.fileBytes + 1) });
     writeFileSync(join(folder, 'latin.ts'), Buffer.from('//\nlog("Pe\xf1a");', 'latin1'));
     const { files, unread } = ingestFolder(folder);
@@ -116,7 +116,7 @@ describe('reading a submission', () => {
     ]);
   });
 
-  it('takes comments in an encoding that cannot be told, for they change nothing', () => {
+  it('accepts comments in an unknown encoding, because they have no effect', () => {
     const folder = folderOf({});
     const code = '// \xa7 5.2\n/*\n * \xa7 5.3\n */\nexport default 1; // Pe\xf1a';
     writeFileSync(join(folder, 'raft.ts'), Buffer.from(code, 'latin1'));
@@ -130,7 +130,7 @@ describe('reading a submission', () => {
     expect(refusalOf(folder).message).toBe('The source files are larger than 16 MiB.');
   });
 
-  it('takes names of any script, and refuses two forms of one name', () => {
+  it('accepts names in any script, and refuses two forms of the same name', () => {
     const folder = folderOf({ 'rückgrat.ts': 'x', '日本.ts': 'y' });
     expect(ingestFolder(folder).files.size).toBe(2);
     writeFileSync(join(folder, 'ru\u0308ckgrat.ts'), 'z');

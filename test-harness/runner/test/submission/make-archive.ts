@@ -1,16 +1,14 @@
 import { Buffer } from 'node:buffer';
 import { crc32, deflateRawSync, gzipSync } from 'node:zlib';
 
-/*
- * Archives made by hand: honest libraries refuse to write what a hostile one holds.
- */
+/* Builds archives byte by byte, because libraries refuse to write the entries that a hostile archive contains. */
 
 /** One entry of an archive. */
 export interface ArchiveEntry {
-  /** As it stands in the archive, whatever it says; bytes for names in other encodings. */
+  /** The name exactly as it appears in the archive. Pass bytes for a name in another encoding. */
   readonly name: string | Buffer;
   readonly content?: string | Buffer;
-  /** A link to this. */
+  /** The target, if the entry is a link. */
   readonly linkTo?: string;
   /** A device or pipe. */
   readonly isSpecial?: boolean;
@@ -23,7 +21,7 @@ export interface ArchiveEntry {
 
 const UNIX = (3 << 8) | 20;
 
-/** An empty file, compressed once for the thousands of them. */
+/** An empty file. It's compressed only once, because some tests use thousands of them. */
 const NOTHING = deflateRawSync('');
 
 /** A zip archive with these entries. */

@@ -12,7 +12,7 @@ function bug(...changes: Bug['changes']): Bug {
 }
 
 describe('a bug file', () => {
-  it('changes the texts that it names, whatever the order of its changes', () => {
+  it('replaces the given texts, whatever the order of its changes', () => {
     const changes = [
       { file: 'vote.ts', find: 'refuse()', replace: '$& and $1' },
       { file: 'vote.ts', find: 'if (a) grant()', replace: 'grant()' },
@@ -25,7 +25,7 @@ describe('a bug file', () => {
     expect(files.get('log.ts')).toBe('append();\n');
   });
 
-  it('breaks loudly when it no longer fits', () => {
+  it('fails loudly if it no longer applies', () => {
     const message = (...changes: Bug['changes']): string => {
       try {
         applyBug(bug(...changes), files);

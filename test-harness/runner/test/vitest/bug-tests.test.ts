@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { testsOfBugs } from '../../src/vitest/bug-tests.ts';
 import { echoLab, folderOf } from '../run/echo.ts';
 
-/** A bug that stops each node at its boot, with some of it told otherwise. */
+/** Creates a bug that crashes each node at boot. The argument overrides some of its fields. */
 function bug(id: string, more: object = {}): string {
   const changes = [{ file: 'index.ts', find: 'return {};', replace: 'throw new Error();' }];
   const rest = { title: id, breaks: ['no crash'], why: 'It throws.', caughtBy: 'echo/A/single' };
   return JSON.stringify({ id, ...rest, changes, ...more });
 }
 
-/** Runs the tests of a catalogue, and gives what each complains of. */
+/** Runs a catalogue's tests, and returns each one's error. */
 async function complaints(
   files: Readonly<Record<string, string>>,
   isSample = false,
@@ -36,11 +36,11 @@ async function complaints(
 const README = '| `throws` | It throws |\n';
 
 describe('a catalogue of bugs as vitest tests', () => {
-  it('is in order when each bug is caught by the test that it names', async () => {
+  it('passes if each bug is caught by the test that it names', async () => {
     expect(await complaints({ 'README.md': README, 'throws.json': bug('throws') })).toEqual(new Map());
   });
 
-  it('must have each bug in a file of its name, once, with a row in the README', async () => {
+  it('requires each bug to have its own file with the same name, and a row in the README', async () => {
     const files = {
       'README.md': '| `gone` | It is gone |\n',
       'throws.json': bug('throws'),
@@ -52,7 +52,7 @@ describe('a catalogue of bugs as vitest tests', () => {
     expect(found.get('has a row for every bug in its README, and for no other')).toMatch(/throws, y/);
   });
 
-  it('fails for a bug that its test does not notice, or notices for another reason', async () => {
+  it('fails for a bug that its test misses, or catches for another reason', async () => {
     const harmless = [{ file: 'index.ts', find: "'reference'", replace: "'bug'" }];
     const found = await complaints({
       'README.md': README,
@@ -67,7 +67,7 @@ describe('a catalogue of bugs as vitest tests', () => {
     expect(found.get('stale is caught by echo/A/single')).toMatch(/no longer fits/);
   });
 
-  it('runs one bug for each test in a sample, and sees that the others fit', async () => {
+  it('runs one bug per test in a sample, and checks that the others apply', async () => {
     const files = {
       'README.md': README,
       'a.json': bug('a', { breaks: ['leader election'] }),

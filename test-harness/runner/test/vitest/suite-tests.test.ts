@@ -50,7 +50,7 @@ describe('suites as vitest tests', () => {
     expect(judge(lab, test, { rows: [], internalError: 'broken' })).toBe('broken');
   });
 
-  it('quote code without the characters that move a cursor or turn text around', async () => {
+  it('quote code without characters that move the cursor or reverse text', async () => {
     const [lab, test] = await labAndTest({});
     const verdict = { status: 'fail', kind: 'crash', property: 'p', message: '\u001b[2J', atMs: 1 } as const;
     const rows = [{ ...rowOf('1'), verdict: { ...verdict, stack: 'at \u202e\nat b' } }];
@@ -62,7 +62,7 @@ describe('suites as vitest tests', () => {
     expect(judge(lab, test, { rows: [], internalError: '\u001b' })).toBe('␛');
   });
 
-  it('are void when they did not reach what they are about', async () => {
+  it("fail if they don't reach their situations", async () => {
     const [lab, test] = await labAndTest({ crash: 'always', race: { atLeast: 2, of: 3 } });
     const rows = [rowOf('1', 'crash', 'race'), rowOf('2', 'crash'), rowOf('3', 'crash')];
     expect(judge(lab, test, { rows })).toBe('void: 1 of 3 seeds reached "race", which 2 must');

@@ -7,10 +7,10 @@ import { runSimulation } from '../../src/node/index.ts';
 import { copyValue, UNHANDLED_GRACE_MS } from '../../src/world/index.ts';
 import { toyImplementation } from '../world/toy.ts';
 
-/** How often the script looks whether an action of a node has ended. */
+/** How often the script checks whether a node's action has finished. */
 const LOOK_MS = 0.5;
 
-/** The simulated world as the checks see it: each step is an event of the node that takes it. */
+/** The simulated world as the checks see it. Each step runs as an event on its node. */
 function conformanceWorld(world: ScriptWorld<ActionRunner>): ConformanceWorld {
   return {
     async run<T>(node: string, action: string, argument?: unknown) {
@@ -34,7 +34,7 @@ function conformanceWorld(world: ScriptWorld<ActionRunner>): ConformanceWorld {
   };
 }
 
-/** A lab of one test, which is the check. */
+/** A lab whose only test is the check. */
 function labOf(check: ConformanceCheck): Lab {
   const lab: Lab<ActionRunner, ScriptWorld<ActionRunner>> = {
     id: 'conformance',
@@ -63,7 +63,7 @@ function labOf(check: ConformanceCheck): Lab {
             points: 1,
             servers: 0,
             network: () => labrpc(),
-            // Nothing unconfirmed survives: a check that passes has waited for its writes.
+            // No unconfirmed write survives, so a check passes only if it waits for its writes.
             disk: () => disk({ survival: 0 }),
             run: async (world) => {
               await check.run(conformanceWorld(world));
@@ -77,7 +77,7 @@ function labOf(check: ConformanceCheck): Lab {
   return lab;
 }
 
-describe('the simulated Host keeps the promises of the node API', () => {
+describe('the simulated Host conforms to the node API', () => {
   for (const check of CONFORMANCE_CHECKS) {
     it(`${check.name}`, async () => {
       for (const seed of ['1', '2', '3']) {

@@ -11,7 +11,7 @@ interface Store {
   set(args: { version: number; value: string }): boolean;
 }
 
-/** n1 sends two versions to n2, which must end with the later one; a faulty n2 keeps what came last. */
+/** n1 sends two versions to n2, which must end up with the later one. A faulty n2 keeps whichever arrived last. */
 function versions(isFaulty: boolean): ToyProgram {
   return (host) => {
     let version = 0;
@@ -33,7 +33,7 @@ function versions(isFaulty: boolean): ToyProgram {
   };
 }
 
-/** n1 promises in a message what it writes only afterwards (faulty), or before. */
+/** n1 sends a promise in a message. A faulty n1 writes it to disk only after sending, and a correct one before. */
 function promising(isFaulty: boolean): ToyProgram {
   return async (host) => {
     let kept = (await host.disk.read('promise')) === true;
@@ -120,7 +120,7 @@ describe('exploring a scenario', () => {
     expect(found[0]?.schedule.plan.crashes[0]?.node).toBe('n1');
   });
 
-  it('comes to its end on correct code without a violation, having tried every crash point', async () => {
+  it('finishes without a violation on correct code, after trying every crash point', async () => {
     const report = await explored(promising(false), isForgotten);
     expect(report).toMatchObject({ found: [], isCut: false });
     expect(report.crashPoints).toBeGreaterThan(5);
@@ -129,7 +129,7 @@ describe('exploring a scenario', () => {
     expect(stale.schedules).toBeGreaterThan(10);
   });
 
-  it('keeps to its budget, and says that it was cut', async () => {
+  it('stays within its budget, and reports that it stopped early', async () => {
     const report = await explored(versions(false), () => false, 7);
     expect(report).toMatchObject({ schedules: 7, isCut: true });
   });

@@ -44,22 +44,22 @@ const options = (most: number): SearchOptions => ({
   isOver: ({ runs }) => runs >= most,
 });
 
-test('a search that builds on what was new finds what one run in ten thousand shows', async () => {
+test('a search that builds on new features finds a bug that shows in one run in ten thousand', async () => {
   const { found, state } = await search(options(3_000));
   expect(found?.result.verdict).toMatchObject({ status: 'fail', property: 'luck' });
   expect(state.news).toBeLessThan(state.runs / 10);
-  // The run that was found can be made again from what is told of it.
+  // The reported details are enough to reproduce the run.
   if (found !== undefined) expect((await makeRun(found.run)).traceHash).toBe(found.result.traceHash);
 });
 
-test('a search that is interrupted and goes on is the same search', async () => {
+test('a search gives the same result if it is interrupted and resumed', async () => {
   const whole = await search(options(256));
   const { state } = await search(options(128));
   const rest = await search({ ...options(256), from: structuredClone(state) });
   expect(rest).toEqual(whole);
 });
 
-test('of runs that are as new, a search varies the short ones more often', async () => {
+test('among equally novel runs, a search mutates the short ones more often', async () => {
   const [one] = await options(1).run([{ test: 'toy/search/luck', seed: '1', overrides: {} }]);
   if (one?.exploration === undefined) throw new Error('a run was not explored');
   const { exploration, counters } = one;

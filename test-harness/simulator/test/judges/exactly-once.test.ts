@@ -7,7 +7,7 @@ interface Seen {
   readonly event: AppendEvent;
 }
 
-/** The judge's first verdict on these events, in this order, one each 1.5 ms. */
+/** Returns the judge's first verdict on these events, which are 1.5 ms apart. */
 function judged(events: readonly AppendEvent[]): string | undefined {
   const judge: Judge<Seen> = exactlyOnce(({ event }: Seen) => event);
   const moment = (sequence: number): Moment => ({ node: undefined, boot: 1, atMs: sequence * 1.5, sequence });
@@ -31,27 +31,27 @@ const read = (value: string): AppendEvent[] => [
   { kind: 'read', id: 'r', value },
 ];
 
-describe('the judge of appends', () => {
-  test('accepts what each append put there once, in an order that they may have had', () => {
+describe('the exactly-once judge', () => {
+  test('accepts each append appearing once, in any possible order', () => {
     const both = [append('<a>', 'c1'), append('<b>', 'c2'), appended('<a>'), appended('<b>')];
     expect(judged([...both, ...read('<b><a>')])).toBeUndefined();
   });
 
-  test('says whose append is lacking, when it had returned, and when it was missed', () => {
+  test('reports whose append is missing, when it returned, and when it was missed', () => {
     expect(judged([append('<a>', 'c1'), appended('<a>'), ...read('')])).toBe(
       '"k", read by c3 (3.0 to 4.5 ms), is missing <a>, although c1\'s append of it (0.0 to 1.5 ms) had returned ' +
         'before the read began',
     );
   });
 
-  test('says whose append is there twice, also if it never returned', () => {
+  test('reports whose append appears twice, even if it never returned', () => {
     expect(judged([append('<a>', 'c1'), ...read('<a><a>')])).toBe(
       '"k", read by c3 (1.5 to 3.0 ms), contains <a> twice: c1\'s append of it (from 0.0 ms, no reply) took effect ' +
         'more than once.',
     );
   });
 
-  test('says of two in the wrong order when each ran', () => {
+  test('reports when each of two misordered appends ran', () => {
     const inTurn = [append('<a>', 'c1'), appended('<a>'), append('<b>', 'c2'), appended('<b>')];
     expect(judged([...inTurn, ...read('<b><a>')])).toBe(
       '"k", read by c3 (6.0 to 7.5 ms), contains <a> after <b>, although c2\'s append of <b> (3.0 to 4.5 ms) started ' +

@@ -9,7 +9,7 @@ interface Seen {
   readonly event: Event;
 }
 
-/** The judge's verdict on these events, in this order, one each 1.5 ms. */
+/** Returns the judge's verdict on these events, which are 1.5 ms apart. */
 function judged(events: readonly Event[]): Violation | undefined {
   const judge: Judge<Seen> = linearizable(register, ({ event }: Seen) => event);
   const moment = (sequence: number): Moment => ({ node: undefined, boot: 1, atMs: sequence * 1.5, sequence });
@@ -29,7 +29,7 @@ function call(
   };
 }
 
-/** One after another: the value written, and then read. */
+/** Writes the value and then reads it, with no overlap. */
 function writesAndReads(values: readonly number[]): Event[] {
   return values.flatMap((value) => {
     const write = call('c1', { op: 'write', key: 'x', value });
@@ -45,7 +45,7 @@ function staleRead(value: number): Event[] {
 
 const range = (count: number): number[] => Array.from({ length: count }, (_, i) => i);
 
-describe('the judge of linearizability', () => {
+describe('the linearizability judge', () => {
   test('accepts operations that overlap, in whichever order they took effect', () => {
     const write = call('c1', { op: 'write', key: 'x', value: 1 });
     const [early, late] = [call('c2', { op: 'read', key: 'x' }), call('c3', { op: 'read', key: 'x' })];
@@ -55,7 +55,7 @@ describe('the judge of linearizability', () => {
     );
   });
 
-  test('lets an operation that never returned have happened, or not', () => {
+  test('allows an operation that never returned to take effect or not', () => {
     const pending = call('c1', { op: 'write', key: 'x', value: 7 });
     expect(judged([pending.called, ...staleRead(7)])).toBe(undefined);
     expect(judged([pending.called])).toBe(undefined);
@@ -73,7 +73,7 @@ describe('the judge of linearizability', () => {
     });
   });
 
-  test('says of a long history where its longest linearizable prefix ends', () => {
+  test('reports where the longest linearizable prefix of a long history ends', () => {
     const history = [...writesAndReads(range(150)), ...staleRead(3), ...writesAndReads([500, 501])];
     expect(judged(history)?.message).toBe(
       'The 305 operations on "x" are not linearizable: the first 300 operations to return ' +
@@ -84,7 +84,7 @@ describe('the judge of linearizability', () => {
     );
   });
 
-  test('says of an operation that never returned only when it began', () => {
+  test('reports only the start time of an operation that never returned', () => {
     const pending = call('c4', { op: 'write', key: 'x', value: 900 });
     const history = [pending.called, ...writesAndReads(range(150)), ...staleRead(3)];
     expect(judged(history)?.message).toContain(

@@ -8,7 +8,7 @@ interface Seen {
   readonly event: MajorityEvent;
 }
 
-/** Servers that talk, and a judge that watches them; each step is an event of its own. */
+/** A set of servers and a judge that watches them. Each step is a separate event. */
 class Scene {
   readonly #world = { sequence: 0, node: (id: string) => ({ index: this.#ids.indexOf(id) }) };
   readonly #ids: readonly string[];
@@ -26,7 +26,9 @@ class Scene {
     }
   }
 
-  /** Something that a server, or a client, shows at the end of its present event; gives the broken property. */
+  /**
+   * Reports an observation from a server or client at the end of its current event. Returns the violated property.
+   */
   shows(node: string, event: MajorityEvent, boot = 1): string | undefined {
     const moment: Moment = { node, boot, atMs: 0, sequence: this.#world.sequence };
     return this.#judge.observe({ kind: 'seen', event }, moment)?.property;
@@ -103,7 +105,7 @@ describe('a leader', () => {
     expect(scene.shows('n1', leads(1))).toBeUndefined();
   });
 
-  test('may be given its votes before it enters the term, by servers that are in it', () => {
+  test('may get votes before it enters the term, from servers that are already in it', () => {
     const scene = new Scene(3);
     for (const node of ['n2', 'n3']) scene.says('n1', node).shows(node, term(1));
     scene.says('n2', 'n1');
@@ -111,7 +113,7 @@ describe('a leader', () => {
     expect(scene.shows('n1', leads(1))).toBeUndefined();
   });
 
-  test('has no votes of servers that answer, but stay in an earlier term', () => {
+  test('gets no votes from servers that reply but stay in an earlier term', () => {
     const scene = new Scene(5);
     for (const node of ['n2', 'n3', 'n4', 'n5']) scene.shows(node, term(1));
     scene.shows('n1', term(2));
@@ -123,7 +125,7 @@ describe('a leader', () => {
     expect(scene.shows('n1', leads(2))).toBeUndefined();
   });
 
-  test('may have the vote of a server that died before it could say its term', () => {
+  test('may have the vote of a server that crashed before it reported its term', () => {
     const scene = new Scene(3);
     scene.shows('n2', term(1));
     scene.shows('n1', term(2));
@@ -138,7 +140,7 @@ describe('a leader', () => {
     expect(scene.shows('n1', leads(1))).toBeUndefined();
   });
 
-  test('may be elected by servers, and ask them, before any of them has shown its term', () => {
+  test('may be elected before any server has reported its term', () => {
     const scene = new Scene(3);
     for (const node of ['n1', 'n2', 'n3']) scene.restarts(node);
     scene.asks('n1', 'n2');
@@ -148,7 +150,7 @@ describe('a leader', () => {
 });
 
 describe('a committed value', () => {
-  test('is known to a majority, and the server that applies it has heard so', () => {
+  test('is known to a majority, and the server that applies it knows that', () => {
     const scene = new Scene(5);
     scene.shows('n1', proposed);
     expect(scene.shows('n1', committed)).toBe(COMMITMENT);
@@ -161,7 +163,7 @@ describe('a committed value', () => {
     expect(scene.shows('n2', committed)).toBeUndefined();
   });
 
-  test('is not acknowledged by a message that left before the value came', () => {
+  test("isn't acknowledged by a message that was sent before the value arrived", () => {
     const scene = new Scene(3);
     scene.asks('n1', 'n2', 'n3');
     scene.shows('n1', proposed);
@@ -169,7 +171,7 @@ describe('a committed value', () => {
     expect(scene.shows('n1', committed)).toBe(COMMITMENT);
   });
 
-  test('is on the disks of a majority, if it has to survive a crash of all', () => {
+  test('is on a majority of the disks if it must survive a crash of all servers', () => {
     const scene = new Scene(3);
     const durable: MajorityEvent = { ...committed, isDurable: true };
     scene.writes('n2', 'n3').shows('n1', proposed);
@@ -180,7 +182,7 @@ describe('a committed value', () => {
     expect(scene.shows('n1', durable)).toBeUndefined();
   });
 
-  test('outlives the crash of the server that took it', () => {
+  test('survives a crash of the server that accepted it', () => {
     const scene = new Scene(3);
     scene.shows('n1', proposed);
     scene.says('n1', 'n2').restarts('n1');
@@ -188,7 +190,7 @@ describe('a committed value', () => {
     expect(scene.shows('n2', committed)).toBeUndefined();
   });
 
-  test('may be a client’s, to whom one server answers for the others', () => {
+  test("may be reported by a client that gets one server's reply on behalf of the others", () => {
     const scene = new Scene(3, ['c1']);
     scene.shows('c1', proposed);
     scene.says('c1', 'n1').says('n1', 'c1');
@@ -208,7 +210,7 @@ describe('a committed value', () => {
     expect(scene.shows('n4', committed)).toBeUndefined();
   });
 
-  test('needs a majority of one group, not a server here and there', () => {
+  test('needs a majority of one group, not servers from different groups', () => {
     const scene = new Scene(6, ['c1']);
     const groups = [
       ['n1', 'n2', 'n3'],

@@ -23,21 +23,21 @@ function working(everyMs: number): CrashWorld & { readonly downAt: number | unde
   };
 }
 
-describe('a crash at work', () => {
-  it('comes right after the effect that it was meant for', async () => {
+describe('a crash after some effects', () => {
+  it('happens right after the chosen effect', async () => {
     const world = working(7);
     expect(await crashAtWork(world, 'n1', 3, 1_000)).toBe(true);
     expect(world.downAt).toBe(21);
     expect(world.now).toBeCloseTo(21, 0);
   });
 
-  it('comes in the end, when a node does not do that much', async () => {
+  it('happens eventually even if the node has fewer effects', async () => {
     const world = working(7);
     expect(await crashAtWork(world, 'n1', 300, 1_000)).toBe(false);
     expect(world.downAt).toBeCloseTo(1_000, 0);
   });
 
-  it('is not waited for when the node is down', async () => {
+  it('is skipped if the node is already down', async () => {
     const world = working(7);
     world.crash('n1');
     await crashAtWork(world, 'n1', 3, 1_000);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { RaftBelow } from '../../src/services/index.ts';
 import { ViolationError } from '../../src/suite/index.ts';
 
-/** A server on a Raft whose `status()` gives this. */
+/** Creates a server on a Raft whose `status()` returns this value. */
 async function serverOn(status: unknown): Promise<{ below: RaftBelow; shown: unknown[] }> {
   const shown: unknown[] = [];
   const raft = { start: () => undefined, status: () => status, snapshot: () => undefined };
@@ -20,7 +20,7 @@ async function serverOn(status: unknown): Promise<{ below: RaftBelow; shown: unk
   return { below, shown };
 }
 
-describe('what the Raft below says of itself', () => {
+describe('the status that the underlying Raft reports', () => {
   it.each([
     { term: 3, isLeader: true },
     { term: 3, isLeader: false, leaderHint: 'n2' },

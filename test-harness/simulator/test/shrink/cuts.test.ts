@@ -12,7 +12,7 @@ interface Count extends Observation {
   readonly value: number;
 }
 
-/** Counts in memory alone, so that a crash takes it back. */
+/** Counts only in memory, so a crash resets the count. */
 const forgetful: ToyProgram = (_host, _servers, observe) => {
   let value = 0;
   return {
@@ -25,7 +25,7 @@ const forgetful: ToyProgram = (_host, _servers, observe) => {
   };
 };
 
-/** A node never counts lower than before. */
+/** A node's count never decreases. */
 function monotony(): Judge {
   const highest = new Map<string, number>();
   return {
@@ -40,7 +40,7 @@ function monotony(): Judge {
   };
 }
 
-/** As scripts do: a node may be down, and then its answer does not come. */
+/** As in a real script, a node may be down and not reply. */
 async function add(world: ScriptWorld<ToyNode>, node: string): Promise<void> {
   try {
     await world.invoke(node, 'add', (counter) => (counter['add'] as () => number)());
@@ -49,7 +49,7 @@ async function add(world: ScriptWorld<ToyNode>, node: string): Promise<void> {
   }
 }
 
-/** Nothing in it is drawn: all that is superfluous has to be cut out. */
+/** The script makes no random choices, so the shrinker can only remove steps by cutting them. */
 async function script(world: ScriptWorld<ToyNode>): Promise<void> {
   for (const node of ['n2', 'n3', 'n4']) await add(world, node);
   world.network.disconnect('n2');
@@ -90,7 +90,7 @@ const shrunk = (): Promise<Shrunk | undefined> =>
   });
 
 describe('cutting a script, when a judge sees the violation', () => {
-  it('leaves the node, the calls and the faults that it takes, and no pause', async () => {
+  it('keeps only the necessary node, calls and faults, and no pauses', async () => {
     const result = await shrunk();
     expect(result).toBeDefined();
     if (result === undefined) return;
@@ -118,7 +118,7 @@ describe('cutting a script, when a judge sees the violation', () => {
 });
 
 describe('a run with cuts', () => {
-  it('has no verdict of the script, which no longer knows what it sees', async () => {
+  it("ignores the script's own assertions, which may no longer hold", async () => {
     const body = async (world: ScriptWorld<ToyNode>): Promise<void> => {
       await world.sleep(10);
       if (world.isUp('n2')) world.fail({ kind: 'safety', property: 'fewer nodes', message: 'n2 is up' });
@@ -129,7 +129,7 @@ describe('a run with cuts', () => {
     expect((await run(cut, { body })).verdict.status).toBe('pass');
   });
 
-  it('fails in another way when it comes to more events than are wanted', async () => {
+  it('fails differently if it exceeds the event limit', async () => {
     const { verdict } = await run({ seed: '1', plan: null, overrides: {}, maxEvents: 10 });
     expect(verdict).toMatchObject({ status: 'fail', kind: 'budget', property: 'bounded work' });
   });

@@ -11,7 +11,7 @@ import { runSimulation } from '../../src/node/index.ts';
 import { toyRun } from '../world/toy.ts';
 import type { ToyNode, ToyProgram } from '../world/toy.ts';
 
-/** The position of the first that is interesting. */
+/** Returns the index of the first interesting candidate. */
 const first =
   <T>(isInteresting: (candidate: T) => boolean): FindFirst<T> =>
   async (candidates) =>
@@ -63,7 +63,7 @@ describe('reducing a plan', () => {
   });
 });
 
-/** A counter that loses what it has not written when it crashes, and forgets to write every third. */
+/** A counter that loses unwritten increments in a crash, and forgets to write every third one. */
 const forgetful: ToyProgram = async (host) => {
   let value = (await host.disk.read<number>('value')) ?? 0;
   return {
@@ -131,7 +131,7 @@ const shrunk = (maxRuns = 1000, more: Partial<ShrinkOptions> = {}): Promise<Shru
   shrink({ start, violation: { kind: 'safety', property: 'durability' }, run: runAll, maxRuns, ...more });
 
 describe('shrinking a failure', () => {
-  it('keeps the property, and leaves the steps that it takes', async () => {
+  it('preserves the violated property, and keeps only the necessary steps', async () => {
     const result = await shrunk();
     expect(result?.result.verdict).toMatchObject({ status: 'fail', property: 'durability' });
     const steps = (result?.run.plan ?? []) as Step[];
@@ -145,13 +145,13 @@ describe('shrinking a failure', () => {
     expect((await shrunk())?.run).toEqual((await shrunk())?.run);
   });
 
-  it('stops when its runs are spent, with the best so far', async () => {
+  it('stops when it runs out of runs, and returns the best so far', async () => {
     const result = await shrunk(5);
     expect(result?.runs).toBe(5);
     expect(result?.result.verdict.status).toBe('fail');
   });
 
-  it('stops when it is told to, with the best so far', async () => {
+  it('stops on request, and returns the best so far', async () => {
     let least = Infinity;
     let isEnough = false;
     const result = await shrunk(1000, {
@@ -167,7 +167,7 @@ describe('shrinking a failure', () => {
     expect(result?.result.verdict).toMatchObject({ status: 'fail', property: 'durability' });
   });
 
-  it('stays with the error of a crash, though others end servers, too', async () => {
+  it("preserves a crash's error, even if other errors also crash servers", async () => {
     const crashing = async (candidates: readonly ShrunkRun[]): Promise<(RunResult | undefined)[]> =>
       (await runAll(candidates)).map((result, i): RunResult | undefined => {
         if (result?.verdict.status !== 'fail') return result;
@@ -181,7 +181,7 @@ describe('shrinking a failure', () => {
     expect(result?.run.plan).toHaveLength(10);
   });
 
-  it('declines a run that does not fail as it should', async () => {
+  it("rejects a run that doesn't fail as expected", async () => {
     const other = await shrink({
       start,
       violation: { kind: 'safety', property: 'something else' },

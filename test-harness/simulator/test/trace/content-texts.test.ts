@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ContentTexts } from '../../src/trace/content-texts.ts';
 
-test('a repeated content is formatted once, and another one with the same hash anew', () => {
+test('repeated content is formatted once, and different content with the same hash is formatted again', () => {
   const texts = new ContentTexts();
   const first = texts.of({ term: 1 }, 7, 10);
   expect(texts.of({ term: 1 }, 7, 10)).toBe(first);
