@@ -162,15 +162,22 @@ async function slowFollower(cluster: Cluster, plan: Conditions): Promise<void> {
   const among = [leader, ...fast];
   cluster.crash(slow);
   const first = await commit(cluster, plan.snapshots ? snapshotting(0) : 'missed', { among });
+  // A call from an earlier episode may still hang, and delay a design that has one call in flight.
+  const wasPrompt = (await timeCommands(cluster, among)) <= PROMPT_MS / 2;
   if (plan.place % 3 === 0)
     world.useDisk(slow, disk({ writeMs: [plan.followerDiskMs, plan.followerDiskMs] }));
   else cluster.network.use(lateReplies(plan.replyMs, { by: slow }));
   cluster.restart(slow);
   await commit(cluster, 'caught up slowly', { withinMs: PATIENCE_MS });
-  const from = world.now;
+  const each = await timeCommands(cluster, among);
+  if (wasPrompt && leads(cluster, first)) world.bound('ms for each command', each, { atMost: PROMPT_MS });
+}
+
+/** Returns the average time until one of these servers has applied a command. */
+async function timeCommands(cluster: Cluster, among: readonly NodeId[]): Promise<number> {
+  const from = cluster.world.now;
   for (let i = 0; i < IN_A_ROW; i++) await commit(cluster, `promptly ${i}`, { among, by: 1, everyMs: 1 });
-  const each = Math.floor((world.now - from) / IN_A_ROW);
-  if (leads(cluster, first)) world.bound('ms for each command', each, { atMost: PROMPT_MS });
+  return Math.floor((cluster.world.now - from) / IN_A_ROW);
 }
 
 async function slowServices(cluster: Cluster, { applyMs }: Conditions): Promise<void> {

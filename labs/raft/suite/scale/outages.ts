@@ -1,13 +1,14 @@
 import type { NodeId } from '@lockstep/api';
-import { disk } from '@lockstep/test-harness/faults';
+import { compose, disk } from '@lockstep/test-harness/faults';
 import { drawEach, drawScales, noteScales } from '@lockstep/test-harness/services';
 import type { Drawn, Scaled } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { AGREE_MS, ELECTION_MS } from '../../src/numbers.ts';
-import { snapshotting } from '../../src/payloads.ts';
+import { carrying, snapshotting } from '../../src/payloads.ts';
 import { say } from '../../src/words.ts';
 import { recover } from '../faults.ts';
+import { losingLarge, reliable } from '../networks.ts';
 import { boundCatchingUp, boundIdle, checkCompacted, checkIdle, meter } from './costs.ts';
 import type { Spent } from './costs.ts';
 import {
@@ -17,6 +18,7 @@ import {
   leads,
   onServer,
   othersThan,
+  poll,
   powerCycle,
   read,
   split,
@@ -37,11 +39,13 @@ const LENGTHS = {
   idleMs: { least: 0, usual: 0, most: 84 * SECOND },
   /** A service takes this long for one message. */
   serviceMs: { least: 0, usual: 50, most: 42 * SECOND },
-  /** The disks take this long for a write. */
+  /** The disks take this long for a write, and later for a read. */
   diskMs: { least: 0, usual: 50, most: 14 * SECOND },
   /** All servers are down, or paused. */
   blackoutMs: { least: 0, usual: 500, most: 2 * DAY },
   elections: { least: 0, usual: 2, most: 136 },
+  /** How many terms in a row leave an entry on only one server. */
+  lostTerms: { least: 0, usual: 0, most: 44 },
   /** How often one follower restarts. */
   restarts: { least: 0, usual: 2, most: 136 },
 };
@@ -70,6 +74,7 @@ const EPISODES: Readonly<Record<Length, (cluster: Cluster, plan: Outages) => Pro
   diskMs: stalledDisks,
   blackoutMs: blackout,
   elections,
+  lostTerms,
   restarts,
 };
 
@@ -77,7 +82,7 @@ const EPISODES: Readonly<Record<Length, (cluster: Cluster, plan: Outages) => Pro
 export function drawOutages(draw: Draw, isSearched: boolean): Outages {
   const names = Object.keys(EPISODES) as Length[];
   return {
-    ...drawScales(draw, LENGTHS, isSearched ? 1 : 5),
+    ...drawScales(draw, LENGTHS, isSearched ? 1 : 6),
     ...drawEach(draw, CHOICES),
     order: draw.sample(names, names.length),
   };
@@ -146,14 +151,20 @@ function boundElections({ world, size }: Cluster, spent: Spent): void {
   });
 }
 
+/** How many commands and reads wait for a majority. */
+const WAITING = 50;
+
 /** Only the servers that have tried all this time are up when it ends. */
 async function noMajority(cluster: Cluster, { noMajorityMs, place }: Outages): Promise<void> {
   const { node: leader } = await commit(cluster, 'together');
   const { majority, minority } = split(cluster, place % 2 === 0 ? leader : cluster.after(leader, 1), 0);
   cluster.crash(...minority);
   cluster.disconnect(...majority);
-  await cluster.start(leader, 'uncommitted');
-  await read(cluster, leader);
+  const nonce = cluster.world.nonce();
+  await onServer(cluster, leader, 'start()', (driver) => driver.proposeMany('waiting', WAITING, nonce));
+  await read(cluster, leader, WAITING);
+  // The first attempts aren't counted, only the retries.
+  await cluster.sleep(20);
   const spent = meter(cluster);
   await cluster.sleep(noMajorityMs);
   boundElections(cluster, spent());
@@ -176,7 +187,7 @@ async function stalledService(cluster: Cluster, { serviceMs, place }: Outages): 
   await commit(cluster, 'caught up', { withinMs: serviceMs + AGREE_MS });
 }
 
-/** Progress isn't required until the disks recover, but no server may give up waiting for its write. */
+/** Progress isn't required until the disks recover, but no server may give up waiting for its disk. */
 async function stalledDisks(cluster: Cluster, { diskMs }: Outages): Promise<void> {
   const { node: leader } = await commit(cluster, 'together');
   for (const node of cluster.servers)
@@ -185,6 +196,11 @@ async function stalledDisks(cluster: Cluster, { diskMs }: Outages): Promise<void
   await cluster.sleep(diskMs);
   recover(cluster);
   await commit(cluster, 'written quickly');
+  for (const node of cluster.servers) cluster.world.useDisk(node, disk({ readMs: [diskMs, diskMs] }));
+  powerCycle(cluster);
+  await cluster.sleep(diskMs);
+  recover(cluster);
+  await commit(cluster, 'read slowly', { withinMs: diskMs + AGREE_MS });
 }
 
 async function blackout(cluster: Cluster, { blackoutMs, blackout: how }: Outages): Promise<void> {
@@ -216,18 +232,49 @@ async function elections(cluster: Cluster, plan: Outages): Promise<void> {
   await commit(cluster, 'elected');
 }
 
+/** Requests above this size carry a command. */
+const LOST_BYTES = 300;
+
+/**
+ * One server wins term after term, but its commands reach no other server. The others then overwrite them all. Paxos
+ * and Zab can't get that far, because their leaders replicate the inherited entries first.
+ */
+async function lostTerms(cluster: Cluster, { lostTerms: count }: Outages): Promise<void> {
+  if (count === 0) return;
+  const { node: owner } = await commit(cluster, 'together');
+  const others = othersThan(cluster, owner);
+  cluster.crash(...split(cluster, owner, 0).minority);
+  cluster.network.use(compose(...others.map((node) => losingLarge(node, LOST_BYTES))));
+  const hasWon = (): boolean => cluster.claimants().includes(owner);
+  for (let i = 0; i < count && (await poll(cluster, 3 * ELECTION_MS, hasWon)); i++) {
+    await cluster.start(owner, carrying(LOST_BYTES));
+    await cluster.sleep(2);
+    powerCycle(cluster, [owner]);
+  }
+  cluster.crash(owner);
+  cluster.network.use(reliable());
+  cluster.restart(...others);
+  const { node: leader } = await commit(cluster, 'instead', { among: others });
+  const nonce = cluster.world.nonce();
+  await onServer(cluster, leader, 'start()', (driver) => driver.proposeMany('instead', count, nonce));
+  await commit(cluster, 'overwritten', { among: others });
+  // A new leader has to search backward for the place where the logs agree.
+  powerCycle(cluster);
+  await commit(cluster, 'repaired', { withinMs: AGREE_MS + (count * ELECTION_MS) / 4 });
+}
+
 /** A command's size, with room for its index and term. */
 const COMMAND_BYTES = 60;
 
 /** A follower misses one command each time. Its last restart must be as cheap as its first. */
 async function restarts(cluster: Cluster, plan: Outages): Promise<void> {
-  if (cluster.size < 3) return;
+  const interval = plan.place % 2 === 0 ? 1 : 10;
   let last = await commit(cluster, 'together');
   for (let i = 0; i < plan.restarts; i++) {
     const follower = cluster.after(last.node, 1);
     cluster.crash(follower);
     // Snapshots keep the log short, so that the follower has little to replay.
-    const operation = i % 10 === 0 ? snapshotting(0) : `restart ${i}`;
+    const operation = i % interval === 0 ? snapshotting(0) : `restart ${i}`;
     last = await commit(cluster, operation, { among: othersThan(cluster, follower), by: 1 });
     const { index } = last;
     const spent = meter(cluster);
