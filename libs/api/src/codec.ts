@@ -21,8 +21,18 @@ export function integerSize(n: number): number {
   return 1 + varintSize(Math.floor(magnitude / 64));
 }
 
+/** A long value is measured again for every message, log entry and snapshot, so we remember the last one. */
+const REMEMBERED_LENGTH = 4096;
+let lastLong = { text: '', size: 0 };
+
 /** Returns the length of a string in UTF-8 bytes. */
 export function utf8Size(text: string): number {
+  if (text.length < REMEMBERED_LENGTH) return countUtf8(text);
+  if (text !== lastLong.text) lastLong = { text, size: countUtf8(text) };
+  return lastLong.size;
+}
+
+function countUtf8(text: string): number {
   let size = text.length;
   for (let i = 0; i < text.length; i++) {
     const unit = text.charCodeAt(i);

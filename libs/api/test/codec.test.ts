@@ -46,6 +46,11 @@ describe('the canonical encoding', () => {
     );
   });
 
+  it('measures long strings of the same length separately', () => {
+    const texts = ['a', 'é', 'é', 'a'].map((last) => 'a'.repeat(9999) + last);
+    expect(texts.map(utf8Size)).toEqual([10_000, 10_001, 10_001, 10_000]);
+  });
+
   it('encodes a long string the same way as its short pieces', () => {
     const content = (text: string): string => String(encode(text).slice(1 + varintSize(utf8Size(text))));
     const pieces = fc.array(
