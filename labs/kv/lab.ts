@@ -13,6 +13,7 @@ import { partA } from './suite/part-a.ts';
 import { partB } from './suite/part-b.ts';
 import { partC } from './suite/part-c.ts';
 import { partD } from './suite/part-d.ts';
+import { searchedScales } from './suite/scale-worlds.ts';
 import { searched } from './suite/worlds.ts';
 
 /** A correct implementation needs only a fraction of this budget. */
@@ -35,7 +36,7 @@ export default defineLab<Driver, Cluster, KvSeen>({
   parts: [partA, partB, partC, partD],
   costs: costBounds,
   common: { budget },
-  searched,
+  searched: [...searched, ...searchedScales],
   extraNodes: (test) =>
     Array.from({ length: clientsOf(test) }, (_, i) => ({ id: `c${i + 1}`, role: 'client' })),
   boot,

@@ -3,6 +3,7 @@ import type { Disk, KvImplementation, KvServer } from '@lockstep/api';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { anotherContract, inspector, noFunction, RaftBelow, refused } from '@lockstep/test-harness/services';
 import { Client } from './client.ts';
+import { RaftUsage } from './raft-usage.ts';
 import type { KvSeen } from './seen.ts';
 import { STORE_SCOPE } from './scopes.ts';
 import type { KvSettings } from './settings.ts';
@@ -11,14 +12,16 @@ import type { KvSettings } from './settings.ts';
 export class Server {
   readonly role = 'server';
   readonly below: RaftBelow;
+  readonly usage: RaftUsage;
   /** True once the state for a planned restart is on disk. */
   isSaved = false;
   readonly #server: KvServer;
   readonly #disk: Disk;
   readonly #inspect: () => void;
 
-  constructor(below: RaftBelow, server: KvServer, disk: Disk, show: BootContext['show']) {
-    this.below = below;
+  constructor(usage: RaftUsage, server: KvServer, disk: Disk, show: BootContext['show']) {
+    this.below = usage.below;
+    this.usage = usage;
     this.#server = server;
     this.#disk = disk;
     this.#inspect = inspector(server, show);
@@ -53,7 +56,7 @@ export function boot(context: BootContext<KvSeen>): Driver | Promise<Driver> {
 }
 
 async function bootServer(context: BootContext<KvSeen>, { server }: KvImplementation): Promise<Driver> {
-  const { isAlone, clients: _, isDrawn: __, ...options }: KvSettings = context.settings;
+  const { isAlone, isScaled, clients: _, isDrawn: __, ...options }: KvSettings = context.settings;
   const { host, servers } = context;
   const below = new RaftBelow(
     context,
@@ -62,15 +65,16 @@ async function bootServer(context: BootContext<KvSeen>, { server }: KvImplementa
   const peers = servers.filter((id) => id !== host.id);
   const disk = host.scope(SAVED).disk;
   const saved = isAlone === true ? await disk.read(SAVED) : undefined;
+  const usage = new RaftUsage(below, options);
   const deps = {
-    ...(isAlone === true ? {} : { raft: below.start }),
+    ...(isAlone === true ? {} : { raft: isScaled === true ? usage.start : below.start }),
     ...(saved === undefined ? {} : { saved }),
   };
   const made: unknown = await server(host.scope(STORE_SCOPE), peers, deps, options);
   if (typeof made !== 'object' || made === null || typeof (made as KvServer).save !== 'function') {
     throw refused('the object returned by server() in kv.ts has no method save()');
   }
-  return new Server(below, made as KvServer, disk, context.show);
+  return new Server(usage, made as KvServer, disk, context.show);
 }
 
 /** Returns the entry file's default export. Throws a one-sentence error if it doesn't fit the contract. */

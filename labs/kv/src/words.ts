@@ -9,6 +9,8 @@ const ENGLISH = {
   'leader election/none': 'None of {servers, } became leader within {limit} s',
   'leader election/neither': 'Neither of {servers and } became leader within {limit} s',
   'progress/not saved': "{server} didn't finish saving its state",
+  'progress/stalled': '{clients, } made no progress for {limit} s ({what}), although the store was reachable',
+  'smaller drift': 'the server passed the clockDriftBound {passed} to Raft, but its own option is {given}',
   'unknown outcome': '{operation} threw OutcomeUnknown, but servers may not forget any clerk in this test',
   'not remembered': 'the servers forgot one of the {count} clerks that wrote most recently',
   'key of another': "the lock {lock} used the key {key}, which doesn't belong to it",

@@ -1,8 +1,8 @@
 /** The bounds that measure cost, each with the names that it has in different tests. See `Lab.costs`. */
 export const costBounds = [
-  ['Raft’s calls for a put, 64 at a time'],
-  ['calls for a put, one at a time', 'calls for a put'],
-  ['milliseconds for a put', 'ms for a put'],
+  ['Raft’s calls for a put, 64 at a time', 'round trips for operations that start together'],
+  ['calls for a put, one at a time', 'calls for a put', 'calls for an operation'],
+  ['milliseconds for a put', 'ms for a put', 'ms for an operation'],
   ['Raft’s calls for a read, 64 at a time', 'Raft’s calls for a get, 64 at a time'],
   ['Raft’s calls for a read, one at a time', 'Raft’s calls for a read', 'Raft’s calls for a get'],
   ['writes to disks for a read', 'writes to disks for a get'],
@@ -17,4 +17,10 @@ export const costBounds = [
     'bytes kept of a past client',
   ],
   ['bytes of Raft state on disk'],
+  ['bytes added to the saved state'],
+  ['bytes for an operation, outside Raft'],
+  ['snapshots that a server took'],
+  ['timers of an idle server in a second'],
+  ['calls of a waiting operation in a second'],
+  ['calls of a client that waits a second for a lock'],
 ];

@@ -7,6 +7,7 @@ import { savedValues } from './edge-values.ts';
 import { loneWorlds } from './lone-worlds.ts';
 import { locks } from './part-a-locks.ts';
 import { duplicating, reliable, unreliable } from './networks.ts';
+import { scaleWorlds } from './scale-worlds.ts';
 
 const LOAD_MS = 1000;
 const WHY = 'the server was there all the time';
@@ -140,6 +141,7 @@ const refused = defineTest<Cluster>({
     'bring the key to that version, and then a duplicate of the put arrives. The client has already seen ' +
     'the rejection, so the duplicate must not be applied.',
   points: 1,
+  replacedBy: 'kv/A/scale-worlds',
   servers: 1,
   network: () => compose(labrpc(), duplication(1, COPY_MS)),
   settings: { isAlone: true, clients: 2 },
@@ -248,5 +250,6 @@ export const partA = definePart<Cluster>({
     savedValues,
     ...locks,
     loneWorlds,
+    scaleWorlds.A,
   ],
 });

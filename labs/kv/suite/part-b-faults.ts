@@ -71,6 +71,7 @@ const duplicates = defineTest<Cluster, FaultPlan>({
     'restarted or stepped down. A request that was applied under one leader must not be applied again ' +
     'under the next.',
   points: 2,
+  replacedBy: 'kv/B/scale-worlds',
   servers: 3,
   network: duplicating,
   settings: { clients: 4 },
@@ -134,6 +135,7 @@ const rolling = defineTest<Cluster, FaultPlan>({
     'Servers with slow disks crash in the middle of their work and restart. They crash one at a time, so ' +
     'a majority is always up. Servers take snapshots throughout.',
   points: 2,
+  replacedBy: 'kv/B/scale-worlds',
   servers: 5,
   network: unreliable,
   disk: slowDisk,
@@ -156,6 +158,7 @@ const clientCrashes = defineTest<Cluster, FaultPlan>({
     'A client machine crashes with operations in flight, and comes back as a new client. Each of those ' +
     'operations may take effect at most once, now or later. Other clients must not be blocked.',
   points: 2,
+  replacedBy: 'kv/B/scale-worlds',
   servers: 3,
   network: unreliable,
   settings: { clients: 4 },

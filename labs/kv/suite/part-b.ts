@@ -4,6 +4,7 @@ import { costs } from './part-b-costs.ts';
 import { faults } from './part-b-faults.ts';
 import { leadership } from './part-b-leadership.ts';
 import { repetitions } from './part-b-repetitions.ts';
+import { scaleWorlds } from './scale-worlds.ts';
 import { stormTest } from './storms.ts';
 import { storeWorlds } from './worlds.ts';
 
@@ -90,5 +91,5 @@ const storms = [
 export const partB = definePart<Cluster>({
   id: 'B',
   title: 'Replicated on Raft',
-  tests: [...storms, ...costs, ...leadership, ...repetitions, ...faults, storeWorlds],
+  tests: [...storms, ...costs, ...leadership, ...repetitions, ...faults, storeWorlds, scaleWorlds.B],
 });

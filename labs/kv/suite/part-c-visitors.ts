@@ -62,6 +62,7 @@ export const visiting = defineTest<Cluster, Plan>({
     'snapshot, which must replace their whole session table. If the tables differ, a server will ' +
     "eventually return another client's result.",
   points: 1,
+  replacedBy: 'kv/C/scale-worlds',
   servers: 3,
   network: () => compose(labrpc(), duplication(1, COPY_MS)),
   settings: { clients: CLIENTS, maxLogBytes: LOG_BYTES, maxClerks: REMEMBERED },

@@ -17,6 +17,7 @@ import { speed } from './part-b-costs.ts';
 import { lateCopies } from './part-c-late-copies.ts';
 import { forgotten, regulars, sessions } from './part-c-sessions.ts';
 import { visiting } from './part-c-visitors.ts';
+import { scaleWorlds } from './scale-worlds.ts';
 import { stormTest } from './storms.ts';
 import { compactedWorlds } from './worlds.ts';
 
@@ -209,5 +210,6 @@ export const partC = definePart<Cluster>({
     visiting,
     snapshotValues,
     compactedWorlds,
+    scaleWorlds.C,
   ],
 });

@@ -91,6 +91,7 @@ const refused = defineTest<Cluster, number[]>({
     'reach both. It must not vote while the leader may still hold a lease based on its reply (Raft ' +
     'dissertation §4.2.3, §6.4.1).',
   points: 2,
+  replacedBy: 'kv/D/index-scale-worlds',
   servers: 3,
   network: reliable,
   settings,
@@ -119,6 +120,7 @@ const restarted = defineTest<Cluster, { place: number; ms: number }[]>({
     'longer remembers the lease that it supported. So it must wait a full lease period before it votes ' +
     '(Raft dissertation §6.4.1).',
   points: 2,
+  replacedBy: 'kv/D/lease-scale-worlds',
   servers: 3,
   network: reliable,
   settings,
@@ -192,6 +194,7 @@ const slowAnswers = defineTest<Cluster, number[]>({
     'lease must start when the leader sends the request, not when the reply arrives (Raft dissertation ' +
     '§6.4.1).',
   points: 1,
+  replacedBy: 'kv/D/lease-scale-worlds',
   servers: 3,
   network: reliable,
   settings,
@@ -219,6 +222,7 @@ const minority = defineTest<Cluster, number[]>({
     'The leader is partitioned with one of its four followers, which keeps replying. A lease needs a ' +
     'majority, so it must expire before the other three elect a new leader (Raft dissertation §6.4.1).',
   points: 1,
+  replacedBy: 'kv/D/lease-scale-worlds',
   servers: 5,
   network: reliable,
   settings,

@@ -10,6 +10,7 @@ import { costs } from './part-d-costs.ts';
 import { byIndex } from './part-d-index.ts';
 import { DRIFT_BOUND, leases } from './part-d-leases.ts';
 import { reliable, unreliable } from './networks.ts';
+import { scaleWorlds } from './scale-worlds.ts';
 import { stormTest } from './storms.ts';
 import { readWorlds } from './worlds.ts';
 
@@ -86,7 +87,11 @@ const late = [
 export const partD = definePart<Cluster>({
   id: 'D',
   title: 'Reads without the log',
-  tests: [storm, minority, ...byIndex, ...leases, faults, ...late, ...costs, ...readWorlds].map(asking),
+  tests: [
+    ...[storm, minority, ...byIndex, ...leases, faults, ...late, ...costs, ...readWorlds].map(asking),
+    scaleWorlds.index,
+    scaleWorlds.lease,
+  ],
 });
 
 /** Declares that a test needs Raft's optional read methods, which the Raft lab doesn't require. */

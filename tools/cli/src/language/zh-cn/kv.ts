@@ -9,6 +9,8 @@ export const KV: Translation<typeof ENGLISH> = {
   'leader election/none': '{limit} s 内，{servers、} 中没有一台成为领导者',
   'leader election/neither': '{limit} s 内，{servers 和 } 都没有成为领导者',
   'progress/not saved': '{server} 没有完成状态的保存',
+  'progress/stalled': '存储服务可以连上，但 {clients、} 在 {limit} s 内毫无进展（{what}）',
+  'smaller drift': '服务器传给 Raft 的 clockDriftBound 是 {passed}，而它自己的选项是 {given}',
   'unknown outcome': '{operation} 抛出了 OutcomeUnknown，但这个测试不允许服务器忘记任何 clerk',
   'not remembered': '服务器忘记了最近写入过的 {count} 个 clerk 中的一个',
   'key of another': '锁 {lock} 使用了不属于它的键 {key}',

@@ -1,0 +1,44 @@
+import { sizeOf } from '@lockstep/api';
+import type { Apply, KvOptions, RaftOptions, StartRaft } from '@lockstep/api';
+import { refused } from '@lockstep/test-harness/services';
+import type { RaftBelow } from '@lockstep/test-harness/services';
+import { say } from './words.ts';
+
+/** The most that a server may reasonably count for an entry, besides its command. */
+const ENTRY_BYTES = 100;
+/** How many snapshots a server may take while its log grows by `maxLogBytes`. */
+const SNAPSHOTS_PER_LOG = 5;
+
+/** Watches how one boot of a server uses its Raft. */
+export class RaftUsage {
+  readonly below: RaftBelow;
+  readonly #options: KvOptions;
+  #appliedBytes = 0;
+  #restores = 0;
+
+  constructor(below: RaftBelow, options: KvOptions) {
+    this.below = below;
+    this.#options = options;
+  }
+
+  /** Starts Raft. A smaller drift bound than the server's own would make leases too long. */
+  readonly start: StartRaft = (apply, options: RaftOptions | undefined) => {
+    const { reads, clockDriftBound: given = 0, maxLogBytes } = this.#options;
+    const passed = options?.clockDriftBound;
+    if (reads === 'lease' && typeof passed === 'number' && passed < given)
+      throw refused(say('smaller drift', { passed, given }));
+    const counted: Apply = (message) => {
+      if (message.kind === 'snapshot') this.#restores++;
+      else this.#appliedBytes += ENTRY_BYTES + sizeOf(message.command);
+      return apply(message);
+    };
+    return this.below.start(maxLogBytes === undefined ? apply : counted, options ?? {});
+  };
+
+  /** How many snapshots the server may have taken for the entries that it has applied. */
+  get allowedSnapshots(): number {
+    const { maxLogBytes } = this.#options;
+    if (maxLogBytes === undefined) return 0;
+    return 1 + this.#restores + Math.ceil((SNAPSHOTS_PER_LOG * this.#appliedBytes) / maxLogBytes);
+  }
+}

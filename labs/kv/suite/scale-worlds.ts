@@ -1,0 +1,265 @@
+import { drawEach, drawLogarithmic, drawScales, noteScales } from '@lockstep/test-harness/services';
+import type { Dimension } from '@lockstep/test-harness/services';
+import { defineTest } from '@lockstep/test-harness/suite';
+import type { Draw, Test } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../src/cluster.ts';
+import { LOG_BYTES } from '../src/numbers.ts';
+import * as clerks from '../src/scale/clerks.ts';
+import * as counts from '../src/scale/counts.ts';
+import * as durations from '../src/scale/durations.ts';
+import * as leases from '../src/scale/leases.ts';
+import * as locks from '../src/scale/locks.ts';
+import * as sizes from '../src/scale/sizes.ts';
+import { FAULTS, Stage } from '../src/scale/stage.ts';
+import type { Faults, Step } from '../src/scale/stage.ts';
+import type { KvSettings } from '../src/settings.ts';
+import { reliable } from './networks.ts';
+
+const MINUTE_MS = 60_000;
+
+/** A dimension and its step. A step runs only when its dimension is extreme, so `usual` doesn't matter. */
+function range(least: number, most: number, step: Step): Dimension & { readonly step: Step } {
+  return { least, usual: least, most, step };
+}
+
+/** The handout states the largest values. */
+const DIMENSIONS = {
+  restarts: range(0, 24, counts.manyRestarts),
+  keys: range(0, 1400, counts.manyKeys),
+  clerks: range(1, 1400, clerks.manyClerks),
+  visitors: range(1, 40, clerks.manyVisitors),
+  inFlight: range(1, 1400, counts.manyInFlight),
+  waiting: range(1, 400, counts.manyWaiting),
+  writes: range(0, 1400, counts.manyWrites),
+  gets: range(0, 400, counts.manyReads),
+  fastGets: range(0, 1400, counts.manyReads),
+  rejections: range(0, 400, counts.manyRejections),
+  idleMs: range(0, 15 * MINUTE_MS, durations.idleTime),
+  outageMs: range(0, 8 * MINUTE_MS, durations.outage),
+  noMajorityMs: range(0, 1.5 * MINUTE_MS, durations.noMajority),
+  roundTripMs: range(0, 340, durations.slowClient),
+  applyMs: range(0, 300, durations.slowApply),
+  raftMs: range(0, 140, durations.slowRaft),
+  handovers: range(4, 8, leases.manyHandovers),
+  holdMs: range(0, 8 * MINUTE_MS, locks.longHold),
+  contenders: range(1, 100, locks.manyContenders),
+  locks: range(1, 150, locks.manyLocks),
+  turns: range(1, 350, locks.manyTurns),
+  doubts: range(0, 150, locks.manyDoubts),
+  keyBytes: range(1, 100_000, sizes.longKeys),
+  valueBytes: range(0, 1_400_000, sizes.largeValues),
+  together: range(1, 700, counts.manyOnSlowLink),
+};
+
+type Name = keyof typeof DIMENSIONS;
+
+/** Restarts come while the state is small, and large texts when little is left to do. Other steps are shuffled. */
+const FIRST: readonly Name[] = ['restarts'];
+const LAST: readonly Name[] = ['keyBytes', 'valueBytes', 'together'];
+
+/** The dimensions that make snapshots large. */
+const STATE: readonly Name[] = ['keys', 'clerks', 'inFlight', 'waiting', 'writes'];
+const TEXTS: readonly Name[] = ['keyBytes', 'valueBytes'];
+/** A large state needs a `maxLogBytes` of this much for each item, or the run would do little but copy snapshots. */
+const LOG_BYTES_PER_ITEM = 15;
+/** Up to these amounts, any `maxLogBytes` is affordable. */
+const FEW_ITEMS = 100;
+const SHORT_TEXT_BYTES = 5000;
+/** The largest `maxClerks` of a run without a crowd of clerks. */
+const FEW_CLERKS = 30;
+
+interface Planned {
+  readonly name: Name;
+  readonly amount: number;
+  readonly faults: Faults;
+}
+
+interface Plan {
+  readonly servers: number;
+  readonly settings: KvSettings;
+  readonly steps: readonly Planned[];
+}
+
+/** What one test draws. */
+interface Scope {
+  readonly part: 'A' | 'B' | 'C' | 'D';
+  readonly reads?: 'index' | 'lease';
+  /** The steps of every run. They cost little, even at their largest. */
+  readonly cheap: readonly Name[];
+  /** The other steps, and how many of them a run has. */
+  readonly costly: readonly Name[];
+  readonly count: number;
+}
+
+/** Every step of a run is extreme, because other tests cover the usual amounts. */
+function drawSteps(draw: Draw, { cheap, costly, count }: Scope): Planned[] {
+  const chosen = draw.sample([...cheap, ...draw.sample(costly, count)], cheap.length + count);
+  const amounts = drawScales(
+    draw,
+    Object.fromEntries(chosen.map((name) => [name, DIMENSIONS[name]])),
+    chosen.length,
+  );
+  const rank = (name: Name): number => (FIRST.includes(name) ? -1 : LAST.indexOf(name) + 1);
+  return chosen
+    .toSorted((a, b) => rank(a) - rank(b))
+    .map((name) => ({ name, amount: amounts[name] ?? 0, faults: drawEach(draw, FAULTS) }));
+}
+
+/** Draws the options of part C. Only a small state can have a small `maxLogBytes`. */
+function drawLimits(draw: Draw, drawn: readonly Planned[]): Pick<Plan, 'settings' | 'steps'> {
+  const items = drawn.reduce((sum, { name, amount }) => sum + (STATE.includes(name) ? amount : 0), 0);
+  const small = drawLogarithmic(draw, 1, LOG_BYTES);
+  const large = Math.max(LOG_BYTES_PER_ITEM * items, drawLogarithmic(draw, LOG_BYTES, 30 * LOG_BYTES));
+  const isSmall = draw.chance(0.7) && items <= FEW_ITEMS;
+  const maxLogBytes = draw.chance(0.1) ? undefined : isSmall ? small : large;
+  const few = drawLogarithmic(draw, 1, FEW_CLERKS);
+  const crowd = drawn.find(({ name }) => name === 'clerks')?.amount;
+  const maxClerks = draw.pick([crowd ?? 1, undefined, crowd ?? few, crowd ?? FEW_CLERKS]);
+  return {
+    settings: {
+      ...(maxLogBytes === undefined ? {} : { maxLogBytes }),
+      ...(maxClerks === undefined ? {} : { maxClerks }),
+    },
+    steps: drawn.map((step) =>
+      isSmall && TEXTS.includes(step.name)
+        ? { ...step, amount: Math.min(step.amount, SHORT_TEXT_BYTES) }
+        : step,
+    ),
+  };
+}
+
+/** Draws the options of part D. A drift bound doesn't allow leases unless `reads` asks for them. */
+function drawReads(draw: Draw, reads: 'index' | 'lease'): KvSettings {
+  const clockDriftBound = draw.pick([0.8, 0.4, 0.1, 0.0001, 0, 0, 0]);
+  return reads === 'lease' || draw.chance(0.5) ? { reads, clockDriftBound } : { reads };
+}
+
+/** The cluster sizes of each part. Catching up needs three servers, and a minority with a follower needs five. */
+const SERVERS = {
+  B: [1, 1, 1, 1, 2, 2, 2, 3, 3, 4, 7],
+  C: [1, 1, 2, 3, 3, 3, 3, 3, 3, 4],
+  D: [1, 1, 2, 3, 3, 4, 5, 5, 5, 6],
+} as const;
+
+function drawPlan(draw: Draw, scope: Scope): Plan {
+  const { part, reads } = scope;
+  const steps = drawSteps(draw, scope);
+  if (part === 'A') return { servers: 1, settings: { isAlone: true }, steps };
+  const fewest = steps.some(({ name }) => name === 'waiting') ? 3 : 1;
+  const servers = draw.pick(SERVERS[part].filter((count) => count >= fewest));
+  if (part === 'B') return { servers, settings: {}, steps };
+  const limits = drawLimits(draw, steps);
+  const isAlone = servers === 1 && draw.chance(0.3);
+  const settings = {
+    ...limits.settings,
+    ...(reads === undefined ? {} : drawReads(draw, reads)),
+    ...(isAlone ? { isAlone } : {}),
+  };
+  return { servers, settings, steps: limits.steps };
+}
+
+async function play(cluster: Cluster, { steps, servers, settings }: Plan): Promise<void> {
+  const stage = new Stage(cluster);
+  for (const { name, amount, faults } of steps) {
+    noteScales(cluster.world, { [name]: amount, servers, ...settings });
+    cluster.network.use(stage.network(faults));
+    await stage.warmUp();
+    await DIMENSIONS[name].step(stage, amount, faults);
+    stage.repair();
+  }
+  stage.boundSnapshots();
+}
+
+function scaleTest(id: string, title: string, points: number, scope: Scope): Test<Cluster> {
+  return defineTest<Cluster, Plan>({
+    id,
+    title,
+    about:
+      'The seed picks sizes, counts, durations and options, from the smallest to the largest that the handout ' +
+      'allows. Each step of the run tests one of them, usually with lost replies or a crash. ' +
+      'The timeline names the steps. The history must be linearizable, every operation must complete, and the cost ' +
+      'limits apply. Look for a fixed limit, timeout or count in your code.',
+    points,
+    general: true,
+    servers: scope.part === 'A' ? 1 : 7,
+    network: reliable,
+    settings: { clients: 2, ...(scope.part === 'A' ? { isAlone: true } : {}) },
+    ...(scope.part === 'D' ? { asksOfLayers: { raft: ['readIndex', 'leaseReadIndex'] } } : {}),
+    timeLimitMs: 120 * MINUTE_MS,
+    plan: (draw) => drawPlan(draw, scope),
+    world: ({ servers, settings }) => ({
+      servers,
+      settings: { ...settings, clients: 2, isDrawn: true, isScaled: true },
+    }),
+    run: play,
+  });
+}
+
+const A: Scope = {
+  part: 'A',
+  cheap: ['gets', 'rejections', 'idleMs', 'roundTripMs', 'doubts', 'keyBytes'],
+  costly: [
+    'restarts',
+    'clerks',
+    'keys',
+    'inFlight',
+    'together',
+    'writes',
+    'outageMs',
+    'valueBytes',
+    'holdMs',
+    'contenders',
+    'locks',
+    'turns',
+  ],
+  count: 6,
+};
+const B: Scope = {
+  part: 'B',
+  cheap: ['idleMs', 'roundTripMs', 'applyMs', 'raftMs'],
+  costly: ['restarts', 'inFlight', 'waiting', 'writes', 'gets', 'outageMs', 'noMajorityMs', 'valueBytes'],
+  count: 4,
+};
+const C: Scope = {
+  part: 'C',
+  cheap: ['visitors', 'gets', 'valueBytes'],
+  costly: ['restarts', 'keys', 'idleMs', 'writes', 'rejections', 'clerks'],
+  count: 3,
+};
+const INDEX: Scope = {
+  part: 'D',
+  reads: 'index',
+  cheap: ['applyMs', 'raftMs'],
+  costly: ['waiting', 'fastGets', 'idleMs', 'noMajorityMs'],
+  count: 2,
+};
+const LEASE: Scope = {
+  part: 'D',
+  reads: 'lease',
+  cheap: ['handovers', 'idleMs'],
+  costly: ['restarts', 'fastGets', 'applyMs', 'raftMs'],
+  count: 2,
+};
+
+/** The tests that draw sizes, counts, durations and options. */
+export const scaleWorlds = {
+  A: scaleTest('kv/A/scale-worlds', 'One server and its locks at any scale', 1, A),
+  B: scaleTest('kv/B/scale-worlds', 'A replicated store at any scale', 6, B),
+  C: scaleTest('kv/C/scale-worlds', 'Snapshots and sessions at any scale', 1, C),
+  index: scaleTest('kv/D/index-scale-worlds', 'Reads with readIndex at any scale', 2, INDEX),
+  lease: scaleTest('kv/D/lease-scale-worlds', 'Reads under a lease at any scale', 4, LEASE),
+};
+
+/** A run of two steps, from either scope. */
+function short(scope: Scope, other: Scope = scope): Scope {
+  const names = new Set([scope, other].flatMap(({ cheap, costly }) => [...cheap, ...costly]));
+  return { ...scope, cheap: [], costly: [...names], count: 2 };
+}
+
+/** See `Lab.searched`. */
+export const searchedScales = [
+  scaleTest('kv/search/lone-scale-worlds', scaleWorlds.A.title, 0, short(A)),
+  scaleTest('kv/search/scale-worlds', scaleWorlds.C.title, 0, short(C, B)),
+  scaleTest('kv/search/index-scale-worlds', scaleWorlds.index.title, 0, short(INDEX, B)),
+  scaleTest('kv/search/lease-scale-worlds', scaleWorlds.lease.title, 0, short(LEASE, B)),
+];
