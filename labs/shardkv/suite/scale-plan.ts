@@ -101,7 +101,10 @@ export interface Ranges {
   readonly rounds: number;
   /** The number of extreme dimensions in each round. */
   readonly extremes: number;
-  /** The number of draws to skip, so that the same seed gives each test a different cluster. */
+  /**
+   * The number of draws to skip, so that the same seed gives each test a different cluster. With the tests' values,
+   * seed 1 is cheap, and the first few seeds reach the top of nearly every dimension.
+   */
   readonly skipped: number;
 }
 
@@ -115,6 +118,7 @@ export function drawPlan(draw: Draw, ranges: Ranges): Plan {
   const dimensions = Object.fromEntries(ranges.scales.map((name) => [name, SCALES[name]]));
   const rounds = drawScaledRounds(draw, dimensions, ranges)
     .map((scales): Round => withinLimits({ ...USUAL, ...scales, ...drawEach(draw, CHOICES) }))
+    .map((round) => affordable(round, controllers, groupSize))
     // Each handover copies data, so many handovers come first and large data comes last.
     .toSorted((one, other) => (other.handovers >> 4) - (one.handovers >> 4) || bytesOf(one) - bytesOf(other));
   const bytes = rounds.reduce((sum, round) => sum + bytesOf(round), 0);
@@ -163,12 +167,21 @@ function withinLimits(round: Round): Round {
   const reduced = (ms: number): number => Math.floor((ms * N.SLOWEST_MS) / Math.max(slowness, N.SLOWEST_MS));
   return {
     ...round,
+    // Only a group that is down misses configurations.
+    down: round.down === 'none' && round.configurations > USUAL.configurations ? 'new owner' : round.down,
     outageMs: Math.max(round.outageMs, round.interrupted < MANY_WAITING ? 0 : N.IDLE_MS),
     linkMs: reduced(round.linkMs),
     peerMs: reduced(round.peerMs),
     diskMs: reduced(round.diskMs),
     transactionKeys: Math.min(round.transactionKeys, Math.floor(MOST_SLOW_STEPS_MS / slowness)),
   };
+}
+
+/** Every server repeats the work of its leader, so more than three servers get shorter series and outages. */
+function affordable(round: Round, controllers: number, groupSize: number): Round {
+  const fewer =
+    controllers > 3 ? { configurations: round.configurations >> 3, clients: round.clients >> 3 } : {};
+  return { ...round, ...fewer, outageMs: Math.min(round.outageMs, groupSize > 3 ? 35_000 : Infinity) };
 }
 
 /** The machines and options of a test. */

@@ -75,7 +75,7 @@ const CONTROLLER: ScaleTest = {
     ],
     rounds: 2,
     extremes: 4,
-    skipped: 0,
+    skipped: 154,
   },
   play: playController,
 };
@@ -96,7 +96,7 @@ const SIZES: ScaleTest = {
     scales: ['valueBytes', 'keyBytes', 'keys', 'clients', 'inFlight', 'handovers', 'configurations'],
     rounds: 2,
     extremes: 3,
-    skipped: 100,
+    skipped: 170,
   },
   play: (cluster, plan) => playStore(cluster, plan, { hasTransactions: false, limitsCalls: false }),
 };
@@ -127,7 +127,7 @@ const COSTS: ScaleTest = {
     ],
     rounds: 1,
     extremes: 5,
-    skipped: 200,
+    skipped: 284,
   },
   play: playCosts,
 };
@@ -143,7 +143,7 @@ const DURATIONS: ScaleTest = {
     scales: ['outageMs', 'pausedMs', 'restarts', 'waiting', 'linkMs', 'peerMs', 'diskMs'],
     rounds: 2,
     extremes: 4,
-    skipped: 300,
+    skipped: 382,
   },
   play: (cluster, plan) => playStore(cluster, plan, { hasTransactions: false, limitsCalls: true }),
 };
@@ -169,7 +169,7 @@ const TRANSACTIONS: ScaleTest = {
     ],
     rounds: 2,
     extremes: 4,
-    skipped: 400,
+    skipped: 584,
   },
   play: (cluster, plan) => playStore(cluster, plan, { hasTransactions: true, limitsCalls: true }),
 };
@@ -184,7 +184,7 @@ const TRANSACTION_COSTS: ScaleTest = {
     scales: ['reads', 'writes', 'refusals', 'handovers', 'restarts'],
     rounds: 1,
     extremes: 3,
-    skipped: 500,
+    skipped: 549,
   },
   play: playTransactionCosts,
 };
