@@ -58,6 +58,8 @@ function together(
  * that clock covers it, and is new otherwise.
  */
 export function merge(a: Versions, b: Versions): Versions {
+  // A server that reads or updates its own copy merges it with itself.
+  if (a.clock === b.clock && a.versions === b.versions) return { clock: a.clock, versions: a.versions };
   const versions = [
     ...a.versions.filter((version) => isIn(b, version) || !counts(b.clock, version)),
     ...b.versions.filter((version) => !isIn(a, version) && !counts(a.clock, version)),

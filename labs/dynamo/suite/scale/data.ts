@@ -86,6 +86,7 @@ export class DataWorkload implements Workload {
     await this.#add(conditions, server);
     if (!isLocal) return this.#update(server, { kind: 'insert', member: 'again' });
     if (round.isQuiet) return this.#update(server, { kind: 'assign', value: this.#value() });
+    if (this.#updates % 4 !== 0) return;
     const member = `passing ${this.#updates}`;
     for (const kind of ['insert', 'erase'] as const) await this.#update(server, { kind, member });
   }

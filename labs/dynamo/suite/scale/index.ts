@@ -17,7 +17,7 @@ const LONG: Stretch = {
   usual: { outageMs: 25_000 },
 };
 const BUSY: Stretch = {
-  oneOf: ['writes', 'writes', 'versions', 'restarts', 'reads', 'none'],
+  oneOf: ['writes', 'versions', 'restarts', 'reads', 'none'],
   anyOf: ['nameBytes', 'duplicateMs'],
   usual: { reads: 120, writes: 12, restarts: 2 },
 };
@@ -27,7 +27,7 @@ const LARGE: Stretch = {
   usual: { valueBytes: 500, keys: 24 },
 };
 const BUSY_DATA: Stretch = {
-  oneOf: ['writes', 'restarts'],
+  oneOf: ['writes', 'writes', 'restarts', 'restarts', 'none'],
   anyOf: ['nameBytes', 'amountBits'],
   usual: { reads: 120, writes: 12, restarts: 2 },
 };

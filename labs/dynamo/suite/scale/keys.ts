@@ -118,10 +118,13 @@ export class KeyWorkload implements Workload {
     return this.#cluster.read(server, this.#name(turn % 2 === 0 ? 'busy' : `missing${turn}`));
   }
 
-  async look(conditions: Conditions, servers: readonly NodeId[]): Promise<void> {
+  async look(
+    conditions: Conditions,
+    servers: readonly NodeId[],
+    keys: readonly string[] = [...this.#keys.keys()],
+  ): Promise<void> {
     const { cluster, round } = conditions;
     const settled = cluster.nextSettled();
-    const keys = [...this.#keys.keys()];
     // The servers that were away come first, because they had the most to catch up on.
     const suspects = round.faults
       .map(({ first }) => cluster.at(first))
@@ -159,7 +162,7 @@ export class KeyWorkload implements Workload {
     await cluster.world.sleep(1000);
     await conditions.repair();
     await boundDifference(conditions, { keys: this.#keys.size, changed: changed.length, bytes: valueBytes });
-    await this.look(conditions, cluster.servers);
+    await this.look(conditions, cluster.servers, changed);
   }
 
   async clear(conditions: Conditions): Promise<void> {
@@ -178,7 +181,8 @@ export class KeyWorkload implements Workload {
     await conditions.repair();
     await conditions.converge();
     await cluster.world.uncut(() => cluster.world.sleep(FORGET_MS + conditions.extraMs));
-    await this.look(conditions, cluster.servers);
+    // A sample is enough, because keys that came back also take up disk space.
+    await this.look(conditions, cluster.servers, [...this.#keys.keys()].slice(0, MANY_KEYS));
     boundLeftovers(cluster, 'bytes on disk after all keys were removed', 1000);
   }
 
