@@ -149,7 +149,7 @@ export const manyWrites: Step = async (stage, count, faults) => {
 /** Many gets, half of them for keys that don't exist, must leave nothing behind. */
 export const manyReads: Step = async (stage, count, { variation }) => {
   const missing = stage.freshKey();
-  // A get through the log may leave a result behind for each one in flight.
+  // Gets that use the log may each leave a result behind, so only a few of those are in flight.
   const width = stage.settings.reads !== undefined && variation > 1 ? count : WIDTH;
   await boundGrowth(stage, SERIES_BYTES, () =>
     stage.run(stage.one, `${count} gets`, (machine) =>
