@@ -21,7 +21,7 @@ export class MalformedLine extends Error {
 const WANTS_LINES = 'a JSON array, not an object: write one operation per line, without brackets around them';
 
 /** Common mistakes in JSON. The patterns match the line without its strings. */
-const OFTEN: readonly (readonly [RegExp, string])[] = [
+const COMMON_MISTAKES: readonly (readonly [RegExp, string])[] = [
   [/^\s*(?:#|\/\/|```)/, 'it looks like a comment or a marker, but a history may contain only operations'],
   [/^\x1f\x8b/, 'the file is compressed; unpack it first'],
   [/^\s*\{\s*'/, 'names and strings need double quotes'],
@@ -35,13 +35,13 @@ const OFTEN: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** How many characters of a line are searched for these mistakes. */
-const LOOKED_AT = 4000;
+const MAX_SCANNED = 4000;
 
 function notJson(line: string): string {
   // The start of a multi-line array.
   if (line.trimStart().startsWith('[')) return WANTS_LINES;
-  const plain = line.slice(0, LOOKED_AT).replace(/"(?:[^"\\]|\\.)*"/g, '""');
-  const why = OFTEN.find(([look]) => look.test(plain))?.[1];
+  const plain = line.slice(0, MAX_SCANNED).replace(/"(?:[^"\\]|\\.)*"/g, '""');
+  const why = COMMON_MISTAKES.find(([look]) => look.test(plain))?.[1];
   return why === undefined ? 'not a JSON object' : `not a JSON object: ${why}`;
 }
 

@@ -16,14 +16,14 @@ export interface Limit {
 export type LimitReached = 'steps' | 'configurations' | 'time';
 
 /** The number of steps between clock checks. */
-const STEPS_PER_LOOK = 1024;
+const STEPS_PER_CLOCK_CHECK = 1024;
 
 /** Tracks how much of its limits a check has used. */
 export class Budget {
   readonly #limit: Limit;
   readonly #most: number;
   #turnEnd: number;
-  #untilLook = STEPS_PER_LOOK;
+  #untilLook = STEPS_PER_CLOCK_CHECK;
   /** Transitions tried so far. */
   steps = 0;
 
@@ -55,7 +55,7 @@ export class Budget {
 
   /** Checks the deadline. */
   look(): LimitReached | undefined {
-    this.#untilLook = STEPS_PER_LOOK;
+    this.#untilLook = STEPS_PER_CLOCK_CHECK;
     const { now, deadline } = this.#limit;
     return now !== undefined && deadline !== undefined && now() > deadline ? 'time' : undefined;
   }

@@ -8,7 +8,7 @@ import { minimize } from './minimize.ts';
 /** The relaxed check succeeds more often than the exact one, so it gets more steps. */
 const STEPS_FOR_FREE = 10;
 /** The total budget, as a multiple of the steps per check. */
-const STEPS_IN_ALL = 200;
+const TOTAL_STEPS_FACTOR = 200;
 const MAX_CONFIGURATIONS = 30_000;
 
 /** A minimal contradiction. */
@@ -68,7 +68,7 @@ class Minimizer<State, Input, Output> {
   contradicts(indexes: readonly number[], isThorough: boolean): boolean {
     const kept = new Set(indexes);
     const relaxed = relax(this.#model, this.#operations, kept);
-    if (this.#spent > this.#steps * STEPS_IN_ALL) {
+    if (this.#spent > this.#steps * TOTAL_STEPS_FACTOR) {
       if (isThorough) this.#isMinimal = false;
       return false;
     }

@@ -3,7 +3,7 @@ import type { Sentence, Value } from '../sentences.ts';
 import { say } from '../words.ts';
 
 /** A sentence that names more operations than this also gives their overall time range. */
-const MAX_SEEN_AT_ONCE = 2;
+const MAX_WITHOUT_RANGE = 2;
 
 /** Converts a time in the history to milliseconds. */
 export type Clock = (moment: number) => number;
@@ -47,7 +47,7 @@ export class Names<Input, Output> {
   /** Appends the overall time range if the sentence names many operations. */
   withPlace(sentence: Sentence): Sentence {
     const msAt = this.#msAt;
-    if (msAt === undefined || this.#named.size <= MAX_SEEN_AT_ONCE) return sentence;
+    if (msAt === undefined || this.#named.size <= MAX_WITHOUT_RANGE) return sentence;
     let [from, to] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
     for (const { call, ret = call } of this.#named) {
       from = Math.min(from, call);

@@ -37,13 +37,13 @@ function representative(operations: readonly Operation<KvInput, KvOutput>[]): (v
   }
   const sorted = [...read].sort();
   let unread: string | undefined;
-  return (value) => (isBeginningOfOne(sorted, value) ? value : (unread ??= value));
+  return (value) => (isPrefixOfAny(sorted, value) ? value : (unread ??= value));
 }
 
 /**
  * True if one of the sorted texts starts with `text`. It is enough to check the first one that isn't less than it.
  */
-function isBeginningOfOne(sorted: readonly string[], text: string): boolean {
+function isPrefixOfAny(sorted: readonly string[], text: string): boolean {
   let [from, to] = [0, sorted.length];
   while (from < to) {
     const middle = (from + to) >>> 1;

@@ -35,7 +35,7 @@ export function search<State, Input, Output>(
         : Number.POSITIVE_INFINITY;
     budget.beginTurn(turn);
     const result = searchDepthFirst(problem, budget, capacity);
-    if (result.kind !== 'too wide' && (strategy === 'depth first' || !isWorthAnother(result, budget)))
+    if (result.kind !== 'too wide' && (strategy === 'depth first' || !shouldTryOtherSearch(result, budget)))
       return result;
   }
   budget.beginTurn(turn);
@@ -43,7 +43,7 @@ export function search<State, Input, Output>(
 }
 
 /** True if the search gave up for a reason that doesn't apply to the other search. */
-function isWorthAnother(result: SearchResult, budget: Budget): boolean {
+function shouldTryOtherSearch(result: SearchResult, budget: Budget): boolean {
   return result.kind === 'unknown' && result.reached !== 'time' && !budget.isUsedUp;
 }
 

@@ -1,7 +1,7 @@
 import type { Model } from '../model.ts';
 
 /** Each state is stored twice: as a value and as text. */
-const CHARACTERS_OF_A_CONFIGURATION = 20;
+const CHARACTERS_PER_CONFIGURATION = 20;
 
 /** Interns states, so that a configuration can hold a number instead. Equal states get the same number. */
 export class States<State> {
@@ -34,7 +34,7 @@ export class States<State> {
    * registers.
    */
   get weight(): number {
-    return this.#values.length + this.#textLength / CHARACTERS_OF_A_CONFIGURATION;
+    return this.#values.length + this.#textLength / CHARACTERS_PER_CONFIGURATION;
   }
 
   idOf(reached: State): number {

@@ -152,12 +152,12 @@ function noEntry(sources: Sources, entry: string): BuildOutcome {
   return {
     ok: false,
     code: 'no-entry',
-    message: `There is no ${entry} in ${show(sources.name)}; ${whatElse([...sources.files.keys()], entry)}.`,
+    message: `There is no ${entry} in ${show(sources.name)}; ${describeOtherFiles([...sources.files.keys()], entry)}.`,
   };
 }
 
 /** Describes what a submission contains when its entry file is missing. */
-function whatElse(paths: readonly string[], entry: string): string {
+function describeOtherFiles(paths: readonly string[], entry: string): string {
   const below = paths.filter((path) => path.endsWith(`/${entry}`)).map((path) => show(path));
   if (below.length > 0) return `there is ${below.slice(0, 3).join(' and ')}`;
   const top = paths.filter((path) => !path.includes('/'));

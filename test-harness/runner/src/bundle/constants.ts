@@ -5,7 +5,7 @@ import { full } from 'acorn-walk';
 /** Smaller numbers appear everywhere in code, and ordinary runs already exceed them. */
 const SMALLEST = 4;
 /** A search doesn't have time to target more numbers than this. */
-const MOST = 200;
+const MAX_CONSTANTS = 200;
 
 const OPERATORS: Readonly<Record<string, (a: number, b: number) => number>> = {
   '+': (a, b) => a + b,
@@ -47,7 +47,7 @@ export function constantsOf(js: string): number[] {
   const whole = [...new Set(values.values())].filter(
     (value) => Number.isSafeInteger(value) && value >= SMALLEST,
   );
-  return whole.slice(0, MOST).toSorted((a, b) => a - b);
+  return whole.slice(0, MAX_CONSTANTS).toSorted((a, b) => a - b);
 }
 
 function evaluateCall(

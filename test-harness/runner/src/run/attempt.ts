@@ -247,7 +247,7 @@ export async function codeOf(job: Job): Promise<JobCode> {
     layers: await requests(job.layers),
     references: await requests(job.references),
     // Coverage of a module's top-level code needs a fresh instance for each boot. A search ignores that code.
-    isOneForAll: isUninstrumented && (!hasCoverage || job.explore === true) && isAllOurs(job),
+    isOneForAll: isUninstrumented && (!hasCoverage || job.explore === true) && isAllReference(job),
   };
 }
 
@@ -255,7 +255,7 @@ export async function codeOf(job: Job): Promise<JobCode> {
  * Reports whether servers may share one instance of the code. Untrusted code could modify shared objects, such as the
  * class of an argument. So if the job has any untrusted code, even the references are evaluated again for each boot.
  */
-function isAllOurs({ implementation, layers, references = {} }: Job): boolean {
+function isAllReference({ implementation, layers, references = {} }: Job): boolean {
   const all = [implementation, ...Object.values(layers), ...Object.values(references)];
   return all.every(({ isReference }) => isReference === true);
 }

@@ -89,7 +89,7 @@ class JobDriver {
 
   async #runAll(): Promise<JobOutcome> {
     for (;;) {
-      for (const run of this.#openRuns()) this.#skipIfPointless(run);
+      for (const run of this.#openRuns()) this.#skipIfNeeded(run);
       const open = this.#openRuns();
       if (open.length === 0 || this.#isOver) return this.outcome();
       // Recording is slow enough to exceed the usual limit, so it starts with the limit of a retry.
@@ -168,7 +168,7 @@ class JobDriver {
     const isFromOutside = death.end.signal === 'SIGKILL' && death.end.killed === undefined;
     const isConfirmed = this.#losses.areConfirmed && !isFromOutside;
     if (diedOfStack(death.end) && (!isConfirmed || this.#job.record === true)) {
-      await this.#seeOverflow(run);
+      await this.#locateOverflow(run);
       if (this.#isSettled(run)) return;
     }
     if (isConfirmed) this.#lose(run, describeExit(death.end, death.heapMb));
@@ -204,7 +204,7 @@ class JobDriver {
    * repeat the run with overflows thrown as errors. That works unless the submission catches the error. Any other
    * result of the rerun is ignored.
    */
-  async #seeOverflow(run: number): Promise<void> {
+  async #locateOverflow(run: number): Promise<void> {
     const rows: Row[] = [];
     const onRow = (_: number, row: Row): void => void rows.push(row);
     await this.#attempt([run], this.#sliceMs * RETRY_FACTOR, { stackEnd: 'thrown', record: true, onRow });
@@ -225,7 +225,7 @@ class JobDriver {
   }
 
   /** Marks a run as failed without executing it, if there is a reason to skip it. */
-  #skipIfPointless(run: number): void {
+  #skipIfNeeded(run: number): void {
     const asked = this.#job.runs[run];
     if (asked === undefined) return;
     const reason = this.#wall.signal.aborted ? this.#losses.overdue() : this.#losses.skipReason(asked.test);

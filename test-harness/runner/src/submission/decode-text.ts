@@ -60,13 +60,13 @@ function decodeLegacy(bytes: Uint8Array): DecodedText {
   const readings = legacyReadings(bytes);
   const [only, ...others] = readings;
   if (only !== undefined && others.length === 0) return { ok: true, ...only };
-  const choices = wordsApart(readings.slice(0, 3));
+  const choices = differingWords(readings.slice(0, 3));
   const which = choices.length === 0 ? '' : `: it could say ${choices.join(' or ')}`;
   return { ok: false, line, reason: `is not UTF-8 text${which}; ${REMEDY}` };
 }
 
 /** Finds the first word that the encodings decode differently, and quotes each version of it. */
-function wordsApart(readings: readonly Reading[]): string[] {
+function differingWords(readings: readonly Reading[]): string[] {
   const words = readings.map(({ text }) => text.split(/[\x00-\x20]+/));
   const [first = []] = words;
   const place = first.findIndex((word, i) => words.some((others) => others[i] !== word));

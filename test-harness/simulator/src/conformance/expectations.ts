@@ -20,7 +20,7 @@ export function expectTrue(condition: boolean, what: string): void {
 }
 
 /** The polling interval in ms, and the maximum number of polls. */
-const LOOK_EVERY_MS = 5;
+const POLL_MS = 5;
 const LOOKS = 2_000;
 
 /** Polls until the condition holds. */
@@ -31,7 +31,7 @@ export async function eventually(
 ): Promise<void> {
   for (let look = 0; look < LOOKS; look++) {
     if (await isSo()) return;
-    await world.sleep(LOOK_EVERY_MS);
+    await world.sleep(POLL_MS);
   }
   throw new ConformanceFailure(`never happened: ${what}`);
 }

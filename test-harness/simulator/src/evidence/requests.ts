@@ -156,7 +156,7 @@ export function explainUnseen(
       ? say('read without it', values)
       : say('read with it', { ...values, key: copy.key, since: formatMs(copy.write.atMs) }),
   ];
-  parts.push(...describeSolitude(calls, node, arrivedMs, sentMs));
+  parts.push(...describeUnconfirmedReply(calls, node, arrivedMs, sentMs));
   // Shard transfers and transactions appear as calls in the client's scope from nodes that also serve that scope.
   const inScope = calls.exchanges.filter(({ scope }) => scope === call.scope);
   const servers = new Set(inScope.map(({ to }) => to));
@@ -178,7 +178,7 @@ export function explainUnseen(
  * Points out if a server answered a request without checking with another server, and how old its latest reply from
  * one was.
  */
-function describeSolitude(
+function describeUnconfirmedReply(
   { exchanges }: CallHistory,
   node: NodeId,
   arrivedMs: number,
@@ -212,8 +212,8 @@ export function explainRepeated(records: Records, texts: readonly string[]): Fin
   if (found === undefined) return undefined;
   const { text, arrivals, stored } = found;
   // A busy server writes a request later, together with others, so not every write can be matched with an arrival.
-  const telling = stored.length > 1 ? stored : arrivals;
-  const [first, again] = [telling[0], telling.at(-1)];
+  const relevant = stored.length > 1 ? stored : arrivals;
+  const [first, again] = [relevant[0], relevant.at(-1)];
   if (first === undefined || again === undefined) return undefined;
   if (first !== again) return describeRetry(records, text, first, again);
   return { sentence: say('arrived once', { value: text, node: first.to }), events: [] };

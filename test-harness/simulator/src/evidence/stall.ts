@@ -224,14 +224,14 @@ function describeOutdated(
   transfer: Exchange,
   previousMs: number,
 ): Sentence[] {
-  const telling = exchanges.filter(
+  const informative = exchanges.filter(
     ({ reply, returnedMs }) => returnedMs !== undefined && !EMPTY.has(reply?.text ?? ''),
   );
   const old = new Map(
-    telling.filter(({ returnedMs = 0 }) => returnedMs < previousMs).map((one) => [contentOf(one), one]),
+    informative.filter(({ returnedMs = 0 }) => returnedMs < previousMs).map((one) => [contentOf(one), one]),
   );
   const likeness = ({ request }: Exchange): number => sharedFields(request, transfer.request);
-  const [again] = telling
+  const [again] = informative
     .filter((one) => one.sentMs > transfer.sentMs && old.has(contentOf(one)) && likeness(one) > 0)
     .sort((a, b) => likeness(b) - likeness(a));
   if (again === undefined) return [];

@@ -10,7 +10,7 @@ const BATCH = 32;
 /** The maximum number of runs to keep. The oldest are dropped first. */
 const MAX_KEPT = 1_000;
 /** The search samples this many kept runs, and mutates the one with the rarest feature. */
-const RIVALS = 4;
+const SAMPLE_SIZE = 4;
 /** The fraction of runs that target a constant from the code. */
 const AIMED = 0.2;
 
@@ -130,7 +130,7 @@ function next(
 ): SearchRun {
   if (kept.length === 0 || draw.chance(0.2)) return { test: draw.pick(tests), seed, overrides: {} };
   const known = rarest(
-    Array.from({ length: RIVALS }, () => draw.pick(kept)),
+    Array.from({ length: SAMPLE_SIZE }, () => draw.pick(kept)),
     features,
   );
   // A new seed changes the latencies and timeouts for the same plan, and many bugs depend on small differences in

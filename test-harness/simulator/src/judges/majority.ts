@@ -100,7 +100,7 @@ class MajorityWatch {
   }
 
   #entered(term: number, node: NodeId): undefined {
-    const isFirst = !this.#hasSaidItsTerm(node);
+    const isFirst = !this.#hasReportedTerm(node);
     const boot = this.#causality.bootOf(node);
     this.#boots.set(node, boot);
     const terms = this.#terms.get(node) ?? [];
@@ -115,7 +115,7 @@ class MajorityWatch {
     const voters = among.filter((server) => {
       if (server === node || this.#hasHeard(node, server, this.#firstIn(term, server))) return true;
       // The server may have voted while it was booting, or during the event in which it crashed.
-      return !this.#hasSaidItsTerm(server) && this.#hasHeard(node, server, own);
+      return !this.#hasReportedTerm(server) && this.#hasHeard(node, server, own);
     });
     if (isMajority(voters, among)) return undefined;
     return broken('election needs a majority/few', { node, term, few: onlyThese(voters, among) });
@@ -153,7 +153,7 @@ class MajorityWatch {
   }
 
   /** True if a server has reported its term in its current boot. */
-  #hasSaidItsTerm(node: NodeId): boolean {
+  #hasReportedTerm(node: NodeId): boolean {
     if (this.#world.isUp?.(node) === false) return false;
     return this.#boots.get(node)?.count === this.#causality.bootOf(node).count;
   }

@@ -113,7 +113,7 @@ export interface Replicas {
 /** How long the script waits for the overlap. */
 const OVERLAP_MS = 2000;
 /** How often the script checks for a crash or a leader. */
-const LOOK_MS = 20;
+const POLL_MS = 20;
 /** How long the second majority runs on its own. */
 const ALONE_MS = 1000;
 
@@ -172,12 +172,12 @@ async function awaitMoment(
   }
   const latest = world.now + OVERLAP_MS;
   if (when === 'alone') {
-    while (elects && replicas.leader() === undefined && world.now < latest) await world.sleep(LOOK_MS);
+    while (elects && replicas.leader() === undefined && world.now < latest) await world.sleep(POLL_MS);
     const others = replicas.servers.filter((node) => !bridges.includes(node));
     cut(world.network, bridges, others);
   }
   for (const node of bridges) world.crashAfterEffects(node, count);
-  while (bridges.every((node) => world.isUp(node)) && world.now < latest) await world.sleep(LOOK_MS);
+  while (bridges.every((node) => world.isUp(node)) && world.now < latest) await world.sleep(POLL_MS);
   for (const node of bridges) world.crashAfterEffects(node, Infinity);
   return bridges.some((node) => !world.isUp(node));
 }

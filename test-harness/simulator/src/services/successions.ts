@@ -46,7 +46,7 @@ type Propose = (leader: NodeId, commands: number) => void;
 /** How long the script waits for the next leader. */
 const ELECTED_MS = 2000;
 /** The polling interval. */
-const LOOK_MS = 20;
+const POLL_MS = 20;
 /** Long enough for a leader's last commands to reach a fast disk and the remaining followers. */
 const WRITTEN_MS = 5;
 
@@ -131,7 +131,7 @@ async function nextLeader(
     const leader = replicas.leader();
     if (leader !== undefined && !away.includes(leader)) return leader;
     if (world.now >= latest) return undefined;
-    await world.sleep(LOOK_MS);
+    await world.sleep(POLL_MS);
     for (const node of replicas.servers) if (!away.includes(node) && !world.isUp(node)) world.restart(node);
   }
 }

@@ -193,7 +193,7 @@ class Shrinking {
   }
 
   async #calmFamilies(): Promise<void> {
-    for (const family of [...new Set(this.#restless().map(familyOf))].sort()) {
+    for (const family of [...new Set(this.#faultySites().map(familyOf))].sort()) {
       if (this.#run.overrides[family] === 0) continue;
       this.#step = `calming ${family}`;
       await this.#findFirst([this.#with({ [family]: 0 })]);
@@ -202,8 +202,8 @@ class Shrinking {
 
   /** If a family of faults can't be removed as a whole, removes as many of its individual faults as possible. */
   async #calmChoices(): Promise<void> {
-    for (const family of [...new Set(this.#restless().map(familyOf))].sort()) {
-      const exceptions = this.#restless().filter((site) => familyOf(site) === family);
+    for (const family of [...new Set(this.#faultySites().map(familyOf))].sort()) {
+      const exceptions = this.#faultySites().filter((site) => familyOf(site) === family);
       const values = new Map((this.#result?.choices ?? []).map(({ site, value }) => [site, value]));
       this.#step = `calming single choices of ${family}`;
       const withOnly = (sites: readonly string[]): ShrunkRun =>
@@ -258,7 +258,7 @@ class Shrinking {
   }
 
   /** Returns the sites at which the current run chose a fault. */
-  #restless(): string[] {
+  #faultySites(): string[] {
     const choices = this.#result?.choices ?? [];
     return choices.filter(({ site, value }) => value !== 0 && CALMABLE.test(site)).map(({ site }) => site);
   }

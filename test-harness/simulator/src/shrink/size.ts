@@ -36,10 +36,10 @@ export function readingSizeOf(result: RunResult): ReadingSize {
 }
 
 /** One fault takes as much effort to read as this many events. */
-const EVENTS_A_FAULT = 10;
+const EVENTS_PER_FAULT = 10;
 
 /** Estimates how much effort a run takes to read. */
 export function weightOf(result: RunResult): number {
   const { events, faults } = sizeOf(result);
-  return events + EVENTS_A_FAULT * faults;
+  return events + EVENTS_PER_FAULT * faults;
 }

@@ -12,7 +12,7 @@ const MAX_BULKY = 1_000;
 const LONG_VALUES = 100_000;
 
 /** These values change with nearly every event, and are of little use later. */
-const PASSING = /^(timers|writing)\//;
+const TRANSIENT = /^(timers|writing)\//;
 
 /**
  * Keeps only the state changes that are visible at the given events. Each change is moved to the first of those
@@ -22,14 +22,14 @@ export function condensedStates(
   states: readonly StateChange[],
   events: readonly Pick<TraceEvent, 'sequence' | 'atUs'>[],
 ): StateChange[] {
-  const all = condense(states, events, PASSING);
+  const all = condense(states, events, TRANSIENT);
   const isBulky = ([, , , name]: StateChange): boolean => BULKY.test(name);
   const kept =
     all.length <= MAX_CHANGES
       ? all
       : [
           ...all.filter((change) => !isBulky(change)),
-          ...condense(all.filter(isBulky), events.slice(-1), PASSING)
+          ...condense(all.filter(isBulky), events.slice(-1), TRANSIENT)
             .filter(([, , , , value]) => value !== null)
             .slice(-MAX_BULKY),
         ].slice(-MAX_CHANGES);

@@ -171,14 +171,14 @@ function transmit(
  * How many messages a node may send per second of virtual time. In the longest test, the whole cluster sends fewer
  * than this. This limit stops a message storm long before the run's budget would.
  */
-const MAX_MESSAGES_A_SECOND = 40_000;
+const MAX_MESSAGES_PER_SECOND = 40_000;
 
 function checkBudget(world: World, node: SimNode): void {
   const { messages, bytes } = world.limits;
-  const isStorm = node.messagesThisSecond(world.nowUs) > MAX_MESSAGES_A_SECOND;
+  const isStorm = node.messagesThisSecond(world.nowUs) > MAX_MESSAGES_PER_SECOND;
   if (!isStorm && node.account.messages <= messages && node.account.bytes <= bytes) return;
   const [what, limit] = isStorm
-    ? (['storm', MAX_MESSAGES_A_SECOND] as const)
+    ? (['storm', MAX_MESSAGES_PER_SECOND] as const)
     : node.account.messages > messages
       ? (['messages', messages] as const)
       : (['bytes', bytes] as const);

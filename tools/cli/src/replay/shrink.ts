@@ -17,7 +17,7 @@ import { defaultJobs } from '../shared/options.ts';
 import { contextOf, runAgain } from './run-again.ts';
 
 /** Progress is printed after this many runs or milliseconds, whichever comes first. */
-const SAY_EVERY = { runs: 200, ms: 10_000 };
+const PROGRESS_EVERY = { runs: 200, ms: 10_000 };
 
 /** A shrunk run is printed in full if it has at most this many rows. */
 const ROWS = 60;
@@ -114,7 +114,7 @@ function progressPrinter(io: Pick<Io, 'err' | 'say'>): (progress: ShrinkProgress
   let told = { runs: 0, atMs: performance.now() };
   return (progress) => {
     const now = { runs: progress.runs, atMs: performance.now() };
-    if (now.runs - told.runs < SAY_EVERY.runs && now.atMs - told.atMs < SAY_EVERY.ms) return;
+    if (now.runs - told.runs < PROGRESS_EVERY.runs && now.atMs - told.atMs < PROGRESS_EVERY.ms) return;
     told = now;
     io.err(said(io, `shrinking: ${describeProgress(progress)} (Ctrl-C keeps the smallest so far)`));
   };

@@ -15,7 +15,7 @@ import { loadSuites } from './load.ts';
 const FOLDER = 'code';
 
 /** How many bundles to keep. We keep the ones that failed most recently. */
-const MOST = 40;
+const MAX_BUNDLES = 40;
 
 const bundleSchema = z.strictObject({ name: z.string(), hash: z.string(), js: z.string(), map: z.string() });
 
@@ -34,7 +34,7 @@ export function keepCode(failures: string, { bundle, layers }: Pick<Loaded, 'bun
     .map((name) => join(folder, name))
     .map((path) => ({ path, time: statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 }))
     .sort((a, b) => b.time - a.time);
-  for (const { path } of others.slice(MOST - written.length)) rmSync(path, { force: true });
+  for (const { path } of others.slice(MAX_BUNDLES - written.length)) rmSync(path, { force: true });
 }
 
 /** Loads the code as it was when the failure was recorded. */

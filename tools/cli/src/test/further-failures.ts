@@ -20,7 +20,7 @@ const ENTRY = '      ';
 const BELOW_ENTRY = '        ';
 
 /** The gap between a test's name and its file. */
-const APART = 2;
+const COLUMN_GAP = 2;
 
 /** Lists the failures that aren't shown in full, grouped by headline, with the file to replay for each. */
 export function showFurther(io: Io, failures: readonly WrittenFailure[]): void {
@@ -53,7 +53,7 @@ function showGroup(io: Io, head: string, group: readonly WrittenFailure[]): void
     for (const line of twoLines(first, columns - MESSAGE.length)) io.out(`${MESSAGE}${line}`);
   }
   const widest = widestOf(group.map(({ failure }) => nameOf(io, failure)));
-  const room = columns - ENTRY.length - APART - widestOf(group.map(fileOf));
+  const room = columns - ENTRY.length - COLUMN_GAP - widestOf(group.map(fileOf));
   // Align the file names if they all fit.
   const nameColumns = widest <= room ? widest : 0;
   for (const [i, one] of group.entries()) {
@@ -68,7 +68,7 @@ function showGroup(io: Io, head: string, group: readonly WrittenFailure[]): void
 function showEntry(io: Io, one: WrittenFailure, nameColumns: number, message: string | undefined): void {
   const { out, colors, columns } = io;
   const name = nameOf(io, one.failure);
-  const gap = ' '.repeat(Math.max(0, nameColumns - displayWidth(name)) + APART);
+  const gap = ' '.repeat(Math.max(0, nameColumns - displayWidth(name)) + COLUMN_GAP);
   const path = fileOf(one);
   const line = `${name}${gap}${path}`.trimEnd();
   if (ENTRY.length + displayWidth(line) > columns) {

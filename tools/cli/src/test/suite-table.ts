@@ -9,9 +9,9 @@ import { earnedBy, type SuiteReport, type TestReport } from './suite-report.ts';
 type Failed = Extract<TestReport['runs'][number]['verdict'], { readonly status: 'fail' }>;
 
 /** The gap between two columns. */
-const APART = 2;
+const COLUMN_GAP = 2;
 /** The minimum width of the result column, even if the line then overflows the screen. */
-const LEAST_RESULT = 15;
+const MIN_RESULT_WIDTH = 15;
 /** The maximum width of a measured value. */
 const WIDEST_BOUNDS = 48;
 
@@ -37,8 +37,10 @@ export function showSuite(io: Io, lab: LabInfo, report: SuiteReport, failures: r
     ...parts.map(({ head }) => [head]),
     ...report.tests.map((one) => cellsOf(io, one)),
   ];
-  const taken = heads.map((_, i) => Math.max(...firstCells.map((cells) => widthOf(cells[i] ?? ''))) + APART);
-  const room = Math.max(LEAST_RESULT, io.columns - taken.reduce((sum, width) => sum + width, 0));
+  const taken = heads.map(
+    (_, i) => Math.max(...firstCells.map((cells) => widthOf(cells[i] ?? ''))) + COLUMN_GAP,
+  );
+  const room = Math.max(MIN_RESULT_WIDTH, io.columns - taken.reduce((sum, width) => sum + width, 0));
   const unwritten = [...new Set(report.tests.flatMap((one) => unwrittenIn(io, one) ?? []))];
   const hasRoom = unwritten.every((text) => displayWidth(text) <= room);
   const rows = parts.flatMap(({ head, tests }) => [

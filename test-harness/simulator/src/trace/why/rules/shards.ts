@@ -6,7 +6,7 @@ import { firstOfEach, type Clue, type Found, type Story } from '../story.ts';
 import { insideOf, messageOf, type Work } from '../works.ts';
 
 /** How many messages about a missing shard we show. */
-const ENOUGH = 4;
+const MAX_SHOWN = 4;
 
 /** A numeric field in the preview of a value: `shard: 3`, or `shard 3` in an operation. */
 const FIELD = /\b(\w+):? (\d+)/g;
@@ -48,7 +48,7 @@ export function missingShards(story: Story): Clue[] {
   if (shards.size === 0) return [];
   const matches = (work: Work): boolean =>
     groups.isBetween(work) && shardsOf(story, work).some((shard) => shards.has(shard));
-  return firstOfEach(works.all.toReversed(), ENOUGH, matches).map((work) => ({ work }));
+  return firstOfEach(works.all.toReversed(), MAX_SHOWN, matches).map((work) => ({ work }));
 }
 
 function shardsOf(story: Story, work: Work): string[] {

@@ -3,7 +3,7 @@ import { isScalesNote } from '../../hints.ts';
 import { messageOf, type Work } from '../works.ts';
 
 /** How many steps we show for a timeout. */
-const ENOUGH = 8;
+const MAX_SHOWN = 8;
 
 /** How many crashed nodes we show, and how long before the latest crash the others may have crashed. */
 const MAX_DOWN = 4;
@@ -58,7 +58,7 @@ export function* lastRound(story: Story, found: Found): Iterable<Clue> {
     .slice(-MAX_WORKS)
     .toReversed();
   const all = [isReplyToWaiter, isNews, isDelivery].flatMap((matches) => last.filter(matches));
-  yield* firstOfEach(all, ENOUGH - found.size).map((work) => ({ work }));
+  yield* firstOfEach(all, MAX_SHOWN - found.size).map((work) => ({ work }));
 }
 
 /** Returns the crashes of the nodes that went down last and are still down. */
