@@ -26,7 +26,7 @@ export interface DynamoOptions {
   readonly copies?: number;
   /**
    * How many servers must respond to a read, or have a write on disk, before the client gets its reply. Use the
-   * servers that hold the key if you can reach them, and any others if you can't. Default: 1.
+   * servers that hold the key if you can reach them, and any other servers if you can't. Default: 1.
    */
   readonly quorum?: number;
 }
@@ -101,5 +101,7 @@ export const SETTLE_MS = 5000;
 /** The maximum delay of a message or its duplicates, in milliseconds. */
 export const MESSAGE_LIFETIME_MS = 5000;
 
-/** How long any trace of a removed key may remain after all servers know about the removal, in milliseconds. */
+/**
+ * How long a server may keep any data about a removed key after all servers know about the removal, in milliseconds.
+ */
 export const FORGET_MS = 20_000;

@@ -29,7 +29,7 @@ export type KvServerFactory = (
   options: KvOptions,
 ) => KvServer | Promise<KvServer>;
 
-/** What a server gets from the layer below it. */
+/** The dependencies that a server gets from the layer below it. */
 export interface KvDeps {
   /**
    * Starts this server's replicated log in a separate scope. Call it once per boot. The log is Raft, or another

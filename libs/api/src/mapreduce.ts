@@ -72,7 +72,7 @@ export interface Job {
   /** The number of reduce tasks, and therefore of output files (R in the paper). */
   readonly reduceTasks: number;
   /**
-   * How many bytes of an input file one map task covers. Default: {@link DEFAULT_SPLIT_BYTES}. A file of n bytes has
+   * The number of input bytes that each map task covers. Default: {@link DEFAULT_SPLIT_BYTES}. A file of n bytes has
    * ceil(n / splitBytes) splits. A line belongs to the split that contains its first byte, so no line is ever
    * divided.
    */
@@ -85,7 +85,8 @@ export interface Job {
   /** Whether to also run unusually slow tasks on a second worker (paper §3.6). Default: true. */
   readonly backupTasks?: boolean;
   /**
-   * Whether to skip a record after map fails on it twice, or a key after reduce does (paper §4.6). Default: false.
+   * Whether to skip a record after map fails on it twice, and a key after reduce fails on it twice (paper §4.6).
+   * Default: false.
    */
   readonly skipBadRecords?: boolean;
 }
@@ -96,7 +97,9 @@ export const DEFAULT_SPLIT_BYTES = 33_554_432;
 /** Two seconds. */
 export const DEFAULT_WORKER_TIMEOUT_MS = 2_000;
 
-/** Without `skipBadRecords`, the job fails once the application has thrown in this many attempts at one task. */
+/**
+ * Without `skipBadRecords`, the job fails once the application has thrown an error in this many attempts at one task.
+ */
 export const MAX_TASK_FAILURES = 4;
 
 /** Returns the path of the output file for reduce task `task`, such as `out/part-00007`. */
@@ -168,7 +171,7 @@ export type Json = null | boolean | number | string | readonly Json[] | { readon
 /**
  * A MapReduce program as described in the paper (§2). Keys are strings, and `V` is the type of the intermediate
  * values. The functions may be called many times for the same data, on any machine, so they should depend only on
- * their arguments. If they throw, the application has failed, not the worker.
+ * their arguments. If they throw, that counts as a failure of the application, not of the worker.
  */
 export interface Application<V extends Json = Json> {
   /** Turns one line of input, without its newline, into any number of intermediate pairs. */

@@ -118,7 +118,10 @@ export interface VirtualMachine {
    */
   inject(input: Input): boolean;
 
-  /** Returns the machine's entire state, which is about 100 KiB. Taking it is instant, but sending it isn't. */
+  /**
+   * Returns the machine's entire state, which is about 100 KiB. Taking a snapshot is instant, but sending it takes
+   * time.
+   */
   snapshot(): Uint8Array;
   /** Loads a snapshot from another machine. Never restore a live machine to a different state. */
   restore(snapshot: Uint8Array): void;

@@ -29,7 +29,7 @@ export const RAFT_CONTRACT = 'raft/1';
  * It is called once per boot, and may be asynchronous, for example to read the disk. Until it resolves, the server
  * counts as booting: it isn't the leader and receives no requests.
  *
- * @param host the server's environment. The log has this scope's disk, messages and counters to itself.
+ * @param host the server's environment. Only the log uses this scope's disk, messages and counters.
  * @param peers the *other* servers in the cluster, so n - 1 of them for n servers. The list never changes.
  * @param apply delivers committed entries to the service; see {@link Apply}.
  * @param options see {@link RaftOptions}.
@@ -76,7 +76,7 @@ export interface Raft {
    *
    * Rejects if this server isn't the leader or loses leadership. It also rejects until the leader knows everything
    * that earlier leaders committed. In Raft, that requires committing an entry from the current term. A service that
-   * wants to read right away should submit one from {@link RaftOptions.onLeader}.
+   * wants to read right away should submit such an entry from {@link RaftOptions.onLeader}.
    */
   readIndex?(): Promise<number>;
 
@@ -92,7 +92,7 @@ export interface Raft {
   inspect?(): RaftInspection;
 }
 
-/** The result of a successful {@link Raft.start}: where the command will be if it's ever committed. */
+/** The result of a successful {@link Raft.start}. It says where the command will be if it's ever committed. */
 export interface StartResult {
   readonly index: number;
   readonly term: number;

@@ -74,7 +74,7 @@ export type ShardControllerFactory = (
   options: ShardOptions,
 ) => unknown;
 
-/** What a server gets from the layer below it. */
+/** The dependencies that a server gets from the layer below it. */
 export interface ShardDeps {
   /** Starts this server's Raft instance in a separate scope, with its peers already set. Call it once per boot. */
   readonly raft: StartRaft;
@@ -143,8 +143,9 @@ export interface ShardPlace {
  *   number of bytes that doesn't depend on the shard's contents. The data may remain in Raft's last snapshot until
  *   the next snapshot is due.
  * - A group's state must not grow with the number of past configurations, requests or transactions. It may keep a
- *   fixed number of bytes for each shard, and for each operation that a clerk has had in flight concurrently. A
- *   clerk's next requests must clear the results that it has received, and the decisions that all participants know.
+ *   fixed number of bytes for each shard, and for each operation that a clerk has had in flight concurrently. When a
+ *   clerk sends its next requests, the group must discard the results that the clerk has received, and the decisions
+ *   that all participants know.
  * - When there are no requests, and every shard is either in place or waiting for a server that is down, each server
  *   may make at most 60 calls per second. This includes the controller's servers, but not Raft's calls.
  */
