@@ -1,7 +1,9 @@
 import type { RunResult } from '../suite/run.ts';
 import { say } from '../suite/words.ts';
 import { formatMs } from '../text/index.ts';
+import type { TraceEvent } from '../trace/event.ts';
 import { isScalesNote } from '../trace/hints.ts';
+import { upToStory } from '../trace/news.ts';
 import { toldBy, type Told } from './told.ts';
 
 /** An exception within this many ms of a restart is probably related to the restart. */
@@ -30,8 +32,11 @@ function describeRestart({ verdict, trace = [] }: Failed): Told[] {
 
 /** Repeats the last note of `noteScales`. */
 function describeScales({ trace = [], phrases = [] }: Failed): Told[] {
-  const note = trace.findLast(({ phrase }) => isScalesNote(phrase));
-  const [message, phrase] =
-    note === undefined ? (phrases.findLast(([, one]) => isScalesNote(one)) ?? []) : [note.text, note.phrase];
+  const isNote = ({ phrase }: TraceEvent): boolean => isScalesNote(phrase);
+  // A judge may report at the end of the run about an earlier round.
+  const note = (upToStory(trace) ?? trace).findLast(isNote);
+  // If the recording has lost all its notes, the last one still applies to all its events.
+  const lost = trace.some(isNote) ? undefined : phrases.findLast(([, one]) => isScalesNote(one));
+  const [message, phrase] = note === undefined ? (lost ?? []) : [note.text, note.phrase];
   return message === undefined || phrase?.id !== 'world/scales' ? [] : [{ message, phrase }];
 }

@@ -61,3 +61,21 @@ describe('the numbers that a test drew', () => {
     },
   );
 });
+
+test('a violation found at the end of the run gets the numbers of the round in which it happened', () => {
+  const recorder = new Recorder();
+  for (const [atUs, numbers] of [
+    [1_000, { bytes: 999 }],
+    [5_000, { keys: 7 }],
+  ] as const)
+    noteScales({ note: (text) => void recorder.add({ atUs, kind: 'note', parent: 0, text }) }, numbers);
+  recorder.add({
+    atUs: 9_000,
+    kind: 'violation',
+    parent: 0,
+    text: '',
+    contradicts: [{ node: 'c1', atUs: 2_000 }],
+  });
+  const [scales] = circumstancesOf({ verdict: { ...THREW, atMs: 9 }, trace: recorder.events });
+  expect(scales?.message).toMatch(/: bytes = 999\.$/);
+});
