@@ -1,3 +1,4 @@
+import { sizeOf } from '@lockstep/api';
 import {
   check,
   explain,
@@ -21,6 +22,8 @@ const STEPS_PER_QUESTION = 100;
  * involved. For longer histories, we report where the longest linearizable prefix ends.
  */
 const MAX_EXPLAINED = 240;
+/** That search builds many states. With larger operations, in bytes, it would run out of memory. */
+const MAX_EXPLAINED_BYTES = 65_536;
 
 /** An operation that may not have returned yet. */
 interface Recorded<Input, Output> {
@@ -78,7 +81,8 @@ function judge<State, Input, Output>(
     if (event !== undefined) events.add(event);
     return event?.atMs ?? 0;
   };
-  const isSmall = history.length * verdict.partition.split(', ').length <= MAX_EXPLAINED;
+  const isSmall =
+    history.length * verdict.partition.split(', ').length <= MAX_EXPLAINED && !history.some(isLarge);
   const inGeneral = (): Sentence | undefined =>
     isSmall
       ? explain(model, history, { stepsPerQuestion: STEPS_PER_QUESTION, msAt })?.phrase
@@ -99,6 +103,15 @@ function judge<State, Input, Output>(
     events: [...events],
     ...(lead === undefined ? {} : { lead }),
   });
+}
+
+function isLarge({ input, output }: Operation<unknown, unknown>): boolean {
+  try {
+    return sizeOf([input, output]) > MAX_EXPLAINED_BYTES;
+  } catch {
+    // A lab's model may use operations that aren't plain data. They can't be measured.
+    return false;
+  }
 }
 
 function leadToTorn(

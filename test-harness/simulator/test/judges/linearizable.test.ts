@@ -92,3 +92,12 @@ describe('the linearizability judge', () => {
     );
   });
 });
+
+test('a short history with large operations is explained by its prefix, which needs little memory', () => {
+  const explained = (key: string): string | undefined => {
+    const [write, read] = [call('c1', { op: 'write', key, value: 1 }), call('c2', { op: 'read', key })];
+    return judged([write.called, write.returned(true), read.called, read.returned({ value: 2 })])?.message;
+  };
+  expect(explained('x'.repeat(70_000))).toContain('no valid order remains');
+  expect(explained('x')).not.toContain('no valid order remains');
+});
