@@ -90,7 +90,9 @@ function drawFailoverPlan(draw: Draw): Plan {
     { is: 'backlog', ...drawBacklog(draw, ['backup']) },
     { is: 'takeover', ...drawTakeover(draw, true) },
   ]);
-  return drawPlan(draw, guest, { least: 1, usual: 2, most: 4 }, [...loads, last]);
+  const plan = drawPlan(draw, guest, { least: 1, usual: 2, most: 4 }, [...loads, last]);
+  // The script has to know when this guest halts, so the backup must not hold it up.
+  return guest === 'corners' ? { ...plan, maxLag: MAX_LAG.usual } : plan;
 }
 
 /** Draws each kind of episode that suits the guest, in random order. A short plan keeps only one. */
