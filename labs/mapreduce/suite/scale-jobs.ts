@@ -7,7 +7,7 @@ import { COORDINATOR } from '../src/boot.ts';
 import type { Cluster, Expected } from '../src/cluster.ts';
 import { BLOCK_BYTES } from '../src/file-stores.ts';
 import * as N from '../src/numbers.ts';
-import { checkFailure } from './costs.ts';
+import { checkFailure, checkTries } from './costs.ts';
 import { reliable } from './networks.ts';
 import { buildJob, drawSizedJobs, lastKeyOf } from './sized-jobs.ts';
 import type { BuiltJob, SizedJob } from './sized-jobs.ts';
@@ -88,6 +88,7 @@ async function playSized(cluster: Cluster, drawn: SizedJob): Promise<void> {
   await cluster.exit(nodes, N.stretch(N.EXIT_MS, workerTimeoutMs));
   checkEqual(cluster, 'input bytes done in the end', cluster.progress?.inputBytes.done, expected.inputBytes);
   checkEqual(cluster, 'records and keys skipped', cluster.progress?.skipped, badRecords + badKeys);
+  if (badRecords > 0 && victim === undefined) checkTries(cluster, 2, options.isBad);
   const { spills = 0 } = drawn.sizes;
   // The pairs of a failed attempt are never written, so they would count as buffered.
   if (spills > 0 && failures === 0 && options.app === 'scaled') cluster.boundMemory(memoryBytes);

@@ -22,6 +22,9 @@ const KEYS = ['a', 'e', 'g'];
 const LONG_RECORD = '0 a 1';
 const LONG_KEY = 'a';
 
+/** This record's key comes before the long key in its task, so the output is half written during the long call. */
+const WIDE_RECORD = `0 C 0 ${'x'.repeat(BLOCK_BYTES)}\n`;
+
 /** The time of the other map calls. It's long enough for every worker to get a task. */
 const RECORD_MS = 40;
 
@@ -48,7 +51,7 @@ function start(cluster: Cluster, round: Round): Running {
   useNetwork(cluster, round, kind === 'faults');
   const inputs = Array.from({ length: nodes.length + 1 }, (_, file) => ({
     path: `in/${file}`,
-    text: KEYS.map((key) => `${file} ${key} ${file + 1}\n`).join(''),
+    text: KEYS.map((key) => `${file} ${key} ${file + 1}\n`).join('') + (file === 1 ? WIDE_RECORD : ''),
   }));
   const expected = cluster.launch(
     {
@@ -59,7 +62,7 @@ function start(cluster: Cluster, round: Round): Running {
         [LONG_RECORD, mapMs],
         [LONG_KEY, reduceMs],
       ],
-      blockBytes: { shared: BLOCK_BYTES, local: BLOCK_BYTES },
+      blockBytes: { shared: BLOCK_BYTES, local: 4 * BLOCK_BYTES },
       job: {
         reduceTasks: REDUCE_TASKS,
         backupTasks: kind === 'faults' && style.backupTasks,
@@ -127,14 +130,14 @@ async function keepAway(running: Running, nodes: readonly NodeId[], ms: number):
   bringBack(running, nodes);
 }
 
-/** Restarts a machine whenever the long call has started again. By default, that machine is the call's worker. */
-async function interrupt(running: Running, times: number, victim?: NodeId): Promise<void> {
+/** Restarts machines whenever the long call has started again. By default, only the call's worker restarts. */
+async function interrupt(running: Running, times: number, victims?: readonly NodeId[]): Promise<void> {
   const { cluster } = running;
   for (let i = 0, sinceMs = 0; i < times; i++, sinceMs = cluster.world.now) {
     const caller = await untilLongCall(running, sinceMs);
     if (caller === undefined) return;
-    cluster.crash(victim ?? caller);
-    cluster.restart(victim ?? caller);
+    for (const node of victims ?? [caller]) cluster.crash(node);
+    for (const node of victims ?? [caller]) cluster.restart(node);
   }
 }
 
@@ -153,7 +156,9 @@ async function playCalm(running: Running): Promise<void> {
   cluster.world.bound('map calls beyond one for each record', watch.mapCalls - expected.records, {
     atMost: 0,
   });
-  cluster.world.bound('reduce calls beyond one for each key', watch.reduceCalls - KEYS.length, { atMost: 0 });
+  cluster.world.bound('reduce calls beyond one for each key', watch.reduceCalls - watch.reduced.size, {
+    atMost: 0,
+  });
 }
 
 /** However long or frequent the faults were, the job must finish soon after the last one. */
@@ -162,8 +167,12 @@ async function playFaults(running: Running): Promise<void> {
   if (style.since !== 'start') await untilLongCall(running);
   await keepAway(running, [COORDINATOR], faults.coordinatorAwayMs);
   await keepAway(running, nodes, faults.allWorkersAwayMs);
+  await interrupt(
+    running,
+    faults.coordinatorRestarts,
+    style.away === 'crash' ? [COORDINATOR, ...nodes] : [COORDINATOR],
+  );
   await interrupt(running, faults.workerRestarts);
-  await interrupt(running, faults.coordinatorRestarts, COORDINATOR);
   useNetwork(cluster, running, false);
   const withinMs = jobMs + workMs + (nodes.length + 2) * failureMs + faults.diskErrors * (workMs + failureMs);
   const absent = faults.oneWorkerAwayMs > 0 ? await untilLongCall(running) : undefined;

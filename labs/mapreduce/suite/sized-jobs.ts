@@ -10,12 +10,12 @@ const MIB = 1_048_576;
 
 /** The sizes of the data. Each has an input file of its own. */
 const DATA = {
+  /** The length of one line, which also becomes a value and a line of output. */
+  recordBytes: { least: 0, usual: 0, most: 1.5 * MIB },
   /** The lines in one file. Each has its own key. */
   records: { least: 0, usual: 0, most: 3_000 },
   /** The values of one key. */
   values: { least: 0, usual: 0, most: 180_000 },
-  /** The length of one line, which also becomes a value and a line of output. */
-  recordBytes: { least: 0, usual: 0, most: 1.5 * MIB },
   keyBytes: { least: 0, usual: 0, most: 90_000 },
   counters: { least: 0, usual: 0, most: 350 },
 } as const;
