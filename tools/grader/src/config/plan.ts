@@ -66,7 +66,8 @@ export function planLab(input: PlanInput): LabPlan {
   const knownThen = RELEASES[release - 1]?.[input.lab.id]?.tests;
   const isListed = (id: string): boolean => patterns.some((pattern) => fitsPattern(id, pattern));
   // For a class from an older release, every test added since then is a later test, even if it has been replaced.
-  const released = RELEASES.slice(release - 1).flatMap((labs) => labs[input.lab.id]?.tests ?? []);
+  const since = knownThen === undefined ? [] : RELEASES.slice(release - 1);
+  const released = since.flatMap((labs) => labs[input.lab.id]?.tests ?? []);
   const kept = (input.lab.replaced ?? []).filter(({ id }) => patterns.includes(id) || released.includes(id));
   const restored = namedReplacedTests(input, release).filter(
     (test) => !kept.includes(test) && isListed(test.id),
