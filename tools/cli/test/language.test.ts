@@ -151,7 +151,7 @@ describe('in Chinese', () => {
     const { out } = await lockstep(['test', '--help', '--lang', 'zh-CN'], { cwd: makeFolder() });
     expect(out).toContain('用法： lockstep test');
     expect(out).toMatch(/--[a-z]+ <\w+> +\p{Script=Han}/u);
-    expect(out).toMatch(/130 +被中断/);
+    expect(out).toMatch(/130 +已中断/);
   });
 
   test('a run is shown in the chosen language, and has the same hash', async () => {

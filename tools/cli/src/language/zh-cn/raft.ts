@@ -17,7 +17,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '{node} 上的 {method}() 返回了索引 {index}，但在这次读开始之前，{other} 已经应用到索引 {last}，所以读到的是过期数据',
   'linearizable reads/beyond': '{node} 上的 {method}() 返回了索引 {index}，但所有命令的索引都不超过 {last}',
   'apply order/predecessor':
-    '{node} 在索引 {index} 应用了 {command}（任期 {term}），而前一个条目属于任期 {before}。领导者在它之前接受的那条命令已经丢失，所以这一条也必须丢弃。',
+    '{node} 在索引 {index} 应用了 {command}（任期 {term}），而前一个条目属于任期 {before}。领导者接受的上一条命令已经丢失，所以这一条也必须丢弃。',
   reads: '{method}() 返回索引 {index}',
   'leader refuses': 'start() 拒绝了 {command}，但 status() 显示这台服务器是领导者',
   'changed command': 'apply 在索引 {index} 收到了 {command}，但其数据与传给 start() 的不同',
@@ -27,9 +27,9 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'lease without a bound': '没有设置 clockDriftBound，leaseReadIndex() 却返回了索引 {index}',
   'to commit': '{nodes、} 中有 {count} 台服务器应用 {command}',
   'to catch up': '{nodes、} 追赶到索引 {index}',
-  'to restore': '{node} 重启后交付已保存的索引 {index} 的快照',
+  'to restore': '{node} 重启后交付已保存的快照（索引 {index}）',
   'reads to settle': '{node} 上的每个 readIndex() 调用都有结果（成功或被拒绝）',
-  'reads to succeed': '未受干扰的领导者 {node} 完成各个 readIndex() 调用；它拒绝了 {count} 个',
+  'reads to succeed': '领导者 {node} 在没有故障时完成所有 readIndex() 调用（已有 {count} 个失败）',
   'contract/no onLeader': '{node} 自称任期 {term} 的领导者，却没有为该任期调用 options.onLeader',
   'contract/gap':
     '任期 {term} 的领导者 {node} 在索引 {last} 之后，直接把 {command} 放到了索引 {index}。Raft 不能自行添加条目。',
@@ -41,7 +41,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'election safety/kept':
     '任期 {before} 的领导者 {node} 进入任期 {term} 后仍自称领导者，但该任期的领导者是 {leader}。领导者进入更新的任期时必须退位。',
   'election safety/again': [
-    '{node} 重启后再次成为任期 {term} 的领导者，而它在 {since} ms 已经当过。一个任期最多只有一个领导者，所以服务器在同一任期内不能投两次票，',
+    '{node} 重启后再次成为任期 {term} 的领导者，但它在 {since} ms 就当选过这一任期。一个任期最多只有一个领导者，所以服务器在同一任期内不能投两次票，',
     '重启后也不行。',
   ],
   'term monotonicity/back': '{node} 从任期 {before} 退回到了任期 {term}；服务器的任期只增不减',
@@ -76,23 +76,23 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '{node} 的快照截止到索引 {last}，已经包含了这个条目。请跳过请求中的这类条目，并检查索引到日志位置的换算。',
   'read back': '{node} 重启过，请检查它是否从磁盘完整、按顺序地读回了日志。',
   'old term': [
-    '{node} 在任期 {inTerm} 应用了这个任期 {term} 的条目，但任期 {inTerm} 的条目从未被应用过。',
-    '领导者只能靠统计副本数来提交自己任期的条目（图 8，§5.4.2）。',
+    '{node} 在任期 {inTerm} 应用了这个任期 {term} 的条目，但还没有服务器应用过任期 {inTerm} 的条目。',
+    '只有本任期的条目，领导者才能凭副本数提交（图 8，§5.4.2）。',
   ],
   'state machine safety/snapshot of another index':
     '{node} 恢复快照时给出的索引是 {index}，但服务是在索引 {made} 生成这个快照的',
   'state machine safety/snapshot too early':
     '{node} 恢复了索引 {index} 的快照，但还没有服务器应用过索引 {missing}',
   'state machine safety/snapshot differs': [
-    '{node} 恢复的索引 {index} 的快照里，索引 {place} 是 {command}，',
+    '{node} 恢复了截至索引 {index} 的快照，其中索引 {place} 处是 {command}，',
     '而 {other} 在该处应用的是 {before}{restarted}',
   ],
   'state machine safety/snapshot of another term':
-    '{node} 恢复的索引 {index} 的快照标着任期 {term}，但该索引处的条目属于任期 {first}',
+    '{node} 恢复了截至索引 {index} 的快照，任期标为 {term}，但该索引处的条目属于任期 {first}',
   restarted: '，此后它重启过，已提交的条目丢失了',
   'validity/invented':
     '{node} 在索引 {index} 应用了 {command}，但没有客户端提出过这条命令。Raft 不能自行添加条目。',
-  'validity/refused': '{node} 在索引 {index} 应用了 {command}，但 {other} 的 start() 已经拒绝了它',
+  'validity/refused': '{node} 在索引 {index} 应用了 {command}，但 {other} 的 start() 已经拒绝了这条命令',
   'validity/elsewhere': [
     '{node} 在索引 {index}（任期 {term}）应用了 {command}，',
     '但 {other} 的 start() 返回的是索引 {answered}、任期 {before}',
@@ -107,7 +107,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'log matching/before':
     '{node} 和 {other} 在索引 {index} 的条目相同（任期 {term}），但前一个条目的任期分别是 {own} 和 {theirs}',
   'leader completeness/elected without':
-    '{node} 成为任期 {term} 的领导者时，缺少 {other} 已提交的索引 {index} 处的条目（任期 {before}）',
+    '{node} 成为任期 {term} 的领导者时，缺少索引 {index} 处的条目（任期 {before}），而 {other} 已经提交了该条目',
   'persistent state/committed too far': '{node} 已提交到索引 {index}，但它的日志只到 {last}',
   'persistent state/voted twice': '{node} 在任期 {term} 把选票从 {before} 改成了 {now}',
   'persistent state/commit index': '{node} 的提交索引从 {before} 退回 {index}',
@@ -117,7 +117,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'no method': '{entry} 的工厂函数返回的对象没有 {method}() 方法',
   'apply in apply': '索引 {pending} 的 promise 还没完成，就为索引 {index} 调用了 apply',
   'term of onLeader': '调用 onLeader 时传入了 {term}；领导者的任期是从 1 开始的整数',
-  'foreign snapshot': 'apply 收到的索引 {index} 的快照不是服务生成的：{why}',
+  'foreign snapshot': 'apply 收到的快照（索引 {index}）不是上层服务生成的：{why}',
   'no message': '传给 apply 的既不是命令，也不是快照',
   'index of apply': '调用 apply 时索引是 {index}；日志的第一个条目索引是 1',
   'term of apply': '调用 apply 时任期是 {term}；任期是从 0 开始的整数',
@@ -141,11 +141,11 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'a leader to accept': '有领导者接受 {command}',
   'to apply': ' {node} 应用索引 {index}',
   'to go on leading': '{node} 继续担任领导者',
-  'to accept a command': '尚不知道自己已被取代的 {node} 接受命令',
+  'to accept a command': '{node} 在得知自己下台之前接受命令',
   'to be sent a snapshot': '{node} 收到快照',
   'one to lead': '{nodes、} 之一成为领导者',
   'to give up': '{node} 从心跳的回复中得知更新的任期后，不再担任任期 {term} 的领导者',
-  'a quiet term': '没有故障时一直保持任期 {term} 的领导者',
+  'a quiet term': '领导者在没有故障时一直保持任期 {term}',
   'election needs a majority/claims':
     '{node} 自称任期 {term} 的领导者，却得不到多数派支持：{size} 台服务器中只有 {count} 台能连上。{servers；}',
   'election needs a majority/of four': '{node} 自称任期 {term} 的领导者，但四台服务器中它只能连上另外一台',
@@ -158,14 +158,14 @@ export const RAFT: Translation<typeof ENGLISH> = {
   ],
   'leader stability/deposed':
     '{leader} 是任期 {term} 的领导者。没有发生任何故障，两秒后 {successor} 却成了任期 {later} 的领导者。{why}',
-  'leader stability/ended': '尽管{why}，任期 {term} 还是结束了。{culprit}',
+  'leader stability/ended': '{why}，但任期 {term} 还是结束了。{culprit}',
   'nothing failed': '已经选出领导者，也没有发生故障',
   'only a snapshot': '向落后的服务器发送快照不应引发选举',
   'only an old message': '旧任期的消息不应引发选举',
   'leader began a term':
-    '在 {at} ms，身为领导者的 {node} 发起了任期 {term}。领导者不发起选举，只在发现更新的任期时退位。',
+    '在 {at} ms，领导者 {node} 发起了任期 {term} 的选举。领导者不应发起选举，只在发现更新的任期时退位。',
   'follower began a term':
-    '在 {at} ms，{node} 发起了任期 {term}。心跳必须足够频繁，每次心跳都要重置选举定时器，并让候选者退回跟随者；投出选票时也要重置定时器。',
+    '在 {at} ms，{node} 发起了任期 {term} 的选举。心跳必须足够频繁，每次心跳都要重置选举定时器，并让候选人转为跟随者；投出选票时也要重置定时器。',
   'snapshot kept/gone': '服务器生成了快照，磁盘却几乎是空的；Raft 必须持久化快照',
   takes: '在任期 {term} 接受 {command}，索引为 {index}',
   'becomes leader': '成为任期 {term} 的领导者',

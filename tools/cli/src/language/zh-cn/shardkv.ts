@@ -10,7 +10,7 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
   unanswered: '{why}。其中一个是 {shards、} 上的 {operation}{before}',
   'last answer': '。这些键的上一个回复在 {at} ms 发给了 {client}：{answer}',
   'lock holder': [
-    '。如果有键被锁住，持锁的多半是 {client} 的这个事务，它在 {at} ms 结束，没有写这个键：{answer}。',
+    '。如果有键没解锁，多半是 {client} 的事务留下的。该事务在 {at} ms 结束，没有写入这个键：{answer}。',
     '事务即使中止或者只读，也必须释放锁。',
   ],
   shard: '分片 {shard}',
@@ -18,9 +18,9 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
   told: '得到回复（{what}）',
   'no number': '{operation}() 返回了 {given}，应为配置编号（从 1 开始的整数）',
   'no configuration': 'query() 必须返回一个配置：编号、{shards} 个分片各自所属的组，以及所有的组',
-  'no servers': 'query() 返回的组 {group} 中，服务器不是名称列表',
+  'no servers': 'query() 返回的组 {group} 中，服务器列表不是由名称组成的数组',
   'configurations/too many': '出现了配置 {number}，但一共只请求过 {changes} 次变更',
-  'configurations/known before': '{operation} 返回了配置 {number}，但调用它时配置 {before} 已经存在',
+  'configurations/known before': '{operation} 返回了配置 {number}，但调用之前配置 {before} 已经存在',
   'configurations/made twice': '两个操作都声称创建了配置 {number}',
   'configurations/later than asked': 'query({asked}) 返回了配置 {number}',
   'configurations/not the latest':
@@ -28,7 +28,7 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
   'configurations/two contents': '两次查询得到的配置 {number} 不一致：一次是 {one}，另一次是 {other}',
   'configurations/not empty': '配置 0 必须为空，实际是 {content}',
   'configurations/wrong': '配置 {number} 由 {operation} 从 {before} 生成，它{complaint}：{after}',
-  'configurations/made by none': '没有哪个操作能解释配置 {number}：{before} 变成了 {after}',
+  'configurations/made by none': '配置 {number} 与任何操作都对不上：{before} 变成了 {after}',
   'past group': '仍然包含已离开的组 {group}',
   'lacking group': '缺少组 {group}',
   'other servers': '把组 {group} 的服务器列为 {given }，而该组加入时是 {joined }',
@@ -38,7 +38,7 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
   'needless moves': '移动了 {moved} 个分片，其实 {fewest} 个就够了',
   'atomicity/sum': '{client}（{span}）在一个事务里读了所有账户，总额是 {sum}，而不是 {total}：{why}',
   'half seen':
-    '读到了 {key} 为 {value}，却没有读到 {missing} 为 {unseen}，而这两个值是 {client}（{span}）在同一个事务里写入的',
+    '读到了 {key} 的新值 {value}，却没有读到 {missing} 的新值 {unseen}，而这两个值是 {client}（{span}）在同一个事务里写入的',
   'changed since they were opened': '开户以来有变化的账户：{changes、}',
   'changed since': '{client}（{span}）读到正确的总额之后，有变化的账户：{changes、}',
   change: '{account} 从 {before} 到 {now}',
