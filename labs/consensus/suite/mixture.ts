@@ -82,8 +82,9 @@ export const mixture: SharedPart = {
       title: 'Long logs and large commands',
       about:
         'The seed picks how many commands a minority misses, how many a leader leaves uncommitted, and how ' +
-        'large they are: up to 13,400 commands, and up to 1.4 MB for one. The minority returns quietly, under ' +
-        'load, or to stand for election. Every server must apply every command unchanged.',
+        'large they are. There can be up to 13,400 commands, and one command can take up to 1.4 MB. When the ' +
+        'minority returns, the cluster may be idle or under load, or one of the returning servers may start ' +
+        'an election. Every server must apply every command unchanged.',
       points: 2,
     },
     {
@@ -99,18 +100,20 @@ export const mixture: SharedPart = {
       from: 'raft/E/outage-worlds',
       title: 'Long outages and many restarts',
       about:
-        'The seed picks how long a follower is away, a majority is missing, the cluster is idle, or a disk or ' +
-        'the service stalls. That can be minutes. Leaders and followers fail up to 140 times. After each ' +
-        'episode the cluster must commit a command within ten seconds, and stay within the usual cost limits.',
+        'A follower or a majority is unreachable, the cluster is idle, or a disk or the service stalls. The ' +
+        'seed picks how long this lasts, and it can be minutes. Leaders and followers fail up to 140 times. ' +
+        'After each fault, the cluster must commit a command within ten seconds and stay within the usual ' +
+        'cost limits.',
       points: 1,
     },
     {
       from: 'raft/E/cluster-worlds',
       title: 'Slow and partly connected clusters',
       about:
-        'The seed picks up to twelve servers, and how slow their links, disks and services are. At times only ' +
-        'a bare majority is fully connected, and the old leader reaches just a few of its servers. The cluster ' +
-        'must keep committing commands. If you implement reads, they must be linearizable.',
+        'The seed picks up to twelve servers, and how slow their links, disks and services are. At times ' +
+        'only a bare majority is fully connected, and the old leader can reach just a few servers in that ' +
+        'majority. The cluster must keep committing commands. If you implement reads, they must be ' +
+        'linearizable.',
       points: 2,
     },
     {
@@ -118,7 +121,8 @@ export const mixture: SharedPart = {
       title: 'Clusters of one, two or three servers',
       about:
         'Like E/cluster-worlds, but with at most three servers and even slower links. A single server is a ' +
-        'majority by itself, and must commit without any replies. Two servers need each other.',
+        'majority by itself, and must commit without any replies. In a cluster of two, a majority needs both ' +
+        'servers.',
       points: 1,
     },
     {

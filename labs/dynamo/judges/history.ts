@@ -22,9 +22,9 @@ interface Entry {
 
 /** The writes to one key. */
 interface KeyHistory {
-  /** In the order of their requests. */
+  /** The writes, in the order they were requested. */
   readonly entries: Entry[];
-  /** In the order of their confirmations. */
+  /** The writes, in the order they were confirmed. */
   readonly confirmed: Set<Entry>;
 }
 
@@ -73,7 +73,10 @@ export class History {
     return entries.find((entry) => confirmed.has(entry) && this.knew(entry.write.id, id))?.write;
   }
 
-  /** Returns the last confirmed put that isn't in `values`, and that neither they nor a removal can have replaced. */
+  /**
+   * Returns the last confirmed put that is missing from `values`, although no removal and none of those values can
+   * have replaced it.
+   */
   lost(key: string, values: readonly string[]): string | undefined {
     const { entries, confirmed } = this.#of(key);
     const removals = entries.filter(({ write }) => write.isRemoval).map(({ write }) => write.id);
@@ -81,7 +84,7 @@ export class History {
     return [...confirmed].findLast(({ bit }) => (accounted & bit) === 0n)?.write.id;
   }
 
-  /** Returns these writes and all that their clients had seen. */
+  /** Returns these writes, along with every write that their clients had seen. */
   #withPast(ids: readonly string[]): bigint {
     return ids
       .flatMap((id) => this.#entries.get(id) ?? [])

@@ -12,8 +12,8 @@ interface Request {
 }
 
 /**
- * A server answers only after a quorum has responded, or has the write on disk (Dynamo §4.5). The judge doesn't know
- * the protocol, so it counts every server that can have learned of the request and reported back.
+ * A server may answer only after a quorum has responded or has stored the write (Dynamo §4.5). The judge doesn't know
+ * the protocol, so it counts every server that could have received the request and replied.
  */
 export function quorums(world: WorldView, usualQuorum: number): Judge<DynamoSeen> {
   const causality = world.causality();

@@ -13,7 +13,7 @@ interface Change extends Pick<Moment, 'node' | 'atMs'> {
 /** An erase cancels only the inserts that its server has seen, so a concurrent insert survives. */
 export function unseenInserts(world: WorldView): Judge<DynamoSeen> {
   const causality = world.causality();
-  /** The inserts that no confirmed erase can have seen. */
+  /** The inserts that no confirmed erase could have seen. */
   const inserts = new Map<string, Change>();
   /** The erases that aren't confirmed. They may still cancel any insert of their member. */
   const erases = new Map<string, Change>();

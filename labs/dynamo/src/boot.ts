@@ -41,7 +41,9 @@ export interface Write {
 export interface DynamoSettings extends DynamoOptions {
   /** The minimum length of values. */
   readonly valueBytes?: number;
-  /** Turns on the judges that trace what each server can know. Released tests don't have them. */
+  /**
+   * Turns on the judges that track what each server could know. Older tests leave them off to keep their verdicts.
+   */
   readonly tracesCausality?: boolean;
 }
 

@@ -21,7 +21,7 @@ export const PROMPT: Patience = { withinMs: ANSWER_MS, everyMs: 2 };
 /** Lets a test's script drive the servers and their clients. The judges check correctness; this class doesn't. */
 export class Cluster {
   servers: readonly NodeId[];
-  /** Applies to the requests that begin from now on. */
+  /** The limit applies to requests that start from now on. */
   patience = PROMPT;
   readonly world: ScriptWorld<Driver>;
   /** The clients' tasks. Each runs on the server that its client talks to. */
@@ -171,7 +171,7 @@ export class Cluster {
     for (const key of keys) await Promise.all(this.servers.map((server) => this.read(server, key, settled)));
   }
 
-  /** Numbers a new point at which the replicas must have converged. Reads pass it as `settled`. */
+  /** Returns a new number for a moment when the replicas must have converged. Reads pass this number as `settled`. */
   nextSettled(): number {
     return ++this.#settled;
   }

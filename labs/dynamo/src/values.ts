@@ -1,15 +1,15 @@
 /*
- * Long values. Judges and timelines know a write only by its id, such as `<v3-b2c431a9+70000>`. The number after the
- * plus sign is the length of the value that the store gets.
+ * Long values. Judges and timelines identify a write only by its id, such as `<v3-b2c431a9+70000>`. The number after
+ * the plus sign is the length of the value that is written to the store.
  */
 
 const WITH_LENGTH = /^<v\d+-[0-9a-f]+\+(\d+)>/;
-/** The filler consists of numbered blocks of this length, so a value whose pieces were swapped is different. */
+/** The filler consists of numbered blocks of this length, so swapping two pieces changes the value. */
 const BLOCK = 61;
-/** A damaged value is shown with this many characters. */
+/** How many characters of a damaged value are shown. */
 const SHOWN = 40;
 
-/** The longest filler so far. Every shorter one is its beginning. */
+/** The longest filler so far. Every shorter filler is a prefix of it. */
 let filler = '';
 
 /** Adds a length to an id. With 0, the value is the id itself. */

@@ -19,13 +19,13 @@ export const SNAPSHOT_BYTES = 500;
 export const CLIENT_BYTES = 200;
 /** The allowance for a result that its client may not have received yet, including field names. */
 export const RESULT_BYTES = 50;
-/** Raft's term, vote and last entry may take this much, however small `maxLogBytes` is. */
+/** Raft's term, vote and last entry may take this many bytes, however small `maxLogBytes` is. */
 export const LOG_BASE_BYTES = 500;
 /** How many calls a second a waiting operation may send to each server. */
 export const RETRIES_PER_SECOND = 200;
 /** How many calls a second a client may send while it waits for a lock. */
 export const POLLS_PER_SECOND = 1000;
-/** How many timers a second an idle server may start, outside Raft. */
+/** How many timers an idle server may start per second, excluding Raft's. */
 export const IDLE_TIMERS_PER_SECOND = 2000;
-/** How many bytes an operation on a short key and value may send, outside Raft, for each server of the store. */
+/** How many bytes an operation on a short key and value may send per server, excluding Raft's traffic. */
 export const OPERATION_BYTES = 1000;

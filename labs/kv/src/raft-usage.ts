@@ -4,7 +4,7 @@ import { refused } from '@lockstep/test-harness/services';
 import type { RaftBelow } from '@lockstep/test-harness/services';
 import { say } from './words.ts';
 
-/** The most that a server may reasonably count for an entry, besides its command. */
+/** The largest overhead per entry that a server may reasonably add to the size of a command. */
 const ENTRY_BYTES = 100;
 /** How many snapshots a server may take while its log grows by `maxLogBytes`. */
 const SNAPSHOTS_PER_LOG = 5;

@@ -11,6 +11,6 @@ export interface KvSettings extends Pick<
   readonly isAlone?: boolean;
   /** True in randomized tests, which use more judges than the fixed tests do. */
   readonly isDrawn?: boolean;
-  /** True in the tests that draw scale, which also watch how a server uses its Raft. */
+  /** True in the scale tests, which also watch how a server uses its Raft. */
   readonly isScaled?: boolean;
 }

@@ -53,19 +53,22 @@ const DIMENSIONS = {
 
 type Name = keyof typeof DIMENSIONS;
 
-/** Restarts come while the state is small, and large texts when little is left to do. Other steps are shuffled. */
+/** Restarts run first, while the state is small, and large texts run last. The other steps are shuffled. */
 const FIRST: readonly Name[] = ['restarts'];
 const LAST: readonly Name[] = ['keyBytes', 'valueBytes', 'together'];
 
 /** The dimensions that make snapshots large. */
 const STATE: readonly Name[] = ['keys', 'clerks', 'inFlight', 'waiting', 'writes'];
 const TEXTS: readonly Name[] = ['keyBytes', 'valueBytes'];
-/** A large state needs a `maxLogBytes` of this much for each item, or the run would do little but copy snapshots. */
+/**
+ * A large state needs this much `maxLogBytes` per item. Otherwise the run would spend most of its time copying
+ * snapshots.
+ */
 const LOG_BYTES_PER_ITEM = 15;
 /** Up to these amounts, any `maxLogBytes` is affordable. */
 const FEW_ITEMS = 100;
 const SHORT_TEXT_BYTES = 5000;
-/** The largest `maxClerks` of a run without a crowd of clerks. */
+/** The largest `maxClerks` for a run that has only a few clerks. */
 const FEW_CLERKS = 30;
 
 interface Planned {
@@ -175,10 +178,10 @@ function scaleTest(id: string, title: string, points: number, scope: Scope): Tes
     id,
     title,
     about:
-      'The seed picks sizes, counts, durations and options, from the smallest to the largest that the handout ' +
-      'allows. Each step of the run tests one of them, usually with lost replies or a crash. ' +
-      'The timeline names the steps. The history must be linearizable, every operation must complete, and the cost ' +
-      'limits apply. Look for a fixed limit, timeout or count in your code.',
+      'The seed picks sizes, counts, durations and options from the ranges in the handout. Each step of ' +
+      'the run tests one of them, usually with lost replies or a crash. The timeline names the steps. The ' +
+      'history must be linearizable, every operation must complete, and the cost limits apply. If this ' +
+      'test fails, look for a hard-coded limit, timeout or count in your code.',
     points,
     general: true,
     servers: scope.part === 'A' ? 1 : 7,

@@ -74,7 +74,7 @@ function misplaced(
   return broken('output/misplaced', { path, line: at + 1, given: line.slice(0, SHOWN), home }, { node: by });
 }
 
-/** Reports the first key that a sequential run writes only to another output. */
+/** Reports the first key that a sequential run writes only to a different output. */
 function misplacedKey(
   { path, by }: FileChanged,
   { output: folder }: JobPosted,
@@ -84,7 +84,7 @@ function misplacedKey(
   const homes = new Map<string, string>();
   for (const [task, text] of parts.entries())
     for (const key of countKeys(text).keys()) {
-      // If a word starts lines in two outputs, this application's lines don't start with their keys.
+      // If the same word starts lines in two outputs, this application's lines don't start with their keys.
       if (homes.has(key)) return undefined;
       homes.set(key, outputPath(folder, task));
     }

@@ -4,8 +4,8 @@ import { broken, say } from '../src/words.ts';
 import { MappedRecords } from './mapped-records.ts';
 
 /**
- * Explains a wrong output by the first call of reduce that got too few or too many values. It's advisory, because only
- * committed outputs count.
+ * Explains a wrong output by pointing to the first reduce call that got too few or too many values. This judge is
+ * advisory, because only committed outputs count.
  */
 export class ReduceInput implements Judge<Seen> {
   readonly property = 'reduce input';

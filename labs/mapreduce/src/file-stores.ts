@@ -152,7 +152,7 @@ export class SharedFiles implements Device {
     });
   }
 
-  /** Sets the most bytes per read or append. */
+  /** Sets the maximum number of bytes per read or append. */
   limitBlocks(bytes: number): void {
     this.#files.blockBytes = bytes;
   }
@@ -216,7 +216,7 @@ export class LocalFiles implements Device {
       const { from, boot } = context;
       const run = (): unknown => {
         if (operation !== this.#failing || this.#errors === 0) return handler(this.#disk(from), request);
-        // The outcome of a failed call is unknown, so every other one takes effect.
+        // A failed call has an unknown outcome, so every second failed call takes effect anyway.
         if (this.#errors-- % 2 === 0) handler(this.#disk(from), request);
         throw new FileError('failed', `the disk failed to ${operation} ${request.path}`);
       };
@@ -232,7 +232,7 @@ export class LocalFiles implements Device {
     this.#world = world;
   }
 
-  /** Sets the most bytes per read or append on all disks. */
+  /** Sets the maximum number of bytes per read or append on all disks. */
   limitBlocks(bytes: number): void {
     this.#blockBytes = bytes;
     for (const disk of this.#disks.values()) disk.blockBytes = bytes;
@@ -299,7 +299,7 @@ export function makeStore(port: unknown, blockBytes = BLOCK_BYTES): FileStore {
   return Object.freeze(store);
 }
 
-/** Wraps a store, and calls `onChange` if the caller has modified the bytes of one append by the next one. */
+/** Wraps a store. At each append, it calls `onChange` if the caller has modified the bytes of the previous append. */
 export function watchAppended(store: FileStore, onChange: (path: string) => void): FileStore {
   let last: { readonly path: string; readonly bytes: Uint8Array; readonly copy: Uint8Array } | undefined;
   const append: FileStore['append'] = (path, bytes) => {

@@ -15,7 +15,7 @@ export interface Posting {
   /** The factor by which each listed machine is slower. */
   readonly pace?: Readonly<Record<NodeId, number>>;
   readonly memoryBytes?: number;
-  /** The records and keys that take their own time instead of `recordMs` or `keyMs`, in ms. */
+  /** The durations in ms for records and keys that don't use `recordMs` or `keyMs`. */
   readonly longCalls?: readonly (readonly [recordOrKey: string, ms: number])[];
   /** The block size of each store. If it's set, the stores also check that appended bytes aren't modified. */
   readonly blockBytes?: { readonly shared: number; readonly local: number };

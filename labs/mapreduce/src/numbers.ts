@@ -15,12 +15,12 @@ export const EXIT_MS = 5_000;
 /** The split size in most tests, which is a handful of lines. */
 export const SPLIT_BYTES = 600;
 
-/** Stretches a time limit in proportion to the worker timeout, if that is longer than usual. */
+/** Extends a time limit in proportion to the worker timeout, if the timeout is longer than usual. */
 export function stretch(ms: number, timeoutMs: number): number {
   return Math.ceil(ms * Math.max(1, timeoutMs / WORKER_TIMEOUT_MS));
 }
 
-/** The most RPCs that the scale tests allow for a number of workers over some time, apart from tasks and fetches. */
+/** Returns how many RPCs the scale tests allow for this many workers in this time, not counting tasks and fetches. */
 export function steadyCalls(workers: number, ms: number, timeoutMs: number): number {
   return Math.ceil((20 * workers * ms) / Math.min(timeoutMs, 1_000));
 }

@@ -15,13 +15,13 @@ export const VENOM = 'venom';
 /** Map throws on a record with this text once on each machine. */
 export const FLAKY = 'flaky';
 
-/** Map increments a counter that is named after the key of a record with this text. */
+/** For a record with this text, map increments a counter that is named after the record's key. */
 export const COUNTED = 'counted';
 
 /** A text that starts with this is emitted inside a list. */
 export const LISTED = '[';
 
-/** More than fits in 32 bits. The half catches code that rounds. */
+/** This value doesn't fit in 32 bits, and its fraction catches code that rounds. */
 const LARGE_COUNT = 5_000_000_000.5;
 
 /** Several values in one: how many there were, the sum of the numbers, and the texts. */

@@ -14,7 +14,7 @@ interface MapCall {
  */
 export class Watch implements Judge<Seen> {
   readonly property = 'bookkeeping';
-  /** A judge to which the script gives each job's expected numbers of values. */
+  /** A judge that gets the expected number of values for each key from the script before each job. */
   readonly reduceInput = new ReduceInput();
   /** The number of map calls per record, and of reduce calls per key. */
   readonly mapped = new Map<string, number>();

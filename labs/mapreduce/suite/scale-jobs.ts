@@ -103,7 +103,7 @@ async function playSized(cluster: Cluster, drawn: SizedJob): Promise<void> {
   await checkRestart(cluster, nodes, workerTimeoutMs, expected);
 }
 
-/** While one call of reduce is all that runs, the earlier attempts must cause no more traffic. */
+/** While a single reduce call is the only work left, earlier attempts must not cause any more traffic. */
 async function checkIdle(cluster: Cluster, workers: number, timeoutMs: number): Promise<void> {
   // A shorter wait might not outlast the fetches.
   if (timeoutMs < N.WORKER_TIMEOUT_MS) return;
@@ -160,7 +160,7 @@ const STUCK = 10_000;
 async function playEven(cluster: Cluster, { taskMs, workers, isOneStuck }: Plan['even']): Promise<void> {
   const nodes = cluster.workers.slice(0, workers);
   const workerTimeoutMs = Math.ceil(taskMs / 2);
-  // The files differ in size, so the input that is done depends on which tasks are.
+  // The files differ in size, so the number of finished input bytes depends on which tasks have finished.
   const inputs = Array.from({ length: workers + 1 }, (_, file) => ({
     path: `in/${file}`,
     text: `${file} key 1 ${'x'.repeat(file * file)}\n`,
@@ -215,7 +215,7 @@ async function play(cluster: Cluster, { sized, even, failing, callMs }: Plan): P
   for (const playJob of jobs) {
     await playJob();
     cluster.stop();
-    // No message or write of this job may reach the next one.
+    // Messages and writes from this job must not affect the next job.
     await cluster.sleep(1_000);
   }
   cluster.reached('all jobs were done');
@@ -226,9 +226,10 @@ function scaleTest(id: string, plan: (draw: Draw) => Plan, points = 0): Test<Clu
     id,
     title: 'Large jobs',
     about:
-      'The seed picks the block sizes, and gives each job a few extreme sizes: long lines, or many values, ' +
-      'tasks, spills, counters or bad records. Every output must match a sequential run, and the progress ' +
-      'must be exact. Tasks that all take minutes need no backup (paper §3.6, §4).',
+      'The seed picks the block sizes, and makes each job unusually large in a few ways. A job may have ' +
+      'long lines, or many values, tasks, spills, counters or bad records. Every output must match a ' +
+      'sequential run, and progress reports must be exact. If all tasks take minutes, none of them needs a ' +
+      'backup (paper §3.6, §4).',
     points,
     general: true,
     settings: { showsProgress: true },

@@ -121,10 +121,10 @@ export function drawSearchedRounds(draw: Draw): Round[] {
   ];
 }
 
-/** A call of the application outlasts this many worker timeouts, so its worker has to send heartbeats. */
+/** A call to the application lasts longer than this many worker timeouts, so its worker has to send heartbeats. */
 const LONG_CALL_TIMEOUTS = 1.5;
 
-/** The approximate limit on the time that repeated faults take in all. */
+/** The approximate limit on the total duration of repeated faults. */
 const REPEATS_MS = 1_500_000;
 
 /** Adjusts the drawn numbers to each other, so that the round is fair and cheap to simulate. */

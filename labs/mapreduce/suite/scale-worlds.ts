@@ -141,7 +141,7 @@ async function interrupt(running: Running, times: number, victims?: readonly Nod
   }
 }
 
-/** Slowness and a short pause are no reason to repeat any work. */
+/** No work may be repeated because of slow calls or a short pause. */
 async function playCalm(running: Running): Promise<void> {
   const { cluster, nodes, conditions, expected, style, jobMs } = running;
   const { world, watch } = cluster;
@@ -210,7 +210,7 @@ async function playLost(running: Running): Promise<void> {
 /** Extra time to find the worker that the others can't reach, and to work around it. */
 const APART_MS = 30_000;
 
-/** The job can finish on either side of the partition, so it must. */
+/** Either side of the partition could finish the job, so the job must finish. */
 async function playApart({ cluster, nodes, conditions, workMs }: Running): Promise<void> {
   const victim = cluster.draw.pick(nodes);
   cut(
@@ -252,18 +252,19 @@ async function playRound(cluster: Cluster, round: Round): Promise<void> {
   cluster.world.bound('calls', world.counters().calls - calls, { atMost, of: 'calls' });
   cluster.stop();
   cluster.network.heal();
-  // No message or write of this job may reach the next one.
+  // Messages and writes from this job must not affect the next job.
   await cluster.sleep(style.againMs + 2 * stepMs + 100);
 }
 
 function scaleTest(id: string, plan: (draw: Draw) => Round[], points = 0): Test<Cluster> {
   return defineTest<Cluster, Round[]>({
     id,
-    title: 'Long, slow and crowded jobs',
+    title: 'Long jobs, slow machines and many workers',
     about:
-      'The seed picks the worker timeout, the number of workers, and the speed of tasks, stores and links. ' +
-      'Slowness alone must not make a task run twice. In other jobs, machines are away for minutes, restart ' +
-      'many times or get disk errors. Each job must finish soon after its last fault (paper §3.3).',
+      'The seed picks the worker timeout, the number of workers, and the speed of tasks, file systems and ' +
+      'links. A task must not run twice just because it is slow. In some jobs, machines are unreachable ' +
+      'for minutes, restart many times or get disk errors. Each job must finish soon after its last fault ' +
+      '(paper §3.3).',
     points,
     general: true,
     settings: { countsEveryJob: true },

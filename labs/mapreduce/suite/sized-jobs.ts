@@ -23,7 +23,7 @@ const DATA = {
 /** The amounts that a coordinator or worker has to keep track of. */
 const TASKS = {
   files: { least: 0, usual: 0, most: 180 },
-  /** The splits of one file. Most of them contain no start of a line. */
+  /** The number of splits in one file. No line starts in most of them. */
   splits: { least: 0, usual: 0, most: 1_400 },
   reduceTasks: { least: 1, usual: 2, most: 350 },
   /** How often one map task fills its memory. */
@@ -72,7 +72,7 @@ export function drawSizedJobs(draw: Draw, dataExtremes: number, taskJobs: number
   });
 }
 
-/** Gives a job a few spills if they cost little, so that most runs check the memory limit. */
+/** Adds a few spills to a job if they are cheap, so that most runs check the memory limit. */
 function withSpills(sizes: SizedJob['sizes'], { trouble }: SizedJob['style']): SizedJob['sizes'] {
   const { spills, splits, badRecords, reduceTasks = 0 } = sizes;
   const isCheap = spills === 0 && splits === 0 && badRecords === 0 && reduceTasks < 100;
@@ -101,7 +101,10 @@ type Line = readonly [key: string, copies: number, text?: string];
 
 const times = <T>(length: number, make: (i: number) => T): T[] => Array.from({ length }, (_, i) => make(i));
 
-/** Returns text of about `bytes` bytes. It has multi-byte characters, and its period matches no block size. */
+/**
+ * Returns a text of about `bytes` bytes. It has multi-byte characters, and its pattern doesn't line up with any block
+ * size.
+ */
 function filler(bytes: number): string {
   return 'abcdefghijklmnopqrstuvwxyzé01234567'.repeat(Math.floor(bytes / 36)) + 'x'.repeat(bytes % 36);
 }
@@ -152,7 +155,7 @@ export interface BuiltJob {
   readonly longestLineBytes: number;
   readonly badRecords: number;
   readonly badKeys: number;
-  /** The most attempts in which the application throws. */
+  /** The maximum number of attempts in which the application throws. */
   readonly failures: number;
 }
 

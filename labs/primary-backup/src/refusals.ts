@@ -7,7 +7,9 @@ export class Refusals {
   /** How long a call takes to fail, in ms. */
   afterMs = 100;
   readonly #message: string;
-  /** Each boot keeps getting the same error. Thousands of stack traces would take longer than the rest of a run. */
+  /**
+   * Each boot reuses one error object. Creating thousands of stack traces would take longer than the rest of the run.
+   */
   readonly #errors = new Map<string, RpcError>();
 
   constructor(message: string) {

@@ -14,8 +14,9 @@ export function update(known: Versions, event: Dot, change: DynamoUpdate): Versi
 }
 
 /**
- * Returns the subtotals that a new one may include. A server that has handed a key off may know an old subtotal but not
- * the one that replaced it, and would count it twice. Only its latest subtotal is sure to be current.
+ * Returns the subtotals that a new subtotal may include. A server that has handed off a key may know an old subtotal
+ * but not its replacement, and would then count it twice. Only the server's latest subtotal is guaranteed to be
+ * current.
  */
 function summable(known: Versions, { actor, count }: Dot): Versions {
   const [all = 0] = known.clock[actor] ?? [];

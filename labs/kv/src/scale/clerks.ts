@@ -11,8 +11,9 @@ import type { Step } from './stage.ts';
 const EARLIEST = 8;
 
 /**
- * Lets as many clerks write as the servers must remember. The earliest ones must survive readers and a crash, and
- * their next writes must protect them from new clerks. One more clerk retries through all of this.
+ * Has as many clerks write as the servers must remember. The servers must remember the earliest clerks despite reads
+ * and a crash. Once those clerks write again, new clerks must not evict them. One extra clerk keeps retrying
+ * throughout.
  */
 export const manyClerks: Step = async (stage, drawn, faults) => {
   const { cluster, one, two } = stage;
@@ -52,13 +53,14 @@ export const manyClerks: Step = async (stage, drawn, faults) => {
   await boundLog(stage);
 };
 
-/** The most clerks that it is worth creating, only to make the servers forget others. */
+/** The maximum number of clerks that are created just to make the servers forget others. */
 const EVICTING = 40;
 const COPY_MS = 3 * ELECTION_MS;
 
 /**
- * Clerks write once and are forgotten while a minority is down. Their duplicates arrive after the minority has caught
- * up. If the servers treat them differently, they disagree about the next clerks once the leader changes.
+ * While a minority is down, clerks write once and are then forgotten. Their duplicates arrive after the minority has
+ * caught up. If the servers handle these duplicates differently, they disagree about later clerks after a leader
+ * change.
  */
 export const manyVisitors: Step = async (stage, count, faults) => {
   const { cluster, one } = stage;

@@ -12,7 +12,7 @@ type Measured = Parameters<ScriptWorld['bound']>;
 
 const OPERATIONS = 12;
 const ATTEMPTS = 3;
-/** Raft's own calls to each peer in a second, at most. */
+/** The maximum number of calls that Raft makes to each peer per second. */
 const HEARTBEATS = 20;
 /** A version that no key reaches. */
 export const NO_VERSION = 1_000_000;
@@ -150,7 +150,7 @@ async function stateBytes(stage: Stage): Promise<number | undefined> {
   return below?.taken === before ? undefined : below?.snapshotBytes;
 }
 
-/** Checks that `work` adds at most `bytes` to the state, besides the results that its clerk hasn't acknowledged. */
+/** Checks that `work` adds at most `bytes` to the state, not counting results that its clerk hasn't acknowledged. */
 export async function boundGrowth(stage: Stage, bytes: number, work: () => Promise<void>): Promise<void> {
   const before = await stateBytes(stage);
   await work();

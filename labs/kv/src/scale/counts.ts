@@ -9,7 +9,7 @@ import type { Stage, Step } from './stage.ts';
 
 /** How many operations are in flight in a long series. */
 const WIDTH = 12;
-/** The results of such a series that a server may keep. */
+/** How many bytes of results a server may keep after such a series. */
 const SERIES_BYTES = WIDTH * N.RESULT_BYTES;
 
 /** Writes many keys, and reads them after a crash. */
@@ -22,7 +22,7 @@ export const manyKeys: Step = async (stage, count, faults) => {
     ),
   );
   await stage.crash(faults);
-  // A store that loses keys loses the first, the last or a whole run of them, or those at a round position.
+  // A buggy store tends to lose the first keys, the last keys, a consecutive range, or keys at round positions.
   const isEdge = (i: number): boolean => i < 20 || i >= count - 20 || (i + 1) % 50 < 2 || (i + 1) % 32 < 2;
   await stage.look(keys.filter((_, i) => isEdge(i) || i % 7 === faults.variation));
   await boundLog(stage);
@@ -52,7 +52,7 @@ export const manyInFlight: Step = async (stage, count, faults) => {
     (machine) => burst(stage, machine, keys, count),
     QUIET_MS,
   );
-  // Retries during the election would cost much, and show nothing new.
+  // Retries during the election would be expensive to simulate, and wouldn't test anything new.
   cluster.world.pause(one);
   await stage.crash(faults);
   stage.repair();
@@ -103,8 +103,8 @@ const STRAGGLER_BYTES = 6000;
 const COPY_MS = 2000;
 
 /**
- * Many writes to one key overtake three earlier ones of the same clerk: one whose duplicate is late, one whose reply
- * is lost, and one whose request is lost.
+ * Many writes to one key overtake three earlier writes by the same clerk. The first has a late duplicate, the second
+ * loses its reply, and the third loses its request.
  */
 export const manyWrites: Step = async (stage, count, faults) => {
   const { cluster, one } = stage;
@@ -127,7 +127,7 @@ export const manyWrites: Step = async (stage, count, faults) => {
     const series = await cluster.begin(one, `${count} writes`, (machine) =>
       writeSeries(stage, machine, key, count, faults.variation % 3 === 0),
     );
-    // A clerk that sends its writes together can't get the series past the large ones.
+    // If a clerk batches its writes, the series can't overtake the large writes.
     while (!cluster.hasEnded(series) && world.now < copyAt) await cluster.sleep(EXECUTED_MS);
     if (faults.variation % 2 === 0 && cluster.hasEnded(series)) await stage.crash(faults);
     stage.repair();

@@ -31,7 +31,7 @@ function visit(stage: Stage, key: string): Promise<void> {
   );
 }
 
-/** Nothing happens for a long time. Then duplicates from before arrive, and their clerk continues. */
+/** The cluster is idle for a long time. Then old duplicates arrive, and their clerk sends new requests. */
 export const idleTime: Step = async (stage, ms) => {
   const { cluster, one } = stage;
   const key = stage.freshKey();
@@ -120,7 +120,9 @@ export const noMajority: Step = async (stage, ms, { variation }) => {
   await boundLog(stage);
 };
 
-/** Runs each kind of operation while something is slow. One at a time, so that no request waits for another. */
+/**
+ * Runs each kind of operation while something is slow. They run one at a time, so that no request waits for another.
+ */
 async function whileSlow(stage: Stage, what: string): Promise<void> {
   const { cluster } = stage;
   const key = stage.freshKey();

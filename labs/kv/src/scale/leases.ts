@@ -5,7 +5,7 @@ import { inParallel, QUIET_MS, WORKING_DRIFT } from './stage.ts';
 import type { Stage, Step } from './stage.ts';
 
 const LATE_MS = 200;
-/** One of this many new clerks probably tries the new leader first. */
+/** With this many new clerks, one of them probably tries the new leader first. */
 const WRITERS = 3;
 
 /** Cuts a leader off from a majority, in a way that could make its lease look longer than it is. */
@@ -44,7 +44,7 @@ function earlyCandidate(restarts: boolean): Cut {
 
 const CUTS = [keepsMinority, lateReplies, earlyCandidate(false), earlyCandidate(true)];
 
-/** Leaders are replaced. As soon as the new one has a write, a client of the old one reads it. */
+/** Replaces leaders. As soon as the new leader has a write, a client of the old leader reads the key. */
 export const manyHandovers: Step = async (stage, count, { variation }) => {
   const { cluster, one, two } = stage;
   const { world, servers } = cluster;

@@ -14,7 +14,7 @@ function nameOf(stage: Stage, { variation }: Faults): string {
   return variation === 0 ? '' : prefix + stage.freshKey();
 }
 
-/** Runs tasks on both machines. Each calls `acquired` when it gets a lock, which must happen regularly. */
+/** Runs tasks on both machines. Each task calls `acquired` when it gets a lock, and these calls must keep coming. */
 async function takeTurns(
   stage: Stage,
   what: string,
@@ -36,7 +36,7 @@ async function hold(machine: Client, lock: Locker, ms: number, acquired: () => v
   await lock.release();
 }
 
-/** A slow link keeps the waiting client from polling too often to simulate. */
+/** Without a slow link, the waiting client would poll so often that the simulation would take too long. */
 const SLOW_LINK_MS = 150;
 
 /** One client holds a lock for a long time. Another waits, and must get the lock soon after its release. */
@@ -146,7 +146,7 @@ async function compete(stage: Stage, name: string, turns: number, streak: number
       await machine.sleep(holdMs);
       doubts.left = turn % 4 < 2 ? count : 0;
       await lock.release();
-      // A late write must not finish a release that gave up too early.
+      // If a release gives up too early, a late write must not hide that by completing it.
       if (count > 1) doubts.drop();
       await machine.sleep(place === 0 ? holdMs : (holdMs * turns) / 3);
       await doubts.flush();

@@ -4,12 +4,15 @@ import { boundLog, NO_VERSION } from './costs.ts';
 import { inParallel } from './stage.ts';
 import type { Stage, Step } from './stage.ts';
 
-/** A block has an odd length and characters of every width, so a cut at a round position soon splits one. */
+/**
+ * A block has an odd length and characters of every width, so cutting the text at round positions soon splits a
+ * character.
+ */
 const WIDE_BLOCK = 'é鍵😀"\\\n'.padEnd(58, '.');
 const WIDE_BYTES = 63;
 const LABEL = 7;
 
-/** Returns a text of this many bytes. Its blocks are numbered, so a piece in the wrong place changes it. */
+/** Returns a text of this many bytes. Its blocks are numbered, so a misplaced piece changes the text. */
 function textOf(bytes: number, isAscii: boolean): string {
   const block = isAscii ? '.'.repeat(WIDE_BYTES) : WIDE_BLOCK;
   const blocks = Math.floor(bytes / (LABEL + WIDE_BYTES));
@@ -63,7 +66,7 @@ const SMALL_WRITES = 6;
 /** With more servers, copying the largest value would take too much real time. */
 const FEW_SERVERS = 4;
 
-/** Writes a large value while small writes go on. A server that was down has to catch up with it. */
+/** Writes a large value while small writes continue. A server that was down then has to catch up. */
 export const largeValues: Step = async (stage, drawn, faults) => {
   const bytes = stage.cluster.servers.length > FEW_SERVERS ? Math.ceil(drawn / 4) : drawn;
   await fillLogInPieces(stage);

@@ -15,7 +15,10 @@ import { broken, say } from '../words.ts';
 export const FAULTS = {
   /** What happens in the middle of the step. A server without Raft has a planned restart instead. */
   crash: ['leader', 'leader', 'all'],
-  /** If true, the largest possible minority is down until then. One of its servers is likely to lead next. */
+  /**
+   * If true, the largest possible minority is down until the middle of the step. One of its servers is likely to
+   * become the next leader.
+   */
   isMinorityDown: [false, true],
   /** The position of the minority's first server. */
   place: [0, 1, 2, 3, 4, 5, 6],
@@ -28,7 +31,7 @@ export const FAULTS = {
 /** See {@link FAULTS}. */
 export type Faults = Drawn<typeof FAULTS>;
 
-/** A part of a run that takes one size, count or duration to the drawn `amount`. */
+/** A part of a run that sets one size, count or duration to the drawn `amount`. */
 export type Step = (stage: Stage, amount: number, faults: Faults) => Promise<void>;
 
 /** Long enough for followers to learn of the last commit. */
@@ -39,7 +42,7 @@ export const EXECUTED_MS = 60;
 export const PER_KEY = 8;
 /** Steps use fewer clerks than this, unless they are about clerks. */
 const FEW_CLERKS = 8;
-/** The largest drift at which Raft still keeps a leader and its lease. */
+/** The largest clock drift at which Raft can still keep a stable leader with a lease. */
 export const WORKING_DRIFT = 0.4;
 const POLL_MS = 20;
 
@@ -119,7 +122,7 @@ export class Stage {
     }
   }
 
-  /** Runs a task of any length. Some operation has to return every {@link N.SEQUENCE_MS}. */
+  /** Runs a task of any length. At least one operation must return every {@link N.SEQUENCE_MS}. */
   async run(client: NodeId, what: string, task: Task): Promise<void> {
     await this.finish([await this.cluster.begin(client, what, task)], what);
   }

@@ -19,7 +19,7 @@ export const SMALL: Request = { kind: 'get', bytes: 12, work: 100 };
 export interface Workload {
   /** A typical request takes about this many instructions. */
   readonly instructions: number;
-  /** Builds a packet. `number` must never shrink from call to call. */
+  /** Builds a packet. `number` must never decrease from one call to the next. */
   packet(number: number, request: Request): Uint8Array;
 }
 
@@ -32,7 +32,7 @@ const LOOP = 5;
 /** The key/value guest can hold one more key, which tests use for its timer. */
 export const FILLED_KEYS = KV_KEYS - 1;
 
-/** Returns bytes that no guest takes for a request, unless they have a header. Their values cover 0 to 255. */
+/** Returns bytes that no guest mistakes for a request, unless they have a header. Their values cover 0 to 255. */
 function pattern(number: number, bytes: number): Uint8Array {
   const view = new DataView(new ArrayBuffer(bytes));
   for (let at = 0; at < bytes; at++) view.setUint8(at, number + 37 * at);
@@ -58,7 +58,7 @@ function kvPacket(number: number, { kind, bytes }: Request): Uint8Array {
   return encodeKvRequest({ ...header, operation: 'put', value, ttlMs: kind === 'put' ? 0 : LIFETIME_MS });
 }
 
-/** The guests of the worlds that draw their scale. `corners` computes for 15 ms and halts. */
+/** The guests for the scale tests. `corners` computes for 15 ms and halts. */
 export const WORKLOADS = {
   kv: { instructions: 3_000, packet: kvPacket },
   echo: { instructions: 1_500, packet: (number, { bytes }) => pattern(number, bytes) },
