@@ -22,28 +22,29 @@ const ENGLISH = {
   ],
   'convergence/differs':
     '{node} returned {given} for {key}, but {other} returned {before}. The replicas should have converged by now.',
-  'counter/wrong': '{node}: the counter {key} is {count}, but the increments add up to {expected}.',
+  'counter/wrong': '{node} returned {count} for the counter {key}, but the increments add up to {expected}.',
   'told of the change': [
     'The test announced the change only to {node}, which must pass it on. Servers that disagree about the members ',
     'keep sending each other keys. Once they agree, only the keys with a new owner may move.',
   ],
   range: '{least} to {most}',
-  'set/lacking': '{node}: the set {key} is missing "{member}", which was inserted after it was last erased.',
+  'set/lacking':
+    '{node} is missing "{member}" from the set {key}, although that member was inserted after it was last erased.',
   'set/foreign': [
-    '{node}: the set {key} contains "{member}". It was never inserted, or a server that knew of every insert ',
+    '{node} has "{member}" in the set {key}. That member was never inserted, or a server that had seen every insert ',
     'erased it.',
   ],
-  'register/empty': '{node}: the register {key} is empty, although a client assigned a value.',
-  'register/foreign': '{node}: the register {key} holds "{value}", which no client assigned.',
+  'register/empty': '{node} returned no value for the register {key}, although a client assigned a value.',
+  'register/foreign': '{node} returned "{value}" for the register {key}, but no client assigned that value.',
   'register/replaced':
-    '{node}: the register {key} holds "{value}", although a server that knew this value has assigned a newer one.',
+    '{node} returned "{value}" for the register {key}, although a server that had seen this value assigned a newer one.',
   'set/unseen': [
-    '{node}: the set {key} is missing "{member}". It was inserted on {other}, and no server that erased it ',
+    '{node} is missing "{member}" from the set {key}. That member was inserted on {other}, and no server that erased it ',
     'could have seen that insert.',
   ],
   'quorum/write': [
-    '{node} confirmed a write to {key} too early. The quorum is {quorum}, but {node} could know of only {count} ',
-    'with the write on disk.',
+    '{node} confirmed a write to {key} too early. The quorum is {quorum}, but as far as {node} could know, ',
+    'only {count} had the write on disk.',
   ],
   'quorum/replies': [
     '{node} answered a request for {key} too early. The quorum is {quorum}, but only {count} had responded, ',

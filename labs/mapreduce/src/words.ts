@@ -70,7 +70,7 @@ const ENGLISH = {
     'lines are missing. {why}',
   ],
   'hashes below 0':
-    'Exactly the keys with a negative hash are missing. The default partition function ignores the sign.',
+    'The missing keys are exactly those with a negative hash. The default partition function ignores the sign.',
   'mapped from':
     "Map emitted this key for {files, }. A map task must store all its pairs before it reports that it's done.",
   nothing: 'nothing',
@@ -88,8 +88,8 @@ const ENGLISH = {
     'ms. {count} records were mapped again, although no worker had failed or was slow (§3.6).',
   ],
   held: [
-    'On {node}, map emitted {pairs} pairs, the last from {path}, without a write to deps.local in between (writes ',
-    'before that: {writes}). Write the buffer to disk whenever it reaches deps.memoryBytes, which is {memoryBytes}.',
+    'On {node}, map emitted {pairs} pairs without a write to deps.local, most recently for {path} (earlier ',
+    'writes: {writes}). Write the buffer to disk whenever it reaches deps.memoryBytes, which is {memoryBytes}.',
   ],
   'job failure/unsaid': [
     'The application throws on every attempt, so the job must fail and say why. Its state is "{state}", with ',
@@ -122,7 +122,7 @@ const ENGLISH = {
   'no function': 'the default export of mapreduce.ts has no function {role}',
   'no method': 'the object returned by {role} in mapreduce.ts has no method {method}()',
   'bytes modified':
-    'the bytes that were appended to {path} were modified afterward, but the store keeps them',
+    'the bytes that were appended to {path} were modified afterward, but the store still refers to them',
   'shape of progress': 'progress(): {what}',
 } as const;
 

@@ -117,7 +117,7 @@ const ENGLISH = {
   'no successor': 'no server has won epoch {epoch}',
   'no address': "{live} is live, but hasn't taken the service's address",
   'packets unsent': "{live} hasn't sent {count} of the guest's packets",
-  'packets untaken': '{live} leaves packets waiting at the switch ({count})',
+  'packets untaken': "{live} doesn't take packets from the switch ({count} waiting)",
   'packets ungiven': '{live} took {count} packets from its network card, but never gave them to its guest',
   'disk pending': 'the guest on {live} is still waiting for {count} disk requests',
   'guest stopped': "{live} doesn't run its guest, although the guest has work to do",

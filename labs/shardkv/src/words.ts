@@ -11,8 +11,8 @@ const ENGLISH = {
   unanswered: '{why}. One of them is {operation} on {shards, }{before}',
   'last answer': '. The last answer for the same keys went to {client} at {at} ms: {answer}',
   'lock holder': [
-    '. If a key is locked, the likely holder is this transaction of {client}, which ended at {at} ms without writing ',
-    'it: {answer}. A transaction must also release its locks if it aborts or only reads.',
+    '. If a key is locked, the likely holder is a transaction from {client} that ended at {at} ms without writing ',
+    'the key: {answer}. A transaction must also release its locks if it aborts or only reads.',
   ],
   shard: 'shard {shard}',
   shards: 'shards {shards, }',

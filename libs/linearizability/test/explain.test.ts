@@ -192,6 +192,11 @@ describe('in words', () => {
         'Concurrent writes: put(x, "c") by client 5.',
     });
   });
+  test('does not count a prefix of one operation', () => {
+    expect(findLongestPrefix(kv, [put(1, 'a', 0, 1), get(2, 'b', 2, 3)])).toMatchObject({
+      sentence: expect.stringMatching(/^no valid order remains by the time get/),
+    });
+  });
   test('reports that it hit the step limit', () => {
     const history = [put(1, 'a', 0, 1), put(2, 'b', 2, 3), get(3, 'a', 4, 5), get(3, 'a', 6, 7)];
     const quickOnTheWhole: typeof kv = {

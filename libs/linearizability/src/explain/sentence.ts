@@ -45,7 +45,7 @@ export function prefixSentence<Input, Output>(
   const operation = names.of(end);
   const changes = changesAround(model, operations, end, names);
   return names.withPlace(
-    isEarliest
+    isEarliest && count > 1
       ? say('first without order', { count, operation, changes })
       : say('without order', { operation, changes }),
   );

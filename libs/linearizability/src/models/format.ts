@@ -46,5 +46,8 @@ export function hasShape<Name extends string>(
 /** Formats a value as JSON for messages, truncating long ones. */
 export function show(value: unknown): string {
   const text = JSON.stringify(value) ?? 'nothing';
-  return text.length <= 60 ? text : `${text.slice(0, 40)}…${text.slice(-16)}`;
+  if (text.length <= 60) return text;
+  // Either cut may split a surrogate pair.
+  const start = text.slice(0, 40).replace(/[\ud800-\udbff]$/, '');
+  return `${start}…${text.slice(-16).replace(/^[\udc00-\udfff]/, '')}`;
 }

@@ -45,14 +45,15 @@ export const EVIDENCE = sentences('evidence', {
     'stored it. Check that servers remember rejections too.',
   ],
   'rejected in doubt':
-    '{client} reported {value} as rejected at {reported}, but not in response to a reply. {node} stored it at {at}.',
+    '{client} reported {value} as rejected at {reported}, but no reply triggered that report. {node} stored it at {at}.',
   // A request that took effect twice.
   'arrived again':
     '{method} from {from} carried {value} to {first} at {firstAt}, and again to {node} at {at}.',
   'arrived once': 'Only one request with {value} arrived, at {node}, so the servers themselves repeated it.',
   'knew it': 'By then, {node} had the first copy on disk in "{key}".',
   'restarted between': '{node} had restarted at {at}, so check what it restores about earlier requests.',
-  'received between': 'It got that copy at {at}{trigger}, so check that duplicate detection travels with it.',
+  'received between':
+    'It got that copy at {at}{trigger}, so check that the state for detecting duplicates moves with the data.',
   'retry differs':
     'The retry has {after} where the first request had {before}, so it may look like a new write.',
   'still pending':
@@ -69,7 +70,7 @@ export const EVIDENCE = sentences('evidence', {
   'between write and read': 'Between the write and the read: {parts; }.',
   // The calls around an event.
   'at a time': 'at {at}, {what}',
-  'calls before': 'The last calls of {node} before that: {parts; }.',
+  'calls before': 'The last calls to and from {node} before that: {parts; }.',
   'no calls before': '{node} had neither sent nor received a request since it booted.',
   'calls during': '{node} answered that operation. Its last calls while the operation ran: {parts; }.',
   'came late':

@@ -14,8 +14,8 @@ const ENGLISH = {
   'handlers threw': 'Handlers threw {times} times, first at {at} ms on {node}: {error}',
   'soon after a restart':
     '{node} had restarted {age} earlier. Check that your disk writes and snapshots hold all the state it needs.',
-  scales: 'The test drew these numbers for this part of the run: {values, }.',
-  'usual scales': 'The test drew no extreme numbers for this part of the run.',
+  scales: 'This part of the run used these randomly chosen values: {values, }.',
+  'usual scales': 'This part of the run used no extreme values.',
   'empty replies':
     'Calls of {methods, } always returned undefined. If they should return a value, the handler may lack a `return`.',
   // Crashes.

@@ -15,14 +15,25 @@ export const MAX_NAME = 200;
 /** The maximum nesting of phrases and arrays, counting the outermost phrase. */
 export const MAX_DEPTH = 12;
 
+/** Matches half of a surrogate pair next to an ellipsis. With the `u` flag, whole pairs don't match. */
+const SPLIT_CHARACTER = /\p{Surrogate}(?=…)|(?<=…)\p{Surrogate}/gu;
+
+/**
+ * Removes what is left of an emoji that was split when a text was shortened. Labs can't avoid the split themselves,
+ * because their shortened values go into trace hashes.
+ */
+export function withoutSplitCharacters(text: string): string {
+  return text.includes('…') ? text.replace(SPLIT_CHARACTER, '') : text;
+}
+
 /** Shortens a text to `characters`. A shortened text ends in `…`. */
 export function cut(text: string, characters = MAX_TEXT): string {
-  return text.length > characters ? `${text.slice(0, characters - 1)}…` : text;
+  return withoutSplitCharacters(text.length > characters ? `${text.slice(0, characters - 1)}…` : text);
 }
 
 /** Shortens a text but keeps its end, which suits paths. A shortened text begins with `…`. */
 export function cutFront(text: string, characters: number): string {
-  return text.length > characters ? `…${text.slice(1 - characters)}` : text;
+  return withoutSplitCharacters(text.length > characters ? `…${text.slice(1 - characters)}` : text);
 }
 
 /** Copies a phrase as plain data that survives JSON and that `phraseSchema` accepts. */

@@ -1,3 +1,5 @@
+import { cut } from './bounded.ts';
+
 /** The default length of a preview. */
 export const MAX_PREVIEW = 160;
 
@@ -6,8 +8,7 @@ export const MAX_PREVIEW = 160;
  * an object of the code under test.
  */
 export function preview(value: unknown, budget = MAX_PREVIEW): string {
-  const text = render(value, 0);
-  return text.length > budget ? `${text.slice(0, budget - 1)}…` : text;
+  return cut(render(value, 0), budget);
 }
 
 function render(value: unknown, depth: number): string {
@@ -30,5 +31,5 @@ function renderArray(items: readonly unknown[], depth: number): string {
 }
 
 function quote(text: string): string {
-  return JSON.stringify(text.length > 40 ? `${text.slice(0, 39)}…` : text);
+  return JSON.stringify(cut(text, 40));
 }

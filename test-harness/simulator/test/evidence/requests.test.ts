@@ -231,7 +231,7 @@ describe('a write that took effect twice', () => {
     const lead = (atMs: number): Lead => ({ kind: 'repeated', texts: [], rejected: [{ text: V, atMs }] });
     expect(run.explain(lead(1))).toBeUndefined();
     expect(run.explain(lead(0.5))).toBe(
-      'c1 reported <v7> as rejected at 0.5 ms, but not in response to a reply. n1 stored it at 1.0 ms.',
+      'c1 reported <v7> as rejected at 0.5 ms, but no reply triggered that report. n1 stored it at 1.0 ms.',
     );
   });
 });
@@ -390,7 +390,7 @@ it("lists a node's last calls of each kind before it acted, but none from an ear
     .call('n1 n2 vote', 3, { reply: 3 });
   const atMs = run.wait().now;
   expect(run.call('n2 n1 vote', 4).explain({ kind: 'unprovoked', node: 'n2', atMs })).toBe(
-    'The last calls of n2 before that: at 4.0 ms, n1 sent append 2 to n2, and the reply was 2; ' +
+    'The last calls to and from n2 before that: at 4.0 ms, n1 sent append 2 to n2, and the reply was 2; ' +
       'at 5.0 ms, n1 sent vote 3 to n2, and the reply was 3.',
   );
 });

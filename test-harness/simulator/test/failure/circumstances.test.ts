@@ -55,7 +55,7 @@ describe('the numbers that a test drew', () => {
         { keys: 3, bytes: 20 },
       ];
       expect(hints([second, first, second], isKept)).toEqual([
-        'The test drew these numbers for this part of the run: keys = 4096.',
+        'This part of the run used these randomly chosen values: keys = 4096.',
       ]);
       expect(hints([first, usual], isKept)).toEqual([]);
     },

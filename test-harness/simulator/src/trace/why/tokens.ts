@@ -1,4 +1,4 @@
-import { cut } from '../bounded.ts';
+import { cut, withoutSplitCharacters } from '../bounded.ts';
 
 /** The values in a violation that we look for in the rest of the run. */
 export class Tokens {
@@ -27,6 +27,6 @@ export class Tokens {
     const end = text.indexOf(token) + token.length;
     if (end < characters) return cut(text, characters);
     const head = text.slice(0, Math.floor(characters / 3));
-    return `${head}…${text.slice(end - (characters - head.length - 2), end)}…`;
+    return withoutSplitCharacters(`${head}…${text.slice(end - (characters - head.length - 2), end)}…`);
   }
 }
