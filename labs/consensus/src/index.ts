@@ -28,7 +28,7 @@ export interface Algorithm {
  */
 export function replicatedLogLab(algorithm: Algorithm): Lab<Driver, Cluster, RaftSeen> {
   const parts = [leaders, agreement, durability, snapshots, mixture];
-  // Pick the members by name: others, such as the place in the course, apply only to Raft.
+  // Copy only these fields. The others, such as the lab's position in the course, apply only to Raft.
   const {
     contract,
     layers,

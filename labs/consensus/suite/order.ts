@@ -36,7 +36,7 @@ function losingRepliesTo(node: NodeId): NetworkModel {
   };
 }
 
-/** The opening example of the Zab paper: a replicated log must keep order as well as agree. */
+/** The opening example of the Zab paper: servers must agree on the commands and also preserve their order. */
 export const order = defineTest<Cluster>({
   id: 'order',
   title: 'The second command arrives without the first',

@@ -80,7 +80,7 @@ function absent(
     : broken('set/foreign', { ...place, member: foreign }, against(changes));
 }
 
-/** A register holds an assigned value, and not one that a server which knew it has overwritten. */
+/** A register must hold an assigned value. It must not hold one that a server has seen and then overwritten. */
 function assigned({ data }: ReadData, changes: readonly Change[], place: Place): Violation | undefined {
   const assigns = changes.filter(({ update }) => update.kind === 'assign');
   const confirmed = assigns.filter(({ ended }) => ended < Infinity);
@@ -100,8 +100,8 @@ function isErase({ update }: Change, member: string): boolean {
 }
 
 /**
- * True if the later update's server must have known the earlier one: it was the same server, or the replicas
- * converged in between.
+ * True if the server that made the later update must have seen the earlier one. That is the case if the same server
+ * made both, or if the replicas converged in between.
  */
 function isKnownTo(earlier: Change, later: Change): boolean {
   return earlier.ended < later.began && (earlier.node === later.node || earlier.settled < later.settled);

@@ -7,7 +7,7 @@ type Asked = Pick<Moment, 'node' | 'atMs'>;
 /** A violation points to this many writes that may have replaced too much. */
 const SUSPECTS = 2;
 
-/** The lead to a value on the disks. A value's padding is left out. */
+/** Returns the hint that lets a report find a value on the disks. It omits the value's padding. */
 export function leadOf(kind: 'lost' | 'stale', value: string): NonNullable<Violation['lead']> {
   return { kind, text: value.replace(/\.+$/, '') };
 }

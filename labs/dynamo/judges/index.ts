@@ -72,7 +72,7 @@ function removal(): Judge<DynamoSeen> {
   });
 }
 
-/** A confirmed write must survive, unless a write that had seen it replaced it. */
+/** A confirmed write must survive, unless a client that had seen it replaced it. */
 function durability(): Judge<DynamoSeen> {
   return onReads('durability', ({ key, values, settled }, history, node) => {
     if (settled === undefined) return undefined;

@@ -39,7 +39,7 @@ export interface Read {
   readonly contextBytes: number;
   /** See {@link Reading.request}. */
   readonly request?: string;
-  /** Numbers the points at which the replicas must have converged. Absent for other reads. */
+  /** Identifies the moment at which the replicas must have converged. Other reads don't have this field. */
   readonly settled?: number;
 }
 

@@ -74,7 +74,7 @@ const STEP = {
 };
 const FAULTS = 4;
 const OVERLAP_MS = 400;
-/** A crash happens at this overlap, or right after a reply if it is 0. */
+/** Which overlap of events triggers the crash. With 0, the crash happens right after a reply. */
 const FAULT = {
   overlap: [0, 0, 0, 1, 2, 4, 9],
   afterMs: [0, 0.3, 2],
@@ -304,7 +304,7 @@ async function causeFaults(cluster: Cluster, faults: readonly Fault[], { world }
 }
 
 function durationOf({ kind, cutMs, downMs }: Fault): number {
-  // Long enough for a server that forgets too early to have forgotten.
+  // Long enough to expose a server that deletes its tombstones too early.
   if (kind === 'long cut' || kind === 'long absence') return SETTLE_MS + FORGET_MS;
   return kind === 'split' ? cutMs : downMs;
 }

@@ -3,8 +3,8 @@ import type { KvSeen } from '../src/seen.ts';
 import { broken } from '../src/words.ts';
 
 /**
- * A read must not be answered until a majority of the servers has been contacted since it began. Servers that were
- * contacted earlier may have elected a new leader since (Raft dissertation §6.4). This doesn't apply to leases, where
+ * A server may answer a read only after it has contacted a majority since the read began. Servers that it contacted
+ * earlier may have elected a new leader in the meantime (Raft dissertation §6.4). This doesn't apply to leases, where
  * the leader answers on its own.
  */
 export function reads(world: Pick<WorldView, 'servers' | 'causality'>): Judge<KvSeen> {

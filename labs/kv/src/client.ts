@@ -82,7 +82,9 @@ export class Client extends ClientMachine {
     }
   }
 
-  /** Wraps the clerk for a lock. With the recording clerk itself, the lock could tamper with what the judges see. */
+  /**
+   * Wraps the clerk for a lock. If the lock got the recording clerk itself, it could tamper with what the judges see.
+   */
   #clerkOfLock(clerk: KvClerk, name: string): KvClerk {
     const { isDrawn }: KvSettings = this.#context.settings;
     const own = (key: string): string => {

@@ -8,9 +8,12 @@ import type { KvSettings } from './settings.ts';
 const OPERATIONS = 10;
 const WIDTH = 64;
 const KEY = 'k1';
-/** How much a server may keep for the measured clerk. It can't know which results the clerk has received. */
+/**
+ * How many bytes a server may keep for the measured clerk. The server can't know which results the clerk has
+ * received.
+ */
 export const MEASURED_BYTES = N.CLIENT_BYTES + WIDTH * N.RESULT_BYTES;
-/** How much a server may grow during a hundred puts by one clerk: less than two bytes per put. */
+/** How much a server's state may grow during a hundred puts by one clerk: less than two bytes per put. */
 const GROWTH_BYTES = 200;
 
 /** The cost of an operation: its duration, and the calls and disk writes of all machines. */

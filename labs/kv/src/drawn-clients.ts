@@ -46,7 +46,7 @@ const ODD_KEYS = [
 const TURNS = 'turns';
 const ODD_VALUE = '"\\\n, |:é ';
 
-/** How much a server may need beyond the values: for a key's name and version, and for each token. */
+/** How many bytes a server may use besides the values: for a key's name and version, and for each token. */
 const KEY_BYTES = 60;
 const TOKEN_BYTES = 40;
 

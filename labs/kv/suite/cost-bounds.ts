@@ -1,4 +1,4 @@
-/** The bounds that measure cost, each with the names that it has in different tests. See `Lab.costs`. */
+/** The cost limits. Each entry lists the names that one limit has in different tests. See `Lab.costs`. */
 export const costBounds = [
   ['Raft’s calls for a put, 64 at a time', 'round trips for operations that start together'],
   ['calls for a put, one at a time', 'calls for a put', 'calls for an operation'],

@@ -55,7 +55,8 @@ const APPENDS = 3;
 /** Slow enough for the test to notice a new leader before it commits anything. */
 const VOTER_WRITE_MS = [20, 30] as const;
 /**
- * How long the new leader is kept from committing. A clerk may need this long to give up on the old one and find it.
+ * How long the new leader is kept from committing. A clerk may need this long to give up on the old leader and find
+ * the new one.
  */
 const STUCK_MS = 900;
 /**
@@ -80,8 +81,8 @@ function appends(
 
 /**
  * Waits for the next leader and blocks its incoming messages, so that its log stays uncommitted for a while. If the
- * favored server's log is outdated, it can't win and its fast clock disrupts the other one, so the clocks are reset
- * soon.
+ * favored server's log is outdated, it can't win, and its fast clock disrupts the other candidate. So the clocks are
+ * soon reset.
  */
 async function stuck(cluster: Cluster, { others, restore }: Succession): Promise<void> {
   let looks = 0;

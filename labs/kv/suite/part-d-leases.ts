@@ -133,7 +133,7 @@ const restarted = defineTest<Cluster, { place: number; ms: number }[]>({
       const [leader, candidate] = [scene.leader, scene.others[place] ?? ''];
       const voter = scene.others.find((server) => server !== candidate) ?? '';
       cluster.cut([leader], [candidate]);
-      // It starts elections so often that one of them falls within the lease.
+      // The candidate starts elections so often that one of them falls within the lease.
       cluster.world.bendClock(candidate, { rate: EAGER });
       await cluster.sleep(ELECTION_MS + ms);
       if (scene.answered() > 0) cluster.reached(READ);
@@ -157,7 +157,7 @@ export async function driftApart(cluster: Cluster, pauses: readonly number[], dr
     for (const server of cluster.servers) {
       cluster.world.bendClock(server, { rate: server === scene.leader ? 1 - drift : 1 + drift });
     }
-    // Wait until the lease rests on heartbeats sent after the clocks changed.
+    // Wait until the lease is based on heartbeats that were sent after the clocks changed.
     await cluster.sleep(LEASE_MS / 3 + ms);
     if (scene.answered() > 0) cluster.reached(READ);
     cluster.cut([scene.leader], scene.others);

@@ -29,11 +29,16 @@ const TURN = {
   answersMs: [0, 0, 200],
   /** The client that crashes and restarts before the turn, so that its clerks are new. -1 means none. */
   victim: [-1, -1, 0, 1],
-  /** The overlap at the leader that starts the turn. With 0, it starts right after a client has been answered. */
+  /**
+   * Which overlap of events at the leader starts the turn. With 0, the turn starts right after a client has been
+   * answered.
+   */
   overlap: [0, 0, 0, 1, 3, 9],
   /** If true, the leader's replies are dropped, so clients retry applied requests at the next leader. */
   isMute: [false, false, true],
-  /** How many followers the leader can still reach at first. They reach everyone, and may restart. */
+  /**
+   * How many followers the leader can still reach at first. These followers can reach every server, and may restart.
+   */
   friends: [0, 0, 1, 'enough', 4],
   friendsMs: [30, 300, 900],
   reboots: [false, false, true],

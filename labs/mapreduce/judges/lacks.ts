@@ -20,7 +20,7 @@ export class Lacks {
     this.#first = undefined;
   }
 
-  /** Records an output that differs. Returns false if it has other faults than missing lines. */
+  /** Records an incorrect output. Returns false if missing lines aren't its only fault. */
   take({ path, by, content = '' }: FileChanged, expected: string): boolean {
     const lines = linesOf(content);
     const wanted = linesOf(expected);
@@ -31,7 +31,7 @@ export class Lacks {
     return true;
   }
 
-  /** Reports the lines that are in no output. Call it when the job has ended. */
+  /** Reports the lines that are missing from every output. Call it when the job has ended. */
   violation(job: JobPosted | undefined, mapped: MappedRecords): Violation | undefined {
     const [line = ''] = this.#lines;
     if (this.#first === undefined || job === undefined) return undefined;

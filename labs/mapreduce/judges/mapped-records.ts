@@ -2,7 +2,10 @@ import type { Violation } from '@lockstep/test-harness/suite';
 import type { FileChanged, JobPosted, Mapping } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
 
-/** Remembers the records that map was called with, to explain a wrong output by one that it never got. */
+/**
+ * Remembers the records that map was called with. If an output is wrong, the report can then name a record that map
+ * never got.
+ */
 export class MappedRecords {
   readonly #byPath = new Map<string, Set<string>>();
 
@@ -14,7 +17,7 @@ export class MappedRecords {
     this.#byPath.set(path, (this.#byPath.get(path) ?? new Set<string>()).add(line));
   }
 
-  /** Reports a wrong output by the first record that wasn't mapped, if map got some records but not all. */
+  /** If map got some records but not all, blames a wrong output on the first record that it missed. */
   blame(job: JobPosted, { path, by }: Pick<FileChanged, 'path' | 'by'>): Violation | undefined {
     // An empty line produces no pairs, so skipping it can't be the cause.
     const missed = Object.entries(job.records).flatMap(([file, lines]) =>

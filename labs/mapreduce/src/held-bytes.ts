@@ -12,8 +12,8 @@ export interface Held {
 }
 
 /**
- * Tracks a lower bound on a worker's intermediate data in memory: the bytes emitted since its last write to the local
- * disk. For a buffer that is flushed when full, this is the buffer's peak size.
+ * Tracks how many bytes a worker has emitted since its last write to the local disk. This is a lower bound on its
+ * intermediate data in memory. For a buffer that is flushed when full, it's the buffer's peak size.
  */
 export class HeldBytes {
   #sinceWrite = 0;

@@ -66,7 +66,10 @@ function drawPlan(draw: Draw, jobs: number): Plan {
 /** The slowdown of the application on a stuck machine. */
 const STUCK = 10_000;
 
-/** Extra time for a phase with one stuck machine and only one task, which has nothing to be compared with. */
+/**
+ * Extra time for a phase with one stuck machine and only one task. The coordinator has no other task to compare it
+ * with.
+ */
 const STUCK_ALONE_MS = 12_000;
 
 /** Extra time for a job on slow or lossy links. */
@@ -159,7 +162,7 @@ async function playJob(cluster: Cluster, world: Plan['world'], drawn: OneJob): P
   }
   if (strike === 'out of reach' && machines > 2 && !job.isPoisoned && !isStuck) {
     await hideOne(cluster, expected.mapTasks);
-    // Its map tasks run again once the other workers have given up on it.
+    // The worker's map tasks run again once the other workers have given up on it.
     await cluster.succeed(withinMs + expected.mapMs + expected.reduceMs + 3 * PER_FAILURE_MS);
     cluster.network.heal();
     return;

@@ -101,7 +101,7 @@ interface AnyPoint {
   }[];
 }
 
-/** A worker that hasn't had enough effects by this time is mostly idle. */
+/** A worker that hasn't made enough sends and writes by this time is mostly idle. */
 const AT_WORK_MS = 500;
 
 /** Crashes a worker right after `effects` messages and writes. Returns whether it got that far. */

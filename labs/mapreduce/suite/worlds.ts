@@ -141,7 +141,7 @@ async function strike(cluster: Cluster, failure: Failure, mapTasks: number): Pro
   const nodes = struckBy(cluster, failure, it ?? cluster.worker(0));
   for (const node of nodes) cause(cluster, node, failure.fault);
   await cluster.sleep(failure.downMs);
-  // The crash ensures that its work since then is never reported.
+  // The crash ensures that the worker never reports the work that it did in the meantime.
   if (failure.fault === 'unheard') for (const node of nodes) cluster.crash(node);
   if (failure.returns) repair(cluster, nodes);
 }

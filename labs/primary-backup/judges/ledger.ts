@@ -8,7 +8,10 @@ export class Ledger {
     this.#left.set(key, (this.#left.get(key) ?? 0) + 1);
   }
 
-  /** Records that the guest gets an input. Returns false if the hardware didn't produce it, or it's used up. */
+  /**
+   * Records that the guest gets an input. Returns false if the hardware didn't produce it, or the guest already got
+   * it.
+   */
   spend(id: string, what: string): boolean {
     const key = `${id} ${what}`;
     const left = this.#left.get(key) ?? 0;

@@ -16,8 +16,8 @@ export interface Lineage {
 }
 
 /**
- * Replays on a fresh machine all inputs of the last live machine, including those of its predecessors. That way the
- * judge doesn't have to trust any server about what the guest did.
+ * Replays the inputs of the last live machine and its predecessors on a fresh machine. That way the judge doesn't
+ * have to trust any server's account of what the guest did.
  */
 export function replayLineage(live: MachineRecord): Lineage {
   const replay = new Replay(live);

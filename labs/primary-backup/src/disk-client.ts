@@ -17,7 +17,9 @@ export class DiskClient {
   patienceMs = 2 * FAILOVER_MS;
   /** How long to wait before retrying, in ms. The guest makes a full pass for every request. */
   repeatMs = FAILOVER_MS / 2;
-  /** Set if every server with the guest's state may be gone. An unanswered pass then throws {@link NoAnswer}. */
+  /**
+   * Set if all servers that had the guest's state may have failed. An unanswered pass then throws {@link NoAnswer}.
+   */
   mayBeLost = false;
   /** How often the client polls for the end of a pass, in ms. */
   lookMs = 1;

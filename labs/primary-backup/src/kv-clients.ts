@@ -36,7 +36,10 @@ export function destinationOf(world: Pick<ScriptWorld, 'isUp'>, { address: serve
 export class KvClients {
   /** The time limit for an answer, in ms. */
   patienceMs = FAILOVER_MS;
-  /** Set if every server with the guest's state may be gone. An unanswered request then throws {@link NoAnswer}. */
+  /**
+   * Set if all servers that had the guest's state may have failed. An unanswered request then throws {@link
+   * NoAnswer}.
+   */
   mayBeLost = false;
   /** Set to poll less often once a reply is late. */
   takesTime = false;

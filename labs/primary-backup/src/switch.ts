@@ -9,7 +9,9 @@ import { say } from './words.ts';
 /** How many packets may queue for a server that isn't receiving. The switch drops the rest. */
 const QUEUE_LENGTH = 256;
 
-/** What a cut blocks: only sending packets and taking the address, or receiving too. */
+/**
+ * What a disconnected server can't do. It can't send packets or take the address, and may also be unable to receive.
+ */
 export type Unreachable = 'all' | 'to send';
 
 /** The queue of packets for one boot of one server. */

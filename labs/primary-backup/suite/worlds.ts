@@ -125,7 +125,7 @@ const SHORT = [
   { clients: 'to send' },
 ] as const;
 
-/** Outages that another server can take over from. After those in `LAST`, that may be impossible. */
+/** Outages after which another server can take over. After the outages in `LAST`, that may be impossible. */
 const HARMLESS = [
   { victim: 'live', loses: {} },
   { victim: 'live', loses: {} },

@@ -77,7 +77,7 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
 }
 
 /**
- * Mentions it if the first server to apply the entry has restarted since. The entry may have been only in its memory.
+ * Adds a note if the first server to apply the entry has restarted since. The entry may have been only in its memory.
  */
 function since({ node, boot }: FirstApplied, boots: ReadonlyMap<NodeId, number>): Value {
   return (boots.get(node) ?? boot) > boot ? say('restarted', {}) : '';

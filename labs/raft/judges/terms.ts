@@ -56,7 +56,7 @@ export class Terms {
     };
   }
 
-  /** Names the mistake of Figure 8 if a lost entry looks like it. Otherwise returns an empty text. */
+  /** Returns a hint about Figure 8 if that bug could explain the lost entry. Otherwise returns an empty text. */
   blameOldTerm({ node, term, inTerm }: FirstApplied): Value {
     const hasOwnEntry = this.#applied.some((entry) => entry.term === inTerm);
     return this.#isRaft && term < inTerm && !hasOwnEntry ? say('old term', { node, term, inTerm }) : '';

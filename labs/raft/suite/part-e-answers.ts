@@ -5,7 +5,7 @@ import { recover } from './faults.ts';
 import { ELECTION_MS } from '../src/numbers.ts';
 import { lateReplies, reliable } from './networks.ts';
 
-/* A majority is made of servers. Code that counts replies instead may count one server several times. */
+/* A majority must be counted in servers. Code that counts replies may count one server several times. */
 
 /**
  * Reply delays in ms. They are longer than the usual retry interval of 50 to 150 ms, and shorter than an election

@@ -17,7 +17,7 @@ import { reliable } from './networks.ts';
 /** A write that was submitted before a crash survives it. */
 const retentive = (): DiskModel => disk({ survival: 1 });
 
-/** When a voter crashes, counted in effects, and what makes it leave its term. */
+/** After how many sends and writes a voter crashes, and what makes it leave its term. */
 const DEPARTURES = [
   { effects: 1, by: 'message' },
   { effects: 2, by: 'message' },
@@ -112,7 +112,7 @@ async function rivalRound(cluster: Cluster, round: number, { effects, by }: Depa
   await cluster.sleep(from + LATE_MS + ELECTION_MS - world.now);
 }
 
-/** A follower needs no more effects than these to replace its entries and reply. */
+/** A follower needs at most this many sends and writes to replace its entries and reply. */
 const REPLACING_EFFECTS = [1, 2, 3, 4, 5];
 /** A follower receives a message from its leader within this time. */
 const HEARD_MS = 150;

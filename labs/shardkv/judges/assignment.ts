@@ -82,8 +82,8 @@ function complaintAboutBalance(after: ShardConfiguration): Sentence | undefined 
 }
 
 /**
- * Returns the fewest shards that must move: those of groups that have left, and those that a group has above its
- * share. If the shards don't divide evenly, the groups that have the most get one extra.
+ * Returns the minimum number of shards that must move. These are the shards of groups that have left, and the shards
+ * that a group has beyond its share. If the shards don't divide evenly, the groups that have the most get one extra.
  */
 function fewestTransfers(before: ShardConfiguration, after: ShardConfiguration): number {
   const stayed = countsOf({ ...before, groups: after.groups });

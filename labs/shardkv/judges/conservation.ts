@@ -23,8 +23,8 @@ interface Found {
 
 /**
  * Transactions only move money between accounts, so every read of all accounts must find the same sum. This needs no
- * search and doesn't depend on who wrote what, so it's an independent check on strict serializability. Only the
- * message looks for the transaction that was half visible.
+ * search and doesn't depend on who wrote what, so it's an independent check on strict serializability. The judge
+ * looks for the half-visible transaction only to explain a failure.
  */
 export function conservation(): Judge<ShardSeen> {
   const audits = new Map<string, Audit>();

@@ -21,7 +21,7 @@ interface HalfSeen {
   readonly events: readonly Occurrence[];
 }
 
-/** Records who wrote what, to find a transaction that a read saw only partly. */
+/** Records who wrote what, so that we can find a transaction that a read saw only part of. */
 export class Writers {
   readonly #writers = new Map<string, Writer>();
 

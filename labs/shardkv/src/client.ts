@@ -17,7 +17,9 @@ export class Client extends ClientMachine {
   readonly #scope: Host;
   readonly #recorder: Recorder<TransactionsInput, TransactionsOutput>;
   #made = 0;
-  /** For each key, the last operation of each effect that returned on this machine, oldest first. */
+  /**
+   * For each key and each kind of effect, the last operation that returned on this machine. The oldest comes first.
+   */
   readonly lastReturned = new Map<string, readonly Answer[]>();
   readonly #inputs = new Map<string, TransactionsInput>();
 

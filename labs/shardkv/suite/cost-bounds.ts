@@ -1,4 +1,4 @@
-/** The bounds that measure cost, each with the names that it has in different tests. See `Lab.costs`. */
+/** The cost limits. Each entry lists the names that one limit has in different tests. See `Lab.costs`. */
 export const costBounds = [
   ['bytes of Raft state on disk'],
   ['bytes kept of what is over'],

@@ -19,7 +19,7 @@ type Driver = 'old owner' | 'new owner' | 'controller';
 
 interface Fault {
   readonly driver: Driver;
-  /** The fault happens after this many effects of the leader, counted from the change. */
+  /** The fault happens once the leader has made this many sends and writes since the change. */
   readonly effects: number;
   /** Some tests use this delay instead. */
   readonly ms: number;

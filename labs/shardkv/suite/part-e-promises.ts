@@ -7,7 +7,7 @@ import { Kept, readAll } from '../src/tasks.ts';
 import { reliable } from './networks.ts';
 
 interface PromisePlan {
-  /** The coordinator's group crashes after this many effects of its leader. */
+  /** The coordinator's group crashes once its leader has made this many sends and writes. */
   readonly effects: readonly number[];
 }
 

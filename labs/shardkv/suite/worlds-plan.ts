@@ -152,7 +152,7 @@ const RETURNED = {
   ms: [1200],
 } as const;
 
-/** One group hasn't received a decision, while another that has is asked to vote again. */
+/** One group hasn't received a decision. Another group has received it, and is asked to vote again. */
 const COPIED = {
   ...UNTOLD,
   againMs: [1200],
@@ -167,7 +167,7 @@ const COPIED = {
 /** See {@link UNTOLD}. */
 export type Finale = Drawn<typeof UNTOLD> | Drawn<typeof RETURNED> | Drawn<typeof COPIED>;
 
-/** Draws a finale. With transactions, there is more that a group can miss. */
+/** Draws a finale. With transactions, a group can miss more kinds of messages. */
 function drawFinale(draw: Draw, isTransacting: boolean): Finale {
   const tables = isTransacting ? [UNTOLD, UNTOLD, COPIED, RETURNED] : [UNTOLD, RETURNED];
   return drawEach(draw, draw.pick<typeof UNTOLD | typeof RETURNED | typeof COPIED>(tables));
