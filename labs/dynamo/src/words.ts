@@ -37,10 +37,10 @@ const ENGLISH = {
   'register/empty': '{node} returned no value for the register {key}, although a client assigned a value.',
   'register/foreign': '{node} returned "{value}" for the register {key}, but no client assigned that value.',
   'register/replaced':
-    '{node} returned "{value}" for the register {key}, although a server that had seen this value assigned a newer one.',
+    '{node} returned "{value}" for the register {key}, but a server that had seen this value assigned a newer one.',
   'set/unseen': [
-    '{node} is missing "{member}" from the set {key}. That member was inserted on {other}, and no server that erased it ',
-    'could have seen that insert.',
+    '{node} is missing "{member}" from the set {key}. That member was inserted on {other}, and no server that ',
+    'erased it could have seen that insert.',
   ],
   'quorum/write': [
     '{node} confirmed a write to {key} too early. The quorum is {quorum}, but as far as {node} could know, ',

@@ -45,7 +45,7 @@ export const EVIDENCE = sentences('evidence', {
     'stored it. Check that servers remember rejections too.',
   ],
   'rejected in doubt':
-    '{client} reported {value} as rejected at {reported}, but no reply triggered that report. {node} stored it at {at}.',
+    '{client} reported {value} as rejected at {reported}, but no reply triggered this. {node} stored it at {at}.',
   // A request that took effect twice.
   'arrived again':
     '{method} from {from} carried {value} to {first} at {firstAt}, and again to {node} at {at}.',

@@ -231,7 +231,7 @@ describe('a write that took effect twice', () => {
     const lead = (atMs: number): Lead => ({ kind: 'repeated', texts: [], rejected: [{ text: V, atMs }] });
     expect(run.explain(lead(1))).toBeUndefined();
     expect(run.explain(lead(0.5))).toBe(
-      'c1 reported <v7> as rejected at 0.5 ms, but no reply triggered that report. n1 stored it at 1.0 ms.',
+      'c1 reported <v7> as rejected at 0.5 ms, but no reply triggered this. n1 stored it at 1.0 ms.',
     );
   });
 });
