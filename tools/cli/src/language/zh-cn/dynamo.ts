@@ -14,20 +14,20 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
     '{node} 读 {key} 返回了 {value}，但客户端已经读到这个值，并用 {successor} 取代了它。',
   'durability/lost': '{node} 上的 {key} 缺少 {value}。这次写入已经确认，读到过它的客户端也都没有取代它。',
   'convergence/differs': '{node} 读 {key} 返回 {given}，{other} 却返回 {before}。此时各副本应当已经一致。',
-  'counter/wrong': '{node}：计数器 {key} 的值是 {count}，但各次增量之和是 {expected}。',
+  'counter/wrong': '{node} 读计数器 {key} 返回了 {count}，但各次增量之和是 {expected}。',
   'told of the change': [
     '测试只向 {node} 通知了成员变更，其他服务器要靠它转告。各服务器的成员列表不一致时，键会被反复传来传去。',
     '列表一致后，只应迁移归属有变化的键。',
   ],
   range: '{least} 到 {most}',
-  'set/lacking': '{node}：集合 {key} 缺少 "{member}"，但该元素在最后一次删除之后又插入过。',
+  'set/lacking': '{node} 上的集合 {key} 缺少 "{member}"，但该元素在最后一次删除之后又插入过。',
   'set/foreign':
-    '{node}：集合 {key} 包含 "{member}"。该元素要么从未插入过，要么已经删除，而且删除时服务器已收到它的全部插入操作。',
-  'register/empty': '{node}：寄存器 {key} 是空的，但客户端给它赋过值。',
-  'register/foreign': '{node}：寄存器 {key} 的值是 "{value}"，但没有客户端赋过这个值。',
-  'register/replaced': '{node}：寄存器 {key} 的值是 "{value}"，但有服务器收到该值之后又赋了新值。',
+    '{node} 上的集合 {key} 包含 "{member}"。该元素要么从未插入过，要么已经删除，而且删除时服务器已收到它的全部插入操作。',
+  'register/empty': '{node} 上的寄存器 {key} 是空的，但客户端给它赋过值。',
+  'register/foreign': '{node} 读寄存器 {key} 返回了 "{value}"，但没有客户端赋过这个值。',
+  'register/replaced': '{node} 读寄存器 {key} 返回了 "{value}"，但有服务器收到该值之后又赋了新值。',
   'set/unseen':
-    '{node}：集合 {key} 缺少 "{member}"。该元素是在 {other} 上插入的，其他服务器执行删除时还不可能收到这次插入。',
+    '{node} 上的集合 {key} 缺少 "{member}"。该元素是在 {other} 上插入的，其他服务器执行删除时还不可能收到这次插入。',
   'quorum/write':
     '{node} 过早确认了对 {key} 的写入。法定人数是 {quorum}，但 {node} 当时最多只能确定有 {count} 台已经落盘。',
   'quorum/replies':

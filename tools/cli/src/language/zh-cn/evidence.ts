@@ -58,7 +58,7 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'already answered': '{node} 已经回复过第一次请求，此后也没有重启。',
   'read alone since': '它没有等其他服务器就回复了。上一次收到其他服务器的回复是在 {at}，已经过去了 {age}。',
   'at a time': '在 {at}，{what}',
-  'calls before': '{node} 此前最后的几次调用：{parts；}。',
+  'calls before': '{node} 此前最后收发的几次调用：{parts；}。',
   'no calls before': '{node} 启动以来没有发出或收到过任何请求。',
   'calls during': '回复这个操作的是 {node}。操作期间它最后发出的几次调用：{parts；}。',
   'came late':
