@@ -197,7 +197,11 @@ export class Primary {
   /** Releases acknowledged outputs. A server with a fresh copy becomes the backup on its first reply. */
   #progress(sender: LogSender): void {
     if (!this.#isLive || sender !== this.#sender) return;
-    if (!sender.isBinding) sender.bind();
+    if (!sender.isBinding) {
+      sender.bind();
+      // The current run began without a limit on the lag.
+      this.#parts.machine.stop();
+    }
     this.#outbox.release(sender.acknowledged);
     this.#wake.raise();
   }

@@ -147,6 +147,8 @@ export function lead(
   /** Promotes the copy to backup. It may believe that it's the backup as soon as we first try. */
   async function count(mine: Stream): Promise<void> {
     mine.counts = true;
+    // The current run began without a limit on the lag.
+    machine.stop();
     const upTo = mine.last;
     while (isLive && mine === stream) {
       const wire = host.peer<Wire>(mine.peer);
