@@ -33,6 +33,8 @@ export class MachineRecord {
   lives = 0;
   /** When it last went live, in ms. */
   liveSinceMs = 0;
+  /** How long its server has been kept from taking over since the last epoch was won, in ms. */
+  heldUpMs = 0;
   /** The machine whose inputs it replays. */
   model: MachineRecord | undefined;
   /** True while all its inputs have matched its model's. */

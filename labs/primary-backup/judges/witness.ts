@@ -45,6 +45,8 @@ export class Witness implements Judge<Seen> {
   readonly #saved = new Map<string, SavedState>();
   /** The winner of each epoch. */
   readonly #winners: Map<number, string>;
+  /** When each past life of a machine ended, in ms. Time in which its successor was held up doesn't count. */
+  readonly #endedMs = new Map<string, number>();
   readonly #departures: Departures;
   #live: MachineRecord | undefined;
   /** When the service may have lost its last machine, or `undefined` while one is left. */
@@ -70,6 +72,11 @@ export class Witness implements Judge<Seen> {
       if (id === this.#first) this.#goesLive(machine, moment);
       return undefined;
     }
+    if (seen.kind === 'held-up') {
+      const successor = this.#machines.get(`${seen.server}.${seen.boot}`);
+      if (successor !== undefined) successor.heldUpMs += seen.ms;
+      return undefined;
+    }
     const machine = this.#machines.get(id);
     return machine === undefined ? this.#deviceSeen(seen, moment) : this.#machineSeen(machine, seen, moment);
   }
@@ -89,6 +96,7 @@ export class Witness implements Judge<Seen> {
       case 'won':
         this.#winners.set(seen.epoch, id);
         if (machine !== this.#live) this.#goesLive(machine, moment);
+        for (const any of this.#machines.values()) any.heldUpMs = 0;
         return undefined;
       case 'announced':
         if (this.#winners.get(seen.epoch) === id) return undefined;
@@ -139,7 +147,10 @@ export class Witness implements Judge<Seen> {
   // Machines.
 
   #goesLive(machine: MachineRecord, { atMs }: Moment): void {
-    if (this.#live !== undefined) this.#live.part = 'dead';
+    if (this.#live !== undefined) {
+      this.#live.part = 'dead';
+      this.#endedMs.set(lifeOf(this.#live), atMs - machine.heldUpMs - this.#delayedMs);
+    }
     machine.part = 'live';
     machine.lives++;
     machine.liveSinceMs = atMs;
@@ -207,13 +218,14 @@ export class Witness implements Judge<Seen> {
       return broken('genuine outputs/packet', { node, number, packet: shortHex(packet) });
     const spoken = this.#spoken.get(number) ?? { packet, sentAtMs: new Map<string, number>() };
     this.#spoken.set(number, spoken);
-    const life = `${machine.id}#${machine.lives}`;
+    const life = lifeOf(machine);
     if (spoken.sentAtMs.has(life)) return broken('no packet twice/again', { node, number });
-    const before = [...spoken.sentAtMs.values()].at(-1);
+    const [sender = '', beforeMs = atMs] = [...spoken.sentAtMs].at(-1) ?? [];
     spoken.sentAtMs.set(life, atMs);
     if (spoken.packet === packet) this.#departures.left(machine, number, atMs);
-    const ageMs = machine.liveSinceMs - (before ?? machine.liveSinceMs);
-    if (ageMs > IN_DOUBT_MS + this.#delayedMs)
+    // Only its sender knew that the packet had left, so what counts is the time that the sender had to report it.
+    const ageMs = machine.liveSinceMs - beforeMs;
+    if (ageMs > IN_DOUBT_MS && (this.#endedMs.get(sender) ?? 0) - beforeMs > IN_DOUBT_MS)
       return broken('no packet twice/late', { node, number, age: Math.round(ageMs) });
     if (spoken.packet !== packet) return this.#deadBranch(number, spoken.packet);
     const own = this.#live?.outputs.get(number);
@@ -285,6 +297,11 @@ export class Witness implements Judge<Seen> {
     const sector = this.#disk.firstDifference(requests, live.inputs);
     return sector === undefined ? undefined : broken('one disk/sector', { sector });
   }
+}
+
+/** Names the current or latest period in which a machine was live. */
+function lifeOf({ id, lives }: MachineRecord): string {
+  return `${id}#${lives}`;
 }
 
 /** A machine must pass through the same states as the machine that it follows. */

@@ -1,6 +1,7 @@
 import type { Replica, ReplicaStatus } from '@lockstep/api';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import type { MachineBoundary } from './machine.ts';
+import { HELD_UP_MS } from './numbers.ts';
 import type { Seen } from './seen.ts';
 import { say } from './words.ts';
 
@@ -13,6 +14,7 @@ export class Driver {
   readonly #context: BootContext<Seen>;
   #role = '';
   #epoch = -1;
+  #sampledAtMs = 0;
 
   constructor(replica: Replica, machine: MachineBoundary, context: BootContext<Seen>) {
     this.#replica = replica;
@@ -30,8 +32,9 @@ export class Driver {
     return this.#role;
   }
 
-  /** Samples the server after each of its events. Only timelines and explanations use the result. */
+  /** Samples the server after each of its events. No judge checks the result. */
   sample(): void {
+    this.#reportPause();
     this.#showLog();
     const status: unknown = this.#replica.status();
     const { role, epoch } = (
@@ -50,6 +53,16 @@ export class Driver {
     const text = say('is', { held });
     this.#context.show?.('replica/role', held, text);
     this.#context.observe({ kind: 'status', text });
+  }
+
+  /** A backup has to watch its primary, so a long time without an event means that it was paused. */
+  #reportPause(): void {
+    const { host, boot } = this.#context;
+    const nowMs = host.clock.now();
+    const ms = Math.ceil(nowMs - this.#sampledAtMs);
+    this.#sampledAtMs = nowMs;
+    if (ms > HELD_UP_MS && this.#role === 'backup')
+      this.#context.observe({ kind: 'held-up', server: host.id, boot, ms });
   }
 
   /** Shows `inspect()` on the page of a run. */

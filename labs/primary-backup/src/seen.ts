@@ -68,6 +68,7 @@ export interface StateSeen {
 
 /** Observations from the switch and the storage. */
 export type DeviceSeen =
+  | HeldUp
   | PacketDelivered
   | PacketSent
   | Announced
@@ -157,7 +158,13 @@ export interface GaveUp {
   readonly soundUntilMs?: number;
 }
 
-/** The script's faults delay the next takeover by up to `ms`. Packets stay in doubt that much longer. */
+/** A server couldn't take over for `ms`, because it was paused or couldn't reach the storage. */
+export interface HeldUp extends OfServer {
+  readonly kind: 'held-up';
+  readonly ms: number;
+}
+
+/** The script's slow hardware delays the next takeover by up to `ms`. Packets stay in doubt that much longer. */
 export interface TakeoverDelayed {
   readonly kind: 'takeover-delayed';
   readonly ms: number;

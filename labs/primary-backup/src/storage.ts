@@ -2,6 +2,7 @@ import type { DiskCompletion, DiskRequest, NodeId, TestAndSetAnswer } from '@loc
 import { SECTOR_BYTES } from '@lockstep/guest-machine';
 import { TRACE } from '@lockstep/test-harness/services';
 import type { DeferredAnswer, Device, DeviceContext, DeviceWorld } from '@lockstep/test-harness/suite';
+import { HELD_UP_MS } from './numbers.ts';
 import { Refusals } from './refusals.ts';
 import { say } from './words.ts';
 
@@ -44,6 +45,8 @@ export class Storage implements Device {
   readonly #disk: Uint8Array;
   readonly #pending = new Set<Pending>();
   readonly #cut = new Map<NodeId, Cut>();
+  /** When each boot first tried to claim the next epoch, in ms. */
+  readonly #claimingSinceMs = new Map<string, number>();
   #world: DeviceWorld | undefined;
   #epoch = 1;
   #holder: Holder;
@@ -57,11 +60,7 @@ export class Storage implements Device {
     this.#disk = new Uint8Array(sectors * SECTOR_BYTES);
     this.times = times;
     this.handlers = {
-      testAndSet: (args: unknown, context: DeviceContext) =>
-        this.#slowly(
-          context,
-          this.#unlessCut(context, () => this.#testAndSet(args as number, context)),
-        ),
+      testAndSet: (args: unknown, context: DeviceContext) => this.#claim(args as number, context),
       execute: (args: unknown, context: DeviceContext) =>
         this.#unlessCut(context, () => this.#execute(args as DiskRequest, context)),
     };
@@ -110,8 +109,18 @@ export class Storage implements Device {
     this.#world?.note(say('connected', { server }));
   }
 
-  #testAndSet(epoch: number, context: DeviceContext): TestAndSetAnswer {
+  #claim(epoch: number, context: DeviceContext): unknown {
+    const caller = `${context.from}.${context.boot}`;
+    const sinceMs = this.#claimingSinceMs.get(caller) ?? context.atMs;
+    if (epoch === this.#epoch + 1) this.#claimingSinceMs.set(caller, sinceMs);
+    const answer = this.#unlessCut(context, () => this.#testAndSet(epoch, context, context.atMs - sinceMs));
+    return this.#slowly(context, answer);
+  }
+
+  #testAndSet(epoch: number, context: DeviceContext, waitedMs: number): TestAndSetAnswer {
     const { from: node, boot } = context;
+    if (epoch === this.#epoch + 1 && waitedMs > HELD_UP_MS)
+      this.#world?.observe({ kind: 'held-up', server: node, boot, ms: Math.ceil(waitedMs) });
     if (epoch === this.#epoch + 1) this.#win({ node, boot });
     const winner = this.#winners[epoch - 1];
     const won = winner?.node === node && winner.boot === boot;
@@ -126,6 +135,7 @@ export class Storage implements Device {
   #win(by: Holder): void {
     this.#world?.show(this.#holder.node, 'storage/test-and-set', say('lost to', { winner: by.node }));
     this.#epoch++;
+    this.#claimingSinceMs.clear();
     this.#holder = by;
     this.#winners.push(by);
     this.#showHolder();

@@ -106,6 +106,36 @@ describe('what the world sees (§2.2)', () => {
     expect(servers.verdict()).toBeUndefined();
   });
 
+  it.each([
+    { sentBeforeMs: 200, property: undefined },
+    { sentBeforeMs: IN_DOUBT_MS + 100, property: 'no packet twice' },
+  ])('leaves a long outage out of the age of a packet: $sentBeforeMs ms', ({ sentBeforeMs, property }) => {
+    const { servers, primary, backup } = two();
+    primary.packet(1);
+    primary.send(1);
+    backup.inject({ kind: 'packet', packet: Uint8Array.of(1) });
+    servers.atMs = sentBeforeMs + 30_000;
+    servers.see({ kind: 'held-up', server: 'n2', boot: 1, ms: 30_000 });
+    servers.won('n2', 2);
+    backup.send(1);
+    expect(servers.verdict()?.property).toBe(property);
+  });
+
+  it('includes a packet in doubt twice if the first successor never got to resend it', () => {
+    const { servers, primary, backup } = two();
+    primary.packet(1);
+    primary.send(1);
+    backup.inject({ kind: 'packet', packet: Uint8Array.of(1) });
+    servers.won('n2', 2);
+    servers.atMs = 60_000;
+    const third = servers.boot('n1', 'echo', 2);
+    backup.save();
+    third.restore(backup);
+    servers.won('n1', 3, 2);
+    third.send(1);
+    expect(servers.verdict()).toBeUndefined();
+  });
+
   it('includes nothing that no guest has sent', () => {
     const { servers, primary } = two();
     primary.packet(1);
