@@ -72,6 +72,17 @@ async function steadyFollowers(service: Service): Promise<readonly NodeId[]> {
   return cluster.storage.epoch === epoch && copied() === undefined ? followers() : [];
 }
 
+/** Restarts a spare for a lone server that is busy, and waits until the spare must have become the backup. */
+export async function admit(service: Service, spare: NodeId): Promise<void> {
+  const { cluster } = service;
+  const { world, live } = cluster;
+  const [copied, waited] = [watchCopies(cluster), repairMs(service)];
+  world.restart(spare);
+  if (!(await service.within(waited, () => copied() !== undefined)))
+    world.fail(broken('redundancy/none', { live, waited }, { kind: 'liveness' }));
+  await world.uncut(() => world.sleep(CONFIRMED_MS));
+}
+
 /** Crashes servers. Throws {@link ServiceLost} if one of them has just won an epoch, and so has no backup. */
 export async function crash({ cluster }: Service, servers: readonly NodeId[]): Promise<void> {
   const { world, storage } = cluster;

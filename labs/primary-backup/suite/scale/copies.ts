@@ -4,8 +4,14 @@ import { compose, repetition } from '@lockstep/test-harness/faults';
 import { drawEach, drawScales } from '@lockstep/test-harness/services';
 import type { Drawn, Scaled } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
-import { FAILOVER_MS } from '../../src/numbers.ts';
-import { crash, failOver, leaveAlone, repairMs, untilRedundant, watchCopies } from './backups.ts';
+import {
+  FAILOVER_MS,
+  INSTRUCTIONS_PER_MS,
+  MAX_LAG_INSTRUCTIONS,
+  REDUNDANT_MS,
+  SLICE,
+} from '../../src/numbers.ts';
+import { admit, crash, failOver, leaveAlone, repairMs, untilRedundant, watchCopies } from './backups.ts';
 import { channel, KILOBYTE_US } from './loads.ts';
 import { FILLED_KEYS, SMALL } from './requests.ts';
 import type { Service } from './service.ts';
@@ -80,6 +86,50 @@ function disable({ cluster: { world } }: Service, server: NodeId, how: Join['res
   world.restart(server);
   if (how === 'paused') return world.pause(server);
   for (const other of world.servers) if (other !== server) world.network.block(server, other);
+}
+
+const BUSY_JOIN = {
+  /** The slowdown of the new backup's machine. */
+  slowness: [20, 100, 4_000],
+  /** The server that crashes while the guest is still computing. */
+  victim: ['none', 'live', 'backup'],
+} as const;
+
+/** A spare joins while the guest computes without a pause, and then turns out to be slow. */
+export type BusyJoin = Drawn<typeof BUSY_JOIN>;
+
+/** Draws a join for the gauge. */
+export function drawBusyJoin(draw: Draw): BusyJoin {
+  return drawEach(draw, BUSY_JOIN);
+}
+
+/** The slowdown of the live machine until it has a backup. It lets one short computation outlast the copy. */
+const CRAWL = 400;
+
+/** Runs a busy join. The limit on the lag must hold for the new backup, although no input interrupts the guest. */
+export async function runBusyJoin(service: Service, { slowness, victim }: BusyJoin): Promise<void> {
+  const { cluster, setup } = service;
+  await leaveAlone(service);
+  await service.drain();
+  const { live } = cluster;
+  const work =
+    1.5 * Math.min(setup.maxLag, MAX_LAG_INSTRUCTIONS) + (REDUNDANT_MS * INSTRUCTIONS_PER_MS) / CRAWL;
+  service.slow([live], CRAWL);
+  service.send({ ...SMALL, work });
+  const [spare = live] = service.others;
+  await admit(service, spare);
+  service.hasBackup([spare]);
+  service.slow([live], 1);
+  service.slow([spare], slowness);
+  // Without a limit, the guest would finish its last slow slice and the rest of its work in this time.
+  await service.within(
+    (SLICE * CRAWL + work) / INSTRUCTIONS_PER_MS,
+    () => service.unfinished() === undefined,
+  );
+  service.speedUp();
+  if (victim === 'live' && service.backups.length > 0) return failOver(service);
+  if (victim === 'backup') await leaveAlone(service);
+  await service.serves();
 }
 
 /** One new backup after another is lost. */

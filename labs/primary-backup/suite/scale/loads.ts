@@ -11,10 +11,8 @@ import {
 import { drawEach, drawScaledRounds, drawScales, noteScales } from '@lockstep/test-harness/services';
 import type { Drawn, Scaled } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
-import { CONFIRMED_MS } from '../redundancy.ts';
 import { checkAnswerTime, checkLogBytes, measureRequests } from '../costs.ts';
-import { broken } from '../../src/words.ts';
-import { failOver, leaveAlone, repairMs, watchCopies } from './backups.ts';
+import { admit, failOver, leaveAlone } from './backups.ts';
 import { KINDS, SMALL, WORKLOADS } from './requests.ts';
 import type { Guest, Request } from './requests.ts';
 import type { Service } from './service.ts';
@@ -168,7 +166,7 @@ const UNREACHABLE_MS = 1_000;
 /** Runs a backlog. Every packet must go out in the end. */
 export async function runBacklog(service: Service, { packets, bytes, sender }: Backlog): Promise<void> {
   const { cluster, setup } = service;
-  const { world, network, live } = cluster;
+  const { network, live } = cluster;
   const { afterMs } = network.refusals;
   const [spare = live] = service.others;
   if (sender === 'spare') await leaveAlone(service);
@@ -183,13 +181,9 @@ export async function runBacklog(service: Service, { packets, bytes, sender }: B
   };
   await service.stream(count, request);
   if (sender === 'spare') {
-    const [copied, waited] = [watchCopies(cluster), repairMs(service)];
-    world.restart(spare);
-    if (!(await service.within(waited, () => copied() !== undefined)))
-      world.fail(broken('redundancy/none', { live, waited }, { kind: 'liveness' }));
-    await world.uncut(() => world.sleep(CONFIRMED_MS));
-    // The copy has brought the first half of the backlog, and the log brings the second.
-    await service.stream(count, request);
+    await admit(service, spare);
+    // The copy has brought the backlog so far, and the log adds to it.
+    await service.stream(Math.min(count, BACKLOG.packets.usual), request);
   }
   network.refusals.afterMs = afterMs;
   if (sender === 'spare' || (sender === 'backup' && service.backups.length > 0)) await failOver(service);

@@ -2,6 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import { drawEach, drawScales } from '@lockstep/test-harness/services';
 import type { Drawn, Scaled } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
+import type { Cluster } from '../../src/cluster.ts';
 import { FAILOVER_MS, IN_DOUBT_MS } from '../../src/numbers.ts';
 import { broken } from '../../src/words.ts';
 import { checkIdleTraffic, GONE_MS } from '../costs.ts';
@@ -16,8 +17,23 @@ const OUTAGE_MS = { least: 0, usual: 300, most: 400_000 } as const;
 /** When a device is reachable again, a server may take this much longer than a failover to notice. In ms. */
 const BACK_OFF_MS = 3_000;
 
-/** How long a disk request takes to fail during an outage, in ms. That still allows a thousand attempts. */
-const DISK_FAILS_MS = 250;
+/** A server that retries at once gets about this many attempts during a long outage. */
+const ATTEMPTS = 1_200;
+
+/** A server that stays isolated only repeats itself, so a long outage pauses it after at most this long, in ms. */
+const ISOLATED_MS = 5_000;
+
+/** Lets an outage of `ms` pass. The longer it is, the longer a call to a device takes to fail. */
+async function endure(
+  { world, storage, network }: Cluster,
+  ms: number,
+  pass = () => world.sleep(ms),
+): Promise<void> {
+  const { afterMs } = storage.refusals;
+  for (const { refusals } of [storage, network]) refusals.afterMs = Math.max(afterMs, ms / ATTEMPTS);
+  await pass();
+  for (const { refusals } of [storage, network]) refusals.afterMs = afterMs;
+}
 
 const TAKEOVER = {
   /** How long the survivor can't reach the storage. */
@@ -31,7 +47,9 @@ const DEVICES = { claimMs: { least: 0, usual: 0, most: 3_000 }, confirmMs: CONFI
 const TAKEOVER_FAULTS = {
   victim: ['live', 'live', 'backup'],
   fault: ['crash', 'crash', 'pause', 'isolate'],
-  lost: ['calls', 'answers'],
+  lost: ['calls', 'calls', 'answers'],
+  /** If true, the survivor is also paused while it can't reach the storage. */
+  isPaused: [false, false, false, true],
   /** The time between the last requests and the fault. */
   afterMs: [0, 0.3, 1, 30],
 } as const;
@@ -54,7 +72,6 @@ export async function runTakeover(service: Service, takeover: Takeover): Promise
   // Otherwise the survivor might retry all packets of the previous load for minutes.
   if (aloneMs > IN_DOUBT_MS) await world.sleep(IN_DOUBT_MS);
   const { epoch } = storage;
-  const { afterMs } = storage.refusals;
   const { backups } = service;
   const hasDisk = service.setup.guest === 'disk';
   const [victims, survivors] = takeover.victim === 'live' ? [[live], backups] : [backups, [live]];
@@ -66,7 +83,7 @@ export async function runTakeover(service: Service, takeover: Takeover): Promise
   storage.claimMs = claimMs;
   network.confirmMs = confirmMs;
   service.slackMs = BACK_OFF_MS + claimMs + 2 * confirmMs;
-  network.observe({ kind: 'takeover-delayed', ms: storageMs + service.slackMs });
+  network.observe({ kind: 'takeover-delayed', ms: service.slackMs });
   for (let i = 0; i < 2; i++) service.send();
   await world.sleep(takeover.afterMs);
   for (const server of survivors) {
@@ -75,17 +92,21 @@ export async function runTakeover(service: Service, takeover: Takeover): Promise
     if (!hasDisk) network.cut(server, 'to send');
   }
   await strike(service, victims, fault);
-  await world.sleep(storageMs);
+  const paused = takeover.isPaused ? survivors : [];
+  for (const server of paused) world.pause(server);
+  const firstMs = Math.min(storageMs, ISOLATED_MS);
+  await world.sleep(firstMs);
+  if (fault === 'isolate' && storageMs + aloneMs > 2 * ISOLATED_MS) await strike(service, victims, 'pause');
+  await endure(cluster, storageMs - firstMs);
   for (const server of survivors) storage.mend(server);
+  for (const server of paused) world.resume(server);
   await service.successor(epoch);
   if (hasDisk) {
     await service.drain();
-    storage.refusals.afterMs = DISK_FAILS_MS;
     storage.cut(cluster.live);
     service.send();
   }
   await checkAlone(service, aloneMs);
-  storage.refusals.afterMs = afterMs;
   storage.mend(cluster.live);
   network.mend(cluster.live);
   await service.serves();
@@ -104,9 +125,10 @@ async function strike(service: Service, victims: readonly NodeId[], fault: Takeo
 }
 
 /** Lets time pass, and checks that the search for a spare doesn't flood the channel. */
-async function checkAlone({ cluster: { world } }: Service, ms: number): Promise<void> {
+async function checkAlone({ cluster }: Service, ms: number): Promise<void> {
+  const { world } = cluster;
   const before = world.counters().messages;
-  await world.sleep(ms);
+  await endure(cluster, ms);
   if (ms < 2_000) return;
   const messages = Math.round((1_000 * (world.counters().messages - before)) / ms);
   world.bound('messages of an idle second', messages, { atMost: 100 * world.servers.length, of: 'messages' });
@@ -145,27 +167,25 @@ export interface Wait {
   readonly isCut: boolean;
 }
 
-/** Draws a wait whose length is extreme. */
+/** Draws a wait. A pair's heartbeats make it expensive to simulate, so only some waits are extreme. */
 export function drawWait(draw: Draw): Wait {
-  return { ...drawScales(draw, { ms: OUTAGE_MS }, 1), isCut: draw.chance(0.6) };
+  return { ...drawScales(draw, { ms: OUTAGE_MS }, draw.chance(0.6) ? 1 : 0), isCut: draw.chance(0.8) };
 }
 
-/** Runs a wait. The backup must not expire meanwhile, and neither must an unsent packet. */
+/** Runs a wait. The pair must stay quiet and stable, and must not drop an unsent packet. */
 export async function runWait(service: Service, { ms, isCut }: Wait): Promise<void> {
   const { cluster } = service;
   const { world, network, storage, live } = cluster;
   const { epoch } = storage;
+  const checkExpiry = isCut ? undefined : await setTimer(service, ms + FAILOVER_MS);
+  const began = world.now;
+  await service.drain();
   if (isCut) {
     network.cut(live, 'to send');
     service.send({ ...SMALL, kind: 'expiring' });
-    await world.sleep(ms);
-    if (service.backups.length > 0) await failOver(service);
-    return;
   }
-  const checkExpiry = await setTimer(service, ms + FAILOVER_MS);
-  const began = world.now;
-  await service.drain();
-  await (ms < 1_000 ? world.sleep(ms) : checkIdleTraffic(cluster, ms / 1_000));
+  await (ms < 1_000 ? world.sleep(ms) : endure(cluster, ms, () => checkIdleTraffic(cluster, ms / 1_000)));
   service.checkStable(epoch);
-  await checkExpiry(began);
+  await checkExpiry?.(began);
+  if (isCut && service.backups.length > 0) await failOver(service);
 }

@@ -11,8 +11,16 @@ import { firstBackup } from '../../src/settings.ts';
 import { checkIdleTraffic } from '../costs.ts';
 import { devices } from '../devices.ts';
 import { failOver, ServiceLost, untilRedundant } from './backups.ts';
-import { checkCopyBytes, drawChurns, drawJoin, runChurn, runJoin } from './copies.ts';
-import type { Churn, Join } from './copies.ts';
+import {
+  checkCopyBytes,
+  drawBusyJoin,
+  drawChurns,
+  drawJoin,
+  runBusyJoin,
+  runChurn,
+  runJoin,
+} from './copies.ts';
+import type { BusyJoin, Churn, Join } from './copies.ts';
 import { checkPrices, drawBacklog, drawLoads, runBacklog, runLoad } from './loads.ts';
 import type { Backlog, Load } from './loads.ts';
 import { drawTakeover, drawWait, runTakeover, runWait } from './outages.ts';
@@ -23,6 +31,7 @@ import type { Setup } from './service.ts';
 
 const MAX_SERVERS = 12;
 
+const SERVERS = { least: 2, usual: 3, most: MAX_SERVERS } as const;
 const MAX_LAG = { least: 1_000, usual: MAX_LAG_INSTRUCTIONS, most: 4_000_000_000 } as const;
 const MAX_WAITING = { least: 1, usual: MAX_WAITING_PACKETS, most: 1_000 } as const;
 
@@ -39,6 +48,7 @@ type Episode =
   | ({ readonly is: 'takeover' } & Takeover)
   | ({ readonly is: 'wait' } & Wait)
   | ({ readonly is: 'join' } & Join)
+  | ({ readonly is: 'busy join' } & BusyJoin)
   | ({ readonly is: 'churn' } & Churn);
 
 interface Plan extends Setup, Drawn<typeof CLUSTER> {
@@ -103,15 +113,27 @@ function drawRedundancyPlan(draw: Draw, guest: Guest, isShort: boolean): Plan {
     { is: 'join', ...drawJoin(draw) },
   ];
   // The disk guest sends too few packets for a backlog, but its small machine is quick to copy.
-  const churns =
-    guest === 'disk' ? drawChurns(draw).map((churn) => ({ is: 'churn', ...churn }) as const) : [];
+  const churns = guest === 'disk' ? drawChurnEpisodes(draw) : [];
   if (guest !== 'disk') {
     all.push({ is: 'backlog', ...drawBacklog(draw, ['live', 'spare', 'spare', 'spare']) });
     all.push({ is: 'wait', ...drawWait(draw) });
   }
+  if (guest === 'gauge') all.push({ is: 'busy join', ...drawBusyJoin(draw) });
   // The judges copy a machine's history with each snapshot, so churns are cheapest at the start.
   const episodes = isShort ? [draw.pick([...churns, ...all])] : [...churns, ...draw.sample(all, all.length)];
-  return drawPlan(draw, guest, { least: 2, usual: 3, most: MAX_SERVERS }, episodes);
+  return drawPlan(draw, guest, SERVERS, episodes);
+}
+
+function drawChurnEpisodes(draw: Draw): Episode[] {
+  return drawChurns(draw).map((churn) => ({ is: 'churn', ...churn }));
+}
+
+/** Draws a run of the gauge, the only guest that can compute for long without an input or an output. */
+function drawBusyPlan(draw: Draw): Plan {
+  const episodes = [...drawChurnEpisodes(draw), { is: 'busy join', ...drawBusyJoin(draw) } as const];
+  const plan = drawPlan(draw, 'gauge', SERVERS, episodes);
+  // Reaching a larger limit would take too long.
+  return { ...plan, maxLag: Math.min(plan.maxLag, MAX_LAG.usual) };
 }
 
 function runEpisode(service: Service, episode: Episode): Promise<void> {
@@ -129,6 +151,8 @@ function runEpisode(service: Service, episode: Episode): Promise<void> {
       return runWait(service, episode);
     case 'join':
       return runJoin(service, episode);
+    case 'busy join':
+      return runBusyJoin(service, episode);
     case 'churn':
       return runChurn(service, episode);
   }
@@ -281,9 +305,10 @@ export const redundancyAtScale = [
     about:
       'Like primary-backup/D/scale-worlds, but with the disk guest and up to 136 failovers in a row. A ' +
       'disk request can take more than a minute, and the storage can be unreachable for several minutes. ' +
-      'Every request must complete in the end (§3.4).',
+      'Every request must complete in the end (§3.4). Some seeds run a guest that computes throughout a ' +
+      'copy instead. It must not get too far ahead of its new backup (§2.2).',
     points: 1,
-    plan: (draw) => drawRedundancyPlan(draw, 'disk', false),
+    plan: (draw) => (draw.chance(0.4) ? drawBusyPlan(draw) : drawRedundancyPlan(draw, 'disk', false)),
   }),
 ];
 
