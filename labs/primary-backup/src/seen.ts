@@ -114,8 +114,7 @@ export interface EpochWon extends OfServer {
 }
 
 /**
- * The script declares that the live server has one of these as its backup, since all have been healthy for long
- * enough.
+ * The script declares that one of these servers is the backup, because they have all been healthy for long enough.
  */
 export interface HasBackup extends OfServer {
   readonly kind: 'has-backup';

@@ -18,7 +18,7 @@ interface Pending {
   readonly answer: DeferredAnswer;
 }
 
-/** What a cut loses: a server's calls, or only the answers. */
+/** What a disconnected server loses: its calls, or only the answers. */
 export type Cut = 'calls' | 'answers';
 
 /** The range from which a disk request's duration is drawn, in ms. */
@@ -198,7 +198,7 @@ export class Storage implements Device {
     return undefined;
   }
 
-  /** Handles a call, unless a cut loses it or its answer. */
+  /** Handles a call. If the caller is disconnected, the call or its answer is lost. */
   #unlessCut(context: DeviceContext, act: () => unknown): unknown {
     const lost = this.#cut.get(context.from);
     const result = lost === 'calls' ? undefined : act();

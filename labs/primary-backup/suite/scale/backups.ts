@@ -7,13 +7,13 @@ import type { Service } from './service.ts';
 /** A backup must catch up with an idle primary within this time, in ms. */
 const CATCH_UP_MS = 500;
 
-/** The search for a spare may take this much longer for each further server, in ms. */
+/** Each additional server adds this many ms to the time limit for finding a spare. */
 const PER_SERVER_MS = 1_000;
 
 /** Thrown when a crash has hit the only server with the machine. The run ends without a failure. */
 export class ServiceLost extends Error {}
 
-/** Returns the time in which the live server must notice that it has no backup, and make a new one. In ms. */
+/** Returns how many ms the live server has to notice that it has no backup and make a new one. */
 export function repairMs({ cluster, slackMs }: Service): number {
   return REPAIR_MS + PER_SERVER_MS * (cluster.world.servers.length - 2) + slackMs;
 }

@@ -52,7 +52,7 @@ const SLOW_COPY_MS = 2_000;
 /** The clients send their requests in batches, this many ms apart. */
 const BATCH_MS = 10;
 
-/** Runs a join. Neither the load nor the useless servers may keep the spare from becoming the backup. */
+/** Runs a join. The spare must become the backup despite the load and the unusable servers. */
 export async function runJoin(service: Service, join: Join): Promise<void> {
   const { cluster } = service;
   const { world } = cluster;
@@ -149,7 +149,7 @@ const CHURNS = {
   losses: { least: 1, usual: 3, most: 36 },
 } as const;
 
-/** Draws a churn of failovers, and one in which the live server stays the same. */
+/** Draws two series of lost backups: one with failovers, and one in which the live server stays the same. */
 export function drawChurns(draw: Draw): Churn[] {
   const { swaps, losses } = drawScales(draw, CHURNS, 2);
   const claimMs = draw.pick([0, 0, 100]);
@@ -162,11 +162,11 @@ export function drawChurns(draw: Draw): Churn[] {
 /** The round trip during a churn, in ms. It lets the script see a copy before the primary does. */
 const CHURN_TRIP_MS = 10;
 
-/** Most designs have made a copy their backup after this long, or have given up on a silent one. In ms. */
+/** After this many ms, most designs have made a copy their backup or given up on a silent copy. */
 const PROMOTED_MS = 80;
 const ABANDONED_MS = 700;
 
-/** Runs a churn. It takes the numbers of copies and boots past 9, and the epoch past 99. */
+/** Runs a series of lost backups. The numbers of copies and boots exceed 9, and the epoch exceeds 99. */
 export async function runChurn(service: Service, { copies, fault, claimMs }: Churn): Promise<void> {
   const { cluster } = service;
   const { world, storage } = cluster;

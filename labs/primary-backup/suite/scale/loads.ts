@@ -33,7 +33,9 @@ const LOAD = {
   /** The slowdown of the backup's machine. */
   slowness: { least: 1, usual: 1, most: 1_000 },
   confirmMs: CONFIRM_MS,
-  /** The gauge's instructions for one request. For the disk guest, 20 of these units make a disk request take 1 ms. */
+  /**
+   * How many instructions the gauge runs for one request. For the disk guest, a disk request takes 1 ms per 20 units.
+   */
   effort: { least: 0, usual: 40, most: 1_600_000 },
 } as const;
 
@@ -50,7 +52,7 @@ const LOAD_FAULTS = {
   crashes: [false, false, false, true],
 } as const;
 
-/** Many requests or large ones, on hardware that is slow with all of them. */
+/** Many requests or large ones, on hardware that handles all of them slowly. */
 export interface Load extends Scaled<typeof LOAD>, Drawn<typeof LOAD_FAULTS> {
   readonly requests: number;
 }
@@ -66,7 +68,7 @@ export function drawLoads(draw: Draw, guest: Guest): Load[] {
   }));
 }
 
-/** The latency changes by this much at a time, so that a rise never looks like silence. In ms. */
+/** The latency changes in steps of this many ms, so that an increase never looks like a failure. */
 const RAMP = { roundTripMs: 20, everyMs: 60 } as const;
 
 /** A slow machine gets its speed back after this long, in ms. */

@@ -14,7 +14,7 @@ import type { Service } from './service.ts';
 /** The length of an outage, in ms. Half of the extreme draws are longer than five minutes. */
 const OUTAGE_MS = { least: 0, usual: 300, most: 400_000 } as const;
 
-/** When a device is reachable again, a server may take this much longer than a failover to notice. In ms. */
+/** Once a device is reachable again, a server may take this many ms longer than a failover to notice. */
 const BACK_OFF_MS = 3_000;
 
 /** A server that retries at once gets about this many attempts during a long outage. */
@@ -54,10 +54,10 @@ const TAKEOVER_FAULTS = {
   afterMs: [0, 0.3, 1, 30],
 } as const;
 
-/** One of the pair fails, and the other has slow devices or none for a long time. */
+/** One of the two servers fails, and the other's devices are slow or unreachable for a long time. */
 export type Takeover = Scaled<typeof TAKEOVER> & Scaled<typeof DEVICES> & Drawn<typeof TAKEOVER_FAULTS>;
 
-/** Draws a takeover. The time alone costs more to simulate, so it's extreme only if `isLongAlone` is set. */
+/** Draws a takeover. Time without a spare is expensive to simulate, so it's extreme only if `isLongAlone` is set. */
 export function drawTakeover(draw: Draw, isLongAlone: boolean): Takeover {
   const scales = drawScales(draw, TAKEOVER, 2);
   const aloneMs = isLongAlone ? scales.aloneMs : OUTAGE_MS.usual;

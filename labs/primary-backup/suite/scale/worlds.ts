@@ -119,7 +119,7 @@ function drawRedundancyPlan(draw: Draw, guest: Guest, isShort: boolean): Plan {
     all.push({ is: 'wait', ...drawWait(draw) });
   }
   if (guest === 'gauge') all.push({ is: 'busy join', ...drawBusyJoin(draw) });
-  // The judges copy a machine's history with each snapshot, so churns are cheapest at the start.
+  // The judges copy a machine's history with each snapshot, so repeated copies are cheapest at the start of a run.
   const episodes = isShort ? [draw.pick([...churns, ...all])] : [...churns, ...draw.sample(all, all.length)];
   return drawPlan(draw, guest, SERVERS, episodes);
 }
@@ -235,7 +235,7 @@ async function playHalt(service: Service): Promise<void> {
   await greet();
 }
 
-/** What distinguishes one of these tests. */
+/** The settings that differ between these tests. */
 interface Variety extends Pick<Test<Cluster>, 'id' | 'title' | 'about' | 'points' | 'servers'> {
   plan(draw: Draw): Plan;
   play(service: Service, plan: Plan): Promise<void>;
@@ -269,14 +269,15 @@ function scaleTest({ play, ...test }: Variety): Test<Cluster> {
   });
 }
 
-/** The test of part C that draws its scale. */
+/** The test in part C that draws sizes, counts and durations. */
 export const failoverAtScale = scaleTest({
   id: 'primary-backup/C/scale-worlds',
   title: 'A failover at any scale',
   about:
     'The seed picks the guest, the options and the number of servers. Clients send many requests or ' +
-    'large ones, while the channel, the machines or the switch are slow. Then one server fails, and the' +
-    ' other may be without its devices for minutes. Every packet of the guest must go out (§2.2, §2.3).',
+    'large ones, while the channel, the machines or the switch are slow. Then one server fails, and the ' +
+    'other may be cut off from its devices for minutes. Every packet that the guest produces must be ' +
+    'sent (§2.2, §2.3).',
   points: 3,
   servers: 4,
   plan: drawFailoverPlan,
@@ -285,16 +286,16 @@ export const failoverAtScale = scaleTest({
 
 const withSpares = { servers: MAX_SERVERS, play: playWithSpares } as const;
 
-/** The tests of part D that draw their scale. */
+/** The tests in part D that draw sizes, counts and durations. */
 export const redundancyAtScale = [
   scaleTest({
     ...withSpares,
     id: 'primary-backup/D/scale-worlds',
     title: 'Redundancy at any scale',
     about:
-      'The seed picks the options and up to twelve servers. The key/value guest goes through heavy loads,' +
-      ' slow hardware and outages of several minutes. After each of these, it must serve its clients and ' +
-      'get a new backup (§3.1). The costs must stay within the limits of the handout.',
+      'The seed picks the options and up to twelve servers. The key/value guest faces heavy loads, slow ' +
+      'hardware and outages of several minutes. After each of these, the service must answer its clients ' +
+      'and get a new backup (§3.1). Costs must stay within the limits in the handout.',
     points: 3,
     plan: (draw) => drawRedundancyPlan(draw, 'kv', false),
   }),
@@ -318,8 +319,8 @@ export const searchAtScale = scaleTest({
   id: 'primary-backup/search/scale-worlds',
   title: 'One stage at any scale',
   about:
-    'The seed picks the guest, the options, and one heavy load, long outage or series of copies. ' +
-    'Afterwards the guest must serve its clients and get a new backup (§3.1).',
+    'The seed picks the guest, the options and one challenge: a heavy load, a long outage or a series of ' +
+    'copies. Afterward, the service must answer its clients and get a new backup (§3.1).',
   points: 0,
   plan: (draw) => drawRedundancyPlan(draw, draw.pick(['kv', 'kv', 'disk', 'echo', 'gauge'] as const), true),
 });
