@@ -23,12 +23,13 @@ export function integerSize(n: number): number {
 
 /** A long value is measured again for every message, log entry and snapshot, so we remember the last one. */
 const REMEMBERED_LENGTH = 4096;
+const NOT_ASCII = /[\u0080-\uffff]/;
 let lastLong = { text: '', size: 0 };
 
 /** Returns the length of a string in UTF-8 bytes. */
 export function utf8Size(text: string): number {
   if (text.length < REMEMBERED_LENGTH) return countUtf8(text);
-  if (text !== lastLong.text) lastLong = { text, size: countUtf8(text) };
+  if (text !== lastLong.text) lastLong = { text, size: NOT_ASCII.test(text) ? countUtf8(text) : text.length };
   return lastLong.size;
 }
 

@@ -146,8 +146,35 @@ function addLength(n: number): void {
  */
 const { charCodeAt } = String.prototype;
 
+/** From this length on, it's faster to hash a string's encoding than its characters. */
+const LONG_TEXT = 1024;
+const encoder = new TextEncoder();
+const chunk = new Uint8Array(16_384);
+
+/** Adds an ASCII string just as {@link addText} would. For any other string, it does nothing and returns false. */
+function addAscii(text: string): boolean {
+  let h = hash;
+  for (let from = 0; from < text.length; from += chunk.length) {
+    const part = text.slice(from, from + chunk.length);
+    const { read, written } = encoder.encodeInto(part, chunk);
+    if (read !== part.length || written !== read) return false;
+    h = hashBytes(h, chunk, written);
+  }
+  hash = h;
+  addLength(text.length);
+  bytes += text.length;
+  return true;
+}
+
+function hashBytes(start: number, data: Uint8Array, length: number): number {
+  let h = start;
+  for (let i = 0; i < length; i++) h = Math.imul(h ^ (data[i] as number), 0x01000193);
+  return h;
+}
+
 function addText(text: string): void {
   const length = text.length;
+  if (length >= LONG_TEXT && addAscii(text)) return;
   let size = length;
   let h = hash;
   for (let i = 0; i < length; i++) {
@@ -223,8 +250,6 @@ function walkBytes(value: Uint8Array): Uint8Array {
   bytes += 1 + copy.length;
   mixIn(10);
   addLength(copy.length);
-  let h = hash;
-  for (let i = 0; i < copy.length; i++) h = Math.imul(h ^ (copy[i] as number), 0x01000193);
-  hash = h;
+  hash = hashBytes(hash, copy, copy.length);
   return copy;
 }

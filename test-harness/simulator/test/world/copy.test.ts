@@ -86,6 +86,16 @@ describe('a copied value', () => {
     expect(hashes.size).toBe(values.length);
   });
 
+  it('has the released size and hash for a long string, whether or not it is ASCII', () => {
+    const long = 'abc'.repeat(20_000);
+    const copies = [long, `${long}é`, `é${long}`].map((text) => copyValue(text, 'value'));
+    expect(copies.map(({ bytes, hash }) => [bytes, hash])).toEqual([
+      [60004, 2094974815],
+      [60006, -1466844883],
+      [60006, -2066042949],
+    ]);
+  });
+
   it('is rejected with the path of the invalid part', () => {
     expect(() => copyValue({ a: [0, () => 1] }, 'the arguments of vote')).toThrow(
       'the arguments of vote.a[1] is a function',
