@@ -28,17 +28,19 @@ export function validity(world: Pick<WorldView, 'servers'>): Judge<RaftSeen> {
     const { command, index, term } = seen;
     const proposal = proposals.get(command);
     if (proposal === undefined) return broken('validity/invented', { node, command: show(command), index });
+    const { answer } = proposal;
+    const isInPlace =
+      answer === undefined || (answer !== 'not the leader' && answer.index === index && answer.term === term);
+    const hops = !needsAnswer ? 0 : proposal.node === node ? 2 : 1;
+    // Times are whole microseconds, so half a microsecond covers the rounding error.
+    if (isInPlace && atMs - proposal.atMs > hops * HOP_MS - 0.0005) return undefined;
     const values = { node, command: show(command), index, other: proposal.node };
     const events = { events: [proposal] };
-    const { answer } = proposal;
     if (answer === 'not the leader') return broken('validity/refused', values, events);
-    if (answer !== undefined && (answer.index !== index || answer.term !== term)) {
+    if (!isInPlace) {
       const place = { term, answered: answer.index, before: answer.term };
       return broken('validity/elsewhere', { ...values, ...place }, events);
     }
-    const hops = !needsAnswer ? 0 : proposal.node === node ? 2 : 1;
-    // Times are whole microseconds, so half a microsecond covers the rounding error.
-    if (atMs - proposal.atMs > hops * HOP_MS - 0.0005) return undefined;
     return broken(hops === 2 ? 'validity/before others' : 'validity/before it heard', values, events);
   }
 
