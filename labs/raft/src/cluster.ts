@@ -24,6 +24,8 @@ export interface Start extends StartResult {
  */
 export class Cluster {
   readonly servers: readonly NodeId[];
+  /** How often the script has called `readIndex` on a leader. The cost limits allow for these calls. */
+  leaderReads = 0;
   readonly #world: ScriptWorld<Driver>;
   /** The size of the latest snapshot on each server that has crashed. */
   readonly #snapshotBytes = new Map<NodeId, number>();

@@ -48,6 +48,8 @@ export interface ServiceSettings {
   readonly omitsOnLeader?: boolean;
   /** See `RaftOptions.clockDriftBound`. */
   readonly clockDriftBound?: number;
+  /** Keep sending reads, and commands for followers to reject, while the script waits. */
+  readonly hasTraffic?: boolean;
 }
 
 /**
@@ -76,6 +78,8 @@ export class Service {
   #busyWith = 0;
   /** See {@link slowDown}. */
   #slowness = { ms: 0, messages: 0 };
+  /** See {@link stall}. */
+  #stall: { end?: () => void } | undefined;
 
   constructor(context: BootContext<RaftSeen>) {
     this.#context = context;
@@ -105,6 +109,18 @@ export class Service {
     this.#slowness = { ms, messages };
   }
 
+  /** Makes the next call of `apply` take until {@link hurry} is called. */
+  stall(): void {
+    this.#stall ??= {};
+  }
+
+  /** Ends a stall, and cancels {@link slowDown} for later messages. Must run inside an event of the node. */
+  hurry(): void {
+    this.#stall?.end?.();
+    this.#stall = undefined;
+    this.slowDown(0, 0);
+  }
+
   /** Raft's `apply`. It never throws; the judges report a bad message. */
   apply(message: ApplyMessage): void | Promise<void> {
     const copy = this.#copyOf(message);
@@ -117,9 +133,14 @@ export class Service {
     else this.#applyCommand(copy);
     if (this.#settings.isStrict === true && this.#settings.changesData === true) change(message);
     const applyMs = this.#slowness.messages-- > 0 ? this.#slowness.ms : (this.#settings.applyMs ?? 0);
-    if (applyMs === 0) return;
+    const stall = this.#stall;
+    if (applyMs === 0 && stall === undefined) return;
     this.#busyWith = copy.index;
-    return this.#context.host.clock.sleep(applyMs).then(() => {
+    const done =
+      stall === undefined
+        ? this.#context.host.clock.sleep(applyMs)
+        : new Promise<void>((resolve) => (stall.end = resolve));
+    return done.then(() => {
       this.#busyWith = 0;
     });
   }

@@ -193,6 +193,7 @@ const ENGLISH = {
   'a leader to accept': 'a leader to accept {command}',
   'to apply': '{node} to apply index {index}',
   'to commit': '{count} of the servers {nodes, } to apply {command}',
+  'a leader despite slow services': 'a new leader while the services were still busy with earlier commands',
   'to catch up': '{nodes, } to catch up to index {index}',
   'to restore': '{node} to deliver its stored snapshot for index {index} after a restart',
   'reads to settle': 'every readIndex() call on {node} to resolve or reject',

@@ -12,22 +12,22 @@ import type { Drawn, MajorityRound, Scaled } from '@lockstep/test-harness/servic
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { AGREE_MS, ELECTION_MS } from '../../src/numbers.ts';
-import { snapshotting } from '../../src/payloads.ts';
+import { ONE_OF_MANY, snapshotting } from '../../src/payloads.ts';
 import { recover } from '../faults.ts';
 import { lateReplies, reliable } from '../networks.ts';
-import { checkCompacted, checkIdle } from './costs.ts';
-import { readCheaply, readWhileDeposed, refuseCheaply } from './requests.ts';
+import { boundDiskUse, boundQuietSecond, checkCompacted, checkIdle } from './costs.ts';
+import { readCheaply, readSlowly, readWhileDeposed, refuseCheaply } from './requests.ts';
 import {
-  begin,
   commit,
+  electWhileBehind,
   leads,
   majorityOf,
-  onServer,
   othersThan,
   PATIENCE_MS,
   powerCycle,
   split,
 } from './steps.ts';
+import { onServer, pass } from './traffic.ts';
 
 /* Clusters of any size, on links, disks and services that stay slow, and on networks that stay half broken. */
 
@@ -108,7 +108,6 @@ export function drawConditions(draw: Draw, isSearched: boolean): Conditions {
 /** Plays the episodes, and then checks the costs of the healthy cluster. */
 export async function playConditions(cluster: Cluster, plan: Conditions): Promise<void> {
   noteScales(cluster.world, { ...plan }, SCALES);
-  await begin(cluster);
   for (const position of plan.order) {
     await EPISODES[position]?.(cluster, plan);
     recover(cluster);
@@ -123,7 +122,7 @@ function fitted({ size }: Cluster, ms: number): number {
   return Math.min(ms, Math.floor(600 / (size + 1)));
 }
 
-/** Commits with a bare majority, replaces the leader, and lets the other servers catch up. */
+/** Commits with a bare majority, replaces the leader, and lets the other servers catch up. Then checks the costs. */
 async function workSlowly(cluster: Cluster, leader: NodeId, { place, snapshots }: Conditions): Promise<void> {
   const { majority, minority } = split(cluster, leader, place);
   const slowly = { among: majority, withinMs: PATIENCE_MS };
@@ -132,7 +131,10 @@ async function workSlowly(cluster: Cluster, leader: NodeId, { place, snapshots }
   powerCycle(cluster, [node]);
   await commit(cluster, 'elected slowly', slowly);
   cluster.restart(...minority);
-  await commit(cluster, 'caught up slowly', { withinMs: PATIENCE_MS });
+  const last = await commit(cluster, 'caught up slowly', { withinMs: PATIENCE_MS });
+  await readSlowly(cluster, last);
+  if (snapshots) await boundDiskUse(cluster, PATIENCE_MS);
+  else await boundQuietSecond(cluster, last);
 }
 
 async function slowLinks(cluster: Cluster, plan: Conditions): Promise<void> {
@@ -153,7 +155,7 @@ async function slowDisks(cluster: Cluster, plan: Conditions): Promise<void> {
 const PROMPT_MS = 33;
 const IN_A_ROW = 5;
 
-/** A slow follower must catch up, and must not delay the others. */
+/** A slow follower must catch up, and must not delay the others' commands, reads or elections. */
 async function slowFollower(cluster: Cluster, plan: Conditions): Promise<void> {
   if (cluster.size < 3) return;
   const { world } = cluster;
@@ -168,9 +170,18 @@ async function slowFollower(cluster: Cluster, plan: Conditions): Promise<void> {
     world.useDisk(slow, disk({ writeMs: [plan.followerDiskMs, plan.followerDiskMs] }));
   else cluster.network.use(lateReplies(plan.replyMs, { by: slow }));
   cluster.restart(slow);
-  await commit(cluster, 'caught up slowly', { withinMs: PATIENCE_MS });
+  const last = await commit(cluster, 'caught up slowly', { withinMs: PATIENCE_MS });
   const each = await timeCommands(cluster, among);
   if (wasPrompt && leads(cluster, first)) world.bound('ms for each command', each, { atMost: PROMPT_MS });
+  await readSlowly(cluster, last);
+  if (plan.snapshots) await boundDiskUse(cluster, PATIENCE_MS);
+  if (fast.length < majorityOf(cluster)) return;
+  cluster.crash(leader);
+  await commit(cluster, 'elected without the slow one', {
+    among: [slow, ...fast],
+    by: fast.length,
+    withinMs: PATIENCE_MS,
+  });
 }
 
 /** Returns the average time until one of these servers has applied a command. */
@@ -180,13 +191,20 @@ async function timeCommands(cluster: Cluster, among: readonly NodeId[]): Promise
   return Math.floor((cluster.world.now - from) / IN_A_ROW);
 }
 
-async function slowServices(cluster: Cluster, { applyMs }: Conditions): Promise<void> {
+/** With the slowest services, this many commands take longer than an election may. */
+const QUEUED = 20;
+
+/** Every service falls behind, and then the leader fails. */
+async function slowServices(cluster: Cluster, { applyMs, snapshots }: Conditions): Promise<void> {
   const { node: leader } = await commit(cluster, 'together');
-  const count = 3;
   for (const node of cluster.servers)
-    await onServer(cluster, node, 'slow down', ({ service }) => service.slowDown(applyMs, count));
-  for (let i = 1; i < count; i++) await cluster.start(leader, `queued ${i}`);
-  await commit(cluster, 'applied slowly', { withinMs: AGREE_MS + count * applyMs });
+    await onServer(cluster, node, 'slow down', ({ service }) => service.slowDown(applyMs, Infinity));
+  await cluster.start(leader, snapshots ? snapshotting(0) : 'queued');
+  const nonce = cluster.world.nonce();
+  await onServer(cluster, leader, 'start()', (driver) => driver.proposeMany(ONE_OF_MANY, QUEUED, nonce));
+  await pass(cluster, applyMs + ELECTION_MS / 5);
+  await electWhileBehind(cluster, leader);
+  await commit(cluster, 'applied slowly', { among: cluster.connected, withinMs: AGREE_MS + applyMs });
 }
 
 /**
@@ -221,8 +239,8 @@ async function partialConnectivity(cluster: Cluster, { topologies }: Conditions)
     }
     const partly = { by: majorityOf(cluster), withinMs: PATIENCE_MS };
     await commit(cluster, 'partly connected', partly);
-    await cluster.sleep(ELECTION_MS);
-    await commit(cluster, 'still partly connected', partly);
+    await pass(cluster, ELECTION_MS);
+    await readSlowly(cluster, await commit(cluster, 'still partly connected', partly));
     recover(cluster);
   }
 }

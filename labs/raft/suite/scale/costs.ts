@@ -1,26 +1,31 @@
 import type { NodeId } from '@lockstep/api';
 import type { Counters } from '@lockstep/test-harness/suite';
-import type { Cluster } from '../../src/cluster.ts';
-import { ELECTION_MS, STATE_BYTES } from '../../src/numbers.ts';
+import type { Cluster, Start } from '../../src/cluster.ts';
+import { AGREE_MS, ELECTION_MS, STATE_BYTES } from '../../src/numbers.ts';
 import { snapshotting } from '../../src/payloads.ts';
 import { say } from '../../src/words.ts';
 import { IDLE } from '../bursts.ts';
 import { commit, expectWithin, leads, poll, powerCycle } from './steps.ts';
+import { pass } from './traffic.ts';
 
 /* The handout's cost limits, scaled to the size of the cluster and to the work that a test asks for. */
 
 /** What all servers have spent in an interval. */
 export interface Spent extends Pick<Counters, 'calls' | 'bytes' | 'diskWrites' | 'diskBytes'> {
   readonly seconds: number;
+  /** The calls of `readIndex` on a leader. */
+  readonly reads: number;
 }
 
 /** Returns a function that reports what has been spent since this call. */
-export function meter({ world }: Cluster): () => Spent {
-  const [from, before] = [world.now, world.counters()];
+export function meter(cluster: Cluster): () => Spent {
+  const { world } = cluster;
+  const [from, before, readsBefore] = [world.now, world.counters(), cluster.leaderReads];
   return () => {
     const now = world.counters();
     return {
       seconds: (world.now - from) / 1000,
+      reads: cluster.leaderReads - readsBefore,
       calls: now.calls - before.calls,
       bytes: now.bytes - before.bytes,
       diskWrites: now.diskWrites - before.diskWrites,
@@ -35,16 +40,29 @@ export function heartbeats({ size }: Cluster, seconds: number): typeof IDLE {
   return { calls: Math.ceil(IDLE.calls * links), bytes: Math.ceil(IDLE.bytes * links) };
 }
 
+/** Each read may cost this many calls to each follower. */
+const READ_CALLS = 2;
+
+/** Returns what this many reads may cost. Their messages are no larger than heartbeats. */
+export function readCosts({ size }: Cluster, reads: number): typeof IDLE {
+  const calls = READ_CALLS * (size - 1) * reads;
+  return { calls, bytes: Math.ceil((calls * IDLE.bytes) / IDLE.calls) };
+}
+
 /** Returns the disk writes that are allowed in an idle second. */
 export function idleWrites({ size }: Cluster): number {
   return Math.max(5, size);
 }
 
 /** Checks the calls and disk writes of an interval in which no command was accepted. */
-export function boundIdle(cluster: Cluster, { seconds, calls, diskWrites }: Spent): void {
+export function boundIdle(cluster: Cluster, { seconds, reads, calls, diskWrites }: Spent): void {
   const { world } = cluster;
+  const idleCalls = Math.max(0, calls - readCosts(cluster, reads).calls);
   const each = (amount: number): number => Math.floor(amount / Math.max(1, seconds));
-  world.bound('calls in an idle second', each(calls), { atMost: heartbeats(cluster, 1).calls, of: 'calls' });
+  world.bound('calls in an idle second', each(idleCalls), {
+    atMost: heartbeats(cluster, 1).calls,
+    of: 'calls',
+  });
   world.bound('disk writes in an idle second', each(diskWrites), {
     atMost: idleWrites(cluster),
     of: 'writes',
@@ -57,14 +75,19 @@ const SETTLE_MS = ELECTION_MS;
 /**
  * Leaves a healthy cluster alone for at least a second, and returns its calls per second. It must keep its leader, stay
  * within the idle limits, and settle all reads.
+ *
+ * @param by how many services must apply the commands. The others may be stalled.
  */
-export async function checkIdle(cluster: Cluster, ms = ELECTION_MS): Promise<number> {
+export async function checkIdle(cluster: Cluster, ms = ELECTION_MS, by = cluster.size): Promise<number> {
   const { world } = cluster;
-  await commit(cluster, 'before idling');
+  await commit(cluster, 'before idling', { by });
   await cluster.sleep(SETTLE_MS);
-  const last = await commit(cluster, 'idle');
-  await cluster.sleep(ELECTION_MS / 5);
-  const [from, spent] = [world.now, meter(cluster)];
+  const last = await commit(cluster, 'idle', { by });
+  const from = world.now;
+  await pass(cluster, ELECTION_MS / 5);
+  // There is no traffic while the calls are counted, because its allowance would hide a leak.
+  await awaitReads(cluster, last.node, ms + READS_MS);
+  const spent = meter(cluster);
   await cluster.sleep(Math.max(ms, ELECTION_MS));
   if (!leads(cluster, last))
     cluster.notLive('leader stability', say('a quiet term', { term: last.term }), from);
@@ -78,10 +101,25 @@ export async function checkIdle(cluster: Cluster, ms = ELECTION_MS): Promise<num
   return Math.round(idle.calls / idle.seconds);
 }
 
-/** Waits until all calls of `readIndex` on a server have settled. */
-export function awaitReads(cluster: Cluster, node: NodeId): Promise<void> {
-  const isSettled = (): boolean => (cluster.world.driver(node)?.reader.pending ?? 0) === 0;
-  return expectWithin(cluster, 5 * ELECTION_MS, say('reads to settle', { node }), isSettled);
+/** Checks the costs of a second without commands, unless the leader that accepted `last` loses its place. */
+export async function boundQuietSecond(cluster: Cluster, last: Start): Promise<void> {
+  await cluster.sleep(SETTLE_MS);
+  const spent = meter(cluster);
+  await cluster.sleep(ELECTION_MS);
+  if (leads(cluster, last)) boundIdle(cluster, spent());
+}
+
+const READS_MS = 5 * ELECTION_MS;
+
+/** Waits until all calls of `readIndex` on a server have settled. It sends no traffic, which would add new ones. */
+export async function awaitReads(cluster: Cluster, node: NodeId, withinMs = READS_MS): Promise<void> {
+  const { world } = cluster;
+  const from = world.now;
+  await world.until(() => (world.driver(node)?.reader.pending ?? 0) === 0, {
+    withinMs,
+    everyMs: 10,
+    violation: () => cluster.liveness('agreement', say('reads to settle', { node }), from),
+  });
 }
 
 /** The limits of `raft/E/catching-up`, which apply to each `commands` that a follower has missed. */
@@ -106,8 +144,11 @@ export function boundCatchingUp(
   const shares = 1 + Math.floor(commands / CATCHING_UP.commands);
   const pieces = Math.ceil(bytes / PIECE_BYTES);
   const idle = heartbeats(cluster, spent.seconds);
+  const reads = readCosts(cluster, spent.reads);
+  // A simple design sends the missing entries with every message, including those for a read.
+  const copies = 3 + READ_CALLS * spent.reads;
   world.bound('calls to catch up', spent.calls, {
-    atMost: followers * (shares * CATCHING_UP.calls + pieces) + idle.calls,
+    atMost: followers * (shares * CATCHING_UP.calls + pieces) + idle.calls + reads.calls,
     of: 'calls',
   });
   world.bound('disk writes to catch up', spent.diskWrites, {
@@ -115,7 +156,7 @@ export function boundCatchingUp(
     of: 'writes',
   });
   world.bound('bytes to catch up', spent.bytes, {
-    atMost: followers * (3 * bytes + shares * CATCHING_UP.bytes) + idle.bytes,
+    atMost: followers * (copies * bytes + shares * CATCHING_UP.bytes) + idle.bytes + reads.bytes,
     of: 'bytes',
   });
 }
@@ -125,28 +166,45 @@ const STORED_MS = ELECTION_MS;
 /** The allowance for each command after the snapshot. */
 const ENTRY_BYTES = 200;
 
+function hasSnapshot({ world }: Cluster, node: NodeId, index: number): boolean {
+  return (world.driver(node)?.service.snapshotIndex ?? 0) >= index;
+}
+
 /**
- * Has every server take a small snapshot. Nothing else may be left on its disk, whatever happened before. After a
- * restart, each server must deliver that snapshot without any help from the others.
+ * Has every server take a small snapshot, and returns its index. Nothing else may be left on a server's disk, whatever
+ * happened before.
+ *
+ * @param extraMs is added to each time limit, for a slow cluster.
  */
-export async function checkCompacted(cluster: Cluster): Promise<void> {
+export async function boundDiskUse(cluster: Cluster, extraMs = 0): Promise<number> {
   const { world, servers } = cluster;
-  const { index } = await commit(cluster, snapshotting(0));
+  const inTime = { withinMs: AGREE_MS + extraMs };
+  const { index } = await commit(cluster, snapshotting(0), inTime);
   const limit = (node: NodeId): number =>
     STATE_BYTES + ENTRY_BYTES * ((world.driver(node)?.service.lastApplied ?? index) - index);
-  const isTaken = (node: NodeId): boolean => (world.driver(node)?.service.snapshotIndex ?? 0) >= index;
-  await poll(cluster, STORED_MS, () => servers.every(isTaken));
+  await poll(cluster, STORED_MS + extraMs, () => servers.every((node) => hasSnapshot(cluster, node, index)));
   // A design may put off the write until its next one.
-  await commit(cluster, 'after the snapshot');
-  await cluster.sleep(STORED_MS / 5);
-  await poll(cluster, STORED_MS, () => servers.every((node) => cluster.stateBytes(node) <= limit(node)));
+  await commit(cluster, 'after the snapshot', inTime);
+  await pass(cluster, STORED_MS / 5);
+  await poll(cluster, STORED_MS + extraMs, () =>
+    servers.every((node) => cluster.stateBytes(node) <= limit(node)),
+  );
   for (const node of servers) {
     world.bound('bytes of Raft state on disk', cluster.stateBytes(node), { atMost: limit(node), of: 'disk' });
   }
+  return index;
+}
+
+/** Like {@link boundDiskUse}. After a restart, each server must then deliver the snapshot without any help. */
+export async function checkCompacted(cluster: Cluster): Promise<void> {
+  const { servers } = cluster;
+  const index = await boundDiskUse(cluster);
   powerCycle(cluster);
   cluster.disconnect(...servers);
   for (const node of servers)
-    await expectWithin(cluster, 2 * ELECTION_MS, say('to restore', { node, index }), () => isTaken(node));
+    await expectWithin(cluster, 2 * ELECTION_MS, say('to restore', { node, index }), () =>
+      hasSnapshot(cluster, node, index),
+    );
   cluster.connect(...servers);
   await commit(cluster, 'restored');
 }

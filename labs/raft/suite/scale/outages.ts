@@ -9,20 +9,10 @@ import { carrying, snapshotting } from '../../src/payloads.ts';
 import { say } from '../../src/words.ts';
 import { recover } from '../faults.ts';
 import { losingLarge, reliable } from '../networks.ts';
-import { boundCatchingUp, boundIdle, checkCompacted, checkIdle, meter } from './costs.ts';
+import { boundCatchingUp, boundIdle, checkCompacted, checkIdle, meter, readCosts } from './costs.ts';
 import type { Spent } from './costs.ts';
-import {
-  begin,
-  commit,
-  expectWithin,
-  leads,
-  onServer,
-  othersThan,
-  poll,
-  powerCycle,
-  read,
-  split,
-} from './steps.ts';
+import { commit, expectWithin, leads, othersThan, poll, powerCycle, split } from './steps.ts';
+import { onServer, pass, read } from './traffic.ts';
 
 /* Faults that last for minutes, and faults that happen over and over. */
 
@@ -78,6 +68,9 @@ const EPISODES: Readonly<Record<Length, (cluster: Cluster, plan: Outages) => Pro
   restarts,
 };
 
+/** These episodes need a server that the majority can do without. */
+const WITH_A_MINORITY: ReadonlySet<Length> = new Set(['absenceMs', 'lostTerms', 'restarts']);
+
 /** Draws the episodes of a run. */
 export function drawOutages(draw: Draw, isSearched: boolean): Outages {
   const names = Object.keys(EPISODES) as Length[];
@@ -93,7 +86,6 @@ const MORE_IDLE_CALLS = 10;
 
 /** Plays the episodes. Afterward, the cluster must be as quiet as it was at first. */
 export async function playOutages(cluster: Cluster, plan: Outages): Promise<void> {
-  await begin(cluster);
   const atFirst = await checkIdle(cluster);
   // Episodes that restart every server would hide a leak, so the costs are checked after the elections too.
   const checkLeaks = async (): Promise<void> =>
@@ -102,6 +94,7 @@ export async function playOutages(cluster: Cluster, plan: Outages): Promise<void
       of: 'calls',
     });
   for (const name of plan.order) {
+    if (cluster.size < 3 && WITH_A_MINORITY.has(name)) continue;
     noteScales(cluster.world, { [name]: plan[name] });
     await EPISODES[name](cluster, plan);
     recover(cluster);
@@ -127,7 +120,7 @@ async function absence(cluster: Cluster, { absenceMs, absence: how, place }: Out
   else for (const node of minority) world.pause(node);
   const first = await commit(cluster, 'missed', { among: majority });
   const spent = meter(cluster);
-  await cluster.sleep(absenceMs);
+  await pass(cluster, absenceMs);
   if (how === 'disconnected') boundElections(cluster, spent());
   else if (absenceMs >= SECOND && leads(cluster, first)) boundIdle(cluster, spent());
   await commit(cluster, 'also missed', { among: majority });
@@ -139,12 +132,17 @@ async function absence(cluster: Cluster, { absenceMs, absence: how, place }: Out
 /** Limits per second: for the calls from each server to each other one, and for each server's disk writes. */
 const WITHOUT_A_MAJORITY = { calls: 60, diskWrites: 30 };
 
-function boundElections({ world, size }: Cluster, spent: Spent): void {
-  const each = (amount: number): number => Math.floor(amount / Math.max(1, spent.seconds));
-  world.bound('calls in a second without a majority', each(spent.calls), {
-    atMost: WITHOUT_A_MAJORITY.calls * size * (size - 1),
-    of: 'calls',
-  });
+function boundElections(cluster: Cluster, spent: Spent): void {
+  const { world, size } = cluster;
+  const each = (amount: number): number => Math.floor(Math.max(0, amount) / Math.max(1, spent.seconds));
+  world.bound(
+    'calls in a second without a majority',
+    each(spent.calls - readCosts(cluster, spent.reads).calls),
+    {
+      atMost: WITHOUT_A_MAJORITY.calls * size * (size - 1),
+      of: 'calls',
+    },
+  );
   world.bound('disk writes in a second without a majority', each(spent.diskWrites), {
     atMost: WITHOUT_A_MAJORITY.diskWrites * size,
     of: 'writes',
@@ -166,7 +164,7 @@ async function noMajority(cluster: Cluster, { noMajorityMs, place }: Outages): P
   // The first attempts aren't counted, only the retries.
   await cluster.sleep(20);
   const spent = meter(cluster);
-  await cluster.sleep(noMajorityMs);
+  await pass(cluster, noMajorityMs);
   boundElections(cluster, spent());
   cluster.connect(...majority);
   await commit(cluster, 'reconnected', { among: majority });
@@ -179,11 +177,12 @@ async function idle(cluster: Cluster, { idleMs, place }: Outages): Promise<void>
   await failOver(cluster, await cluster.waitForLeader());
 }
 
-/** The other services must not have to wait for the stalled one, even if its server leads. */
+/** A stalled service must not delay the others, cause an election or cost anything, even if its server leads. */
 async function stalledService(cluster: Cluster, { serviceMs, place }: Outages): Promise<void> {
   const slow = cluster.after((await commit(cluster, 'together')).node, place % 2);
   await onServer(cluster, slow, 'stall', ({ service }) => service.slowDown(serviceMs, 1));
-  for (let i = 0; i < 3; i++) await commit(cluster, `meanwhile ${i}`, { by: Math.max(1, cluster.size - 1) });
+  if (cluster.size > 1) await checkIdle(cluster, serviceMs, cluster.size - 1);
+  else for (let i = 0; i < 3; i++) await cluster.start(slow, `meanwhile ${i}`);
   await commit(cluster, 'caught up', { withinMs: serviceMs + AGREE_MS });
 }
 
@@ -193,7 +192,7 @@ async function stalledDisks(cluster: Cluster, { diskMs }: Outages): Promise<void
   for (const node of cluster.servers)
     cluster.world.useDisk(node, disk({ writeMs: [diskMs, diskMs], survival: 0 }));
   await cluster.start(leader, 'written slowly');
-  await cluster.sleep(diskMs);
+  await pass(cluster, diskMs);
   recover(cluster);
   await commit(cluster, 'written quickly');
   for (const node of cluster.servers) cluster.world.useDisk(node, disk({ readMs: [diskMs, diskMs] }));

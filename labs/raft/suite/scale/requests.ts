@@ -1,12 +1,13 @@
 import { compose } from '@lockstep/test-harness/faults';
-import type { Cluster } from '../../src/cluster.ts';
+import type { Cluster, Start } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
 import type { ServiceSettings } from '../../src/service.ts';
 import { say } from '../../src/words.ts';
 import { recover } from '../faults.ts';
 import { lateReplies, noRequestsAcross } from '../networks.ts';
-import { awaitReads, boundIdle, heartbeats, idleWrites, meter } from './costs.ts';
-import { commit, leads, onServer, PATIENCE_MS, powerCycle, read, split } from './steps.ts';
+import { awaitReads, boundIdle, heartbeats, idleWrites, meter, readCosts } from './costs.ts';
+import { commit, leads, PATIENCE_MS, powerCycle, split } from './steps.ts';
+import { onServer, read } from './traffic.ts';
 
 /* Requests that add nothing to the log: reads, and commands that a follower rejects. */
 
@@ -35,7 +36,7 @@ export async function refuseCheaply(cluster: Cluster, requests: number): Promise
 
 /** A healthy leader must resolve every read, with at most two calls to each follower and no disk writes. */
 export async function readCheaply(cluster: Cluster, requests: number): Promise<void> {
-  const { world, size } = cluster;
+  const { world } = cluster;
   const first = await commit(cluster, 'together');
   const { node } = first;
   const reader = world.driver(node)?.reader;
@@ -52,13 +53,26 @@ export async function readCheaply(cluster: Cluster, requests: number): Promise<v
   if (count > 0) cluster.notLive('agreement', say('reads to succeed', { node, count }), from);
   const { calls, diskWrites, seconds } = spent();
   world.bound('calls for reads', calls, {
-    atMost: 2 * (size - 1) * (requests + BURSTS) + heartbeats(cluster, seconds).calls,
+    atMost: readCosts(cluster, requests + BURSTS).calls + heartbeats(cluster, seconds).calls,
     of: 'calls',
   });
   world.bound('disk writes for reads', diskWrites, {
     atMost: idleWrites(cluster) * Math.ceil(seconds),
     of: 'writes',
   });
+}
+
+/** A leader must resolve a read however slow the cluster is, unless it loses its place. It has committed `last`. */
+export async function readSlowly(cluster: Cluster, last: Start): Promise<void> {
+  const { node } = last;
+  const reader = cluster.world.driver(node)?.reader;
+  if (reader === undefined || !reader.hasReadIndex || !leads(cluster, last)) return;
+  await awaitReads(cluster, node, PATIENCE_MS);
+  const [from, rejectedBefore] = [cluster.world.now, reader.rejected];
+  await read(cluster, node);
+  await awaitReads(cluster, node, PATIENCE_MS);
+  if (reader.rejected > rejectedBefore && leads(cluster, last))
+    cluster.notLive('agreement', say('reads to succeed', { node, count: 1 }), from);
 }
 
 /** The delays of the last replies to the old leader. Some arrive after its successor has committed a command. */

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { compose, duplication, limitedBandwidth, uniformDelay } from '@lockstep/test-harness/faults';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
-import { cut, drawEach, drawScaledRounds, noteScales } from '@lockstep/test-harness/services';
+import { cut, drawEach, drawScaledRounds, drawScales, noteScales } from '@lockstep/test-harness/services';
 import type { Drawn, Scaled } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { Cluster, Start } from '../../src/cluster.ts';
@@ -12,7 +12,8 @@ import { say } from '../../src/words.ts';
 import { reboot, recover } from '../faults.ts';
 import { reliable, unreliable } from '../networks.ts';
 import { boundCatchingUp, checkCompacted, meter, PIECE_BYTES } from './costs.ts';
-import { begin, commit, expectWithin, leads, onServer, poll, powerCycle, split } from './steps.ts';
+import { commit, electWhileBehind, expectWithin, leads, poll, powerCycle, split } from './steps.ts';
+import { onServer, pass } from './traffic.ts';
 
 /* Long logs, large commands and large snapshots, which some servers miss. */
 
@@ -36,8 +37,19 @@ const CHOICES = {
   fate: ['overwritten', 'inherited'],
   /** Whether one service stops taking messages until the backlog is committed. */
   stalls: [false, false, true],
-  /** How the minority returns. A candidate has to fetch what it missed in Paxos and Zab, and must lose in Raft. */
-  returns: ['quietly', 'under load', 'under load', 'under load', 'as candidates', 'as candidates'],
+  /**
+   * How the minority returns. A candidate has to fetch what it missed in Paxos and Zab, and must lose in Raft. Voters
+   * return to elect a server whose service has the whole backlog ahead of it.
+   */
+  returns: [
+    'quietly',
+    'under load',
+    'under load',
+    'under load',
+    'as candidates',
+    'as candidates',
+    'as voters',
+  ],
   /** Under load: who crashes, how long after the return, and whether messages get lost until then. */
   victim: ['nobody', 'nobody', 'follower', 'leader'],
   afterMs: [10, 40, 110, 150, 300],
@@ -47,19 +59,24 @@ const CHOICES = {
 /** One round of sizes and faults. */
 export type SizeRound = Scaled<typeof SIZES> & Drawn<typeof CHOICES>;
 
+/** Draws a round in which all sizes are extreme, but none is beyond its smaller limit. */
+export function drawMixedRound(draw: Draw): SizeRound {
+  return { ...drawScales(draw, SIZES, Object.keys(SIZES).length), ...drawEach(draw, CHOICES) };
+}
+
 /** Draws the rounds of a run, smallest first, because every restart replays the earlier rounds. */
 export function drawSizeRounds(draw: Draw, snapshots: boolean, isSearched: boolean): SizeRound[] {
   const largest = snapshots || draw.chance(0.25) ? LARGE : LONG;
-  const sizes = isSearched
-    ? drawScaledRounds(draw, largest, { rounds: 1, extremes: 1 })
-    : [
-        ...drawScaledRounds(draw, SIZES, { rounds: 1, extremes: 3 }),
-        ...drawScaledRounds(draw, largest, { rounds: 3, extremes: 1 }),
-      ];
-  const weight = ({ backlog, bytes }: Scaled<typeof SIZES>): number => 300 * backlog + bytes;
-  return sizes
-    .map((scaled) => ({ ...scaled, ...drawEach(draw, CHOICES) }))
-    .toSorted((one, other) => weight(one) - weight(other));
+  if (isSearched) return [{ ...drawScales(draw, largest, 1), ...drawEach(draw, CHOICES) }];
+  // These two sizes have a larger limit, which is affordable only for one at a time.
+  const { backlog, bytes } = largest;
+  const alone = drawScaledRounds(draw, { backlog, bytes }, { rounds: 2, extremes: 1 }).map((scaled) => ({
+    ...scaled,
+    uncommitted: SIZES.uncommitted.usual,
+    ...drawEach(draw, CHOICES),
+  }));
+  const weight = (round: SizeRound): number => 300 * round.backlog + round.bytes;
+  return [drawMixedRound(draw), ...alone].toSorted((one, other) => weight(one) - weight(other));
 }
 
 /** Plays the rounds. With `snapshots`, each backlog ends in a snapshot. */
@@ -69,7 +86,6 @@ export async function playSizes(
   snapshots: boolean,
 ): Promise<void> {
   const run = new SizeRun(cluster, snapshots);
-  await begin(cluster);
   for (const round of rounds) await run.play(round);
   await run.restart();
   if (snapshots) await checkCompacted(cluster);
@@ -121,6 +137,7 @@ class SizeRun {
     const first = await this.#commit('together');
     const { majority, minority } = split(cluster, first.node, round.place);
     cluster.crash(...minority);
+    if (round.returns === 'as voters') return this.#returnAsVoters(first.node, majority, minority, round);
     const slow = majority[round.place % majority.length] ?? first.node;
     if (round.stalls) await onServer(cluster, slow, 'stall', ({ service }) => service.slowDown(STALL_MS, 1));
     const bytes = await this.#startBacklog(first.node, round);
@@ -260,6 +277,24 @@ class SizeRun {
     // A design may need a round trip for each piece of data, and for every few entries.
     const trips = this.#snapshots ? round.bytes / PIECE_BYTES : this.#items;
     await this.#awaitApplied(minority, last.index, AGREE_MS + 3 * LINK_MS * trips, work);
+  }
+
+  /** The followers' services stall during the backlog, and until the leader has been replaced. */
+  async #returnAsVoters(
+    leader: NodeId,
+    majority: NodeId[],
+    minority: NodeId[],
+    round: SizeRound,
+  ): Promise<void> {
+    const cluster = this.#cluster;
+    for (const node of majority.slice(1))
+      await onServer(cluster, node, 'stall', ({ service }) => service.stall());
+    await this.#startBacklog(leader, round);
+    await pass(cluster, STALL_MS / 2);
+    cluster.restart(...minority);
+    await electWhileBehind(cluster, leader, this.#withinMs + AGREE_MS);
+    await this.#commit('caught up', cluster.connected);
+    recover(cluster);
   }
 
   /** As few servers as possible are left to tell the minority what it missed, and they time out last. */

@@ -2,15 +2,14 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import { drawEach } from '@lockstep/test-harness/services';
 import type { Drawn } from '@lockstep/test-harness/services';
-import { Interrupted } from '@lockstep/test-harness/suite';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { Cluster, Start } from '../../src/cluster.ts';
-import type { Driver } from '../../src/driver.ts';
 import { AGREE_MS } from '../../src/numbers.ts';
 import { EVERY_TYPE, STARTS_ANOTHER } from '../../src/payloads.ts';
 import type { ServiceSettings } from '../../src/service.ts';
 import { say } from '../../src/words.ts';
 import { PLAIN } from '../part-e-boot.ts';
+import { onServer, read, sendTraffic, TRAFFIC_PAUSE_MS } from './traffic.ts';
 
 /* The steps that all tests in this folder are built from. */
 
@@ -20,6 +19,7 @@ const SERVICE = {
   repeatsSnapshots: [false, true],
   snapshotDelayMs: [0, 0, 1, 20],
   omitsOnLeader: [false, false, false, true],
+  hasTraffic: [false, true],
 };
 
 /** How the service above Raft behaves. See `ServiceSettings`. */
@@ -36,7 +36,10 @@ export const PATIENCE_MS = 60_000;
 
 const SLOWEST_POLL_MS = 100;
 
-/** Waits for a condition, and polls less often the longer that takes. Returns false after `withinMs`. */
+/**
+ * Waits for a condition while the run's traffic goes on, and polls less often the longer that takes. Returns false
+ * after `withinMs`.
+ */
 export async function poll(
   cluster: Cluster,
   withinMs: number,
@@ -46,6 +49,7 @@ export async function poll(
   const end = cluster.world.now + withinMs;
   for (let pauseMs = 1; !(await isMet()); pauseMs = Math.min(2 * pauseMs, everyMs)) {
     if (cluster.world.now >= end) return false;
+    if (pauseMs >= TRAFFIC_PAUSE_MS) sendTraffic(cluster);
     await cluster.sleep(pauseMs);
   }
   return true;
@@ -60,27 +64,6 @@ export async function expectWithin(
 ): Promise<void> {
   const from = cluster.world.now;
   if (!(await poll(cluster, withinMs, isMet))) cluster.notLive('agreement', awaited, from);
-}
-
-/** Runs `body` as an event of a server, unless the server is down or crashes first. */
-export async function onServer(
-  { world }: Cluster,
-  node: NodeId,
-  name: string,
-  body: (driver: Driver) => void,
-): Promise<void> {
-  try {
-    await world.invoke(node, name, body);
-  } catch (error) {
-    if (!(error instanceof Interrupted)) throw error;
-  }
-}
-
-/** Starts reads on a server, if the implementation has the optional methods for that. */
-export async function read(cluster: Cluster, node: NodeId, count = 1): Promise<void> {
-  const reader = cluster.world.driver(node)?.reader;
-  if (reader === undefined || !(reader.hasReadIndex || reader.hasLeases)) return;
-  await onServer(cluster, node, 'read', (driver) => driver.reader.read(count));
 }
 
 /** What {@link commit} waits for. */
@@ -162,6 +145,21 @@ export function split(
 ): { readonly majority: NodeId[]; readonly minority: NodeId[] } {
   const servers = [leader, ...othersThan(cluster, leader, place)];
   return { majority: servers.slice(0, majorityOf(cluster)), minority: servers.slice(majorityOf(cluster)) };
+}
+
+/**
+ * Crashes the leader while the services are behind. The others must elect a leader without waiting for their services,
+ * which then catch up. A leader that is needed for a majority restarts at once.
+ */
+export async function electWhileBehind(cluster: Cluster, leader: NodeId, withinMs = AGREE_MS): Promise<void> {
+  const { world, size } = cluster;
+  if (size < 3) powerCycle(cluster, [leader]);
+  else cluster.crash(leader);
+  const from = world.now;
+  if (!(await poll(cluster, withinMs, () => cluster.claimants().length > 0)))
+    cluster.notLive('leader election', say('a leader despite slow services', {}), from);
+  for (const node of cluster.connected)
+    await onServer(cluster, node, 'hurry', ({ service }) => service.hurry());
 }
 
 /** Crashes servers and restarts them at once. */

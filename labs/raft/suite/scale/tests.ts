@@ -6,9 +6,10 @@ import { reliable } from '../networks.ts';
 import { drawConditions, playConditions } from './clusters.ts';
 import type { Conditions } from './clusters.ts';
 import { drawOutages, OUTAGES_MS, playOutages } from './outages.ts';
-import { drawSizeRounds, playSizes } from './sizes.ts';
+import type { Outages } from './outages.ts';
+import { drawMixedRound, drawSizeRounds, playSizes } from './sizes.ts';
 import type { SizeRound } from './sizes.ts';
-import { drawService } from './steps.ts';
+import { begin, drawService } from './steps.ts';
 import type { ServicePlan } from './steps.ts';
 
 /** A general test that draws sizes, counts and durations. `Work` is its part of the plan. */
@@ -61,6 +62,7 @@ function scaledTest<Work>(test: ScaledTest<Work>): Readonly<Record<'graded' | 's
         settings: { ...plan.service, ...test.settings?.(plan.work) },
       }),
       async run(cluster, { work }) {
+        await begin(cluster);
         await test.play(cluster, work);
         cluster.reached(SURVIVED);
       },
@@ -74,6 +76,25 @@ const CONDITIONS = {
     hasLeases ? { clockDriftBound: driftPercent / 100 } : {},
   play: playConditions,
 };
+
+/** The other tests need three servers, so a smaller cluster also plays their sizes and outages. */
+interface SmallCluster {
+  readonly conditions: Conditions;
+  readonly more?: { readonly sizes: SizeRound; readonly outages: Outages };
+}
+
+function drawSmallCluster(draw: Draw, isSearched: boolean): SmallCluster {
+  const conditions = drawConditions(draw, isSearched);
+  if (isSearched) return { conditions };
+  return { conditions, more: { sizes: drawMixedRound(draw), outages: drawOutages(draw, false) } };
+}
+
+async function playSmallCluster(cluster: Cluster, { conditions, more }: SmallCluster): Promise<void> {
+  await playConditions(cluster, conditions);
+  if (more === undefined || cluster.size >= 3) return;
+  await playOutages(cluster, more.outages);
+  await playSizes(cluster, [more.sizes], conditions.snapshots);
+}
 
 const TESTS = [
   scaledTest<SizeRound[]>({
@@ -132,7 +153,9 @@ const TESTS = [
       'majority by itself, and must commit without any replies. Two servers need each other (Raft §5.2, §5.3).',
     points: 1,
     servers: [1, 1, 2, 2, 3, 3],
-    ...CONDITIONS,
+    draw: drawSmallCluster,
+    settings: ({ conditions }) => CONDITIONS.settings(conditions),
+    play: playSmallCluster,
   }),
 ];
 
