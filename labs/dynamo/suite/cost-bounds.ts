@@ -1,4 +1,4 @@
-/** The bounds that measure cost, each with the names that it has in different tests. See `Lab.costs`. */
+/** The cost limits. Each entry lists the names that one limit has in different tests. See `Lab.costs`. */
 export const costBounds = [
   ['bytes sent to make ten keys equal', 'bytes sent to repair a difference'],
   ['bytes sent by equal copies'],

@@ -390,7 +390,7 @@ export class Cluster {
     return describeServers(this.servers.map((node) => this.#report(node)));
   }
 
-  /** Ends the run, because what the test has awaited since `from` didn't happen. */
+  /** Fails the run, because the event that the test has been waiting for since `from` didn't happen. */
   notLive(property: string, awaited: string | Sentence, from: number): never {
     return this.#world.fail(this.liveness(property, awaited, from));
   }

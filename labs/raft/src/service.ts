@@ -33,8 +33,8 @@ export interface ServiceSettings {
   /** How long `apply` takes, in ms. It then returns a promise. With the default of 0 it's synchronous. */
   readonly applyMs?: number;
   /**
-   * False for other algorithms. There, a later candidate may displace a leader, because each candidate has its own
-   * ballots. An election may also leave data on disk that isn't a command, and that no snapshot replaces.
+   * False for algorithms other than Raft. In those, a later candidate may displace a leader, because each candidate
+   * has its own ballots. An election may also leave data on disk that isn't a command, and that no snapshot replaces.
    */
   readonly isRaft?: boolean;
   /**

@@ -9,7 +9,7 @@ import type { Fault, Plan, Round } from './plan.ts';
 
 /** The servers during a fault. */
 export interface Sides {
-  /** The servers that aren't away. They reach each other, and are a quorum. */
+  /** The servers that the fault doesn't affect. They can reach each other and form a quorum. */
   readonly present: readonly NodeId[];
   /** The servers that clients use. Each can reach a quorum. */
   readonly used: readonly NodeId[];
@@ -19,7 +19,7 @@ export interface Sides {
 
 /** The contract's limit, for requests that are likely to wait for a timeout. */
 const STEADY: Patience = { withinMs: ANSWER_MS, everyMs: 25 };
-/** The limit in situations where half a second would demand one particular design. */
+/** A more generous limit, for situations where only one particular design could answer in half a second. */
 export const LENIENT: Patience = { withinMs: SETTLE_MS, everyMs: 25 };
 /** With slow links or disks, the replicas get this many round trips or writes of extra time. */
 const SLOW_STEPS = 100;
@@ -134,7 +134,7 @@ export class Conditions {
     return world.uncut(() => world.sleep(SETTLE_MS + this.extraMs));
   }
 
-  /** Runs the requests that `work` begins with another time limit. */
+  /** Applies a different time limit to the requests that `work` starts. */
   async withPatience(patience: Patience, work: () => Promise<void>): Promise<void> {
     const before = this.cluster.patience;
     this.cluster.patience = patience;
@@ -153,7 +153,10 @@ export class Conditions {
     }
   }
 
-  /** Gives the disks time for a number of requests. Each may cause a write for every other server's message. */
+  /**
+   * Gives the disks time to handle a number of requests. Each request may cause one write per message from another
+   * server.
+   */
   pause(requests = 1): Promise<void> {
     const { world, servers } = this.cluster;
     return world.sleep(requests * (1 + servers.length * this.round.scale.diskMs));

@@ -52,7 +52,9 @@ export async function boundReads(conditions: Conditions, workload: Workload): Pr
     world.bound('disk writes during reads', world.counters(server).diskWrites - (before[i] ?? 0), { atMost });
 }
 
-/** A server without a quorum must pause between its retries. Its background work counts as one more request. */
+/**
+ * A server without a quorum must pause between retries. The limit counts its background work as one extra request.
+ */
 export async function boundWaiting(
   cluster: Cluster,
   server: NodeId,
@@ -67,7 +69,7 @@ export async function boundWaiting(
   world.bound('calls per second, waiting request and server', Math.round(rate), { atMost: 200 });
 }
 
-/** The size of a difference between replicas, and of the store around it. */
+/** The size of a difference between replicas, and the size of the whole store. */
 export interface Difference {
   readonly keys: number;
   readonly changed: number;
@@ -107,7 +109,7 @@ export function boundContents({ cluster, copies }: Conditions, contents: readonl
   world.bound('bytes on all disks', total, { atMost, of: 'disk' });
 }
 
-/** No server may store twice its share. With few keys per server, chance alone could exceed that. */
+/** No server may store more than twice its share. With few keys per server, that could happen by chance. */
 export function boundBalance({ cluster: { world, servers }, copies }: Conditions, keys: number): void {
   if (keys * copies < 100 * servers.length) return;
   const bytes = servers.map((server) => world.diskBytes(server));

@@ -20,8 +20,9 @@ const MEMBER_BYTES = 400;
 const ERASED = 40;
 
 /**
- * Clients that use `update` and `read`. The judges assume that a server knows its own updates and all that have
- * converged. A server that doesn't hold the key may not, so with options, clients erase and assign only between faults.
+ * Clients that use `update` and `read`. The judges assume that a server knows its own updates and all converged
+ * updates. That may not be true of a server that doesn't hold the key. So with part C's options, clients erase and
+ * assign only between faults.
  */
 export class DataWorkload implements Workload {
   readonly #cluster: Cluster;
@@ -36,7 +37,7 @@ export class DataWorkload implements Workload {
 
   constructor(cluster: Cluster, { affixes: [prefix, suffix], text }: Plan) {
     this.#cluster = cluster;
-    // One name is the beginning of the others.
+    // One name is a prefix of the others.
     const name = `${prefix}data${suffix}`;
     this.#keys = { counter: `${name}1`, set: name, register: `${name}10` };
     this.#text = text;

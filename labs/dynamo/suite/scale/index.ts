@@ -8,7 +8,9 @@ import type { Plan, Scope, Stretch } from './plan.ts';
 import { play, playQuorums, TIME_LIMIT_MS } from './rounds.ts';
 import type { Workload } from './workload.ts';
 
-/* The rounds go from small stores to large ones, so that nobody has to carry a large store through idle minutes. */
+/*
+ * Later rounds use larger stores, so that the long idle periods happen while the store is still cheap to simulate.
+ */
 
 const SLOW: Stretch = { oneOf: ['linkMs', 'linkMs', 'linkMs', 'diskMs'], anyOf: ['stallMs', 'duplicateMs'] };
 const LONG: Stretch = {
@@ -58,8 +60,9 @@ const A: ScaleTest = {
   id: 'dynamo/A/scale-worlds',
   title: 'Writes at any scale',
   about:
-    'The seed picks one to twelve servers, and makes a few things extreme: slow links or disks, huge values, or ' +
-    'many writes, versions or restarts. Servers that reach each other must converge, and metadata must stay small.',
+    'The seed picks one to twelve servers and a few extreme conditions, such as slow links or disks, ' +
+    'huge values, or many writes, versions or restarts. Servers that can reach each other must converge, ' +
+    'and metadata must stay small.',
   points: 3,
   skippedDraws: 313,
   servers: [1, 2, 2, 3, 3, 3, 3, 4],
@@ -88,11 +91,11 @@ const B: ScaleTest = {
 
 const C: ScaleTest = {
   id: 'dynamo/C/scale-worlds',
-  title: 'Any copies and quorums, at any scale',
+  title: 'Replicas and quorums at any scale',
   about:
-    'The seed picks the members, copies and quorum, and makes a few sizes or durations extreme. A server must answer ' +
-    "in time if it reaches a quorum, and wait if it can't. Stand-ins must hand off their keys while members come " +
-    'and go.',
+    'The seed picks the members, the number of copies, the quorum and a few extreme sizes or durations. ' +
+    "A server must answer in time if it can reach a quorum, and wait if it can't. Stand-ins must hand " +
+    'off their keys while members join and leave.',
   points: 3,
   skippedDraws: 11,
   servers: [1, 2, 3, 4, 4, 5, 5, 6],
@@ -111,9 +114,9 @@ const QUORUMS: ScaleTest = {
   id: 'dynamo/C/quorum-worlds',
   title: 'Any quorum of servers is enough',
   about:
-    'The seed picks the servers, copies and quorum. Each group of exactly a quorum must answer in time for every ' +
-    'key, even a single server with a quorum of one (§4.6: sloppy quorum). With one server too few, ' +
-    'requests must wait.',
+    'The seed picks the number of servers, the number of copies and the quorum. Any group that is just ' +
+    'large enough for a quorum must answer in time for every key, even if it is a single server (§4.6: ' +
+    'sloppy quorum). If the group is one server short, requests must wait.',
   points: 4,
   skippedDraws: 99,
   servers: [3, 5, 5, 6, 6, 6],
@@ -127,9 +130,9 @@ const D: ScaleTest = {
   id: 'dynamo/D/scale-worlds',
   title: 'Data types at any scale',
   about:
-    'The seed picks one to twelve servers, sometimes with quorums. It makes a few things extreme: amounts, the size ' +
-    'of a set, or the number of updates or restarts. Every update must count once, and an erase must not cancel a ' +
-    'concurrent insert.',
+    'The seed picks one to twelve servers, and sometimes uses quorums. It may also pick very large ' +
+    'amounts, a very large set, or many updates or restarts. Every update must count once, and an erase ' +
+    'must not cancel a concurrent insert.',
   points: 4,
   skippedDraws: 12,
   servers: [1, 2, 2, 3, 3, 3, 4, 5],
@@ -141,7 +144,10 @@ const D: ScaleTest = {
 /** The general tests that draw sizes, counts, durations and options, by part. */
 export const scaleWorlds = { A: scaleTest(A), B: scaleTest(B), C: scaleTest(C), D: scaleTest(D) };
 
-/** The general test that draws copies and quorums, and gives each request barely enough servers. */
+/**
+ * The general test that draws the number of copies and the quorum, and leaves just enough servers to answer each
+ * request.
+ */
 export const quorumWorlds = scaleTest(QUORUMS);
 
 /** Short versions with one round each; see `Lab.searched`. */

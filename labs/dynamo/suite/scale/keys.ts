@@ -18,7 +18,10 @@ const ROUND_BYTES = 1_000_000;
 const EVEN_BYTES = { least: 500, most: 4000 };
 /** A round has this many long keys, and removes this many of its short ones. */
 const FEW = 3;
-/** Each round writes a key for each of these. The next round changes it, so every replica has the old version. */
+/**
+ * Each round writes one key for each of these entries. The next round changes the key, when every replica has the old
+ * version.
+ */
 const FATES = ['removed', 'replaced'];
 /** In a large store, each key is read on only one server at a time, and the servers take turns. */
 const MANY_KEYS = 100;
@@ -34,9 +37,9 @@ export class KeyWorkload implements Workload {
   /** The current round's keys. */
   #batch: readonly string[] = [];
   #rounds = 0;
-  /** The first read of the busy key. Clients keep using its context. */
+  /** The first read of the frequently written key. Clients keep using its context. */
   #oldest: Look | undefined;
-  /** The versions of the key with equal values: how many there must be, and the last read. */
+  /** For the key with equal values, the expected number of versions and the last read. */
   #equal: { count: number; look?: Look } = { count: 0 };
 
   constructor(cluster: Cluster, plan: Plan, isFrugal: boolean) {
@@ -85,7 +88,7 @@ export class KeyWorkload implements Workload {
 
   async change(conditions: Conditions, servers: readonly NodeId[]): Promise<void> {
     const { cluster, round } = conditions;
-    // The keys at both ends of the batch are the first and the last that a server passes on.
+    // The keys at the ends of the batch are the first and last ones that a server forwards.
     const changed = this.#batch.filter((_, i, all) => i < 2 * FEW || i === all.length - 1);
     await conditions.each(changed, async (key, i) => {
       const look = await cluster.read(among(servers, round.busy + i), key);
@@ -167,7 +170,7 @@ export class KeyWorkload implements Workload {
 
   async clear(conditions: Conditions): Promise<void> {
     const { cluster, round } = conditions;
-    // With options, removing a large store takes too long to simulate. Part B covers that.
+    // With part C's options, removing every key of a large store takes too long to simulate. Part B covers that case.
     if (!this.#isFrugal || (!conditions.isLocal && this.#keys.size > MANY_KEYS)) return;
     const { used, present } = await conditions.cause(round.faults[0]);
     const serverFor = (i: number): NodeId => among(used, round.busy + (round.rotates ? i : 0));

@@ -11,7 +11,7 @@ export class Membership {
   readonly #isFixed: boolean;
   /** The servers that have never been members. */
   readonly #spare: NodeId[];
-  /** The new members that may not know of their change yet. */
+  /** The new members that may not know yet that they have joined. */
   #joining: readonly NodeId[] = [];
   /** The members, in the order of the latest change. */
   #listed: readonly NodeId[];
@@ -36,15 +36,16 @@ export class Membership {
     await this.#announce(among(present, busy), [...this.#joining, ...this.#cluster.servers]);
   }
 
-  /** Lets clients use the new members. Call it before the time to converge. */
+  /** Lets clients use the new members. Call this before waiting for convergence. */
   admit(): void {
     this.#cluster.servers = [...this.#cluster.servers, ...this.#joining];
     this.#joining = [];
   }
 
   /**
-   * Removes or replaces servers, if the round asks for it, and shuts them down when their time is over. They must reach
-   * all the others until then, so there are no faults, and links and disks are fast.
+   * Removes or replaces servers if the round asks for it, and shuts them down after the deadline for their handoff.
+   * Until then they must be able to reach all the other servers, so there are no faults, and links and disks are
+   * fast.
    */
   async shrink(conditions: Conditions, workload: Workload): Promise<void> {
     const cluster = this.#cluster;
@@ -52,7 +53,7 @@ export class Membership {
     if (this.#isFixed || conditions.extraMs > 0 || change === 'none' || change === 'join') return;
     const before = cluster.servers;
     const joining = change === 'replace' ? this.#spare.splice(0, moving) : [];
-    // Keep enough members for later faults, unless the round moves as many as it can.
+    // Keep enough members for later faults, unless the round moves as many servers as possible.
     const least = moving < before.length ? Math.max(conditions.quorum + 1, 3) : conditions.quorum;
     const count = Math.max(0, Math.min(moving, before.length, before.length + joining.length - least));
     const leaving = Array.from({ length: count }, (_, i) => among(before, faults[0].first + i));
@@ -60,7 +61,7 @@ export class Membership {
     if (count + joining.length === 0) return;
     const [listed, older] = [this.#listed, this.#change - 1];
     await this.#announce(among(before, busy), [...staying, ...joining]);
-    // An older change arrives late at another server, and must lose.
+    // An older change arrives late at another server, and must be ignored.
     if (older > 0) await cluster.setMembers(among(before, busy + 1), listed, older);
     if (!isQuiet && staying.length > 0) await workload.request(among(staying, busy), 0);
     await conditions.converge();

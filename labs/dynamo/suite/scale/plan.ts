@@ -14,7 +14,7 @@ export const DIMENSIONS = {
   stallMs: { least: 0, usual: 0, most: 3000 },
   /** The time without clients or faults before the round. */
   idleMs: { least: 0, usual: 0, most: 420_000 },
-  /** How long the round's second fault lasts after the clients' work. */
+  /** How long the round's second fault lasts after the clients have finished. */
   outageMs: { least: 0, usual: 500, most: 420_000 },
   /** Writes to one key, one after another. */
   writes: { least: 0, usual: 4, most: 1400 },
@@ -45,7 +45,10 @@ type Name = keyof typeof DIMENSIONS;
 /** The values of one round. */
 export type Scale = Scaled<typeof DIMENSIONS>;
 
-/** The dimensions that a round stretches. Those of different rounds would be too costly or unfair together. */
+/**
+ * The dimensions that can be extreme in a round. Combining the dimensions of different rounds would be too costly or
+ * unfair.
+ */
 export interface Stretch {
   /** These are costly, so only one of them is extreme. A name that is listed twice is picked twice as often. */
   readonly oneOf: readonly (Name | 'none')[];
@@ -57,8 +60,8 @@ export interface Stretch {
 
 const FAULT = {
   /**
-   * What happens to the servers that are away. They crash, form their own partition, are each isolated, lose their
-   * links in one direction, or reach only one of the others.
+   * What happens to the servers that are away. They may crash, form their own partition, or be isolated one by one.
+   * They may also lose their links in one direction, or reach only one other server.
    */
   kind: ['down', 'down', 'cut', 'cut', 'isolated', 'deaf', 'mute', 'bridged'],
   /** How many servers are away: one, half of them, or all but a quorum. */
@@ -86,7 +89,7 @@ const SHAPE = {
   /** The servers that crash while the others catch up. */
   interrupted: ['none', 'none', 'one', 'all', 'all'],
   interruptedAfterMs: [5, 50, 110, 220, 400],
-  /** If true, the servers that are away miss the repeated writes. Otherwise those come before the faults. */
+  /** If true, the servers that are away miss the repeated writes. Otherwise those writes happen before the faults. */
   missesWrites: [false, true],
   /** If true, repeated writes go through all servers in turn. */
   rotates: [false, false, true],
@@ -94,7 +97,7 @@ const SHAPE = {
   busy: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11],
   /** How the members change, if the test changes them. */
   change: ['none', 'join', 'join', 'leave', 'leave', 'replace'],
-  /** The most servers that join or leave at once. */
+  /** The maximum number of servers that join or leave at once. */
   moving: [1, 1, 2, 12],
 } as const;
 
@@ -106,7 +109,7 @@ export interface Round extends Drawn<typeof SHAPE> {
 }
 
 const WORLD = {
-  /** The beginning and the end of all keys. */
+  /** The prefix and suffix of all keys. */
   affixes: [
     ['', ''],
     ['', ''],
@@ -116,7 +119,7 @@ const WORLD = {
   ],
   /** A value that clients write several times. */
   text: ['', '', 'same', '0', '__proto__', ' é\n"\u{1d11e}\0'],
-  /** The number of the first membership change. The next one has another digit or byte. */
+  /** The number of the first membership change. The next number is one digit or one byte longer. */
   firstChange: [1, 9, 9, 99, 255],
   /** The difference between the clocks of neighboring servers. */
   skewMs: [0, 2000, 3_600_000],
@@ -132,21 +135,21 @@ export interface Plan extends Drawn<typeof WORLD> {
 /** What a test draws. */
 export interface Scope {
   readonly rounds: readonly Stretch[];
-  /** The numbers of servers. A cluster with more than six is as likely as each of these. */
+  /** The possible numbers of servers. A cluster of more than six servers is as likely as each of these sizes. */
   readonly servers: readonly number[];
   /** The options for copies and quorums: the seed picks one of these kinds. */
   readonly options: readonly ('default' | 'any' | 'one copy' | 'several replies')[];
   readonly changesMembers?: true;
   /**
-   * The plan starts after this many draws. Otherwise a seed would give every test the same extremes. The numbers are
-   * chosen so that the first few seeds already differ widely.
+   * How many draws to skip before the plan starts. Otherwise a seed would give every test the same extreme values.
+   * The numbers are chosen so that the first few seeds already differ widely.
    */
   readonly skippedDraws: number;
 }
 
 /** The size of the largest cluster. */
 export const MOST_SERVERS = 12;
-/** A cluster takes longer to simulate the more servers it has, so its limits fall. */
+/** Larger clusters take longer to simulate, so they get lower limits. */
 const LIMITS: readonly { readonly servers: number; readonly most: Partial<Scale> }[] = [
   { servers: 4, most: { members: 130 } },
   { servers: 6, most: { diskMs: 25, keys: 300, valueBytes: 300_000 } },
@@ -223,7 +226,7 @@ function usualScale(): Scale {
   return Object.fromEntries(Object.entries(DIMENSIONS).map(([name, { usual }]) => [name, usual])) as Scale;
 }
 
-/** Keeps a round within the handout's limits, even if a search has aimed at several dimensions. */
+/** Keeps a round within the handout's limits, even if a search has set several dimensions. */
 function fit(scale: Scale, servers: number): Scale {
   const fitted = { ...scale, diskMs: scale.linkMs > 0 ? 0 : scale.diskMs };
   for (const { most } of LIMITS.filter((limit) => servers >= limit.servers))

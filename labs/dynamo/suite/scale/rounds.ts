@@ -15,7 +15,7 @@ import type { Workload } from './workload.ts';
 export const TIME_LIMIT_MS = 3_600_000;
 /** After one fault replaces another, stand-ins get this long to hand off their keys. */
 const HANDOFF_MS = 1500;
-/** The most groups that clients use when each group is exactly a quorum. */
+/** When the servers are split into groups of exactly a quorum, clients use at most this many groups. */
 const BARE_QUORUMS = 3;
 /** A server without a quorum gets most of its requests this long before the repair. */
 const WAITING_MS = 500;
@@ -54,7 +54,10 @@ export async function play(cluster: Cluster, plan: Plan, scope: Scope, workload:
   }
 }
 
-/** Plays only the parts of each round that depend on the quorum: just enough servers, and then one too few. */
+/**
+ * Runs only the parts of each round that depend on the quorum: first with just enough servers, and then with one too
+ * few.
+ */
 export async function playQuorums(cluster: Cluster, plan: Plan, _: Scope, workload: Workload): Promise<void> {
   await cluster.ready();
   for (const round of plan.rounds) {
@@ -139,7 +142,7 @@ async function rewriteOften(
   }
 }
 
-/** Has clients work during two faults in a row, and while the servers catch up afterwards. */
+/** Runs clients during two consecutive faults, and while the servers catch up afterward. */
 async function workThroughFaults(
   conditions: Conditions,
   workload: Workload,
@@ -151,7 +154,8 @@ async function workThroughFaults(
   await rewriteOften(conditions, workload, cluster.servers, writes - duringFault);
   const first = await conditions.cause(round.startsCalm ? undefined : round.faults[0]);
   await workload.fill(conditions, first.used);
-  // If clients use only one side, its servers must converge without the others and pass on what they have.
+  // If clients use only one side of the fault, the servers on that side must converge on their own and forward their
+  // writes.
   const isOneSided = isLocal && !round.usesAllSides;
   if (isOneSided) await conditions.converge();
   const second = await conditions.cause(round.faults[1]);
@@ -172,9 +176,8 @@ async function workThroughFaults(
 }
 
 /**
- * Lets the outage pass. Meanwhile, requests wait at a server that can't reach a quorum.
- *
- * @returns a function to call after the repair. It waits for their answers.
+ * Waits out the outage. Meanwhile, requests wait at a server that can't reach a quorum.
+ * @returns a function that waits for the answers to those requests. Call it after the repair.
  */
 async function outage(
   conditions: Conditions,

@@ -29,7 +29,7 @@ import {
 } from './steps.ts';
 import { onServer, pass } from './traffic.ts';
 
-/* Clusters of any size, on links, disks and services that stay slow, and on networks that stay half broken. */
+/* Clusters of any size, with permanently slow links, disks and services, or with permanently broken links. */
 
 const SCALES = {
   /** The one-way delay of every link, and the duration of every write. Large clusters get less; see `fitted`. */
@@ -52,7 +52,10 @@ const CHOICES = {
   snapshots: [false, true],
 };
 
-/** How a server outside the majority is connected. `some` links work in both directions, and the others not at all. */
+/**
+ * How a server outside the majority is connected. With `some`, a few links work in both directions and the others are
+ * cut.
+ */
 const OUTSIDERS = ['some', 'some', 'some', 'deaf', 'mute', 'down'] as const;
 
 /** A network in which a bare majority is fully connected, and the other servers aren't. */
@@ -67,7 +70,7 @@ interface Topology {
 export interface Conditions extends Scaled<typeof SCALES>, Drawn<typeof CHOICES> {
   readonly topologies: readonly Topology[];
   readonly round: MajorityRound;
-  /** The positions in `EPISODES` of those that the run plays. */
+  /** The positions in `EPISODES` of the episodes that this run includes. */
   readonly order: readonly number[];
 }
 
@@ -117,7 +120,7 @@ export async function playConditions(cluster: Cluster, plan: Conditions): Promis
   if (plan.snapshots) await checkCompacted(cluster);
 }
 
-/** The more servers there are, the more often their timeouts fall within one delay, and split the vote. */
+/** With more servers, it's more likely that two timeouts expire within one message delay and split the vote. */
 function fitted({ size }: Cluster, ms: number): number {
   return Math.min(ms, Math.floor(600 / (size + 1)));
 }

@@ -152,7 +152,7 @@ function boundElections(cluster: Cluster, spent: Spent): void {
 /** How many commands and reads wait for a majority. */
 const WAITING = 50;
 
-/** Only the servers that have tried all this time are up when it ends. */
+/** When the outage ends, only the servers that have been retrying throughout are up. */
 async function noMajority(cluster: Cluster, { noMajorityMs, place }: Outages): Promise<void> {
   const { node: leader } = await commit(cluster, 'together');
   const { majority, minority } = split(cluster, place % 2 === 0 ? leader : cluster.after(leader, 1), 0);

@@ -50,7 +50,10 @@ const CHOICES = {
     'as candidates',
     'as voters',
   ],
-  /** Under load: who crashes, how long after the return, and whether messages get lost until then. */
+  /**
+   * For a return under load: which server crashes, how long after the return, and whether messages are lost until
+   * then.
+   */
   victim: ['nobody', 'nobody', 'follower', 'leader'],
   afterMs: [10, 40, 110, 150, 300],
   isLossy: [false, true],
@@ -167,7 +170,10 @@ class SizeRun {
     return commit(this.#cluster, operation, { among, withinMs: this.#withinMs });
   }
 
-  /** A leader loses its majority and keeps accepting commands. Later it restarts with what became of them. */
+  /**
+   * A leader loses its majority and keeps accepting commands. It restarts later, after those commands have been
+   * committed or replaced.
+   */
   async #leaveUncommitted({ uncommitted, fate, place }: SizeRound): Promise<void> {
     const cluster = this.#cluster;
     const { node: leader } = await this.#commit('before');
@@ -297,7 +303,7 @@ class SizeRun {
     recover(cluster);
   }
 
-  /** As few servers as possible are left to tell the minority what it missed, and they time out last. */
+  /** As few servers as possible have the entries that the minority missed, and those servers time out last. */
   async #returnAsCandidates(majority: NodeId[], minority: NodeId[]): Promise<void> {
     const cluster = this.#cluster;
     const witnesses = majority.slice(minority.length);

@@ -78,8 +78,8 @@ export interface Commitment {
 }
 
 /**
- * Commits a command and returns it. Each leader gets only one, because the contract says that the commands it accepts
- * get applied. A read comes first, because a new leader is the most likely to return a stale index.
+ * Commits a command and returns it. Each leader gets the command only once, because the contract says that accepted
+ * commands get applied. A read comes first, because a new leader is the most likely to return a stale index.
  */
 export async function commit(
   cluster: Cluster,

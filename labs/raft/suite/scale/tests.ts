@@ -12,7 +12,9 @@ import type { SizeRound } from './sizes.ts';
 import { begin, drawService } from './steps.ts';
 import type { ServicePlan } from './steps.ts';
 
-/** A general test that draws sizes, counts and durations. `Work` is its part of the plan. */
+/**
+ * A general test that draws sizes, counts and durations. `Work` is the part of the plan that is specific to the test.
+ */
 interface ScaledTest<Work> {
   readonly name: string;
   readonly title: string;
@@ -102,8 +104,9 @@ const TESTS = [
     title: 'Long logs and large commands',
     about:
       'The seed picks how many commands a minority misses, how many a leader leaves uncommitted, and how ' +
-      'large they are: up to 13,400 commands, and up to 1.4 MB for one. The minority returns quietly, under ' +
-      'load, or to stand for election. Every server must apply every command unchanged (Raft §5.3).',
+      'large they are. There can be up to 13,400 commands, and one command can take up to 1.4 MB. When the ' +
+      'minority returns, the cluster may be idle or under load, or one of the returning servers may start ' +
+      'an election. Every server must apply every command unchanged (Raft §5.3).',
     points: 0.5,
     servers: [3, 3, 3, 3, 3, 4, 5],
     draw: (draw, isSearched) => drawSizeRounds(draw, false, isSearched),
@@ -125,10 +128,10 @@ const TESTS = [
     name: 'outage-worlds',
     title: 'Long outages and many restarts',
     about:
-      'The seed picks how long a follower is away, a majority is missing, the cluster is idle, or a disk or ' +
-      'the service stalls. That can be minutes. Leaders and followers fail up to 140 times. After each ' +
-      'episode the cluster must commit a command within ten seconds, and stay within the usual cost limits ' +
-      '(Raft §5.5, §5.6).',
+      'A follower or a majority is unreachable, the cluster is idle, or a disk or the service stalls. The ' +
+      'seed picks how long this lasts, and it can be minutes. Leaders and followers fail up to 140 times. ' +
+      'After each fault, the cluster must commit a command within ten seconds and stay within the usual ' +
+      'cost limits (Raft §5.5, §5.6).',
     points: 0.5,
     servers: [3],
     draw: drawOutages,
@@ -138,9 +141,10 @@ const TESTS = [
     name: 'cluster-worlds',
     title: 'Slow and partly connected clusters',
     about:
-      'The seed picks up to twelve servers, and how slow their links, disks and services are. At times only ' +
-      'a bare majority is fully connected, and the old leader reaches just a few of its servers. The cluster ' +
-      'must keep committing commands. If you implement reads, they must be linearizable (Raft §5.6, §8).',
+      'The seed picks up to twelve servers, and how slow their links, disks and services are. At times ' +
+      'only a bare majority is fully connected, and the old leader can reach just a few servers in that ' +
+      'majority. The cluster must keep committing commands. If you implement reads, they must be ' +
+      'linearizable (Raft §5.6, §8).',
     points: 1,
     servers: [4, 4, 5, 5, 5, 6, 7, 11, 11, 12],
     ...CONDITIONS,
@@ -150,7 +154,8 @@ const TESTS = [
     title: 'Clusters of one, two or three servers',
     about:
       'Like E/cluster-worlds, but with at most three servers and even slower links. A single server is a ' +
-      'majority by itself, and must commit without any replies. Two servers need each other (Raft §5.2, §5.3).',
+      'majority by itself, and must commit without any replies. In a cluster of two, a majority needs both ' +
+      'servers (Raft §5.2, §5.3).',
     points: 1,
     servers: [1, 1, 2, 2, 3, 3],
     draw: drawSmallCluster,
