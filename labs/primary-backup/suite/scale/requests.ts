@@ -27,7 +27,7 @@ export interface Workload {
 export const LIFETIME_MS = 4_000_000;
 
 /** The instructions in one iteration of the gauge's work loop. */
-const LOOP = 5;
+const LOOP = 3;
 
 /** The key/value guest can hold one more key, which tests use for its timer. */
 export const FILLED_KEYS = KV_KEYS - 1;
