@@ -104,6 +104,11 @@ export class Cluster {
     return this.#tasks.begin(client, what, task);
   }
 
+  /** Sets how often {@link ended} checks its tasks. */
+  pollEvery(ms: number): void {
+    this.#tasks.pollMs = ms;
+  }
+
   hasEnded({ driver, number }: Begun): boolean {
     return driver.hasEnded(number);
   }

@@ -5,16 +5,17 @@ import * as N from '../src/numbers.ts';
 import { onPaper } from '../src/on-paper.ts';
 import type { RecordedAdministrator } from '../src/recorded-administrator.ts';
 import type { Plan, Round } from './scale-plan.ts';
-import { forEach, Stage, upTo } from './scale-stage.ts';
+import { checkLogs, forEach, Stage, upTo } from './scale-stage.ts';
 
 /** Runs the rounds on a controller without real groups. */
-export async function playController(cluster: Cluster, { rounds }: Plan): Promise<void> {
+export async function playController(cluster: Cluster, { rounds, maxLogBytes }: Plan): Promise<void> {
   await cluster.administer('two groups join', (one) => one.join(onPaper(1, 2)));
   let stage: Stage | undefined;
   for (const round of rounds) {
-    stage = new Stage(cluster, round, stage);
+    stage = new Stage(cluster, round, { previous: stage });
     await playRound(stage);
   }
+  await checkLogs(cluster, maxLogBytes);
 }
 
 function anyMove(administrator: RecordedAdministrator, number: number): Promise<number> {

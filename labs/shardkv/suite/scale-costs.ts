@@ -10,17 +10,21 @@ import type { Move } from './scale-owners.ts';
 import type { Plan, Round } from './scale-plan.ts';
 import { forEach, Stage, upTo } from './scale-stage.ts';
 import { fill } from './scale-store.ts';
+import { operationsOf, whileWorking } from './scale-traffic.ts';
+import type { Traffic } from './scale-traffic.ts';
 
 /** The roles of the three groups. */
 const [HOME, OTHER, DEAD] = [1, 2, 3];
 /** The limits for the growth of all disks, and for the disk of a server without shards. */
 const LONGER_NUMBERS = 600;
 const EMPTY_BYTES = 3000;
+/** Followers apply the last entry of a log within this time. */
+const APPLIED_MS = 500;
 
 /** Measures what requests, restarts and waiting shards cost. Servers take a snapshot after every entry. */
 export async function playCosts(cluster: Cluster, plan: Plan): Promise<void> {
   const owners = await Owners.ofAllGroups(cluster);
-  const stage = stageOf(cluster, plan);
+  const stage = stageOf(cluster, plan, false);
   await checkGrowth(stage, owners, requests);
   await checkWaiting(stage, owners);
   await checkDeletion(stage);
@@ -29,11 +33,13 @@ export async function playCosts(cluster: Cluster, plan: Plan): Promise<void> {
 /** Measures what transactions leave on the disks. Servers take a snapshot after every entry. */
 export async function playTransactionCosts(cluster: Cluster, plan: Plan): Promise<void> {
   const owners = await Owners.ofAllGroups(cluster);
-  await checkGrowth(stageOf(cluster, plan), owners, transactions);
+  const stage = stageOf(cluster, plan, true);
+  await checkGrowth(stage, owners, transactions);
+  await checkDeletion(stage);
 }
 
 /** Sets up the only round. Each write copies the whole state here, so the sizes are a quarter of the drawn ones. */
-function stageOf(cluster: Cluster, { rounds: [round] }: Plan): Stage {
+function stageOf(cluster: Cluster, { rounds: [round] }: Plan, hasTransactions: boolean): Stage {
   if (round === undefined) throw new RangeError('the plan has no round');
   const { keys, clients, valueBytes, handovers } = round;
   const smaller = {
@@ -42,7 +48,7 @@ function stageOf(cluster: Cluster, { rounds: [round] }: Plan): Stage {
     valueBytes: valueBytes >> 2,
     handovers: handovers >> 2,
   };
-  return new Stage(cluster, { ...round, ...smaller, isSilent: false, isLossy: false });
+  return new Stage(cluster, { ...round, ...smaller, isSilent: false, isLossy: false }, { hasTransactions });
 }
 
 type Amounts = Pick<Round, 'reads' | 'writes' | 'refusals' | 'handovers' | 'restarts'>;
@@ -104,6 +110,12 @@ async function checkGrowth(stage: Stage, owners: Owners, work: Work): Promise<vo
     (shard) => (clerk: ShardClerk) =>
       forEach([0, 1], (place) => clerk.put(keyOf(shard, place), cluster.token())),
   );
+  // Cleanup must not wait for an idle group. These keys are never written, so the results always have the same size.
+  const reader: Traffic = {
+    clerk: new Kept(),
+    operations: [(clerk, key) => clerk.get(key)],
+    keys: [stage.key(round.shard, 'polled'), stage.key(shards[away - 1] ?? 0, 'polled')],
+  };
   const bytesAfter = async (amounts: Amounts, phase: string): Promise<number> => {
     for (let i = 0; i < amounts.handovers + (amounts.handovers % 2); i++) {
       await owners.move(stage, [[round.shard, i % 2 === 0 ? away : home]]);
@@ -116,7 +128,8 @@ async function checkGrowth(stage: Stage, owners: Owners, work: Work): Promise<vo
     const all = [...work(stage, amounts, phase), ...last];
     const task: Task = (machine) => forEach(all, (request) => request(kept.of(machine)), 1);
     await cluster.run(client, `${all.length} requests`, task, N.TRANSACTIONS_MS + all.length * N.QUIET_MS);
-    await cluster.sleep(N.DELETION_MS);
+    await whileWorking(stage, reader, () => cluster.sleep(N.DELETION_MS - APPLIED_MS));
+    await cluster.sleep(APPLIED_MS);
     return cluster.groupBytes();
   };
   const before = await bytesAfter(WARM_UP, 'first');
@@ -160,7 +173,7 @@ async function checkWaiting(stage: Stage, owners: Owners): Promise<void> {
   await look('a look at all shards', ALL_SHARDS);
 }
 
-/** Checks that a group keeps nothing of a large shard, even on a server that missed the handover. */
+/** Checks that a group keeps nothing of a large shard that is still in use, even on a server that missed the move. */
 async function checkDeletion(stage: Stage): Promise<void> {
   const { cluster, round } = stage;
   const client = cluster.client(0);
@@ -170,14 +183,21 @@ async function checkDeletion(stage: Stage): Promise<void> {
   const { servers } = cluster.group(HOME);
   const absent = servers.slice(0, (servers.length - 1) >> 1);
   cluster.crash(...absent);
-  await cluster.leave(HOME);
-  await cluster.run(client, 'a look at all shards', readAll(), N.BACKLOG_MS);
-  // The answers may have come from the former owner.
-  await cluster.sleep(N.PER_CONFIGURATION_MS);
-  await cluster.run(client, 'another look at all shards', readAll());
-  cluster.restart(...absent);
-  await cluster.sleep(N.DELETION_MS);
-  const bytes = Math.max(...servers.map((server) => cluster.world.diskBytes(server)));
+  const traffic: Traffic = {
+    clerk: new Kept(),
+    operations: round.hasRequests ? operationsOf(stage) : [(clerk, key) => clerk.get(key)],
+    keys: [stage.key(round.shard, 'load'), stage.key(round.shard, 'other-load')],
+  };
+  const bytes = await whileWorking(stage, traffic, async () => {
+    await cluster.leave(HOME);
+    await cluster.run(client, 'a look at all shards', readAll(), N.BACKLOG_MS);
+    // The answers may have come from the former owner.
+    await cluster.sleep(N.PER_CONFIGURATION_MS);
+    await cluster.run(client, 'another look at all shards', readAll());
+    cluster.restart(...absent);
+    await cluster.sleep(N.DELETION_MS);
+    return Math.max(...servers.map((server) => cluster.world.diskBytes(server)));
+  });
   await cluster.run(client, 'a look at the last writes', readAll(written.slice(-3)));
   cluster.world.bound('bytes on the disk of a server that has no shard', bytes, {
     atMost: EMPTY_BYTES,

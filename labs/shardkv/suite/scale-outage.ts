@@ -21,8 +21,8 @@ const MOST_RETRYING = 10;
  *
  * @returns the calls per second of the busiest server, or 0 if the servers weren't idle for long enough.
  */
-export async function outage(stage: Stage, owners: Owners, hasTransactions: boolean): Promise<number> {
-  const { cluster, round } = stage;
+export async function outage(stage: Stage, owners: Owners): Promise<number> {
+  const { cluster, round, hasTransactions } = stage;
   const [client, unanswered, transacting] = [cluster.client(0), cluster.client(1), cluster.client(2)];
   const interrupted = hasTransactions ? await beginInterrupted(stage, owners) : undefined;
   partition(stage, owners);
@@ -42,7 +42,7 @@ export async function outage(stage: Stage, owners: Owners, hasTransactions: bool
   const isLacking = heal(stage);
   cluster.world.resume(transacting);
   stage.allowBacklog(round.configurations + moved.length);
-  const baseMs = hasTransactions ? N.TRANSACTIONS_MS : N.SETTLE_MS;
+  const baseMs = stage.recoveryMs;
   // While a server is missing, any step may include a call that times out.
   const withinMs = stage.limitMs({ baseMs, operations: locked.length }) * (isLacking ? 2 : 1);
   const looking = await cluster.begin(client, 'a look at the shards that have moved', async (machine) => {

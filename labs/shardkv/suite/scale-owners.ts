@@ -12,6 +12,7 @@ export class Owners {
   readonly #owners: number[];
   readonly #groups: number;
   #administrator: RecordedAdministrator | undefined;
+  #haveMoved = false;
 
   private constructor(owners: readonly number[], groups: number) {
     this.#owners = [...owners];
@@ -22,6 +23,11 @@ export class Owners {
   static async ofAllGroups(cluster: Cluster): Promise<Owners> {
     await cluster.join(...cluster.groups.map(({ id }) => id));
     return new Owners((await cluster.configuration()).shards, cluster.groups.length);
+  }
+
+  /** True if any shard has been moved since the groups joined. */
+  get haveMoved(): boolean {
+    return this.#haveMoved;
   }
 
   of(shard: number): number {
@@ -35,6 +41,8 @@ export class Owners {
 
   /** Makes these moves concurrently. They may take effect in any order, so each shard must have one destination. */
   async move(stage: Stage, moves: readonly Move[]): Promise<void> {
+    if (moves.length === 0) return;
+    this.#haveMoved = true;
     await stage.run(stage.cluster.administrator(), `${moves.length} moves`, moves.length, async (machine) => {
       const one = (this.#administrator ??= machine.makeAdministrator());
       await forEach(moves, ([shard, group]) => one.move(shard, group));

@@ -35,7 +35,7 @@ export const SCALES = {
   /** How long all machines are paused during the outage. This takes no events, so it can be far longer. */
   pausedMs: { least: 0, usual: 0, most: 7_200_000 },
   /** The one-way delay between groups or to clients, the one-way delay inside a group, and the time of a write. */
-  linkMs: { least: 0, usual: 0, most: N.SLOWEST_MS },
+  linkMs: { least: 0, usual: 0, most: N.SLOWEST_LINK_MS },
   peerMs: { least: 0, usual: 0, most: N.SLOWEST_MS },
   diskMs: { least: 0, usual: 0, most: N.SLOWEST_MS },
   transactionKeys: { least: 0, usual: 3, most: MANY },
@@ -101,11 +101,6 @@ export interface Ranges {
   readonly rounds: number;
   /** The number of extreme dimensions in each round. */
   readonly extremes: number;
-  /**
-   * The number of draws to skip, so that the same seed gives each test a different cluster. With the tests' values,
-   * seed 1 is cheap, and the first few seeds reach the top of nearly every dimension.
-   */
-  readonly skipped: number;
 }
 
 /** Idle servers cost events too, so a cluster has either many groups or large ones. */
@@ -113,7 +108,6 @@ const MOST_GROUP_SERVERS = 15;
 
 /** Draws a cluster and its rounds. */
 export function drawPlan(draw: Draw, ranges: Ranges): Plan {
-  for (let i = 0; i < ranges.skipped; i++) draw.uniform();
   const { controllers, groups, groupSize, logBytes } = drawScales(draw, ranges.cluster, 2);
   const dimensions = Object.fromEntries(ranges.scales.map((name) => [name, SCALES[name]]));
   const rounds = drawScaledRounds(draw, dimensions, ranges)
@@ -161,16 +155,17 @@ const MOST_SLOW_STEPS_MS = 10_000;
 /** With this many waiting transactions, the outage lasts long enough to measure the servers' calls. */
 const MANY_WAITING = 30;
 
-/** Adjusts the dimensions that depend on each other. The sum of the delays must be within the handout's limit. */
+/** Adjusts the dimensions that depend on each other. The delays must add up to no more than the handout's limits. */
 function withinLimits(round: Round): Round {
+  const leftMs = Math.min(N.SLOWEST_MS, N.SLOWEST_LINK_MS - round.linkMs);
+  const reduced = (ms: number): number =>
+    Math.floor((ms * leftMs) / Math.max(1, round.peerMs + round.diskMs, leftMs));
   const slowness = Math.max(1, slownessOf(round));
-  const reduced = (ms: number): number => Math.floor((ms * N.SLOWEST_MS) / Math.max(slowness, N.SLOWEST_MS));
   return {
     ...round,
     // Only a group that is down misses configurations.
     down: round.down === 'none' && round.configurations > USUAL.configurations ? 'new owner' : round.down,
     outageMs: Math.max(round.outageMs, round.interrupted < MANY_WAITING ? 0 : N.IDLE_MS),
-    linkMs: reduced(round.linkMs),
     peerMs: reduced(round.peerMs),
     diskMs: reduced(round.diskMs),
     transactionKeys: Math.min(round.transactionKeys, Math.floor(MOST_SLOW_STEPS_MS / slowness)),

@@ -18,22 +18,35 @@ const LOSS = 0.01;
 const WIDTH = 32;
 /** The number of slow steps that one operation or one handover may take. */
 const STEPS = 16;
+/** How often the script checks whether a task has finished, if links and disks are fast. */
+const POLL_MS = 8;
+/** A smaller limit would be exceeded by Raft's own state. */
+const SMALLEST_JUDGED_LOG = 250;
+
+interface StageOptions {
+  readonly previous?: Stage | undefined;
+  readonly hasTransactions?: boolean;
+}
 
 /** One round of a test at scale. It sets the speed of links and disks, and derives time limits from them. */
 export class Stage {
   readonly cluster: Cluster;
   readonly round: Round;
+  /** True if the test is in the part that asks for transactions. */
+  readonly hasTransactions: boolean;
   readonly #number: number;
   /** Until this time, a group may still be working through a backlog of configurations. */
   #caughtUpAtMs: number;
 
-  constructor(cluster: Cluster, round: Round, previous?: Stage) {
+  constructor(cluster: Cluster, round: Round, { previous, hasTransactions = false }: StageOptions = {}) {
     this.cluster = cluster;
     this.round = round;
+    this.hasTransactions = hasTransactions;
     this.#number = previous === undefined ? 0 : previous.#number + 1;
     this.#caughtUpAtMs = previous === undefined ? 0 : previous.#caughtUpAtMs;
     const scales = Object.entries(round).filter(([name]) => name in SCALES);
     noteScales(cluster.world, Object.fromEntries(scales), SCALES);
+    cluster.pollEvery(POLL_MS + slownessOf(round) / 4);
     const { diskMs } = round;
     for (const server of cluster.servers)
       cluster.world.useDisk(server, diskMs === 0 ? promptDisk() : disk({ writeMs: [diskMs * 0.8, diskMs] }));
@@ -54,6 +67,11 @@ export class Stage {
   allowBacklog(configurations: number): void {
     const ms = configurations * (N.PER_CONFIGURATION_MS + STEPS * slownessOf(this.round));
     this.#caughtUpAtMs = Math.max(this.#caughtUpAtMs, this.cluster.world.now) + ms;
+  }
+
+  /** The time limit for operations that were pending during a fault, if links and disks are fast. */
+  get recoveryMs(): number {
+    return this.hasTransactions ? N.TRANSACTIONS_MS : N.SETTLE_MS;
   }
 
   /** The time limit for a series of operations. */
@@ -132,6 +150,13 @@ export class Stage {
     }
     return Math.round((most * 1000) / N.WINDOW_MS);
   }
+}
+
+/** Checks that every server has compacted its log, if the test asks for snapshots. */
+export async function checkLogs(cluster: Cluster, maxLogBytes = 0): Promise<void> {
+  if (maxLogBytes < SMALLEST_JUDGED_LOG) return;
+  await cluster.sleep(N.DELETION_MS);
+  cluster.boundLogs(maxLogBytes);
 }
 
 /** Calls `work` for each item, with a limited number in flight. */

@@ -2,16 +2,14 @@ import { SHARDS } from '@lockstep/api';
 import type { Begun, Cluster } from '../src/cluster.ts';
 import * as N from '../src/numbers.ts';
 import { Kept } from '../src/tasks.ts';
+import { checkIndependence } from './scale-independence.ts';
 import { outage } from './scale-outage.ts';
 import { Owners } from './scale-owners.ts';
 import type { Plan } from './scale-plan.ts';
-import { forEach, Stage } from './scale-stage.ts';
+import { checkLogs, forEach, Stage } from './scale-stage.ts';
+import { operationsOf, REST_MS, whileWorking } from './scale-traffic.ts';
+import type { Traffic } from './scale-traffic.ts';
 import { runTransactions } from './scale-transactions.ts';
-
-/** The pause between the operations of the client that works during handovers. */
-const REST_MS = 150;
-/** A smaller limit would be exceeded by Raft's own state. */
-const SMALLEST_JUDGED_LOG = 250;
 
 /** What the lab has asked for by the part that a test is in. */
 export interface Asked {
@@ -22,41 +20,49 @@ export interface Asked {
 /** Runs the rounds on a cluster with real groups. Costs are judged last, so that they hide no wrong answer. */
 export async function playStore(
   cluster: Cluster,
-  { rounds, maxLogBytes = 0 }: Plan,
+  { rounds, maxLogBytes }: Plan,
   asked: Asked,
 ): Promise<void> {
   const owners = await Owners.ofAllGroups(cluster);
   let calls = 0;
   let stage: Stage | undefined;
   for (const round of rounds) {
-    stage = new Stage(cluster, round, stage);
-    calls = Math.max(calls, await playRound(stage, owners, asked));
+    stage = new Stage(cluster, round, { previous: stage, hasTransactions: asked.hasTransactions });
+    calls = Math.max(calls, await playRound(stage, owners));
   }
   if (asked.limitsCalls)
     cluster.world.bound('calls a second of a server, while a group is down', calls, {
       atMost: N.CALLS_AT_REST,
     });
-  if (maxLogBytes < SMALLEST_JUDGED_LOG) return;
-  await cluster.sleep(N.DELETION_MS);
-  cluster.boundLogs(maxLogBytes);
+  await checkLogs(cluster, maxLogBytes);
 }
 
 /** Loads one shard, moves it through an outage, and reads everything back. Returns the idle calls per second. */
-async function playRound(stage: Stage, owners: Owners, { hasTransactions }: Asked): Promise<number> {
-  const { cluster, round } = stage;
+async function playRound(stage: Stage, owners: Owners): Promise<number> {
+  const { cluster, round, hasTransactions } = stage;
   const { shard, inFlight } = round;
   const [client, unanswered] = [cluster.client(0), cluster.client(1)];
+  const traffic: Traffic = {
+    clerk: new Kept(),
+    operations: operationsOf(stage),
+    keys: [stage.key(shard, 'load'), stage.key((shard + SHARDS / 2) % SHARDS, 'load')],
+  };
+  await checkIndependence(stage, owners);
   const retried = stage.keys(shard, 'retried', inFlight);
-  const retrying = await beginRetried(stage, retried, hasTransactions);
-  await whileWorking(stage, async () => {
-    for (let i = 0; i < round.handovers; i++) await owners.handOver(stage, shard);
+  const retrying = await beginRetried(stage, retried);
+  await whileWorking(stage, traffic, async () => {
+    // A follower in the controller may still name the old owner. If that owner answers, two moves merge into one.
+    const isSpaced = cluster.controllers.length > 1 && round.handovers > 1;
+    const spread = (): Promise<void> => cluster.sleep(REST_MS);
+    for (let i = 0; i < round.handovers; i++)
+      await owners.handOver(stage, shard, isSpaced ? spread : undefined);
   });
   const written = await fill(stage);
   if (hasTransactions) await runTransactions(stage, owners);
-  await whileWorking(stage, () => owners.handOver(stage, shard, () => interrupt(stage, owners)));
-  const calls = await outage(stage, owners, hasTransactions);
+  await whileWorking(stage, traffic, () => owners.handOver(stage, shard, () => interrupt(stage, owners)));
+  const calls = await outage(stage, owners);
   cluster.world.resume(unanswered);
-  const baseMs = hasTransactions ? N.TRANSACTIONS_MS : N.SETTLE_MS;
+  const baseMs = stage.recoveryMs;
   await cluster.ended([retrying], 'all groups are there', stage.limitMs({ operations: inFlight, baseMs }));
   const keys = [...retried, ...written];
   await stage.run(client, 'a look at everything', keys.length, async (machine) => {
@@ -67,8 +73,8 @@ async function playRound(stage: Stage, owners: Owners, { hasTransactions }: Aske
 }
 
 /** Starts writes whose replies are lost. The clerk retries them only after everything else in the round. */
-async function beginRetried(stage: Stage, keys: readonly string[], hasTransactions: boolean): Promise<Begun> {
-  const { cluster } = stage;
+async function beginRetried(stage: Stage, keys: readonly string[]): Promise<Begun> {
+  const { cluster, hasTransactions } = stage;
   const [machine, kept] = [cluster.client(1), new Kept()];
   await stage.run(machine, 'a look', 1, async (one) => void (await kept.of(one).get(keys[0] ?? '')));
   return stage.beginUnanswered(machine, `${keys.length} writes at once`, async (one) => {
@@ -93,25 +99,6 @@ async function interrupt({ cluster, round }: Stage, owners: Owners): Promise<voi
   if (leader === undefined || round.reboots) return;
   await cluster.crashAtWork(leader, round.effects, REST_MS);
   cluster.restart(leader);
-}
-
-/** Runs `body` while a client keeps writing to the round's shard and to the next one. */
-async function whileWorking(stage: Stage, body: () => Promise<void>): Promise<void> {
-  const { cluster, round } = stage;
-  const keys = [round.shard, (round.shard + 1) % SHARDS].map((shard) => stage.key(shard, 'busy'));
-  // `cluster.stop` would wait for the client that is paused.
-  const load = { isOver: false };
-  const working = await cluster.begin(cluster.client(2), 'a load', async (machine) => {
-    const clerk = machine.makeClerk();
-    for (let i = 0; !load.isOver; i++) {
-      await clerk.append(keys[i % keys.length] ?? '', cluster.token());
-      await machine.sleep(REST_MS);
-    }
-    await Promise.all(keys.map((key) => clerk.get(key)));
-  });
-  await body();
-  load.isOver = true;
-  await cluster.ended([working], 'all groups are there', stage.limitMs({ operations: 2 }));
 }
 
 /** Writes the round's keys, clerks and large value into its shard. Returns the keys. */

@@ -7,11 +7,10 @@ import type { Owners } from './scale-owners.ts';
 import { slownessOf } from './scale-plan.ts';
 import { forEach, upTo } from './scale-stage.ts';
 import type { Stage } from './scale-stage.ts';
+import { TRANSACTION_STEPS } from './scale-traffic.ts';
 
 /** While groups are this far apart, a client can get its answer before another group gets the decision. */
 const APART_MS = 6;
-/** A transaction over two groups takes about this many operations in a simple design. */
-const STEPS = 6;
 
 function writesTo({ cluster }: Stage, keys: readonly string[]): ShardWrite[] {
   return keys.map((key) => ({ key, value: cluster.token() }));
@@ -25,16 +24,20 @@ export async function runTransactions(stage: Stage, owners: Owners): Promise<voi
   // The keys are in all shards or in just three.
   const shards = ALL_SHARDS.filter((one) => round.isAscii || one % 4 === shard % 4);
   const wide = shards.flatMap((one) => stage.keys(one, 'wide', Math.ceil(transactionKeys / shards.length)));
-  const opposite = (shard + ALL_SHARDS.length / 2) % ALL_SHARDS.length;
+  const opposite = ALL_SHARDS.find((one) => owners.of(one) !== owners.of(shard)) ?? shard;
   const pair = (purpose: string): string[] => [shard, opposite].map((one) => stage.key(one, purpose));
   const large = pair('large').map((key, place) => ({
     key,
     value: place === 0 ? stage.value(round.transactionBytes) : cluster.token(),
   }));
+  // The later steps have long time limits. If no transaction can commit, their retries would use up the run's budget.
+  await stage.run(client, 'a transaction over two groups', TRANSACTION_STEPS, async (machine) => {
+    await machine.makeClerk().transact([], writesTo(stage, pair('first')));
+  });
   await stage.run(
     client,
     `transactions over ${wide.length} keys`,
-    STEPS * (wide.length + 3),
+    TRANSACTION_STEPS * (wide.length + 3),
     async (machine) => {
       const clerk = machine.makeClerk();
       await clerk.transact([], writesTo(stage, wide));
@@ -49,10 +52,15 @@ export async function runTransactions(stage: Stage, owners: Owners): Promise<voi
       await clerk.transact(pair('large'), []);
     },
   );
-  await stage.run(client, `${transactions} transactions in a row`, STEPS * transactions, async (machine) => {
-    const [clerk, keys] = [machine.makeClerk(), pair('series')];
-    for (let i = 0; i < transactions; i++) await clerk.transact(keys, writesTo(stage, keys));
-  });
+  await stage.run(
+    client,
+    `${transactions} transactions in a row`,
+    TRANSACTION_STEPS * transactions,
+    async (machine) => {
+      const [clerk, keys] = [machine.makeClerk(), pair('series')];
+      for (let i = 0; i < transactions; i++) await clerk.transact(keys, writesTo(stage, keys));
+    },
+  );
   await contend(stage, pair('wanted'), owners.of(round.isOneWay ? opposite : shard));
 }
 
@@ -71,7 +79,7 @@ async function contend(stage: Stage, wanted: readonly string[], group: number): 
   cluster.world.pause(leader);
   await cluster.sleep(N.ELECTION_MS * 0.7);
   cluster.world.resume(leader);
-  const withinMs = stage.limitMs({ operations: STEPS * contenders, baseMs: N.TRANSACTIONS_MS });
+  const withinMs = stage.limitMs({ operations: TRANSACTION_STEPS * contenders, baseMs: N.TRANSACTIONS_MS });
   await cluster.ended([begun], 'all groups are there', withinMs);
 }
 
@@ -106,7 +114,7 @@ export async function beginInterrupted(stage: Stage, owners: Owners): Promise<In
     );
   });
   const stepMs = APART_MS + slownessOf(round);
-  const latest = cluster.world.now + stepMs * (moment === 'answer' ? 3 * STEPS : moment);
+  const latest = cluster.world.now + stepMs * (moment === 'answer' ? 3 * TRANSACTION_STEPS : moment);
   while (answered < interrupted / 2 && cluster.world.now < latest) await cluster.sleep(APART_MS / 6);
   stage.useNetwork();
   return { begun, keys: pairs.flat() };

@@ -75,7 +75,6 @@ const CONTROLLER: ScaleTest = {
     ],
     rounds: 2,
     extremes: 4,
-    skipped: 154,
   },
   play: playController,
 };
@@ -96,7 +95,6 @@ const SIZES: ScaleTest = {
     scales: ['valueBytes', 'keyBytes', 'keys', 'clients', 'inFlight', 'handovers', 'configurations'],
     rounds: 2,
     extremes: 3,
-    skipped: 170,
   },
   play: (cluster, plan) => playStore(cluster, plan, { hasTransactions: false, limitsCalls: false }),
 };
@@ -127,7 +125,6 @@ const COSTS: ScaleTest = {
     ],
     rounds: 1,
     extremes: 5,
-    skipped: 284,
   },
   play: playCosts,
 };
@@ -143,7 +140,6 @@ const DURATIONS: ScaleTest = {
     scales: ['outageMs', 'pausedMs', 'restarts', 'waiting', 'linkMs', 'peerMs', 'diskMs'],
     rounds: 2,
     extremes: 4,
-    skipped: 382,
   },
   play: (cluster, plan) => playStore(cluster, plan, { hasTransactions: false, limitsCalls: true }),
 };
@@ -165,11 +161,11 @@ const TRANSACTIONS: ScaleTest = {
       'outageMs',
       'pausedMs',
       'linkMs',
+      'peerMs',
       'diskMs',
     ],
     rounds: 2,
-    extremes: 4,
-    skipped: 584,
+    extremes: 5,
   },
   play: (cluster, plan) => playStore(cluster, plan, { hasTransactions: true, limitsCalls: true }),
 };
@@ -184,7 +180,6 @@ const TRANSACTION_COSTS: ScaleTest = {
     scales: ['reads', 'writes', 'refusals', 'handovers', 'restarts'],
     rounds: 1,
     extremes: 3,
-    skipped: 549,
   },
   play: playTransactionCosts,
 };
@@ -211,6 +206,6 @@ export const searchedScales = Object.entries({
 }).map(([name, test]) =>
   scaleTest(`shardkv/search/${name}`, 0, {
     ...test,
-    ranges: { ...test.ranges, rounds: 1, extremes: 2, skipped: 0 },
+    ranges: { ...test.ranges, rounds: 1, extremes: 2 },
   }),
 );

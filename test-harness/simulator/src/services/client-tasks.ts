@@ -16,6 +16,8 @@ export interface Begun<Machine> {
 export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
   readonly #world: ScriptWorld<Driver>;
   readonly #isClient: (driver: Driver) => driver is Machine;
+  /** How often {@link ended} checks the tasks. Each check is an event, so slow worlds should check less often. */
+  pollMs = 2;
 
   constructor(world: ScriptWorld<Driver>, isClient: (driver: Driver) => driver is Machine) {
     this.#world = world;
@@ -52,7 +54,7 @@ export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
     const from = this.#world.now;
     await this.#world.until(() => tasks.every((task) => this.isOver(task)), {
       withinMs,
-      everyMs: 2,
+      everyMs: this.pollMs,
       violation: () => {
         const waiting = tasks.filter((task) => !this.isOver(task));
         const clients = [...new Set(waiting.map(({ client }) => client))];

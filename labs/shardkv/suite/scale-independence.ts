@@ -1,0 +1,59 @@
+import type { ShardClerk } from '@lockstep/api';
+import { ALL_SHARDS } from '../src/keys.ts';
+import { Kept } from '../src/tasks.ts';
+import type { Owners } from './scale-owners.ts';
+import { slownessOf } from './scale-plan.ts';
+import { forEach, upTo } from './scale-stage.ts';
+import type { Stage } from './scale-stage.ts';
+import { operationsOf, stepsOf } from './scale-traffic.ts';
+
+/**
+ * Checks that a clerk's operations don't wait for each other. Operations of every kind wait for an unreachable group.
+ * Meanwhile the same clerk must finish one operation of every kind on other shards.
+ */
+export async function checkIndependence(stage: Stage, owners: Owners): Promise<void> {
+  const { cluster, round } = stage;
+  const [client, kept, operations] = [cluster.client(0), new Kept(), operationsOf(stage)];
+  const group = owners.of(round.shard);
+  // A design may lock whole shards, so the waiting transactions get a reachable shard of their own.
+  const others = ALL_SHARDS.map((distance) => (round.shard + distance) % ALL_SHARDS.length)
+    .slice(1)
+    .toSorted((one, other) => Number(owners.of(one) === group) - Number(owners.of(other) === group))
+    .slice(0, 3);
+  const [shared = 0, ...free] = others;
+  await owners.move(
+    stage,
+    others.filter((shard) => owners.of(shard) === group).map((shard) => owners.onward(shard)),
+  );
+  await stage.run(client, 'a look', 1 + others.length, (machine) =>
+    forEach([round.shard, ...others], (shard) => kept.of(machine).get(stage.key(shard, 'free'))),
+  );
+
+  // A script can't see when a handover is over. After the first move, only the client loses the group.
+  const { servers } = cluster.group(group);
+  const rest = cluster.world.nodes.filter((node) => !servers.includes(node));
+  cluster.cut(servers, owners.haveMoved ? [client] : rest);
+  if (round.losesController && !owners.haveMoved) cluster.cut([client], cluster.controllers);
+  const count = Math.max(operations.length, round.inFlight, stage.hasTransactions ? round.interrupted : 0);
+  const [near, far] = [stage.keys(round.shard, 'blocked', count), stage.keys(shared, 'blocked', count)];
+  const operate = (clerk: ShardClerk, i: number): Promise<unknown> | undefined =>
+    operations[i % operations.length]?.(clerk, near[i] ?? '', far[i] ?? '');
+  const blocked = await cluster.begin(client, `${count} operations on group ${group}`, async (machine) => {
+    await Promise.all(upTo(count).map(async (i) => operate(kept.of(machine), i)));
+  });
+  // By now some calls have failed, and the clerk may be asking the controller.
+  await cluster.sleep(round.effects * 10 + 2 * slownessOf(round));
+
+  const [one = '', other = ''] = free.map((shard) => stage.key(shard, 'free'));
+  const unblocked = await cluster.begin(client, 'operations on other groups', (machine) =>
+    forEach(operations, (operation) => operation(kept.of(machine), one, other), 1),
+  );
+  await cluster.ended(
+    [unblocked],
+    `only the clerk's other operations need the unreachable group ${group}`,
+    stage.limitMs({ operations: stepsOf(stage) * operations.length }),
+  );
+  cluster.network.heal();
+  const withinMs = stage.limitMs({ operations: stepsOf(stage) * count, baseMs: stage.recoveryMs });
+  await cluster.ended([blocked], 'all groups are there', withinMs);
+}
