@@ -199,7 +199,7 @@ class Writer {
   }
 
   text(text: string): void {
-    if (text.length >= LONG_TEXT && this.#byPlatform(text)) return;
+    if ((text.length >= LONG_TEXT && this.#byPlatform(text)) || this.#ascii(text)) return;
     this.varint(utf8Size(text));
     for (let i = 0; i < text.length; i++) {
       const unit = text.charCodeAt(i);
@@ -215,6 +215,24 @@ class Writer {
         this.byte(0x80 | (unit & 0x3f));
       }
     }
+  }
+
+  /** Writes an ASCII string in one pass. For any other string, it writes nothing and returns false. */
+  #ascii(text: string): boolean {
+    const start = this.#length;
+    const { length } = text;
+    this.varint(length);
+    this.#reserve(length);
+    const buffer = this.#buffer;
+    const from = this.#length;
+    let bits = 0;
+    for (let i = 0; i < length && bits < 0x80; i++) {
+      const unit = text.charCodeAt(i);
+      buffer[from + i] = unit;
+      bits |= unit;
+    }
+    this.#length = bits < 0x80 ? from + length : start;
+    return bits < 0x80;
   }
 
   /** Writes a string with the platform's encoder. Returns false if there is none, or if it would alter the string. */
