@@ -1,5 +1,5 @@
 import type { DynamoOptions, NodeId } from '@lockstep/api';
-import { digestOf } from './merkle.ts';
+import { digestOfText } from './merkle.ts';
 
 /** How many positions each server has on the ring. Using many spreads the keys evenly (Dynamo §4.2). */
 const PLACES = 64;
@@ -64,5 +64,5 @@ export class Ring {
 }
 
 function placeOf(name: string): number {
-  return digestOf(new TextEncoder().encode(name));
+  return digestOfText(name);
 }

@@ -39,8 +39,10 @@ function counts(clock: Clock, { actor, count }: Dot): boolean {
 
 /** Returns the smallest clock that covers both clocks' events. */
 function join(a: Clock, b: Clock): Clock {
-  const actors = Object.keys({ ...a, ...b }).toSorted();
-  return Object.fromEntries(actors.map((actor) => [actor, together(a[actor] ?? [], b[actor] ?? [])]));
+  const actors = [...Object.keys(a), ...Object.keys(b).filter((actor) => a[actor] === undefined)];
+  const clock: Record<string, readonly number[]> = {};
+  for (const actor of actors.toSorted()) clock[actor] = together(a[actor] ?? [], b[actor] ?? []);
+  return clock;
 }
 
 function together(
@@ -48,6 +50,7 @@ function together(
   [second = 0, ...others]: readonly number[],
 ): number[] {
   let all = Math.max(first, second);
+  if (some.length + others.length === 0) return [all];
   const beyond = new Set([...some, ...others].filter((count) => count > all));
   while (beyond.delete(all + 1)) all++;
   return [all, ...[...beyond].toSorted((a, b) => a - b)];
@@ -72,8 +75,17 @@ export function isSame(a: Versions, b: Versions): boolean {
   return (
     a.versions.length === b.versions.length &&
     a.versions.every((version, i) => byDot(version, b.versions[i] ?? version) === 0) &&
-    (a.clock === b.clock || JSON.stringify(a.clock) === JSON.stringify(b.clock))
+    (a.clock === b.clock || isSameClock(a.clock, b.clock))
   );
+}
+
+function isSameClock(a: Clock, b: Clock): boolean {
+  const actors = Object.keys(a);
+  const isSameFor = (actor: string): boolean => {
+    const [ours = [], theirs = []] = [a[actor], b[actor]];
+    return ours.length === theirs.length && ours.every((count, i) => count === theirs[i]);
+  };
+  return actors.length === Object.keys(b).length && actors.every(isSameFor);
 }
 
 /** Uses a binary search, because a set has a version for each of its members. */
