@@ -68,9 +68,13 @@ function absent(
   changes: readonly Change[],
   place: Place,
 ): Violation | undefined {
+  const byMember = new Map<string, Change[]>(members.map((member) => [member, []]));
+  for (const change of changes)
+    if ('member' in change.update) byMember.get(change.update.member)?.push(change);
   const foreign = members.find((member) => {
-    const inserts = changes.filter(({ update }) => update.kind === 'insert' && update.member === member);
-    const erases = changes.filter((change) => isErase(change, member) && change.ended < Infinity);
+    const own = byMember.get(member) ?? [];
+    const inserts = own.filter(({ update }) => update.kind === 'insert');
+    const erases = own.filter((change) => isErase(change, member) && change.ended < Infinity);
     return (
       inserts.length === 0 || erases.some((erase) => inserts.every((insert) => isKnownTo(insert, erase)))
     );

@@ -33,10 +33,11 @@ export class History {
   readonly #entries = new Map<string, Entry>();
   readonly #keys = new Map<string, KeyHistory>();
 
+  /** Records an observation. Several judges share one history, so repeated calls change nothing. */
   add(seen: DynamoSeen, { node, atMs }: Asked): void {
     const confirmed = seen.kind === 'written' ? this.#entries.get(seen.id) : undefined;
     if (confirmed !== undefined) this.#of(confirmed.write.key).confirmed.add(confirmed);
-    if (seen.kind !== 'writing') return;
+    if (seen.kind !== 'writing' || this.#entries.has(seen.id)) return;
     const { entries } = this.#of(seen.key);
     const bit = 1n << BigInt(entries.length);
     const entry = { write: seen, asked: { node, atMs }, bit, past: this.#withPast(seen.seen) };

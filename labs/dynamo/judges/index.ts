@@ -14,29 +14,30 @@ const CONTEXT_BYTES = 100;
 /** Creates the judges for one run. */
 export function judges(world: WorldView): readonly Judge<DynamoSeen>[] {
   const { tracesCausality = false, quorum = 1 }: DynamoSettings = world.settings;
+  const history = new History();
   return [
-    integrity(),
-    needlessConflicts(),
-    boundedContexts(world.servers.length),
+    integrity(history),
+    needlessConflicts(history),
+    boundedContexts(history, world.servers.length),
     convergence(),
-    removal(),
-    durability(),
+    removal(history),
+    durability(history),
     ...dataTypes(),
     ...(tracesCausality ? [quorums(world, quorum), unseenInserts(world)] : []),
   ];
 }
 
 /** A read returns only values that were written to that key. */
-function integrity(): Judge<DynamoSeen> {
-  return onReads('integrity', ({ key, values }, history, node) => {
+function integrity(history: History): Judge<DynamoSeen> {
+  return onReads('integrity', history, ({ key, values }, node) => {
     const value = values.find((one) => !history.hasAsked(key, one));
     return value === undefined ? undefined : broken('integrity/foreign', { node, value, key });
   });
 }
 
 /** A read returns several versions only if they are concurrent (Dynamo §4.4). */
-function needlessConflicts(): Judge<DynamoSeen> {
-  return onReads('causality', ({ key, values }, history, node) => {
+function needlessConflicts(history: History): Judge<DynamoSeen> {
+  return onReads('causality', history, ({ key, values }, node) => {
     const twice = values.find((value, i) => values.indexOf(value) < i);
     if (twice !== undefined) return broken('causality/twice', { node, value: twice, key });
     for (const value of values) {
@@ -49,16 +50,16 @@ function needlessConflicts(): Judge<DynamoSeen> {
 }
 
 /** A context may grow with the number of servers, but not with clients or writes (Preguiça et al., 2010). */
-function boundedContexts(servers: number): Judge<DynamoSeen> {
-  return onReads('size of metadata', ({ key, contextBytes: bytes }, _, node) => {
+function boundedContexts(history: History, servers: number): Judge<DynamoSeen> {
+  return onReads('size of metadata', history, ({ key, contextBytes: bytes }, node) => {
     if (bytes <= CONTEXT_BYTES * servers) return undefined;
     return broken('size of metadata/context', { node, bytes, key, enough: CONTEXT_BYTES, servers });
   });
 }
 
 /** Once the replicas have converged, a version that a confirmed write replaced or removed must stay gone. */
-function removal(): Judge<DynamoSeen> {
-  return onReads('no resurrection', ({ key, values, settled }, history, node) => {
+function removal(history: History): Judge<DynamoSeen> {
+  return onReads('no resurrection', history, ({ key, values, settled }, node) => {
     if (settled === undefined) return undefined;
     for (const value of values) {
       const successor = history.confirmedSuccessor(key, value);
@@ -73,8 +74,8 @@ function removal(): Judge<DynamoSeen> {
 }
 
 /** A confirmed write must survive, unless a client that had seen it replaced it. */
-function durability(): Judge<DynamoSeen> {
-  return onReads('durability', ({ key, values, settled }, history, node) => {
+function durability(history: History): Judge<DynamoSeen> {
+  return onReads('durability', history, ({ key, values, settled }, node) => {
     if (settled === undefined) return undefined;
     const value = history.lost(key, values);
     if (value === undefined) return undefined;
@@ -89,15 +90,15 @@ function durability(): Judge<DynamoSeen> {
 /** Creates a judge that checks each read against the history. */
 function onReads(
   property: string,
-  check: (read: Read, history: History, node: string) => Violation | undefined,
+  history: History,
+  check: (read: Read, node: string) => Violation | undefined,
 ): Judge<DynamoSeen> {
-  const history = new History();
   return {
     property,
     observe(seen: DynamoSeen, moment: Moment): Violation | undefined {
       const { node = '' } = moment;
       history.add(seen, moment);
-      return seen.kind === 'read' ? check(seen, history, node) : undefined;
+      return seen.kind === 'read' ? check(seen, node) : undefined;
     },
   };
 }
