@@ -5,7 +5,7 @@ export const costBounds = [
   ['bytes on all disks, by those of the values', 'bytes on all disks'],
   ['fullest disk, by the mean of all'],
   ['bytes sent when a sixth server joins'],
-  ['bytes on disk after 200 keys were removed', 'bytes on disk after all keys were removed'],
+  ['bytes on disk after 200 keys were removed', 'bytes on disk after keys were removed'],
   ['bytes on disk for one key', 'bytes on disk for a counter, a register and a set'],
   ['disk writes during reads'],
   ['calls per second, waiting request and server'],

@@ -3,7 +3,7 @@ import { labrpc, compose, repetition } from '@lockstep/test-harness/faults';
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../src/cluster.ts';
 import { boundDifference, boundRemains } from '../src/costs.ts';
-import { scaleWorlds } from './scale/index.ts';
+import { scaleWorlds, singleServer } from './scale/index.ts';
 import { keyNames, stormTest } from './storms.ts';
 
 const FILLING = { keys: keyNames(400), valueBytes: 300 };
@@ -163,5 +163,5 @@ const storms = stormTest({
 export const partB = definePart<Cluster>({
   id: 'B',
   title: 'Replicas converge',
-  tests: [difference, away, twice, forgotten, anew, late, storms, scaleWorlds.B],
+  tests: [difference, away, twice, forgotten, anew, late, storms, scaleWorlds.B, singleServer],
 });

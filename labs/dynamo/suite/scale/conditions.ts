@@ -1,4 +1,4 @@
-import { ANSWER_MS, SETTLE_MS } from '@lockstep/api';
+import { ANSWER_MS, FORGET_MS, SETTLE_MS } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
 import { compose, disk, duplication, labrpc, promptDisk, slowLinks } from '@lockstep/test-harness/faults';
 import { cut, noteScales } from '@lockstep/test-harness/services';
@@ -6,6 +6,7 @@ import { PROMPT } from '../../src/cluster.ts';
 import type { Cluster, Patience } from '../../src/cluster.ts';
 import { DIMENSIONS } from './plan.ts';
 import type { Fault, Plan, Round } from './plan.ts';
+import type { Workload } from './workload.ts';
 
 /** The servers during a fault. */
 export interface Sides {
@@ -23,13 +24,17 @@ const STEADY: Patience = { withinMs: ANSWER_MS, everyMs: 25 };
 export const LENIENT: Patience = { withinMs: SETTLE_MS, everyMs: 25 };
 /** With slow links or disks, the replicas get this many round trips or writes of extra time. */
 const SLOW_STEPS = 100;
+/** A long wait spreads this many requests over its time. */
+const MOST_TRAFFIC = 75;
+/** The time between the writes of a round's traffic. */
+const WRITE_GAP_MS = 2000;
 
 /** Returns the server at a position in a list, wrapping around. */
 export function among(servers: readonly NodeId[], position: number): NodeId {
   return servers[position % servers.length] ?? '';
 }
 
-/** The links, disks and faults of one round, and the time limits that follow from them. */
+/** The links, disks, faults and background traffic of one round, and the time limits that follow from them. */
 export class Conditions {
   readonly cluster: Cluster;
   readonly plan: Plan;
@@ -39,12 +44,14 @@ export class Conditions {
   readonly isLocal: boolean;
   /** The extra time that slow links or disks give the replicas, in ms. */
   readonly extraMs: number;
+  readonly #workload: Workload;
 
-  constructor(cluster: Cluster, plan: Plan, round: Round) {
+  constructor(cluster: Cluster, plan: Plan, round: Round, workload: Workload) {
     const { members, copies, quorum = 1 } = plan.options;
     this.cluster = cluster;
     this.plan = plan;
     this.round = round;
+    this.#workload = workload;
     this.quorum = quorum;
     this.isLocal = members === undefined && copies === undefined && quorum === 1;
     this.extraMs = SLOW_STEPS * (2 * round.scale.linkMs + round.scale.diskMs);
@@ -128,10 +135,40 @@ export class Conditions {
     return this.cluster.world.uncut(() => this.#boot(servers));
   }
 
-  /** Waits until the servers that reach each other must have converged. */
-  converge(): Promise<void> {
+  /** Lets time pass. If the round has traffic, a client keeps using one of `servers`, which must reach a quorum. */
+  async pass(ms: number, servers = this.cluster.servers, mayWrite = false): Promise<void> {
     const { world } = this.cluster;
-    return world.uncut(() => world.sleep(SETTLE_MS + this.extraMs));
+    const { traffic, trafficGapMs, busy } = this.round;
+    if (traffic === 'none' || servers.length === 0) return world.sleep(ms);
+    const server = among(servers, busy);
+    const gapMs = Math.max(trafficGapMs, Math.ceil(ms / MOST_TRAFFIC));
+    const end = world.now + ms;
+    // The disks may be busy with missed writes or with cleanup.
+    await this.withPatience(LENIENT, async () => {
+      for (let turn = 0; turn * gapMs < ms && world.now < end; turn++) {
+        const next = Math.min(world.now + gapMs, end);
+        await this.#workload.read(server, turn);
+        if (mayWrite && traffic === 'reads and writes' && (turn * gapMs) % WRITE_GAP_MS === 0) {
+          await this.#workload.rewrite(this, server);
+          await this.pause();
+        }
+        await world.sleep(Math.max(0, next - world.now));
+      }
+    });
+  }
+
+  /** Waits until the servers that reach each other must have converged. See {@link pass} for `servers`. */
+  converge(servers = this.cluster.servers): Promise<void> {
+    return this.cluster.world.uncut(() => this.pass(SETTLE_MS + this.extraMs, servers));
+  }
+
+  /** Waits until all servers must have learned of the removals so far, and then forgotten them. */
+  async cleanUp(): Promise<void> {
+    const { world, servers } = this.cluster;
+    await this.converge();
+    await world.uncut(() => this.pass(FORGET_MS - SETTLE_MS, servers, true));
+    // The last part of the time lets the traffic's own writes converge.
+    await this.converge();
   }
 
   /** Applies a different time limit to the requests that `work` starts. */

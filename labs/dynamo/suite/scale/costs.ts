@@ -85,7 +85,8 @@ export async function boundDifference(
   const { cluster } = conditions;
   const { world } = cluster;
   const [from, before] = [world.now, world.counters().bytes];
-  await conditions.converge();
+  // Reads may cause messages too, so no client is active.
+  await conditions.converge([]);
   const perPair = 20_000 + 200 * keys + 4 * changed * (bytes + 250);
   world.bound('bytes sent to repair a difference', world.counters().bytes - before, {
     atMost: restBytes(cluster, world.now - from) + pairsOf(cluster) * perPair,
@@ -115,6 +116,16 @@ export function boundBalance({ cluster: { world, servers }, copies }: Conditions
   const bytes = servers.map((server) => world.diskBytes(server));
   const share = (Math.max(...bytes) * bytes.length) / bytes.reduce((sum, one) => sum + one, 0);
   world.bound('fullest disk, by the mean of all', Math.round(share * 100) / 100, { atMost: 2, of: 'disk' });
+}
+
+/** After the cleanup, a disk may hold the keys that still exist, and nothing about the removed ones. */
+export function boundRemaining(cluster: Cluster, remaining: readonly Contents[]): void {
+  let bytes = remaining.length === 0 ? 1000 : 2000;
+  for (const [key, lengths] of remaining) {
+    bytes += 2 * key.length;
+    for (const length of lengths) bytes += length + Math.max(length >> 1, 300);
+  }
+  boundLeftovers(cluster, 'bytes on disk after keys were removed', bytes);
 }
 
 /** Checks what each server still stores after the clients have removed their data. */

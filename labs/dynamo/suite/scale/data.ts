@@ -1,4 +1,3 @@
-import { FORGET_MS } from '@lockstep/api';
 import type { DynamoUpdate, NodeId } from '@lockstep/api';
 import type { Cluster } from '../../src/cluster.ts';
 import { among } from './conditions.ts';
@@ -16,8 +15,10 @@ const FACTORS = [1, -1, 1, 0, -1.5, 0.75, 1, -2];
 const KEY_BYTES = 2000;
 /** The disk space for each member of a set, besides its text. */
 const MEMBER_BYTES = 400;
-/** Clients erase this many members at the end. */
+/** Clients erase at most this many members after a round. */
 const ERASED = 40;
+/** This many additions each come with an update to the set or the register. After that, only every eighth does. */
+const MIXED_REWRITES = 150;
 
 /**
  * Clients that use `update` and `read`. The judges assume that a server knows its own updates and all converged
@@ -34,6 +35,7 @@ export class DataWorkload implements Workload {
   #batch: readonly string[] = [];
   #rounds = 0;
   #updates = 0;
+  #rewrites = 0;
 
   constructor(cluster: Cluster, { affixes: [prefix, suffix], text }: Plan) {
     this.#cluster = cluster;
@@ -85,6 +87,7 @@ export class DataWorkload implements Workload {
   async rewrite(conditions: Conditions, server: NodeId): Promise<void> {
     const { round, isLocal } = conditions;
     await this.#add(conditions, server);
+    if (++this.#rewrites > MIXED_REWRITES && this.#rewrites % 8 !== 0) return;
     if (!isLocal) return this.#update(server, { kind: 'insert', member: 'again' });
     if (round.isQuiet) return this.#update(server, { kind: 'assign', value: this.#value() });
     if (this.#updates % 4 !== 0) return;
@@ -101,7 +104,9 @@ export class DataWorkload implements Workload {
   }
 
   read(server: NodeId, turn: number): Promise<unknown> {
-    return this.#cluster.readData(server, turn % 2 === 0 ? this.#keys.counter : `missing${turn}`);
+    const { counter, set, register } = this.#keys;
+    const key = [counter, `missing${turn}`, counter, register, counter, set][turn % 6];
+    return this.#cluster.readData(server, key ?? counter);
   }
 
   async look({ cluster }: Conditions, servers: readonly NodeId[]): Promise<void> {
@@ -123,14 +128,13 @@ export class DataWorkload implements Workload {
     return Promise.resolve();
   }
 
-  async clear(conditions: Conditions): Promise<void> {
+  async clear(conditions: Conditions, isLast: boolean): Promise<void> {
     const { cluster, round } = conditions;
     const server = cluster.at(round.busy);
-    const erased = this.#members.slice(0, ERASED);
+    const erased = this.#members.filter((_, i) => isLast || i % 2 === 0).slice(0, ERASED);
     await conditions.each(erased, (member) => this.#update(server, { kind: 'erase', member }));
     await this.#update(server, { kind: 'assign', value: this.#value() });
-    await conditions.converge();
-    await cluster.world.uncut(() => cluster.world.sleep(FORGET_MS + conditions.extraMs));
+    await conditions.cleanUp();
     await this.look(conditions, cluster.servers);
     const members = this.#members.reduce((sum, member) => sum + MEMBER_BYTES + 3 * member.length, 0);
     boundLeftovers(cluster, 'bytes on disk for a counter, a register and a set', 3 * KEY_BYTES + members);

@@ -26,7 +26,7 @@ const BUSY: Stretch = {
 const LARGE: Stretch = {
   oneOf: ['keys', 'keys', 'keys', 'valueBytes', 'none'],
   anyOf: ['burst'],
-  usual: { valueBytes: 500, keys: 24 },
+  usual: { valueBytes: 500, keys: 24, reads: 120 },
 };
 const BUSY_DATA: Stretch = {
   oneOf: ['writes', 'writes', 'restarts', 'restarts', 'none'],
@@ -89,6 +89,20 @@ const B: ScaleTest = {
   workload: (cluster, plan) => new KeyWorkload(cluster, plan, true),
 };
 
+const SINGLE: ScaleTest = {
+  id: 'dynamo/B/single-server',
+  title: 'A server without peers, at any scale',
+  about:
+    'The store has only one server, and the seed makes a few things extreme. The server must keep its data through ' +
+    'restarts, and delete its tombstones although no message ever arrives.',
+  points: 0,
+  skippedDraws: 0,
+  servers: [1],
+  options: ['default'],
+  rounds: [{ ...BUSY, oneOf: ['diskMs', 'idleMs', 'restarts', 'versions'], anyOf: ['stallMs'] }, LARGE],
+  workload: (cluster, plan) => new KeyWorkload(cluster, plan, true),
+};
+
 const C: ScaleTest = {
   id: 'dynamo/C/scale-worlds',
   title: 'Replicas and quorums at any scale',
@@ -143,6 +157,9 @@ const D: ScaleTest = {
 
 /** The general tests that draw sizes, counts, durations and options, by part. */
 export const scaleWorlds = { A: scaleTest(A), B: scaleTest(B), C: scaleTest(C), D: scaleTest(D) };
+
+/** The general test for a store without peers. The other tests draw that case too rarely. */
+export const singleServer = scaleTest(SINGLE);
 
 /**
  * The general test that draws the number of copies and the quorum, and leaves just enough servers to answer each

@@ -1,4 +1,3 @@
-import { FORGET_MS } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
 import { uniformDelay } from '@lockstep/test-harness/faults';
 import type { Look } from '../../src/boot.ts';
@@ -7,7 +6,8 @@ import { lengthOf } from '../../src/values.ts';
 import { broken } from '../../src/words.ts';
 import { among, LENIENT } from './conditions.ts';
 import type { Conditions } from './conditions.ts';
-import { boundBalance, boundContents, boundDifference, boundLeftovers, boundRest } from './costs.ts';
+import { boundBalance, boundContents, boundDifference, boundRemaining, boundRest } from './costs.ts';
+import type { Contents } from './costs.ts';
 import type { Plan } from './plan.ts';
 import { below } from './workload.ts';
 import type { Workload } from './workload.ts';
@@ -18,6 +18,8 @@ const ROUND_BYTES = 1_000_000;
 const EVEN_BYTES = { least: 500, most: 4000 };
 /** A round has this many long keys, and removes this many of its short ones. */
 const FEW = 3;
+/** The traffic between converged replicas is measured only if no key is longer than this. */
+const LONG_KEY = 60;
 /**
  * Each round writes one key for each of these entries. The next round changes the key, when every replica has the old
  * version.
@@ -25,6 +27,10 @@ const FEW = 3;
 const FATES = ['removed', 'replaced'];
 /** In a large store, each key is read on only one server at a time, and the servers take turns. */
 const MANY_KEYS = 100;
+/** Clients read this many of the removed keys after a cleanup. */
+const SAMPLE = 16;
+/** Each cleanup includes these keys. Their names are so long that the tombstones would exceed the budget. */
+const MARKERS = { count: 6, bytes: 1400 };
 
 /** Clients that use `get`, `put` and `remove`. */
 export class KeyWorkload implements Workload {
@@ -37,6 +43,8 @@ export class KeyWorkload implements Workload {
   /** The current round's keys. */
   #batch: readonly string[] = [];
   #rounds = 0;
+  /** The removed keys that clients keep reading during a cleanup. */
+  #markers: readonly string[] = [];
   /** The first read of the frequently written key. Clients keep using its context. */
   #oldest: Look | undefined;
   /** For the key with equal values, the expected number of versions and the last read. */
@@ -118,7 +126,9 @@ export class KeyWorkload implements Workload {
   }
 
   read(server: NodeId, turn: number): Promise<unknown> {
-    return this.#cluster.read(server, this.#name(turn % 2 === 0 ? 'busy' : `missing${turn}`));
+    const other = turn % 4 === 1 ? `missing${turn}` : `removed${this.#rounds - 1}`;
+    const marker = this.#markers[turn % (MARKERS.count + 1)];
+    return this.#cluster.read(server, marker ?? this.#name(turn % 2 === 0 ? 'busy' : other));
   }
 
   async look(
@@ -147,14 +157,12 @@ export class KeyWorkload implements Workload {
 
   async measure(conditions: Conditions): Promise<void> {
     const { cluster, round } = conditions;
-    const { valueBytes, keys, duplicateMs, nameBytes } = round.scale;
-    boundContents(
-      conditions,
-      [...this.#keys].map(([key, look]) => [key, look?.values.map(lengthOf) ?? []]),
-    );
+    const { valueBytes, keys, duplicateMs } = round.scale;
+    boundContents(conditions, this.#contents([...this.#keys.keys()]));
     if (!this.#isFrugal) return;
     // Late duplicates cause replies, and long keys make any message large.
-    if (duplicateMs === 0 && nameBytes === 0) await boundRest(cluster);
+    const hasLongKeys = [...this.#keys.keys()].some((key) => key.length > LONG_KEY);
+    if (duplicateMs === 0 && !hasLongKeys) await boundRest(cluster);
     if (valueBytes < EVEN_BYTES.least || valueBytes > EVEN_BYTES.most) return;
     if (!conditions.isLocal) return boundBalance(conditions, keys);
     const { present } = await conditions.cause({ kind: 'cut', size: 'one', first: round.busy });
@@ -168,25 +176,50 @@ export class KeyWorkload implements Workload {
     await this.look(conditions, cluster.servers, changed);
   }
 
-  async clear(conditions: Conditions): Promise<void> {
+  async clear(conditions: Conditions, isLast: boolean): Promise<void> {
     const { cluster, round } = conditions;
     // With part C's options, removing every key of a large store takes too long to simulate. Part B covers that case.
     if (!this.#isFrugal || (!conditions.isLocal && this.#keys.size > MANY_KEYS)) return;
+    const kept = [
+      ...(isLast ? [] : FATES.map((fate) => `${fate}${this.#rounds}`)),
+      ...(isLast && round.traffic !== 'reads and writes' ? [] : ['busy']),
+    ].map((name) => this.#use(name));
+    kept.push(...(await this.#writeMarkers(conditions)));
+    const removed = [...this.#keys].filter(([key]) => !kept.includes(key));
     const { used, present } = await conditions.cause(round.faults[0]);
     const serverFor = (i: number): NodeId => among(used, round.busy + (round.rotates ? i : 0));
     // Servers may rewrite each tombstone many times, which keeps their disks busy.
     await conditions.withPatience(LENIENT, async () => {
-      await conditions.each([...this.#keys], ([key, look], i) => cluster.remove(serverFor(i), key, look));
+      await conditions.each(removed, ([key, look], i) => cluster.remove(serverFor(i), key, look));
       await cluster.writeText(serverFor(0), this.#name('equal'), undefined, this.#equal.look);
     });
     this.#equal = { count: 0 };
     if (round.losesPower) await conditions.reboot(present);
     await conditions.repair();
-    await conditions.converge();
-    await cluster.world.uncut(() => cluster.world.sleep(FORGET_MS + conditions.extraMs));
+    await conditions.cleanUp();
     // A sample is enough, because keys that came back also take up disk space.
-    await this.look(conditions, cluster.servers, [...this.#keys.keys()].slice(0, MANY_KEYS));
-    boundLeftovers(cluster, 'bytes on disk after all keys were removed', 1000);
+    await this.look(conditions, cluster.servers, [...kept, ...removed.slice(-SAMPLE).map(([key]) => key)]);
+    boundRemaining(cluster, this.#contents(kept));
+    for (const [key] of removed) this.#keys.delete(key);
+    this.#markers = [];
+  }
+
+  /** Writes and reads the markers. Returns those that the read missed, which can happen if quorums don't overlap. */
+  async #writeMarkers(conditions: Conditions): Promise<string[]> {
+    const { cluster, round } = conditions;
+    const server = cluster.at(round.busy);
+    this.#markers = below(MARKERS.count).map((i) =>
+      this.#name(`${this.#rounds}.${i}`.padEnd(MARKERS.bytes, '-')),
+    );
+    await conditions.each(this.#markers, async (key) => {
+      await cluster.put(server, key);
+      this.#keys.set(key, await cluster.read(server, key));
+    });
+    return this.#markers.filter((key) => this.#keys.get(key)?.values.length !== 1);
+  }
+
+  #contents(keys: readonly string[]): Contents[] {
+    return keys.map((key) => [key, this.#keys.get(key)?.values.map(lengthOf) ?? []]);
   }
 
   async #lookAtEqualValues(node: NodeId): Promise<void> {

@@ -64,7 +64,7 @@ export class Membership {
     // An older change arrives late at another server, and must be ignored.
     if (older > 0) await cluster.setMembers(among(before, busy + 1), listed, older);
     if (!isQuiet && staying.length > 0) await workload.request(among(staying, busy), 0);
-    await conditions.converge();
+    await conditions.converge(staying);
     for (const server of leaving) cluster.retire(server);
     cluster.servers = [...staying, ...joining];
     await conditions.converge();

@@ -101,8 +101,15 @@ const SHAPE = {
   moving: [1, 1, 2, 12],
 } as const;
 
+const TRAFFIC = {
+  /** What a client does while the script waits. Writes go on only during cleanup, as they delay convergence. */
+  traffic: ['none', 'reads', 'reads', 'reads and writes'],
+  /** The time between its requests. */
+  trafficGapMs: [200, 500, 500],
+} as const;
+
 /** One round of faults and work. */
-export interface Round extends Drawn<typeof SHAPE> {
+export interface Round extends Drawn<typeof SHAPE>, Drawn<typeof TRAFFIC> {
   readonly scale: Scale;
   /** Clients write during both faults. The second follows the first without a repair in between. */
   readonly faults: readonly [Fault, Fault];
@@ -135,7 +142,7 @@ export interface Plan extends Drawn<typeof WORLD> {
 /** What a test draws. */
 export interface Scope {
   readonly rounds: readonly Stretch[];
-  /** The possible numbers of servers. A cluster of more than six servers is as likely as each of these sizes. */
+  /** The possible numbers of servers. If there are several, a cluster of more than six is as likely as each of them. */
   readonly servers: readonly number[];
   /** The options for copies and quorums: the seed picks one of these kinds. */
   readonly options: readonly ('default' | 'any' | 'one copy' | 'several replies')[];
@@ -172,17 +179,20 @@ const LIMITS: readonly { readonly servers: number; readonly most: Partial<Scale>
 export function drawPlan(draw: Draw, scope: Scope): Plan {
   for (let i = 0; i < scope.skippedDraws; i++) draw.uniform();
   const drawn = draw.pick([...scope.servers, draw.pick([7, 8, 9, 10, 11, 11, 11, MOST_SERVERS])]);
-  const servers = draw.aimed?.(1, MOST_SERVERS) ?? drawn;
+  const servers =
+    scope.servers.length === 1 ? (scope.servers[0] ?? drawn) : (draw.aimed?.(1, MOST_SERVERS) ?? drawn);
   const options = drawOptions(draw, servers, scope);
+  const world = drawEach(draw, WORLD);
+  const rounds = scope.rounds.map((stretch) => ({
+    ...drawEach(draw, SHAPE),
+    scale: fit(drawScale(draw, stretch), servers),
+    faults: [drawEach(draw, FAULT), drawEach(draw, FAULT)] as const,
+  }));
   return {
-    ...drawEach(draw, WORLD),
+    ...world,
     servers,
     options,
-    rounds: scope.rounds.map((stretch) => ({
-      ...drawEach(draw, SHAPE),
-      scale: fit(drawScale(draw, stretch), servers),
-      faults: [drawEach(draw, FAULT), drawEach(draw, FAULT)],
-    })),
+    rounds: rounds.map((round) => ({ ...round, ...drawEach(draw, TRAFFIC) })),
   };
 }
 

@@ -27,16 +27,16 @@ const WAITING_POLL_MS = 250;
  */
 const STAND_IN_WRITES = 4;
 
-/** Plays all rounds of a plan, and then removes the data. */
+/** Plays all rounds of a plan. Each one ends with the same checks of convergence, costs and cleanup. */
 export async function play(cluster: Cluster, plan: Plan, scope: Scope, workload: Workload): Promise<void> {
   await cluster.ready();
   for (const [i, server] of cluster.servers.entries())
     cluster.world.bendClock(server, { skewMs: i * plan.skewMs });
   const membership = new Membership(cluster, plan, scope);
-  const rounds = plan.rounds.map((round) => new Conditions(cluster, plan, round));
+  const rounds = plan.rounds.map((round) => new Conditions(cluster, plan, round, workload));
   for (const conditions of rounds) {
     conditions.start();
-    await cluster.world.sleep(conditions.round.scale.idleMs);
+    await conditions.pass(conditions.round.scale.idleMs);
     await workload.begin(conditions);
     if (!conditions.isLocal && conditions.extraMs === 0) await useBareQuorums(conditions, workload);
     await stall(conditions, workload);
@@ -50,7 +50,7 @@ export async function play(cluster: Cluster, plan: Plan, scope: Scope, workload:
     await conditions.repair();
     await boundReads(conditions, workload);
     await workload.measure(conditions);
-    if (conditions === rounds.at(-1)) await workload.clear(conditions);
+    await workload.clear(conditions, conditions === rounds.at(-1));
   }
 }
 
@@ -62,7 +62,7 @@ export async function playQuorums(cluster: Cluster, plan: Plan, _: Scope, worklo
   await cluster.ready();
   for (const round of plan.rounds) {
     // Calls that hang until their timeout take the longest.
-    const conditions = new Conditions(cluster, plan, { ...round, isSilent: true });
+    const conditions = new Conditions(cluster, plan, { ...round, isSilent: true }, workload);
     conditions.start();
     await workload.begin(conditions);
     await useBareQuorums(conditions, workload);
@@ -157,7 +157,7 @@ async function workThroughFaults(
   // If clients use only one side of the fault, the servers on that side must converge on their own and forward their
   // writes.
   const isOneSided = isLocal && !round.usesAllSides;
-  if (isOneSided) await conditions.converge();
+  if (isOneSided) await conditions.converge(first.present);
   const second = await conditions.cause(round.faults[1]);
   await cluster.world.sleep(HANDOFF_MS);
   await workload.change(conditions, second.used);
@@ -166,7 +166,7 @@ async function workThroughFaults(
   await membership.grow(conditions, second.present);
   const waiting = await outage(conditions, workload, second);
   if (isOneSided && second.present.some((server) => first.present.includes(server))) {
-    await conditions.converge();
+    await conditions.converge(second.present);
     await workload.look(conditions, second.present);
   }
   await conditions.repair();
@@ -202,7 +202,7 @@ async function outage(
   };
   const turns = below(conditions.extraMs > 0 ? 1 : round.scale.waiting);
   send(turns.slice(0, 2));
-  await world.sleep(round.scale.outageMs);
+  await conditions.pass(round.scale.outageMs, sides.used);
   // After a power failure, the servers may still be catching up.
   const patience = round.losesPower ? LENIENT : cluster.patience;
   if (!round.isQuiet)

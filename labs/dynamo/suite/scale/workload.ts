@@ -19,8 +19,8 @@ export interface Workload {
   look(conditions: Conditions, servers: readonly NodeId[]): Promise<void>;
   /** Checks the cost limits after a round. */
   measure(conditions: Conditions): Promise<void>;
-  /** Removes the data after the last round, and checks what is left. */
-  clear(conditions: Conditions): Promise<void>;
+  /** Removes data, and checks what is left after the cleanup. Some data stays for the next round, if there is one. */
+  clear(conditions: Conditions, isLast: boolean): Promise<void>;
 }
 
 /** Returns the numbers from 0 to `n - 1`. */
