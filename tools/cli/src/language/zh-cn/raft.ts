@@ -26,7 +26,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'read on a follower': '{method}() 返回了索引 {index}，但这台服务器当时不是领导者',
   'lease without a bound': '没有设置 clockDriftBound，leaseReadIndex() 却返回了索引 {index}',
   'to commit': '{nodes、} 中有 {count} 台服务器应用 {command}',
-  'a leader despite slow services': '在上层服务仍忙于处理先前命令时选出新的领导者',
+  'a leader despite slow services': '上层服务还在处理之前的命令时，集群选出新领导者',
   'to catch up': '{nodes、} 追赶到索引 {index}',
   'to restore': '{node} 重启后交付已保存的快照（索引 {index}）',
   'reads to settle': '{node} 上的每个 readIndex() 调用都有结果（成功或被拒绝）',
