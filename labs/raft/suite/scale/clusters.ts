@@ -32,8 +32,8 @@ import { onServer, pass } from './traffic.ts';
 /* Clusters of any size, with permanently slow links, disks and services, or with permanently broken links. */
 
 const SCALES = {
-  /** The one-way delay of every link, and the duration of every write. Large clusters get less; see `fitted`. */
-  linkMs: { least: 0, usual: 10, most: 150 },
+  /** The one-way delay of every link, and the duration of every write. `fitted` limits both. */
+  linkMs: { least: 0, usual: 10, most: 200 },
   diskMs: { least: 0, usual: 10, most: 120 },
   /** The delay of one follower's replies, and the duration of its writes. */
   replyMs: { least: 0, usual: 50, most: 800 },
@@ -120,9 +120,12 @@ export async function playConditions(cluster: Cluster, plan: Conditions): Promis
   if (plan.snapshots) await checkCompacted(cluster);
 }
 
-/** With more servers, it's more likely that two timeouts expire within one message delay and split the vote. */
+/**
+ * Limits a delay to 150 ms, so the whole top quarter of `linkMs` tests the handout's limit. More than three servers get
+ * less, because their timeouts more often fall within one delay and split the vote.
+ */
 function fitted({ size }: Cluster, ms: number): number {
-  return Math.min(ms, Math.floor(600 / (size + 1)));
+  return Math.min(ms, Math.floor(600 / Math.max(4, size + 1)));
 }
 
 /** Commits with a bare majority, replaces the leader, and lets the other servers catch up. Then checks the costs. */
