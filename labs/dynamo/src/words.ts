@@ -29,7 +29,7 @@ const ENGLISH = {
   ],
   range: '{least} to {most}',
   'set/lacking':
-    '{node} is missing "{member}" from the set {key}, although that member was inserted after it was last erased.',
+    '{node} is missing "{member}" from the set {key}, although it was inserted and no erase of it came later.',
   'set/foreign': [
     '{node} has "{member}" in the set {key}. That member was never inserted, or a server that had seen every insert ',
     'erased it.',
@@ -58,7 +58,7 @@ const ENGLISH = {
     "{node} can reach a quorum again, but hasn't answered its waiting requests within {limit} ms.",
   'boot/late': 'Some servers are still booting {waited} ms after the last fault.',
   'availability/no answer':
-    "{node} didn't answer {what} within {limit} ms, although it can reach enough servers.",
+    "{node} didn't answer {what} within {limit} ms, although enough servers were in reach, counting itself.",
   after: '{operation} after reading {seen}',
   confirmed: '{operation}: confirmed',
   nothing: 'nothing',

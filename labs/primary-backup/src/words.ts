@@ -95,7 +95,7 @@ const ENGLISH = {
   'availability/live': "the guest hasn't answered for {waited} ms, although its server is live",
   'disk requests/reads nothing': 'the disk guest never reads from the disk',
   'availability/takes no packets': "n1 doesn't take packets from its network card",
-  'redundancy/no copy': 'the primary never copies its machine to the spare',
+  'redundancy/no copy': "the primary didn't copy its machine to the spare in time",
   'availability/silent guest': "the guest doesn't answer",
   'availability/stands still': "the primary doesn't continue after losing its backup",
   'disk requests/asks for nothing': 'the disk guest makes no disk requests',
@@ -123,7 +123,7 @@ const ENGLISH = {
   'guest stopped': "{live} doesn't run its guest, although the guest has work to do",
   'backup behind': "the backup's machine hasn't caught up with {live}",
   'no request': "the guest on {live} doesn't get the clients' requests",
-  'redundancy/none': '{live} has no backup, although a spare has been available for {waited} ms',
+  'redundancy/none': '{live} has no backup, although a spare has been available for at least {waited} ms',
   'timers/late': 'a key that should expire after {ttl} ms still exists {waited} ms after it was due',
   // Events of servers, machines and devices.
   is: 'is {held}',

@@ -50,10 +50,10 @@ export class Terms {
   /** Points to the entry on the disks, to its first application, and to the election of `node`'s present leader. */
   factsOfLoss(entry: FirstApplied, node: NodeId): Required<Pick<Violation, 'events' | 'lead'>> {
     const election = this.#elections.get(this.#current.get(node) ?? 0);
-    return {
-      events: election === undefined ? [entry] : [entry, election],
-      lead: { kind: 'lost', text: entry.command, name: show(entry.command) },
-    };
+    const lead = { kind: 'lost', text: entry.command, name: show(entry.command) } as const;
+    if (election === undefined) return { events: [entry], lead };
+    // A leader that was elected before the entry was applied didn't have to have it.
+    return { events: [entry, election], lead: election.atMs > entry.atMs ? { ...lead, election } : lead };
   }
 
   /** Returns a hint about Figure 8 if that bug could explain the lost entry. Otherwise returns an empty text. */

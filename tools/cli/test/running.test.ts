@@ -182,7 +182,7 @@ test('the failure of a hang shows the events before it, and how to stop at that 
   showFailure(io, failure, { file: 'failure.json' });
   const out = said.join('\n');
   expect(out).toMatch(/at 0\.0 ms on (n\d): the code on \1 kept running/);
-  expect(out).toMatch(/here it comes[^]* yields control: this code never returns/);
+  expect(out).toMatch(/here it comes[^]* yields control: this code loops forever or is too slow/);
   expect(out).toMatch(/replay failure\.json --inspect-brk --node n\d --from 0ms/);
   expect(out).not.toContain('--shrink');
 });

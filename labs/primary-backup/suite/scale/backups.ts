@@ -50,7 +50,13 @@ export async function untilRedundant(
       const backups = await steadyFollowers(service);
       if (backups.length > 0) return service.hasBackup(backups);
       if (isLastChance)
-        world.fail(broken('redundancy/none', { live: cluster.live, waited: limit }, { kind: 'liveness' }));
+        world.fail(
+          broken(
+            'redundancy/none',
+            { live: cluster.live, waited: limit },
+            { kind: 'liveness', lead: { kind: 'stall', sinceMs } },
+          ),
+        );
     }
   });
 }
@@ -79,7 +85,13 @@ export async function admit(service: Service, spare: NodeId): Promise<void> {
   const [copied, waited] = [watchCopies(cluster), repairMs(service)];
   world.restart(spare);
   if (!(await service.within(waited, () => copied() !== undefined)))
-    world.fail(broken('redundancy/none', { live, waited }, { kind: 'liveness' }));
+    world.fail(
+      broken(
+        'redundancy/none',
+        { live, waited },
+        { kind: 'liveness', lead: { kind: 'stall', sinceMs: world.now - waited } },
+      ),
+    );
   await world.uncut(() => world.sleep(CONFIRMED_MS));
 }
 

@@ -17,8 +17,8 @@ export const RUNNER = violations('runner', {
   'no crash/signal': 'the process was killed by {signal}{words}',
   'not run': 'not run: {what}',
   'not run after others': 'not run: {why} ({what})',
-  'endless/loop': "this code never returns: it's stuck in a loop {place}",
-  'endless/somewhere': 'this code never returns',
+  'endless/loop': 'this code loops forever or is too slow: it was stopped {place}',
+  'endless/somewhere': 'this code loops forever or is too slow',
   'endless/death': 'this code crashed the process',
   'missing name': "`{name}` doesn't exist here: a node can use only standard JavaScript and its Host",
 });

@@ -43,15 +43,23 @@ const MAX_BYTES = 48_000_000;
 export class DiskHistory {
   #durable: Write[] = [];
   #lost: (readonly [write: Write, crashedAtMs: number])[] = [];
+  readonly #pending = new Set<Write>();
   #bytes = 0;
+
+  /** Records a write that isn't durable yet. */
+  submitted(write: Write): void {
+    this.#pending.add(write);
+  }
 
   /** Records a write that has become durable. */
   kept(write: Write, bytes: number): void {
+    this.#pending.delete(write);
     if (this.#hasRoom(bytes)) this.#durable.push(write);
   }
 
   /** Records a write that a crash has discarded. */
   lost(write: Write, bytes: number, crashedAtMs: number): void {
+    this.#pending.delete(write);
     if (this.#hasRoom(bytes)) this.#lost.push([write, crashedAtMs]);
   }
 
@@ -71,11 +79,15 @@ export class DiskHistory {
     const nodes = holdersAfter(moves);
     const drops = moves.filter(({ isDrop }) => isDrop);
     const [first, last] = [drops[0], drops.at(-1)];
-    if (first === undefined || last === undefined)
-      return findingOf(
-        [say(isPast ? 'stored then' : nodes.length === 1 ? 'only stored' : 'stored', { value, nodes })],
-        [],
-      );
+    if (first === undefined || last === undefined) {
+      const drop = isPast ? undefined : this.#pendingDrop(nodes, text);
+      if (drop !== undefined) {
+        const dropping = say('being dropped', { node: drop.write.node, write: describe(drop) });
+        return findingOf([say('still stored', { value, nodes }), dropping], [drop]);
+      }
+      const id = isPast ? 'stored then' : nodes.length === 1 ? 'only stored' : 'stored';
+      return findingOf([say(id, { value, nodes })], []);
+    }
     const dropped = { node: first.write.node, value, write: describe(first) };
     const parts = [
       say(first === last && nodes.length === 0 ? 'only copy dropped' : 'first dropped', dropped),
@@ -161,6 +173,11 @@ export class DiskHistory {
       : [kept, say('restarted with marker', { node, at: formatMs(boot.atMs) })];
   }
 
+  /** True if the text has ever been on a disk. */
+  wasStored(text: string): boolean {
+    return this.#durable.some(({ entries }) => contains(entries, text));
+  }
+
   /** True if the node submitted a write containing this text at the given time. */
   wroteAt(node: NodeId, atMs: number, text: string): boolean {
     return this.#durable.some(
@@ -184,6 +201,35 @@ export class DiskHistory {
     }
     const [first] = copies;
     return first === undefined ? undefined : { key: first[0], write: first[1] };
+  }
+
+  /** Compares the key that holds the text on another disk with the same key on this node's disk. */
+  describeDifference(node: NodeId, text: string): Sentence[] {
+    const [other] = holdersAfter(this.#movesOf(text));
+    const key = other === undefined ? undefined : this.copyOn(other, Infinity, text)?.key;
+    if (other === undefined || key === undefined) return [];
+    const [content, theirs] = [node, other].map((one) => {
+      const writes = this.#durable.filter((write) => write.node === one);
+      const value = writes.flatMap(({ entries }) => entries).findLast(([name]) => name === key)?.[1];
+      return value === undefined ? undefined : detailOf(value, QUOTED_CHARACTERS);
+    });
+    if (theirs === undefined || content === theirs) return [];
+    // A key that holds only the value has nothing to add.
+    if (content === undefined)
+      return theirs === JSON.stringify(text) ? [] : [say('holds nothing', { key, node, other, theirs })];
+    return [say('holds instead', { key, node, content, other, theirs })];
+  }
+
+  /** Finds an unfinished write that replaces a node's copy of the text, and doesn't move it to another key. */
+  #pendingDrop(holders: readonly NodeId[], text: string): Move | undefined {
+    for (const node of holders) {
+      const key = this.copyOn(node, Infinity, text)?.key;
+      const own = [...this.#pending].filter((write) => write.node === node);
+      const write = own.find(({ entries }) => entries.some(([name]) => name === key));
+      if (key !== undefined && write !== undefined && !own.some(({ entries }) => contains(entries, text)))
+        return { write, key, isDrop: true };
+    }
+    return undefined;
   }
 
   #hasRoom(bytes: number): boolean {

@@ -3,6 +3,7 @@ import type { Sentence } from '@lockstep/linearizability';
 import type { Lead } from '../suite/verdict.ts';
 import { CallHistory, type CallHeader, type RecordedCall } from './call-history.ts';
 import { DiskHistory, type Finding, type Write } from './disk-history.ts';
+import { explainElection } from './election.ts';
 import { bytesOf, describeDisk, kindOfKey } from './footprint.ts';
 import { explainMisplaced, explainTorn, explainUnprovoked } from './recent-calls.ts';
 import {
@@ -83,7 +84,9 @@ export class Evidence {
     const name = [...new Set(entries.map(([key]) => kindOfKey(key)))].sort().join(' + ');
     this.#traffic.add({ kind: 'write', node, scope, name, bytes });
     const trigger = this.#trigger?.sequence === this.#world.sequence ? this.#trigger.sentence : '';
-    return { node, atMs: this.#nowMs, trigger, entries };
+    const write: Write = { node, atMs: this.#nowMs, trigger, entries };
+    this.#history.submitted(write);
+    return write;
   }
 
   /** A batch has become durable. */
@@ -122,8 +125,7 @@ export class Evidence {
         const finding = explainMissing(records, lead.text, lead.name ?? lead.text, node, this.#nowMs);
         const calls =
           lead.awaited === undefined ? undefined : describeCallsTo(records, lead.awaited, this.#nowMs);
-        if (calls === undefined || finding === undefined) return finding ?? withoutEvents(calls);
-        return { ...finding, sentence: say('sentences', { parts: [finding.sentence, calls] }) };
+        return joined([finding, explainElection(records, lead), withoutEvents(calls)]);
       }
       case 'stale':
         return this.#history.explainStale(lead.text, lead.name ?? lead.text, this.#boots);
@@ -186,6 +188,13 @@ export class Evidence {
     const [node] = sizes.sort(([, a], [, b]) => b - a)[0] ?? [];
     return node === undefined ? undefined : describeDisk(node, this.#disks.get(node) ?? new Map());
   }
+}
+
+function joined(findings: readonly (Finding | undefined)[]): Finding | undefined {
+  const all = findings.filter((finding) => finding !== undefined);
+  if (all.length < 2) return all[0];
+  const parts = all.map(({ sentence }) => sentence);
+  return { sentence: say('sentences', { parts }), events: all.flatMap(({ events }) => events) };
 }
 
 function withoutEvents(sentence: Sentence | undefined): Finding | undefined {

@@ -4,8 +4,9 @@ import type { Occurrence } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
 import { quote, type CallHistory, type Exchange } from './call-history.ts';
 import type { Finding } from './disk-history.ts';
+import { NAMED_PARTS } from './footprint.ts';
 import type { Records } from './records.ts';
-import { describeKinds } from './stall.ts';
+import { describeExchange, describeKinds } from './stall.ts';
 import { say } from './words.ts';
 
 interface Arrival extends Exchange {
@@ -28,7 +29,8 @@ export function explainMissing(
 ): Finding | undefined {
   const finding = disks.explainLost(text, value);
   // If a write or a crash lost the value, that is the cause.
-  if (finding === undefined || finding.events.length > 0 || node === undefined) return finding;
+  if (finding === undefined) return undefined;
+  if (finding.events.length > 0 || node === undefined) return withReplies(calls, finding);
   const quoted = JSON.stringify(text);
   const copy = disks.copyOn(node, Infinity, text);
   const request = calls.exchanges.findLast(
@@ -55,7 +57,35 @@ export function explainMissing(
   } else if (copy === undefined && neverReached(calls, text, node)) parts.push(say('never got it', { node }));
   const hasGotIt = (copy ?? request ?? poll) !== undefined;
   const early = hasGotIt ? [] : describeEarlyReply({ calls, disks }, { text, value }, node, nowMs);
-  return { sentence: say('sentences', { parts: [...parts, ...early] }), events: [] };
+  const difference = copy === undefined ? disks.describeDifference(node, text) : [];
+  // If the node holds something else in the value's place, its last calls show how the two were reconciled.
+  const last = hasGotIt || difference.length === 0 ? [] : describeLastCalls(calls, node);
+  const gotMs = poll?.returnedMs ?? (copy === undefined ? request?.arrivalsMs[0] : undefined);
+  return {
+    sentence: say('sentences', { parts: [...parts, ...early, ...difference, ...last] }),
+    events: gotMs === undefined ? [] : [{ node, atMs: gotMs }],
+  };
+}
+
+/** If a node dropped a value because of a reply, adds the replies that it based that decision on. */
+function withReplies({ exchanges }: CallHistory, finding: Finding): Finding {
+  const [{ node, atMs } = { atMs: 0 }] = finding.events;
+  const replies = exchanges.filter(
+    ({ from, returnedMs = Infinity }) => from === node && returnedMs <= atMs && returnedMs > atMs - WRITE_MS,
+  );
+  if (node === undefined || !replies.some(({ returnedMs }) => returnedMs === atMs)) return finding;
+  const last = replies.toSorted((a, b) => (a.returnedMs ?? 0) - (b.returnedMs ?? 0)).slice(-NAMED_PARTS);
+  const before = say('replies before', { node, parts: last.map(describeExchange) });
+  return { ...finding, sentence: say('sentences', { parts: [finding.sentence, before] }) };
+}
+
+function describeLastCalls({ exchanges }: CallHistory, node: NodeId): Sentence[] {
+  const received = exchanges.filter(({ to, arrivalsMs }) => to === node && arrivalsMs.length > 0);
+  const parts = received
+    .filter(({ reply }) => reply !== undefined)
+    .slice(-NAMED_PARTS)
+    .map(describeExchange);
+  return parts.length === 0 ? [] : [say('last calls to', { node, parts })];
 }
 
 /** Points out if a node's last reply came from a peer that didn't write the value until after it had replied. */

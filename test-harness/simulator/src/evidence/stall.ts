@@ -6,6 +6,7 @@ import { quote, type Exchange } from './call-history.ts';
 import type { Finding } from './disk-history.ts';
 import { groupBy, NAMED_PARTS } from './footprint.ts';
 import type { Records } from './records.ts';
+import { describeEarlyRetries, describeStartingOver } from './retries.ts';
 import { say } from './words.ts';
 
 /** A call that was sent less than this long ago may still be in flight. */
@@ -49,6 +50,8 @@ export function describeStall(
     isSilent && silent.length > 0 ? say('no calls from', { ...span, nodes: silent.sort() }) : undefined,
     blocked.length > 0 ? say('blocked', { parts: blocked.map(describeRequest) }) : undefined,
     loops.length > 0 ? say('repeated calls', { ...span, parts: loops }) : undefined,
+    describeStartingOver(during),
+    describeEarlyRetries(during),
     describeFutileCalls(settled, { boots, crashes }, (sinceMs + nowMs) / 2),
     (text === undefined ? undefined : describeTransfer(relevant, text, boots)) ??
       describeAbandoned(during, nowMs),

@@ -34,9 +34,15 @@ export const EVIDENCE = sentences('evidence', {
   'on a reply': ', while handling the reply to {method} from {from}',
   'on an operation': ', during {operation}',
   'has it': '{node} itself has it, in "{key}".',
+  'holds instead': 'On disk, "{key}" is {content} on {node}, and {theirs} on {other}.',
+  'holds nothing': '{node} has no "{key}" on disk. On {other}, it is {theirs}.',
+  'being dropped': '{node} has submitted a write that drops it: {write}.',
+  'last calls to': 'The last calls that {node} answered: {parts; }.',
+  'elected without': '{node} became leader at {at} without {value} on its disk.',
+  'replies before': 'The last replies to {node} up to then: {parts; }.',
+  'repliers had it': 'When they replied, {value} was on disk on {nodes, }.',
   'never got it': 'No request or reply that reached {node} contained it.',
-  'got it in a reply':
-    '{node} received it at {at}, in the reply to {method} from {from}, and did not use it.',
+  'got it in a reply': '{node} received it at {at}, in the reply to {method} from {from}.',
   'got it in a request': '{node} received it at {at}, in {method} from {from}, but has not stored it.',
   'got it just now': '{node} received it at {at}, in {method} from {from}.',
   'answered too early': '{from} answered its last {method} at {at}, but wrote {value} only at {stored}.',
@@ -61,8 +67,8 @@ export const EVIDENCE = sentences('evidence', {
   'already answered': "{node} had already answered the first request and hadn't restarted since.",
   // A read that missed a value.
   'read with it':
-    '{node} answered the read at {at}. It had stored {value} in "{key}" at {since}, but the answer omits it.',
-  'read without it': '{node} answered the read at {at}, and did not have {value} on disk.',
+    '{node} answered that operation at {at}. It had written {value} to "{key}" on its disk at {since}.',
+  'read without it': '{node} answered that operation at {at}, and did not have {value} on disk.',
   'read alone': 'It received no reply from another server between the request and its answer.',
   'read alone since':
     "It didn't wait for another server before it answered. Its last reply from one had arrived {age} earlier, at {at}.",
@@ -91,6 +97,14 @@ export const EVIDENCE = sentences('evidence', {
   'calls unanswered': '{from, } sent {count} × {method} to {to, }, and the handler never replied',
   'calls lost': '{from, } sent {count} × {method} to {to, } that never arrived',
   'futile calls': '{from, } kept sending {method} to {to} ({count} times), which has been down since {at}.',
+  'started over': [
+    '{from} restarted its series of {method} calls to {to} {count} times, about every {period}: ',
+    '"{field}" went back to {first}, and never got past {highest}.',
+  ],
+  'resent early': [
+    '{from} resent the same {method} request to {to} {count} times, about every {period}, although a reply took ',
+    'about {latency} to arrive.',
+  ],
   'not retried':
     'At {at}, {method} {request} from {from} to {to} was lost, and {from} never sent it to {to} again.',
   carried: 'Servers last passed on {value} at {at}, in {method} from {from} to {to}{outcome}.',
@@ -116,7 +130,7 @@ export const EVIDENCE = sentences('evidence', {
   'in a key': '{bytes} bytes in "{key}"{part}',
   'in keys': '{bytes} bytes in {count} keys such as "{key}"',
   'in a field': ', of which {bytes} are in {path}',
-  'in a collection': ', of which {bytes} are in {path} (size {count})',
+  'in a collection': ', of which {bytes} are in {path} ({count} items)',
   rest: '{amount} in the rest',
 });
 

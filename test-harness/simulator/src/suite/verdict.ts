@@ -20,6 +20,8 @@ export interface Occurrence {
   readonly atMs: number;
   /** The node whose acknowledgement this node should have waited for, after it received something at `sinceMs`. */
   readonly needed?: { readonly from: NodeId; readonly sinceMs: number };
+  /** The election of a leader that should have had the lost value. */
+  readonly election?: Occurrence;
 }
 
 /** What a bound counts. `writes` are batches submitted to a disk; `disk` is the bytes stored on one. */
@@ -36,6 +38,8 @@ export type Lead =
       readonly name?: string;
       /** A node that has been waiting for the lost value, and since when. */
       readonly awaited?: { readonly node: NodeId; readonly sinceMs: number };
+      /** The election of a leader that should have had the lost value. */
+      readonly election?: Occurrence;
     }
   | {
       /** A client's read missed a value that had been written. */

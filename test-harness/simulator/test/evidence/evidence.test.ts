@@ -151,7 +151,7 @@ describe('an exceeded bound', () => {
       world.bound('bytes', world.diskBytes('n2'), { atMost: 5, of: 'disk' });
     });
     expect(said[1]).toMatch(
-      /of n2 now: \d{4} bytes in "state", of which \d{4} are in \.results \(size 300\); \d\d bytes in 2 keys such as/,
+      /of n2 now: \d{4} bytes in "state", of which \d{4} are in \.results \(300 items\); \d\d bytes in 2 keys such as/,
     );
   });
 });

@@ -247,7 +247,7 @@ describe('a read that missed a write', () => {
       .call('n2 n1 raft.append', [], { reply: true })
       .call('c1 n1 kv.put', V, { stores: 'k' });
     expect(explain(run, 'n2')).toBe(
-      "n2 answered the read at 3.0 ms, and did not have <v7> on disk. It didn't wait for another server before " +
+      "n2 answered that operation at 3.0 ms, and did not have <v7> on disk. It didn't wait for another server before " +
         'it answered. Its last reply from one had arrived 2.0 ms earlier, at 1.0 ms. At the time of the read, <v7> ' +
         'had been written to disk on n1.',
     );
@@ -264,7 +264,7 @@ describe('a read that missed a write', () => {
   it('names a server that had the value, and the calls between servers since the write', () => {
     const run = new Run().call('c1 n2 kv.put', V, { stores: 'k' }).call('n2 n1 kv.abort', 4, { reply: 'ok' });
     expect(explain(run.write('n1', 'log/1', V), 'n1')).toBe(
-      'n1 answered the read at 4.0 ms. It had stored <v7> in "log/1" at 3.0 ms, but the answer omits it. ' +
+      'n1 answered that operation at 4.0 ms. It had written <v7> to "log/1" on its disk at 3.0 ms. ' +
         'Between the write and the read: n2 sent kv.abort 4 to n1, and the reply was "ok".',
     );
   });
@@ -303,7 +303,7 @@ describe('a node that is missing a value', () => {
       stored()
         .call('n3 n1 raft.prepare', 5, { reply: [V] })
         .explain(LOST, 'n3'),
-    ).toContain('n3 received it at 3.0 ms, in the reply to raft.prepare from n1, and did not use it.');
+    ).toContain('n3 received it at 3.0 ms, in the reply to raft.prepare from n1.');
   });
 });
 
@@ -413,4 +413,56 @@ it('lists the calls that a server made while an operation on several keys ran', 
     'n1 answered that operation. Its last calls while the operation ran: at 4.0 ms, n1 sent kv.prepare 2 to n2, ' +
       'and the reply was "yes".',
   );
+});
+
+describe('a committed value that a new leader lacks', () => {
+  it('names the leader, the replies that elected it, and the voters that had the value', () => {
+    const run = new Run().write('n1', 'log/2', V).call('n3 n1 raft.vote', 4, { reply: true });
+    const election = { node: 'n3', atMs: run.now };
+    expect(run.explain({ kind: 'lost', text: V, election })).toContain(
+      'n3 became leader at 2.0 ms without <v7> on its disk. The last replies to n3 up to then: n3 sent raft.vote 4 ' +
+        'to n1, and the reply was true. When they replied, <v7> was on disk on n1.',
+    );
+  });
+
+  it.each(['n1', 'nobody'])('does not blame the leader if the value is on the disk of %s', (holder) => {
+    const run = new Run().write('n1', 'log/2', holder === 'n1' ? V : 'other').wait();
+    const election = { node: 'n1', atMs: run.now };
+    expect(run.explain({ kind: 'lost', text: V, election })).not.toContain('became leader');
+  });
+
+  it('names an unfinished write that drops the value', () => {
+    const run = new Run().write('n1', 'log/2', V);
+    run.submit('n1', 'log/2', 'other');
+    expect(run.explain({ kind: 'lost', text: V }, 'n2')).toBe(
+      '<v7> is still on disk on n1. n1 has submitted a write that drops it: ' +
+        'at 2.0 ms, it overwrote "log/2" with "other".',
+    );
+  });
+
+  it('shows what a node has in its place', () => {
+    const run = new Run().write('n1', 'log/2', V).write('n2', 'log/2', 'other');
+    expect(run.explain({ kind: 'lost', text: V }, 'n2')).toContain(
+      'On disk, "log/2" is "other" on n2, and "<v7>" on n1.',
+    );
+  });
+});
+
+describe('a transfer during a wait that timed out', () => {
+  const explain = (offsets: readonly number[]): string | undefined => {
+    const run = new Run();
+    for (const at of offsets) run.wait(99).call('n1 n2 copy', { at }, { reply: true });
+    return run.explain({ kind: 'stall', sinceMs: 0 });
+  };
+
+  it('is reported if it keeps starting over', () => {
+    expect(explain([0, 8, 0, 8, 0, 8, 0])).toContain(
+      'n1 restarted its series of copy calls to n2 3 times, about every 200.0 ms: ' +
+        '"at" went back to 0, and never got past 8.',
+    );
+  });
+
+  it('is not reported if it advances', () => {
+    expect(explain([0, 8, 4, 12, 8, 16, 12])).not.toContain('restarted');
+  });
 });

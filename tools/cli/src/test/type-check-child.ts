@@ -57,8 +57,11 @@ async function errorsOf(request: TypeCheckRequest): Promise<TypeCheckError[]> {
   function placed({ file, start = 0, messageText }: ts.Diagnostic): TypeCheckError[] {
     if (file === undefined) return [];
     const { line, character } = file.getLineAndCharacterOfPosition(start);
-    // The nested messages only add detail.
-    const message = typeof messageText === 'string' ? messageText : messageText.messageText;
+    // The first nested message names the member at fault. Deeper ones only add detail.
+    const message =
+      typeof messageText === 'string'
+        ? messageText
+        : [messageText, ...(messageText.next ?? []).slice(0, 1)].map((one) => one.messageText).join(' ');
     return [{ path: file.fileName, line: line + 1, column: character + 1, message }];
   }
 }

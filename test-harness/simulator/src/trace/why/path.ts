@@ -2,9 +2,10 @@ import { Phrases } from '../phrases.ts';
 import type { TraceEvent } from '../event.ts';
 import type { TraceHints } from '../hints.ts';
 import type { StateChange } from '../states.ts';
+import { snapshots, unapplied } from './rules/applied.ts';
 import { causes, overlaps } from './rules/causes.ts';
 import { crashes, firstCrashes, lastRestart } from './rules/crashes.ts';
-import { handover, roles } from './rules/leaders.ts';
+import { handover, outdated, roles } from './rules/leaders.ts';
 import { acknowledgements, invariant, moments } from './rules/moments.ts';
 import { ownership, missingShards } from './rules/shards.ts';
 import { lastReceived, lastRound, network } from './rules/silence.ts';
@@ -29,6 +30,8 @@ const STAGES: readonly (readonly (readonly [weight: number, rule: Rule])[])[] = 
     [4, overlaps],
     [6, values],
     [6, copies],
+    [8, unapplied],
+    [7, snapshots],
   ],
   // Who was leader, and what each node knew.
   [
@@ -39,6 +42,7 @@ const STAGES: readonly (readonly (readonly [weight: number, rule: Rule])[])[] = 
     [0.8, lastReceived],
     [3, roles],
     [3, handover],
+    [3, outdated],
   ],
   // Crashes and network faults in between.
   [

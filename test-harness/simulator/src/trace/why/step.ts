@@ -91,7 +91,13 @@ export class Renderer {
     const all = [...textsOf(work, 'observe'), ...insideOf(work)];
     const extra = said.filter((one) => !isSaid(one, all)).map((one) => phrases.add(one));
     const named = [...extra, ...news].filter((text) => tokens.areIn(text));
-    const texts = [...new Set([...named, ...extra, ...news])].slice(0, MAX_TEXTS);
+    const ranked = [...new Set([...named, ...extra, ...news])];
+    // A long series, such as a batch of applied entries, is best described by its two ends.
+    const isSeries = named.length + extra.length === 0 && ranked.length > MAX_TEXTS + 1;
+    const more = (): string => phrases.add(say('more effects', { count: ranked.length - 2 }));
+    const texts = isSeries
+      ? [...ranked.slice(0, 1), more(), ...ranked.slice(-1)]
+      : ranked.slice(0, MAX_TEXTS);
     return texts.map((text) => this.#shorten(text, texts.length === 1 ? this.#room : MAX_TEXT));
   }
 

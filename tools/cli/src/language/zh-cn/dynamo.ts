@@ -20,7 +20,7 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
     '列表一致后，只应迁移归属有变化的键。',
   ],
   range: '{least} 到 {most}',
-  'set/lacking': '{node} 上的集合 {key} 缺少 "{member}"，但该元素在最后一次删除之后又插入过。',
+  'set/lacking': '{node} 上的集合 {key} 缺少 "{member}"，但该元素插入之后没有再被删除过。',
   'set/foreign':
     '{node} 上的集合 {key} 包含 "{member}"。该元素要么从未插入过，要么已经删除，而且删除时服务器已收到它的全部插入操作。',
   'register/empty': '{node} 上的寄存器 {key} 是空的，但客户端给它赋过值。',
@@ -36,7 +36,7 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
     '{node} 读 {key} 返回了 {given}，而不是 {expected}。每次写入都产生自己的版本，即使值为空或与其他值相同。',
   'availability/still waiting': '{node} 已能重新凑够法定人数，却没有在 {limit} ms 内回复积压的请求。',
   'boot/late': '最后一次故障已过去 {waited} ms，仍有服务器没有启动完毕。',
-  'availability/no answer': '{node} 能连上足够多的服务器，却没有在 {limit} ms 内响应 {what}。',
+  'availability/no answer': '{node} 没有在 {limit} ms 内响应 {what}。算上它自己，能连上的服务器已经足够。',
   lacks: 'dynamo.ts 的工厂函数返回的对象没有 {method}() 方法',
   after: '{operation}，此前读到 {seen}',
   confirmed: '{operation}：已确认',

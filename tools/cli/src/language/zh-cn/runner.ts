@@ -16,8 +16,8 @@ export const RUNNER: Translation<typeof ENGLISH> = {
   'no crash/signal': '进程被 {signal} 终止{words}',
   'not run': '没有运行：{what}',
   'not run after others': '没有运行：{why}（{what}）',
-  'endless/loop': '这段代码一直不返回，陷入了死循环 {place}',
-  'endless/somewhere': '这段代码一直不返回',
+  'endless/loop': '这段代码陷入了死循环，或者运行太慢，中止位置：{place}',
+  'endless/somewhere': '这段代码陷入了死循环，或者运行太慢',
   'endless/death': '这段代码导致进程崩溃',
   'missing name': '`{name}` 不存在：节点只能使用标准 JavaScript 和 Host 提供的功能',
 };

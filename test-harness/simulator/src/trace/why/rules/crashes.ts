@@ -28,10 +28,13 @@ export function firstCrashes(story: Story, found: Found): Iterable<Clue> {
   return [...found.keys()].some(({ opener }) => opener.kind === 'crash') ? [] : crashes(story, found);
 }
 
-/** If a node's code threw, finds the node's last restart. The code may have missed state from before it. */
+/** Finds the failing node's last restart. It matters most if the code threw, since it may have missed state. */
 export function* lastRestart({ violation: { node, property }, works }: Story): Iterable<Clue> {
-  const crash = node !== undefined && property === 'crash' ? works.lastOf(node, 'crash') : undefined;
+  const crash = node === undefined ? undefined : works.lastOf(node, 'crash');
   // A node that has never used its disk had nothing to restore.
   if (crash === undefined || works.lastOf(node, 'disk-done', crash.opener.sequence) === undefined) return;
-  yield* [{ work: crash }, { work: works.lastOf(node, 'boot') }];
+  const boot = works.lastOf(node, 'boot');
+  if (property === 'crash') yield* [{ work: crash }, { work: boot }];
+  else if (boot !== undefined && boot.opener.sequence > crash.opener.sequence)
+    yield { work: boot, worth: 0.4 };
 }

@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { readMessage } from '../../message-event.ts';
 import { roleOf } from '../../roles.ts';
+import { say } from '../../words.ts';
 import type { Clue, Found, Story } from '../story.ts';
 import { messageOf, textsOf, type Work } from '../works.ts';
 
@@ -55,6 +56,26 @@ export function* handover(story: Story): Iterable<Clue> {
     { work: lastMessage(from, node) },
     { work: works.lastOf(from, 'crash', opener.sequence) },
   ];
+}
+
+/** A message that took less than this is an ordinary one, even if the term changed meanwhile. */
+const LATE_US = 100_000;
+
+/** Finds the last message that reached the failing node in its present term, but was sent well before that term. */
+export function* outdated({ violation: { node }, works }: Story): Iterable<Clue> {
+  if (node === undefined) return;
+  const change = works.lastOf(node, ({ changes }) =>
+    changes.some(([, , , name, value]) => name.endsWith('/term') && value !== null),
+  );
+  if (change === undefined || change.opener.kind === 'boot') return;
+  const { sequence, atUs } = change.opener;
+  const sentUs = (work: Work): number => works.causeOf(work)?.opener.atUs ?? Infinity;
+  const work = works.lastOf(
+    node,
+    (one) => one.opener.kind === 'deliver' && one.opener.sequence > sequence && sentUs(one) < atUs - LATE_US,
+  );
+  if (work !== undefined)
+    yield { work, says: say('from an earlier term', { node, at: (sentUs(work) / 1000).toFixed(1) }) };
 }
 
 /** Returns the role that a work item reported for its node, if any. */

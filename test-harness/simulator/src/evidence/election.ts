@@ -1,0 +1,36 @@
+import type { Lead } from '../suite/verdict.ts';
+import { formatMs } from '../text/index.ts';
+import type { Finding } from './disk-history.ts';
+import { groupBy, NAMED_PARTS } from './footprint.ts';
+import type { Records } from './records.ts';
+import { describeExchange } from './stall.ts';
+import { say } from './words.ts';
+
+/** Replies that arrived longer ago than this, in ms, aren't part of an election. */
+const ELECTION_MS = 150;
+
+/** Reports that a leader was elected without a value that other disks held, and shows the replies that it got. */
+export function explainElection(
+  { calls, disks }: Records,
+  { text, name: value = text, election }: Lead & { readonly kind: 'lost' | 'stale' },
+): Finding | undefined {
+  if (election?.node === undefined) return undefined;
+  const { node, atMs } = election;
+  // If no disk shows the value, the implementation may keep it in memory or in an encoding of its own.
+  if (!disks.wasStored(text) || disks.copyOn(node, atMs, text) !== undefined) return undefined;
+  const recent = calls.exchanges.filter(
+    ({ from, returnedMs = Infinity }) =>
+      from === node && returnedMs <= atMs && returnedMs > atMs - ELECTION_MS,
+  );
+  const replies = groupBy(recent, ({ to }) => to)
+    .flatMap((link) => link.slice(-1))
+    .slice(-NAMED_PARTS);
+  const nodes = replies
+    .filter(({ to, reply }) => disks.copyOn(to, reply?.sentMs ?? 0, text) !== undefined)
+    .map(({ to }) => to);
+  const parts = [say('elected without', { node, value, at: formatMs(atMs) })];
+  if (replies.length > 0) parts.push(say('replies before', { node, parts: replies.map(describeExchange) }));
+  if (nodes.length > 0) parts.push(say('repliers had it', { value, nodes }));
+  const events = replies.map(({ to, arrivalsMs: [arrivedMs = 0] }) => ({ node: to, atMs: arrivedMs }));
+  return { sentence: say('sentences', { parts }), events };
+}

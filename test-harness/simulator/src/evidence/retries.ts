@@ -1,0 +1,73 @@
+import type { Sentence } from '@lockstep/linearizability';
+import { formatMs } from '../text/index.ts';
+import type { Exchange } from './call-history.ts';
+import { groupBy } from './footprint.ts';
+import { say } from './words.ts';
+
+/** How many times something must start over to count as a pattern. */
+const MIN_ROUNDS = 3;
+
+/** Matches a numeric field in a message. */
+const FIELD = /(\w+): (\d+)(?=[,}])/g;
+
+/** Describes a transfer that keeps starting over: a number in its requests rises, then returns to its lowest value. */
+export function describeStartingOver(exchanges: readonly Exchange[]): Sentence | undefined {
+  for (const link of groupBy(exchanges, ({ from, to, method }) => `${from} ${to} ${method}`)) {
+    const fields = link.flatMap((call) => {
+      const all = [...call.request.matchAll(FIELD)];
+      // A name that occurs twice belongs to the items of a list.
+      const single = all.filter(([, name]) => all.filter(([, other]) => other === name).length === 1);
+      return single.map(([, field = '', digits]) => ({ call, field, value: Number(digits) }));
+    });
+    for (const series of groupBy(fields, ({ field }) => field)) {
+      const values = series.map(({ value }) => value);
+      const first = values.reduce((a, b) => Math.min(a, b));
+      const drops = series.filter(({ value }, i) => value < (values[i - 1] ?? value));
+      const [drop] = drops;
+      if (drop === undefined || drops.length < MIN_ROUNDS || drops.some(({ value }) => value !== first))
+        continue;
+      const period = typical(gapsOf(drops.map(({ call }) => call)));
+      if (period === undefined) continue;
+      const { from, to, method } = drop.call;
+      const highest = values.reduce((a, b) => Math.max(a, b));
+      return say('started over', {
+        from,
+        to,
+        method,
+        count: drops.length,
+        period,
+        field: drop.field,
+        first,
+        highest,
+      });
+    }
+  }
+  return undefined;
+}
+
+/** Describes a request that was always sent again before its reply arrived, as happens with a short timeout. */
+export function describeEarlyRetries(exchanges: readonly Exchange[]): Sentence | undefined {
+  const answered = exchanges.filter(({ returnedMs }) => returnedMs !== undefined);
+  const keyOf = ({ from, to, method, request }: Exchange): string => `${from} ${to} ${method} ${request}`;
+  for (const copies of groupBy(answered, keyOf)) {
+    const [first, ...retries] = copies;
+    if (first === undefined || retries.length < MIN_ROUNDS) continue;
+    if (retries.some(({ sentMs }, i) => sentMs >= (copies[i]?.returnedMs ?? 0))) continue;
+    const period = typical(gapsOf(copies));
+    const latency = typical(copies.map(({ sentMs, returnedMs = sentMs }) => returnedMs - sentMs));
+    if (period === undefined || latency === undefined) continue;
+    const { from, to, method } = first;
+    return say('resent early', { from, to, method, count: retries.length, period, latency });
+  }
+  return undefined;
+}
+
+function gapsOf(calls: readonly Exchange[]): number[] {
+  return calls.slice(1).map(({ sentMs }, i) => sentMs - (calls[i]?.sentMs ?? sentMs));
+}
+
+/** Formats the median of some durations. Returns `undefined` if they differ too much for one figure to be fair. */
+function typical(durationsMs: readonly number[]): string | undefined {
+  const median = durationsMs.toSorted((a, b) => a - b)[Math.floor(durationsMs.length / 2)] ?? 0;
+  return durationsMs.every((ms) => ms > median / 2 && ms < median * 2) ? formatMs(median) : undefined;
+}
