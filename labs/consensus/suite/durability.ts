@@ -62,7 +62,7 @@ export const durability: SharedPart = {
       from: 'raft/E/truncation',
       title: 'Replaced commands stay replaced',
       about:
-        'A leader and one follower are partitioned with three uncommitted commands. The leader rejoins, ' +
+        'A leader and one follower are cut off while they hold three uncommitted commands. The leader rejoins, ' +
         "replaces them with a new leader's command, helps to commit it, and crashes. If the old commands " +
         'reappear from its disk, the committed one is lost.',
       points: 2,

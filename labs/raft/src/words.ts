@@ -186,7 +186,7 @@ const ENGLISH = {
   'no leader': 'no leader in term {term}',
   follower: 'follower of {leader} in term {term}',
   'a leader among one': 'a leader among the 1 connected server of {size}',
-  'a leader among': 'a leader among the {count} connected servers of {size}',
+  'a leader among': 'a leader among the connected servers ({count} of {size})',
   'one server to apply': '1 server to apply {what}',
   'servers to apply': '{count} servers to apply {what}',
   index: 'index {index}',

@@ -183,7 +183,7 @@ const truncation = defineTest<Cluster>({
   id: 'raft/E/truncation',
   title: 'Truncated entries stay truncated',
   about:
-    'A leader and one follower are partitioned with three uncommitted entries. The leader rejoins, ' +
+    'A leader and one follower are cut off while they hold three uncommitted entries. The leader rejoins, ' +
     "replaces them with a new leader's entry, helps to commit it, and crashes. If the old entries " +
     'reappear from its disk, it votes for the outdated follower, and the committed entry is lost (Raft ' +
     '§5.3, §5.4.1).',

@@ -122,7 +122,7 @@ const logInPieces = defineTest<Cluster>({
   id: 'raft/E/log-in-pieces',
   title: 'Conflicting entries are replaced atomically',
   about:
-    'A leader and one follower are partitioned with three uncommitted entries. A new leader replaces ' +
+    'A leader and one follower are cut off while they hold three uncommitted entries. A new leader replaces ' +
     'them with one entry, and needs the old leader to commit it. The old leader crashes after each step ' +
     'of that update in turn. If old entries remain on its disk after the new one, it votes for the ' +
     'outdated follower, and the committed entry is lost (Raft §5.3, §5.4.1).',

@@ -25,7 +25,7 @@ interface HalfSeen {
 export class Writers {
   readonly #writers = new Map<string, Writer>();
 
-  /** Records the call of a transaction. */
+  /** Records that a transaction has started. */
   called({ id, client }: Called<unknown>, input: Transact, { node, atMs: calledMs }: Moment): void {
     if (input.writes.length > 0) this.#writers.set(id, { node, client, input, calledMs });
   }

@@ -36,7 +36,7 @@ const MARKERS = { count: 6, bytes: 1400 };
 export class KeyWorkload implements Workload {
   readonly #cluster: Cluster;
   readonly #plan: Plan;
-  /** True from part B on, which asks for cheap repairs and for the deletion of tombstones. */
+  /** True in part B and later, where repairs must be cheap and tombstones must be deleted. */
   readonly #isFrugal: boolean;
   /** Every key so far, with its versions when the replicas last converged. */
   readonly #keys = new Map<string, Look | undefined>();

@@ -40,7 +40,7 @@ export interface Row {
   /** For a message: when it was sent, if known. */
   readonly sentUs?: number;
   readonly text: string;
-  /** Whether a fold, note or reboot is worth showing however old it is. */
+  /** Whether a fold, note or reboot is worth showing at any age. */
   readonly isLandmark?: boolean;
 }
 
