@@ -40,7 +40,7 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'replies before': '{node} 此前最后收到的回复：{parts；}。',
   'repliers had it': '{nodes、} 回复时，磁盘上已经有 {value}。',
   'never got it': '{node} 收到的请求和回复里都没有这个值。',
-  'got it in a reply': '{node} 在 {at} 从 {from} 对 {method} 的回复里收到过这个值。',
+  'got it in a reply': '{from} 回复 {method} 时带上了这个值，{node} 在 {at} 已经收到。',
   'got it in a request': '{node} 在 {at} 从 {from} 发来的 {method} 里收到过这个值，却没有存下。',
   'got it just now': '{node} 在 {at} 从 {from} 发来的 {method} 里收到了这个值。',
   'answered too early': '{from} 在 {at} 回复了它最后一次 {method}，但到 {stored} 才写入 {value}。',
