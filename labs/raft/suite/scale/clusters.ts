@@ -13,7 +13,7 @@ import type { Draw } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { AGREE_MS, ELECTION_MS } from '../../src/numbers.ts';
 import { ONE_OF_MANY, snapshotting } from '../../src/payloads.ts';
-import { recover } from '../faults.ts';
+import { awaitLead, HASTY, reboot, recover } from '../faults.ts';
 import { lateReplies, reliable } from '../networks.ts';
 import { boundDiskUse, boundQuietSecond, checkCompacted, checkIdle } from './costs.ts';
 import { readCheaply, readSlowly, readWhileDeposed, refuseCheaply } from './requests.ts';
@@ -116,6 +116,7 @@ export async function playConditions(cluster: Cluster, plan: Conditions): Promis
     recover(cluster);
     if (plan.snapshots) await commit(cluster, snapshotting(0));
   }
+  await standInTurn(cluster);
   await checkIdle(cluster);
   if (plan.snapshots) await checkCompacted(cluster);
 }
@@ -262,4 +263,26 @@ async function crashInAStep(cluster: Cluster, { round }: Conditions): Promise<vo
     }
     await end;
   });
+}
+
+/** Other tests have up to this many servers, and enough elections for any two of them to compete. */
+const USUAL_SERVERS = 7;
+
+/**
+ * Each server in turn misses an election that the first one wins, and then stands for election. The two must not win
+ * the same term. The clocks exceed `clockDriftBound` here, so nothing is read until they are back to normal.
+ */
+async function standInTurn(cluster: Cluster): Promise<void> {
+  if (cluster.size <= USUAL_SERVERS) return;
+  const first = cluster.at(0);
+  for (const rival of othersThan(cluster, first)) {
+    await commit(cluster, 'together');
+    cluster.crash(rival);
+    for (const node of [first, rival]) {
+      cluster.crash(...cluster.claimants());
+      reboot(cluster, HASTY, node);
+      await awaitLead(cluster, node);
+    }
+    recover(cluster);
+  }
 }
