@@ -80,7 +80,7 @@ async function joinAndLeave(
   for (const change of changes) await one.query(await change());
 }
 
-/** Takes the majority away, or all servers, while a change and a query wait. */
+/** Takes down a majority or all of the servers while a change and a query are waiting. */
 async function outage(stage: Stage, paused: NodeId): Promise<void> {
   const { cluster, round } = stage;
   const { controllers } = cluster;

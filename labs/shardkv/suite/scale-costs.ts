@@ -95,7 +95,7 @@ const transactions: Work = (stage, { reads, writes, refusals }, phase) => {
   ];
 };
 
-/** Creates the state that each kind of work may leave behind once. */
+/** Runs each kind of work once, to create the state that it may legitimately leave behind. */
 const WARM_UP: Amounts = { reads: 8, writes: 16, refusals: 8, handovers: 2, restarts: 1 };
 
 /** Checks that finished requests, handovers and restarts leave nothing on the disks. */
@@ -137,7 +137,10 @@ async function checkGrowth(stage: Stage, owners: Owners, work: Work): Promise<vo
   cluster.world.bound('bytes kept of what is over', growth, { atMost: LONGER_NUMBERS, of: 'disk' });
 }
 
-/** Checks that any number of shards can wait for a group that is down, cheaply and without blocking other shards. */
+/**
+ * Checks that any number of shards can wait for a group that is down. They must cause few calls and must not block
+ * other shards.
+ */
 async function checkWaiting(stage: Stage, owners: Owners): Promise<void> {
   const { cluster, round } = stage;
   const client = cluster.client(0);

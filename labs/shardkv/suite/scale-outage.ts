@@ -57,8 +57,8 @@ export async function outage(stage: Stage, owners: Owners): Promise<number> {
 }
 
 /**
- * Lets the outage pass, and returns the highest rate of calls without requests. At first no client gets through and
- * calls fail quickly, which makes retries most frequent.
+ * Waits out the outage, and returns the highest call rate while no requests arrive. At first no client gets through
+ * and calls fail quickly, which causes the most retries.
  */
 async function wait(stage: Stage): Promise<number> {
   const { cluster, round } = stage;

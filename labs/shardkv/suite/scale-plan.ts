@@ -32,7 +32,10 @@ export const SCALES = {
   refusals: { least: 0, usual: 40, most: 350 },
   restarts: { least: 0, usual: 1, most: 24 },
   outageMs: { least: 0, usual: 300, most: 84_000 },
-  /** How long all machines are paused during the outage. This takes no events, so it can be far longer. */
+  /**
+   * How long all machines are paused during the outage. A pause costs no events, so it can be much longer than the
+   * outage.
+   */
   pausedMs: { least: 0, usual: 0, most: 7_200_000 },
   /** The one-way delay between groups or to clients, the one-way delay inside a group, and the time of a write. */
   linkMs: { least: 0, usual: 0, most: N.SLOWEST_LINK_MS },

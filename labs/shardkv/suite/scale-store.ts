@@ -11,13 +11,16 @@ import { operationsOf, REST_MS, whileWorking } from './scale-traffic.ts';
 import type { Traffic } from './scale-traffic.ts';
 import { runTransactions } from './scale-transactions.ts';
 
-/** What the lab has asked for by the part that a test is in. */
+/** The features that the lab requires up to this test's part. */
 export interface Asked {
   readonly hasTransactions: boolean;
   readonly limitsCalls: boolean;
 }
 
-/** Runs the rounds on a cluster with real groups. Costs are judged last, so that they hide no wrong answer. */
+/**
+ * Runs the rounds on a cluster with real groups. Costs are checked last, so that a cost failure can't hide a wrong
+ * answer.
+ */
 export async function playStore(
   cluster: Cluster,
   { rounds, maxLogBytes }: Plan,
@@ -89,7 +92,7 @@ async function beginRetried(stage: Stage, keys: readonly string[]): Promise<Begu
   });
 }
 
-/** Crashes and restarts a leader in the middle of the round's handover, at one end of it or the other. */
+/** Crashes and restarts the leader of the old or the new owner in the middle of the round's handover. */
 async function interrupt({ cluster, round }: Stage, owners: Owners): Promise<void> {
   const { length } = cluster.groups;
   const owner = owners.of(round.shard);

@@ -16,7 +16,9 @@ function writesTo({ cluster }: Stage, keys: readonly string[]): ShardWrite[] {
   return keys.map((key) => ({ key, value: cluster.token() }));
 }
 
-/** Runs a wide transaction, a large one, a long series, and a crowd that wants the same keys. */
+/**
+ * Runs a transaction with many keys, one with a large value, a long series, and many that compete for the same keys.
+ */
 export async function runTransactions(stage: Stage, owners: Owners): Promise<void> {
   const { cluster, round } = stage;
   const { shard, transactionKeys, transactions } = round;
@@ -89,7 +91,7 @@ export interface Interrupted {
   readonly keys: readonly string[];
 }
 
-/** Starts transactions that each write their own keys in two groups. Returns at the round's moment for the outage. */
+/** Starts transactions that each write their own keys in two groups. Returns when the round's outage should start. */
 export async function beginInterrupted(stage: Stage, owners: Owners): Promise<Interrupted> {
   const { cluster, round } = stage;
   const { shard, interrupted, moment } = round;

@@ -17,7 +17,9 @@ function fixed(value: number): Dimension {
   return { least: value, usual: value, most: value };
 }
 
-/** Other tests have three servers per group. Here one is usual, because long and large runs are cheapest that way. */
+/**
+ * Other tests have three servers per group. These tests usually have one, which makes long and large runs cheaper.
+ */
 const CLUSTER: Ranges['cluster'] = {
   controllers: { least: 1, usual: 1, most: 5 },
   groups: { least: 2, usual: 2, most: 3 },
@@ -51,9 +53,10 @@ function scaleTest(id: string, points: number, { ranges, play, title, about }: S
 const CONTROLLER: ScaleTest = {
   title: 'A controller of any size',
   about:
-    'The seed picks the number of servers, configurations, administrators and groups, the speed of links and ' +
-    'disks, and the length of an outage. One administrator loses its replies and retries after all of that. ' +
-    'Each change must be applied once, and old configurations must still be there.',
+    'The seed picks the number of servers, configurations, administrators and groups. It also picks the ' +
+    'speed of links and disks, and the length of an outage. The replies to one administrator are lost, ' +
+    'and it retries only at the end of the round. Each change must be applied once, and old ' +
+    'configurations must still be available.',
   ranges: {
     cluster: {
       ...CLUSTER,
@@ -80,11 +83,11 @@ const CONTROLLER: ScaleTest = {
 };
 
 const SIZES: ScaleTest = {
-  title: 'Shards of any size move',
+  title: 'Moving shards of any size',
   about:
-    'The seed picks the number of groups and servers, the size of a value, and the number of keys, clerks, ' +
-    'handovers and missed configurations. One clerk loses its replies and retries after all of that. Nothing ' +
-    'may be lost or applied twice.',
+    'The seed picks the size of a value, and the number of groups, servers, keys, clerks, handovers and ' +
+    'missed configurations. The replies to one clerk are lost, and it retries only at the end of the ' +
+    'round. Nothing may be lost or applied twice.',
   ranges: {
     cluster: {
       ...CLUSTER,
@@ -102,9 +105,10 @@ const SIZES: ScaleTest = {
 const COSTS: ScaleTest = {
   title: 'Costs stay low at any scale',
   about:
-    'The seed picks the number of reads, writes, rejected writes, handovers and restarts. The disks must not ' +
-    'grow. Then up to ten shards wait for a group that is down. Other shards must still move, and no ' +
-    `server may make more than ${N.CALLS_AT_REST} calls a second. Finally a group leaves and must delete its shards.`,
+    'The seed picks the number of reads, writes, rejected writes, handovers and restarts. Disk usage ' +
+    'must not grow. Then up to ten shards wait for a group that is down. Other shards must still move, ' +
+    `and no server may make more than ${N.CALLS_AT_REST} calls a second. Finally a group leaves and must ` +
+    'delete its shards.',
   ranges: {
     cluster: {
       ...CLUSTER,
@@ -132,9 +136,10 @@ const COSTS: ScaleTest = {
 const DURATIONS: ScaleTest = {
   title: 'Long outages, and slow links and disks',
   about:
-    'Groups are partitioned from each other while shards have to move. The seed picks how long that lasts, how ' +
-    'often servers restart, and how slow links and disks are throughout. Nobody may give up or forget a clerk, ' +
-    'idle servers must make few calls, and every operation must finish soon after the outage.',
+    'Groups are partitioned from each other while shards have to move. The seed picks how long that ' +
+    'lasts, how often servers restart, and how slow the links and disks are. Clients and servers must ' +
+    'keep retrying, and servers must not forget any clerk. Idle servers must make few calls, and every ' +
+    'operation must finish soon after the outage.',
   ranges: {
     cluster: CLUSTER,
     scales: ['outageMs', 'pausedMs', 'restarts', 'waiting', 'linkMs', 'peerMs', 'diskMs'],
@@ -147,9 +152,10 @@ const DURATIONS: ScaleTest = {
 const TRANSACTIONS: ScaleTest = {
   title: 'Transactions at any scale',
   about:
-    'The seed picks the size and number of transactions, and the speed of links and disks. Then groups are ' +
-    'partitioned in the middle of many transactions, perhaps for hours, while shards move and servers restart. ' +
-    'Each transaction must take effect completely and once, and idle servers must make few calls.',
+    'The seed picks the size and number of transactions, and the speed of links and disks. Then groups ' +
+    'are partitioned in the middle of many transactions, perhaps for hours, while shards move and ' +
+    'servers restart. Each transaction must take effect atomically and exactly once, and idle servers ' +
+    'must make few calls.',
   ranges: {
     cluster: CLUSTER,
     scales: [
@@ -173,8 +179,9 @@ const TRANSACTIONS: ScaleTest = {
 const TRANSACTION_COSTS: ScaleTest = {
   title: 'Transactions of any kind leave nothing behind',
   about:
-    'The seed picks how many transactions only read, conflict with each other or have a condition that fails. ' +
-    "It also picks the number of handovers and restarts. A group's state must not grow with any of them.",
+    'The seed picks how many transactions are read-only, conflict with each other or have a condition ' +
+    "that fails. It also picks the number of handovers and restarts. A group's state must not grow with " +
+    'any of these numbers.',
   ranges: {
     cluster: { ...COSTS.ranges.cluster, groups: fixed(2), groupSize: { least: 1, usual: 1, most: 3 } },
     scales: ['reads', 'writes', 'refusals', 'handovers', 'restarts'],
