@@ -20,8 +20,6 @@ export interface Occurrence {
   readonly atMs: number;
   /** The node whose acknowledgement this node should have waited for, after it received something at `sinceMs`. */
   readonly needed?: { readonly from: NodeId; readonly sinceMs: number };
-  /** The election of a leader that should have had the lost value. */
-  readonly election?: Occurrence;
 }
 
 /** What a bound counts. `writes` are batches submitted to a disk; `disk` is the bytes stored on one. */
