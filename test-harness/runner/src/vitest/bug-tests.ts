@@ -17,7 +17,10 @@ export interface CatalogueVitest extends Vitest {
   readonly afterAll: (body: () => Promise<void>) => unknown;
   /** Requires every violation to come from a `words.ts` table, so that it can be translated. */
   readonly areTranslated?: true;
-  /** Runs only one bug per `caughtBy` test, to show that the test can fail. The other bugs only have to apply. */
+  /**
+   * Runs only one bug per `caughtBy` test, to show that the test can fail. The other bugs only have to apply. So do
+   * the bugs of general tests, which may need ten long runs each.
+   */
   readonly isSample?: boolean;
 }
 
@@ -57,7 +60,7 @@ export function testsOfBugs(
     vitest.test('fits the reference', async () => {
       for (const bug of bugs) trials.changedBy(bug);
     });
-    for (const bug of vitest.isSample === true ? oneForEachTest(bugs) : bugs) {
+    for (const bug of vitest.isSample === true ? oneForEachSpecialTest(lab, bugs) : bugs) {
       const title = `${bug.id} is caught by ${bug.caughtBy ?? 'some test'}`;
       const body = async (): Promise<void> => {
         const { message, phrase } = await trials.expectCaught(bug);
@@ -90,8 +93,9 @@ export async function variantTests(labId: string, vitest: CatalogueVitest): Prom
   });
 }
 
-function oneForEachTest(bugs: readonly Bug[]): readonly Bug[] {
-  const tests = new Set<string | undefined>();
+function oneForEachSpecialTest({ parts }: LabInfo, bugs: readonly Bug[]): readonly Bug[] {
+  const general = parts.flatMap((part) => part.tests).filter((test) => test.general === true);
+  const tests = new Set<string | undefined>(general.map(({ id }) => id));
   return bugs.filter(({ caughtBy }) => !tests.has(caughtBy) && tests.add(caughtBy));
 }
 
