@@ -25,9 +25,10 @@ const idleCosts = defineTest<Cluster>({
   title: 'Former leaders stay quiet',
   about:
     'The leader is disconnected and replaced fifteen times, so some servers lead more than once. All ' +
-    'five disks are slow, and one takes longer to write than an election lasts. Then the cluster is idle for a second. It ' +
-    'may make 120 RPCs (30 per follower, as in part B), at most ten more than at the start, and hardly ' +
-    'any disk writes. Cancel your timers when a leader or candidate steps down (Raft §5.2).',
+    'five disks are slow, and one takes longer to write than an election lasts. Then the cluster is ' +
+    'idle for a second. It may make 120 RPCs (30 per follower, as in part B), at most ten more than at ' +
+    'the start, and hardly any disk writes. Cancel your timers when a leader or candidate steps down ' +
+    '(Raft §5.2).',
   points: 0.5,
   replacedBy: 'raft/E/outage-worlds',
   servers: 5,
