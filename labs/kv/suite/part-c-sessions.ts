@@ -169,7 +169,7 @@ export const regulars = defineTest<Cluster>({
   about:
     'Servers have to remember only four clients. Three regular clients alternate with many one-time ' +
     'clients, so they are always among the last four. No server may forget one of the three, even after ' +
-    'a leader change. Decide which client to forget from the log alone.',
+    'a leader change. Use only the log to decide which client to forget.',
   points: 1,
   servers: 3,
   network: reliable,

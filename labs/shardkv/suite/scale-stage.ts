@@ -81,7 +81,7 @@ export class Stage {
     return baseMs + operations * N.PER_OPERATION_MS + slowMs + backlogMs;
   }
 
-  /** Returns keys in one shard that no other round or purpose uses. */
+  /** Returns keys that belong to one shard and are unique to this round and purpose. */
   keys(shard: number, purpose: string, count: number, length = 0): string[] {
     const keys: string[] = [];
     for (let i = 0; keys.length < count; i++) {

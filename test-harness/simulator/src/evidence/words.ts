@@ -55,7 +55,8 @@ export const EVIDENCE = sentences('evidence', {
   // A request that took effect twice.
   'arrived again':
     '{method} from {from} carried {value} to {first} at {firstAt}, and again to {node} at {at}.',
-  'arrived once': 'Only one request with {value} arrived, at {node}, so the servers themselves repeated it.',
+  'arrived once':
+    'Only one request with {value} arrived (at {node}), so the servers must have duplicated it.',
   'knew it': 'By then, {node} had the first copy on disk in "{key}".',
   'restarted between': '{node} had restarted at {at}, so check what it restores about earlier requests.',
   'received between':

@@ -45,7 +45,7 @@ export function linearizable<Seen extends Observation, State, Input, Output>(
   read: (seen: Seen) => HistoryEvent<Input, Output> | undefined,
 ): Judge<Seen> {
   const operations = new Map<string, Recorded<Input, Output>>();
-  /** The place and time of each observation. Its position orders the history, because times may be equal. */
+  /** The place and time of each observation. The history is ordered by position, because times may be equal. */
   const moments: Occurrence[] = [];
   return {
     property: 'linearizability',

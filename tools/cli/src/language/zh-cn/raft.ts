@@ -77,7 +77,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '{node} 的快照截止到索引 {last}，已经包含了这个条目。请跳过请求中的这类条目，并检查索引到日志位置的换算。',
   'read back': '{node} 重启过，请检查它是否从磁盘完整、按顺序地读回了日志。',
   'old term': [
-    '{node} 在任期 {inTerm} 应用了这个任期 {term} 的条目，但还没有服务器应用过任期 {inTerm} 的条目。',
+    '{node} 在任期 {inTerm} 应用了该条目（属于任期 {term}），但还没有服务器应用过任期 {inTerm} 的条目。',
     '只有本任期的条目，领导者才能凭副本数提交（图 8，§5.4.2）。',
   ],
   'state machine safety/snapshot of another index':
