@@ -57,7 +57,7 @@ const WORLD = {
 };
 const ROUNDS = 3;
 const ROUND = {
-  /** How many of every ten steps run, spread over the same time. The steps are few, so that later writes can't hide a bug. */
+  /** How many of every ten steps run, spread over the same time. Later writes can hide a bug. */
   density: [2, 5, 10],
   /** Clients and crashes concentrate on this many servers, starting at `first`. */
   meeting: [1, 2, 9],

@@ -215,7 +215,7 @@ describe('a write that took effect twice', () => {
 
   it('is blamed on the servers if only one request arrived', () => {
     expect(new Run().call('c1 n1 kv.put', V).explain(REPEATED)).toBe(
-      'Only one request with <v7> arrived, at n1, so the servers themselves repeated it.',
+      'Only one request with <v7> arrived (at n1), so the servers must have duplicated it.',
     );
   });
 
