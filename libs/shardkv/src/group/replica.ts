@@ -38,9 +38,12 @@ export class Replica {
     // Wrap the machine so that every change wakes up waiting requests.
     const watched = {
       apply: (command: Command) => {
+        const preparedBefore = command.kind === 'settle' ? countPrepared(machine) : 0;
         const outcome = machine.apply(command);
         if (command.kind === 'handed-over') trigger.request();
-        if (command.kind === 'settle') replica.retries.succeeded(command.id.shard);
+        // A repeated decision is no sign of progress: over a one-way link, the coordinator sends it forever.
+        if (command.kind === 'settle' && countPrepared(machine) < preparedBefore)
+          replica.retries.succeeded(command.id.shard);
         changes.notify();
         return outcome;
       },
@@ -82,4 +85,8 @@ export class Replica {
   notLeader(): NotLeader {
     return notLeader(this.#rsm?.leaderHint, this.host.id);
   }
+}
+
+function countPrepared({ ownership }: Replica['machine']): number {
+  return [...ownership.all].reduce((sum, [, { participant }]) => sum + participant.prepared.length, 0);
 }
