@@ -52,14 +52,11 @@ export function pathOf(key: string): string {
   return digestOfText(key).toString(16).padStart(8, '0').slice(0, DEPTH);
 }
 
-/** The latest text and its digest. A request hashes its key several times in a row. */
-let latest = { text: '', digest: digestOf(new Uint8Array()) };
 const encoder = new TextEncoder();
 
 /** Returns the digest of a text's UTF-8 bytes. */
 export function digestOfText(text: string): number {
-  if (text !== latest.text) latest = { text, digest: digestOf(encoder.encode(text)) };
-  return latest.digest;
+  return digestOf(encoder.encode(text));
 }
 
 /** Returns a 32-bit hash: FNV-1a, followed by MurmurHash3's finalizer to spread the bits. */
