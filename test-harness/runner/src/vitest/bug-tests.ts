@@ -24,8 +24,10 @@ export interface CatalogueVitest extends Vitest {
   readonly isSample?: boolean;
 }
 
-/** These seeds are tried in order until the bug is caught. A general test may need all ten, as in grading. */
-const SEEDS = Array.from({ length: 10 }, (_, i) => String(i + 1));
+/** These seeds are tried in order until the bug is caught. The first one usually catches it. */
+const SEEDS = ['1', '2', '3'];
+/** A general test draws its faults, so it gets ten seeds, as in grading. */
+const GENERAL_SEEDS = Array.from({ length: 10 }, (_, i) => String(i + 1));
 /** A generous timeout for one bug on a busy machine. */
 const BUG_TIMEOUT_MS = 120_000;
 
@@ -93,9 +95,12 @@ export async function variantTests(labId: string, vitest: CatalogueVitest): Prom
   });
 }
 
-function oneForEachSpecialTest({ parts }: LabInfo, bugs: readonly Bug[]): readonly Bug[] {
-  const general = parts.flatMap((part) => part.tests).filter((test) => test.general === true);
-  const tests = new Set<string | undefined>(general.map(({ id }) => id));
+function generalTestsOf({ parts }: LabInfo): string[] {
+  return parts.flatMap(({ tests }) => tests).flatMap(({ id, general }) => (general === true ? [id] : []));
+}
+
+function oneForEachSpecialTest(lab: LabInfo, bugs: readonly Bug[]): readonly Bug[] {
+  const tests = new Set<string | undefined>(generalTestsOf(lab));
   return bugs.filter(({ caughtBy }) => !tests.has(caughtBy) && tests.add(caughtBy));
 }
 
@@ -150,14 +155,15 @@ class Trials {
   async expectCaught(bug: Bug): Promise<Violation> {
     if (bug.caughtBy === undefined) throw new Error('the bug file has no "caughtBy"');
     const { implementation, layers } = await this.#bundlesWith(bug);
-    for (const seed of SEEDS) {
+    const seeds = generalTestsOf(this.#lab).includes(bug.caughtBy) ? GENERAL_SEEDS : SEEDS;
+    for (const seed of seeds) {
       const job = { lab: this.#lab, implementation, layers, runs: [{ test: bug.caughtBy, seed }] };
       const { rows, internalError } = await runJob(job, () => undefined, { keeper: this.#keeper });
       if (internalError !== undefined) throw new Error(internalError);
       const [found] = rows.flatMap((row) => violationOf(bug, row));
       if (found !== undefined) return found;
     }
-    throw new Error(`${bug.caughtBy} passes with the seeds ${SEEDS.join(', ')}`);
+    throw new Error(`${bug.caughtBy} passes with the seeds ${seeds.join(', ')}`);
   }
 
   /** Throws unless a correct variant passes every test with the first seed. */
