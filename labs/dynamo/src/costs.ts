@@ -97,7 +97,7 @@ export async function boundJoin(cluster: Cluster, filling: Filling, how: Change 
     world.bound('bytes sent when a sixth server joins', world.counters().bytes - before, {
       atMost: 2 * (bytesOf(filling) + (how.writes ?? 0) * filling.valueBytes),
       of: 'bytes',
-      why: say('told of the change', { node: cluster.at(1) }),
+      why: say('announced to one server', { node: cluster.at(1) }),
     });
   await cluster.look(some(filling));
   boundDisks(cluster, filling);

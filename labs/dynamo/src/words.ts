@@ -23,7 +23,7 @@ const ENGLISH = {
   'convergence/differs':
     '{node} returned {given} for {key}, but {other} returned {before}. The replicas should have converged by now.',
   'counter/wrong': '{node} returned {count} for the counter {key}, but the increments add up to {expected}.',
-  'told of the change': [
+  'announced to one server': [
     'The test announced the change only to {node}, which must pass it on. Servers that disagree about the members ',
     'keep sending each other keys. Once they agree, only the keys with a new owner may move.',
   ],

@@ -141,7 +141,7 @@ export class Cluster {
   /**
    * Posts a job, and starts the coordinator and the given workers with empty disks. The other workers stay down.
    *
-   * @param drawn the numbers that make this job unusual. Failure messages list those that aren't 0.
+   * @param drawn the numbers that make this job unusual. Failure messages list the nonzero numbers.
    */
   launch(options: JobOptions, workers: readonly NodeId[], drawn: Readonly<Record<string, number>>): Expected {
     this.stop();

@@ -124,7 +124,7 @@ export class Stage {
     return begun;
   }
 
-  /** Pauses every machine that is up, apart from those that are paused already. */
+  /** Pauses every machine that is up, except the machines that are already paused. */
   async pauseAll(...paused: readonly NodeId[]): Promise<void> {
     const { world } = this.cluster;
     if (this.round.pausedMs === 0) return;

@@ -27,7 +27,7 @@ export const sharedRunSchema = z.strictObject({
     .record(z.string(), z.number())
     .optional()
     .describe('The "what if" changes, keyed by choice site.'),
-  plan: z.unknown().optional().describe('A plan to use instead of the one that the test would draw.'),
+  plan: z.unknown().optional().describe('A plan that replaces the randomly drawn one.'),
   files: files
     .optional()
     .describe("The implementation's sources, keyed by path. If absent, the lab's reference is used."),

@@ -204,7 +204,7 @@ export class KeyWorkload implements Workload {
     this.#markers = [];
   }
 
-  /** Writes and reads the markers. Returns those that the read missed, which can happen if quorums don't overlap. */
+  /** Writes and reads the markers. Returns the markers that the read missed because quorums don't overlap. */
   async #writeMarkers(conditions: Conditions): Promise<string[]> {
     const { cluster, round } = conditions;
     const server = cluster.at(round.busy);

@@ -149,7 +149,7 @@ export interface Scope {
   readonly changesMembers?: true;
   /**
    * How many draws to skip before the plan starts. Otherwise a seed would give every test the same extreme values.
-   * The numbers are chosen so that the first few seeds already differ widely.
+   * The numbers are picked so that seeds 1 to 10 reach the extremes. Other sets of ten seeds may miss some.
    */
   readonly skippedDraws: number;
 }

@@ -33,7 +33,7 @@ export function explainShortfall<State, Input, Output>(
   return say('shortfall', { key, version, witness, writes, last: names.of(shortfall.last) });
 }
 
-/** Of all operations that saw too old a version, finds the one that returned first. */
+/** Finds the first operation that returned an outdated version. */
 export function firstShortfall<State, Input, Output>(
   { versions }: Model<State, Input, Output>,
   operations: readonly Operation<Input, Output>[],

@@ -219,7 +219,7 @@ function describeUnconfirmedReply(
     (latest, { returnedMs = -1 }) => (returnedMs <= sentMs ? Math.max(latest, returnedMs) : latest),
     -1,
   );
-  // A single server has nobody to ask.
+  // A single server has no peers to call.
   if (own.length === 0 || lastMs >= arrivedMs) return [];
   if (lastMs < 0) return [say('read alone', {})];
   return [say('read alone since', { at: formatMs(lastMs), age: formatMs(sentMs - lastMs) })];

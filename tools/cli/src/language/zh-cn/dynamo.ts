@@ -15,7 +15,7 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
   'durability/lost': '{node} 上的 {key} 缺少 {value}。这次写入已经确认，读到过它的客户端也都没有取代它。',
   'convergence/differs': '{node} 读 {key} 返回 {given}，{other} 却返回 {before}。此时各副本应当已经一致。',
   'counter/wrong': '{node} 读计数器 {key} 返回了 {count}，但各次增量之和是 {expected}。',
-  'told of the change': [
+  'announced to one server': [
     '测试只向 {node} 通知了成员变更，其他服务器要靠它转告。各服务器的成员列表不一致时，键会被反复传来传去。',
     '列表一致后，只应迁移归属有变化的键。',
   ],
