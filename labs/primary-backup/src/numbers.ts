@@ -34,7 +34,7 @@ export const BROKEN_MS = FAILOVER_MS + 300;
  */
 export const IN_DOUBT_MS = 5_000;
 
-/** A takeover that is held up for longer than this, in ms, is reported to the judges. `IN_DOUBT_MS` covers shorter delays. */
+/** A takeover that is delayed for longer than this is reported to the judges. `IN_DOUBT_MS` covers shorter delays. */
 export const HELD_UP_MS = IN_DOUBT_MS - FAILOVER_MS;
 
 /** Once all faults have ended, a packet from the guest must go out within this many ms. */
