@@ -49,6 +49,7 @@ const DIMENSIONS = {
   keyBytes: range(1, 100_000, sizes.longKeys),
   valueBytes: range(0, 1_400_000, sizes.largeValues),
   together: range(1, 700, counts.manyOnSlowLink),
+  gapMs: range(0, 15 * MINUTE_MS, counts.rareRequests),
 };
 
 type Name = keyof typeof DIMENSIONS;
@@ -92,10 +93,12 @@ interface Scope {
   /** The other steps, and how many of them a run has. */
   readonly costly: readonly Name[];
   readonly count: number;
+  /** The steps that end every graded run of part A. They are drawn after the rest of the plan. */
+  readonly closing?: readonly Name[];
 }
 
 /** Every step of a run is extreme, because other tests cover the usual amounts. */
-function drawSteps(draw: Draw, { cheap, costly, count }: Scope): Planned[] {
+function drawSteps(draw: Draw, { cheap, costly, count }: Omit<Scope, 'part'>): Planned[] {
   const chosen = draw.sample([...cheap, ...draw.sample(costly, count)], cheap.length + count);
   const amounts = drawScales(
     draw,
@@ -145,9 +148,12 @@ const SERVERS = {
 } as const;
 
 function drawPlan(draw: Draw, scope: Scope): Plan {
-  const { part, reads } = scope;
+  const { part, reads, closing } = scope;
   const steps = drawSteps(draw, scope);
-  if (part === 'A') return { servers: 1, settings: { isAlone: true }, steps };
+  if (part === 'A') {
+    if (closing !== undefined) steps.push(...drawSteps(draw, { cheap: closing, costly: [], count: 0 }));
+    return { servers: 1, settings: { isAlone: true }, steps };
+  }
   const fewest = steps.some(({ name }) => name === 'waiting') ? 3 : 1;
   const servers = draw.pick(SERVERS[part].filter((count) => count >= fewest));
   if (part === 'B') return { servers, settings: {}, steps };
@@ -188,7 +194,7 @@ function scaleTest(id: string, title: string, points: number, scope: Scope): Tes
     network: reliable,
     settings: { clients: 2, ...(scope.part === 'A' ? { isAlone: true } : {}) },
     ...(scope.part === 'D' ? { asksOfLayers: { raft: ['readIndex', 'leaseReadIndex'] } } : {}),
-    timeLimitMs: 120 * MINUTE_MS,
+    timeLimitMs: 120 * MINUTE_MS + (scope.closing === undefined ? 0 : counts.RETURNS * DIMENSIONS.gapMs.most),
     plan: (draw) => drawPlan(draw, scope),
     world: ({ servers, settings }) => ({
       servers,
@@ -246,7 +252,7 @@ const LEASE: Scope = {
 
 /** The tests that draw sizes, counts, durations and options. */
 export const scaleWorlds = {
-  A: scaleTest('kv/A/scale-worlds', 'One server and its locks at any scale', 1, A),
+  A: scaleTest('kv/A/scale-worlds', 'One server and its locks at any scale', 1, { ...A, closing: ['gapMs'] }),
   B: scaleTest('kv/B/scale-worlds', 'A replicated store at any scale', 6, B),
   C: scaleTest('kv/C/scale-worlds', 'Snapshots and sessions at any scale', 1, C),
   index: scaleTest('kv/D/index-scale-worlds', 'Reads with readIndex at any scale', 2, INDEX),

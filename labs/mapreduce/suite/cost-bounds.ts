@@ -1,6 +1,6 @@
 /** The cost limits. Each entry lists the names that one limit has in different tests. See `Lab.costs`. */
 export const costBounds = [
-  ['calls', 'calls in an idle second'],
+  ['calls', 'calls in an idle second', 'calls while workers wait for one task'],
   [
     'map calls for each record',
     'map calls beyond one for each record',

@@ -11,6 +11,12 @@ const QUARTER_HOUR_MS = 900_000;
 /** The most workers in a round. */
 export const MOST_WORKERS = 24;
 
+/** The workers in a `waiting` round. There are enough for the idle ones to make most of the calls. */
+const WAITING_WORKERS = 8;
+
+/** The long call of a `waiting` round lasts this many worker timeouts. */
+export const WAITING_TIMEOUTS = 7;
+
 /** Conditions that last for a whole job. None of them is a failure. */
 const CONDITIONS = {
   workerTimeoutMs: { least: 100, usual: WORKER_TIMEOUT_MS, most: 120_000 },
@@ -57,8 +63,9 @@ export interface Round {
    * - `faults`: the {@link FAULTS} happen one after another.
    * - `lost`: some workers are lost for good, with their disks.
    * - `apart`: one worker is cut off from the other workers for good.
+   * - `waiting`: nothing fails, and the other workers wait for one long task.
    */
-  readonly kind: 'calm' | 'faults' | 'lost' | 'apart';
+  readonly kind: 'calm' | 'faults' | 'lost' | 'apart' | 'waiting';
   readonly workers: number;
   readonly conditions: Scaled<typeof CONDITIONS>;
   readonly faults: Scaled<typeof FAULTS>;
@@ -103,6 +110,7 @@ export function drawRounds(draw: Draw): Round[] {
         i === 0 ? { ...drawScales(draw, CONDITIONS, 1), mapMs: 0, reduceMs: 0 } : fast(usual);
       return makeRound(draw, 'faults', draw.integer(1, 3), conditions, faults);
     }),
+    makeRound(draw, 'waiting', WAITING_WORKERS, fast([WORKER_TIMEOUT_MS, DEFAULT_WORKER_TIMEOUT_MS])),
   ];
 }
 
@@ -137,7 +145,7 @@ function makeRound(
 ): Round {
   const style = drawEach(draw, STYLE);
   const workerTimeoutMs = fitTimeout(drawn, faults);
-  const callMs = Math.ceil(LONG_CALL_TIMEOUTS * workerTimeoutMs);
+  const callMs = Math.ceil((kind === 'waiting' ? WAITING_TIMEOUTS : LONG_CALL_TIMEOUTS) * workerTimeoutMs);
   const isInReduce = style.since === 'reduce' || kind === 'lost';
   const conditions = {
     ...drawn,

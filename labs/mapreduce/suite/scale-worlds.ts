@@ -10,7 +10,7 @@ import { BLOCK_BYTES } from '../src/file-stores.ts';
 import * as N from '../src/numbers.ts';
 import { broken } from '../src/words.ts';
 import { distances, reliable } from './networks.ts';
-import { drawRounds, drawSearchedRounds, MOST_WORKERS, stepMsOf } from './scale-rounds.ts';
+import { drawRounds, drawSearchedRounds, MOST_WORKERS, stepMsOf, WAITING_TIMEOUTS } from './scale-rounds.ts';
 import type { Round } from './scale-rounds.ts';
 
 const REDUCE_TASKS = 3;
@@ -221,7 +221,29 @@ async function playApart({ cluster, nodes, conditions, workMs }: Running): Promi
   await cluster.succeedEventually(4 * workMs + N.stretch(APART_MS, conditions.workerTimeoutMs));
 }
 
-const PLAYS = { calm: playCalm, faults: playFaults, lost: playLost, apart: playApart } as const;
+/** Workers without a task must stay within the handout's limit for a job without failures. */
+async function playWaiting(running: Running): Promise<void> {
+  const { cluster, nodes, conditions, jobMs } = running;
+  const { world } = cluster;
+  await untilLongCall(running);
+  const { calls } = world.counters();
+  // The script may notice the long call one timeout late.
+  const ms = (WAITING_TIMEOUTS - 1) * conditions.workerTimeoutMs;
+  await cluster.sleep(ms);
+  world.bound('calls while workers wait for one task', world.counters().calls - calls, {
+    atMost: 100 + (10 * nodes.length * ms) / 1_000,
+    of: 'calls',
+  });
+  await cluster.succeedEventually(jobMs);
+}
+
+const PLAYS = {
+  calm: playCalm,
+  faults: playFaults,
+  lost: playLost,
+  apart: playApart,
+  waiting: playWaiting,
+} as const;
 
 /** Returns how many RPCs a round may have made after `ms`. */
 function mostCalls({ kind, nodes, conditions, faults, expected }: Running, ms: number): number {

@@ -146,6 +146,31 @@ export const manyWrites: Step = async (stage, count, faults) => {
   await boundOperation(stage, faults.variation < 3 ? put : (clerk) => clerk.append(early, cluster.token()));
 };
 
+/** How many times the clerk in {@link rareRequests} returns. Even a leak of ten bytes each time exceeds the limit. */
+export const RETURNS = 200;
+
+/**
+ * One clerk reads and overwrites a key, with a long gap before each visit. Every machine is paused during the gaps, so
+ * they cost nothing to simulate.
+ */
+export const rareRequests: Step = async (stage, ms) => {
+  const { world } = stage.cluster;
+  const key = stage.freshKey();
+  await boundGrowth(stage, SERIES_BYTES + 3 * N.CLIENT_BYTES, async () => {
+    for (let i = 0; i < RETURNS; i++) {
+      for (const node of world.nodes) world.pause(node);
+      await world.sleep(ms);
+      for (const node of world.nodes) world.resume(node);
+      // Overdue timers fire before the requests start.
+      await world.sleep(1);
+      await stage.run(stage.one, 'a get and a put', async (machine) => {
+        await stage.clerk(machine).get(key);
+        await stage.write(machine, () => stage.clerk(machine).put(key, `${i}`));
+      });
+    }
+  });
+};
+
 /** Many gets, half of them for keys that don't exist, must leave nothing behind. */
 export const manyReads: Step = async (stage, count, { variation }) => {
   const missing = stage.freshKey();

@@ -40,6 +40,9 @@ const LENGTHS = {
   restarts: { least: 0, usual: 2, most: 136 },
 };
 
+/** How long the only server that holds a committed command stays paused or down. See {@link loneWitness}. */
+const WITNESS = { witnessMs: { least: 0, usual: 0, most: DAY / 4 } };
+
 const CHOICES = {
   place: [0, 1, 2, 3],
   absence: ['down', 'down', 'down', 'down', 'paused', 'disconnected'],
@@ -51,7 +54,9 @@ const CHOICES = {
 type Length = keyof typeof LENGTHS;
 
 /** The length of each episode, and their order. */
-export type Outages = Scaled<typeof LENGTHS> & Drawn<typeof CHOICES> & { readonly order: readonly Length[] };
+export type Outages = Scaled<typeof LENGTHS> &
+  Drawn<typeof CHOICES> &
+  Partial<Scaled<typeof WITNESS>> & { readonly order: readonly Length[] };
 
 /** The longest that a run can take. */
 export const OUTAGES_MS = 3 * DAY;
@@ -78,6 +83,7 @@ export function drawOutages(draw: Draw, isSearched: boolean): Outages {
     ...drawScales(draw, LENGTHS, isSearched ? 1 : 6),
     ...drawEach(draw, CHOICES),
     order: draw.sample(names, names.length),
+    ...(isSearched ? {} : drawScales(draw, WITNESS, 1)),
   };
 }
 
@@ -102,6 +108,10 @@ export async function playOutages(cluster: Cluster, plan: Outages): Promise<void
   }
   await checkLeaks();
   await checkCompacted(cluster);
+  const { witnessMs, place } = plan;
+  if (cluster.size < 3 || witnessMs === undefined) return;
+  noteScales(cluster.world, { witnessMs });
+  for (const how of CHOICES.blackout) await loneWitness(cluster, witnessMs, how, place);
 }
 
 /** Crashes as many servers as the cluster can lose, starting with `leader`. The rest must go on. */
@@ -211,6 +221,34 @@ async function blackout(cluster: Cluster, { blackoutMs, blackout: how }: Outages
   for (const node of servers) world.resume(node);
   recover(cluster);
   await commit(cluster, 'after the blackout');
+}
+
+/**
+ * A bare majority commits a command, and its leader crashes before it can tell the others. After a long outage, the
+ * next majority has as few servers with that command as possible. The judges check that the command survives.
+ */
+async function loneWitness(
+  cluster: Cluster,
+  ms: number,
+  how: Outages['blackout'],
+  place: number,
+): Promise<void> {
+  const { world } = cluster;
+  const { majority, minority } = split(cluster, (await commit(cluster, 'together')).node, place);
+  cluster.crash(...minority);
+  const { node: leader } = await commit(cluster, 'witnessed', { among: majority, by: 1, everyMs: 1 });
+  const witnesses = majority.filter((node) => node !== leader).slice(0, majority.length - minority.length);
+  cluster.crash(...majority.filter((node) => how === 'down' || !witnesses.includes(node)));
+  if (how === 'paused') for (const node of witnesses) world.pause(node);
+  await cluster.sleep(ms);
+  for (const node of witnesses) world.resume(node);
+  cluster.restart(...witnesses);
+  // The witnesses time out and start elections before any other server returns.
+  await cluster.sleep(2 * ELECTION_MS);
+  cluster.restart(...minority);
+  await commit(cluster, 'remembered', { among: [...witnesses, ...minority] });
+  recover(cluster);
+  await commit(cluster, 'reunited');
 }
 
 /** Each term commits a command. Most leaders are disconnected rather than crashed, so that their leaks add up. */
