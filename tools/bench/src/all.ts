@@ -48,7 +48,7 @@ function lockstep(root: string, ...args: readonly string[]): string {
   return [process.execPath, join(root, COMMAND), ...args].map((part) => `'${part}'`).join(' ');
 }
 
-/** Returns the benchmarks that compare this version with another one. */
+/** Returns the benchmarks that compare this version of Lockstep with another version. */
 function besideOther(other: string): Pair[] {
   const history = join(folder, 'history.jsonl');
   writeFileSync(history, historyOf({ operations: 100_000, clients: 50, keys: 10, values: Infinity }));

@@ -31,8 +31,8 @@ export async function benchSuite(labs: readonly LabInfo[], all: readonly LabInfo
 }
 
 /**
- * How many seconds the original course's tests take for the same parts. They spend most of that time waiting. We
- * measured two public Go solutions (from 2021 and 2023) on a two-core machine.
+ * The running time, in seconds, of the original course's tests for each part. They spend most of that time waiting.
+ * We measured two public Go solutions (from 2021 and 2023) on a two-core machine.
  */
 const COURSE_SECONDS: Readonly<Record<string, readonly [low: number, high: number]>> = {
   'raft/A': [12.8, 13.1],

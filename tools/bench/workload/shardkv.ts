@@ -16,7 +16,7 @@ const WARM_UP_MS = 500;
 const MEASURED_MS = 1_000;
 /** During a shard move, throughput is measured in intervals of this length. */
 const BIN_MS = 20;
-/** A write counts as blocked if it took this many times the median. */
+/** A write counts as blocked if its latency exceeds the median by this factor. */
 const BLOCKED_FACTOR = 5;
 
 /** The start and end times of finished writes, in ms. */

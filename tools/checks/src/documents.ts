@@ -3,7 +3,7 @@ import { dirname, join, relative } from 'node:path';
 import { filesIn } from './files.ts';
 import { languageOf } from './translations/pages.ts';
 
-/** The words are split so that this file passes its own check. */
+/** The words are split in two so that this check doesn't flag its own source. */
 const UNFINISHED = new RegExp(`\\b(${['TO' + 'DO', 'FIX' + 'ME', 'X' + 'XX', 'HA' + 'CK'].join('|')})\\b`);
 
 /**

@@ -35,8 +35,9 @@ export function diskIsGone(id: NodeId): string {
 }
 
 /**
- * Returns the unique id of a multi-machine cluster. A later cluster on the same machines gets a different id. The id
- * is the disk id of the first server that has ever been up, and the servers store it on the first request.
+ * Returns the unique id of a multi-machine cluster. A later cluster on the same machines gets a different id. The
+ * servers choose the id on the first request and store it. It is the disk id of the first server in the list that has
+ * ever been up.
  *
  * @throws `Error` if no server responds.
  */
@@ -70,8 +71,8 @@ export interface IntroductionOptions {
 /**
  * Stops a server in a multi-machine cluster from restarting with an empty disk. The server would have forgotten its
  * votes, and could elect a second leader. Each disk has an id that the other servers remember. A server with a new
- * disk starts only after enough other servers have accepted it. Those servers must overlap with every majority that
- * could have included a lost disk.
+ * disk starts only after enough other servers have accepted it. "Enough" means that at least one of them would
+ * remember an earlier disk, if there had been one.
  */
 export async function introduceDisk(
   host: Host,

@@ -24,8 +24,8 @@ export async function joinGroups(
   }
   if (missing.length === 0) return;
   if ((await host.disk.read(JOINING)) !== undefined) {
-    // An earlier process crashed here, and its join may still be uncommitted in the controller's log. Once this no-op
-    // has committed, that join has either happened or never will.
+    // An earlier process crashed while adding the groups, so its join may still be uncommitted in the controller's
+    // log. Commit a no-op first. After that, the old join has either taken effect or never will.
     await controller.leave([]);
     missing = await findMissing();
     if (missing.length === 0) return;

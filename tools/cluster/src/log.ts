@@ -23,7 +23,7 @@ interface AppendInSession {
   readonly client: string;
   /** The client's sequence number. A retry reuses it. */
   readonly sequence: number;
-  /** The client has received the results of all its entries below this number. */
+  /** The client has received the results of all its requests with lower numbers. */
   readonly settledBelow: number;
   readonly key: string;
   readonly lines: readonly string[];

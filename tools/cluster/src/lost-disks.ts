@@ -69,7 +69,7 @@ export class LostDisks {
     if (this.#options.isSpread) throw new ClusterRefused(diskIsGone(id));
     this.#waiting.set(id, settings);
     const { servers, name } = settings.place.group;
-    // This server may have voted since an earlier loss was noticed.
+    // Forget the terms recorded for an earlier disk loss, because this server may have voted since then.
     this.#termsAtLoss.delete(name);
     const lost = servers.filter((each) => this.#waiting.has(each));
     if (2 * (servers.length - lost.length) <= servers.length)

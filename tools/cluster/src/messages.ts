@@ -29,7 +29,7 @@ export interface ProcessSettings {
   readonly addresses: Readonly<Record<NodeId, PeerAddress>>;
   /** All servers of the cluster. */
   readonly servers: readonly NodeId[];
-  /** Processes that may call this one, but that it never calls. */
+  /** The processes that may call this process, but never receive calls from it. */
   readonly callers?: readonly NodeId[];
   /** The cluster's shared secret. */
   readonly secret?: string;

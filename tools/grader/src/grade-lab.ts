@@ -30,7 +30,7 @@ export interface LabTask {
 export interface LabScores {
   /** In the order of the tests. */
   readonly scores: readonly TestScore[];
-  /** The failed tests. The search uses them to see which cost bounds have already cost points. */
+  /** The failed tests. The search checks them to avoid deducting points twice for the same cost bound. */
   readonly undivided?: readonly UndividedScore[];
   readonly failures: readonly Failure[];
   /** The runs, keyed by the id of their score. A search keeps only its failing run. */
@@ -41,8 +41,8 @@ export interface LabScores {
 }
 
 /**
- * With `untilDecided`, seeds run in rounds. The first round has one seed. Each later round has this many times as
- * many seeds as all earlier rounds together.
+ * With `untilDecided`, seeds run in rounds. The first round has one seed. Each later round runs `ROUND` times as many
+ * seeds as have run so far.
  */
 const ROUND = 3;
 

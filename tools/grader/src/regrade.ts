@@ -117,7 +117,7 @@ export class Regrade {
     const isOfClass =
       (last?.place === place && !this.#replacements.isFrom(own.name, place)) ||
       (row?.exportName !== undefined && row.exportName === found?.exportName);
-    // Naming the original submission undoes the correction.
+    // If the teacher passes the original submission, drop the correction.
     if (isOfClass) return { graded: [own], keep: () => this.#replacements.drop(own.name) };
     const [identity] = matchClass([own], this.#grading.roster).identities.values();
     const person = { name: own.name, students: [...(identity?.students ?? [])] };
@@ -266,7 +266,10 @@ function isOfRow(row: SubmissionResult, { name, students }: Submission): boolean
   return isSameRow(row, { name, students: [...students] });
 }
 
-/** False for the results of a single submission, which the next grading simply replaces. */
+/**
+ * True if the results have more than one submission. Results for a single submission are simply overwritten by the
+ * next grading.
+ */
 export function isClass(results: Results | undefined): results is Results {
   return (results?.submissions.length ?? 0) > 1;
 }

@@ -17,7 +17,7 @@ export interface ScoringOptions {
   /** Returns a test's seed at this index. The index may exceed the test's minimum number of seeds. */
   readonly seedAt: (test: string, index: number) => string;
   readonly credit: Credit;
-  /** Stop running a test once its points are decided. */
+  /** Stop running a test as soon as further runs can't change its score. */
   readonly untilDecided?: boolean;
   readonly limits?: Partial<Limits>;
   /** True for the teacher's own tests. If one of them throws, only its own points are affected. */

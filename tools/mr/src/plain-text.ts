@@ -25,8 +25,8 @@ const OTHERS: readonly (readonly [RegExp, string])[] = [
 const START_BYTES = 512;
 const UTF8_MARK = '\xef\xbb\xbf';
 /**
- * A file with at least this many valid characters per invalid byte is mostly UTF-8. The code page then applies only
- * to its invalid lines.
+ * A file counts as mostly UTF-8 if it has at least this many valid characters per invalid byte. We then use the code
+ * page only for its invalid lines.
  */
 const CLEARLY_UTF8 = 4;
 /** This many bytes of non-ASCII words are enough to detect a code page. */

@@ -13,8 +13,8 @@ export type Relation =
   | 'unverified';
 
 /**
- * The first digits of the hashes that de04aba, cd46579 and eecf59b6 computed for their applications, when run from
- * the root of a clone.
+ * Prefixes of the hashes that releases de04aba, cd46579 and eecf59b6 computed for the built-in applications, when run
+ * from the root of a clone.
  */
 const RELEASED: Readonly<Record<string, readonly string[]>> = {
   'word-count': ['73b291ad4787e971', '1d96371aed1ea0f7'],

@@ -49,7 +49,7 @@ export class Workspace {
   readonly #lock: DirectoryLock;
   readonly #job: string;
   readonly found: Found;
-  /** If this isn't `same`, the job must write to {@link scratch}, and then call {@link adopt}. */
+  /** If the relation isn't `same`, the job must write to {@link scratch} and then call {@link adopt}. */
   readonly relation: Relation;
   #sockets: string | undefined;
 
@@ -77,7 +77,8 @@ export class Workspace {
     try {
       const stored = await readManifest(control);
       const related = stored === undefined ? 'different' : relate(stored.job, job.fingerprint, job.bareHash);
-      // If no output has been committed, there is nothing to lose, and the earlier command may just have had a typo.
+      // A different job may reuse the folder if no output has been committed yet. The earlier command may just have
+      // had a typo.
       const isNew =
         stored === undefined || (related !== 'same' && !names.some((name) => COMMITTED.test(name)));
       const relation = isNew ? 'same' : related;

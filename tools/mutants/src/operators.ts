@@ -99,7 +99,8 @@ function result(node: ts.Node, tools: Tools): Edit[] {
 }
 
 /**
- * Matches values that get no off-by-one mutant. Constants are mutated where they're defined, and times aren't counts.
+ * Matches values that we don't mutate by one. Constants are mutated where they're defined, and timestamps aren't
+ * counts.
  */
 const NO_COUNT = /^([A-Z][A-Z0-9_]*|Infinity)$|\bnow\(\)$/;
 

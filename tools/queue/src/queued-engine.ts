@@ -48,7 +48,7 @@ export async function queuedEngine(engine: Engine, options: QueuedOptions): Prom
   const redis = await connect(options.url, options.onNote);
   const queue = new QueuedRuns(redis, await identityHere(engine, options.labs), options);
   await queue.start();
-  // Bundling starts a process, so limit it to the number of local cores. More submissions than that are in flight.
+  // Bundling starts a process, so limit concurrent builds to the number of local cores.
   const here = new PQueue({ concurrency: availableParallelism() });
   return {
     ...engine,
@@ -117,7 +117,7 @@ class QueuedRuns {
       void this.#collect(jobId).catch(() => undefined);
     this.#events.on('completed', collect);
     this.#events.on('failed', collect);
-    // Another grading waited for the same job and removed it first.
+    // Another grading may be waiting for the same job, and may remove it before we do.
     this.#events.on('removed', collect);
     onReconnect(this.#redis, place, this.#options.onNote, () => this.#check());
     this.#timer = setInterval(() => this.#check(), CHECK_MS);
@@ -262,7 +262,10 @@ class QueuedRuns {
     this.#reportCapacity();
   }
 
-  /** Twice the workers' capacity, so that no worker idles while the next submission is read. */
+  /**
+   * Keep twice as many submissions in flight as the workers can run, so that no worker idles while we read the next
+   * one.
+   */
   #reportCapacity(): void {
     this.#onJobs(Math.max(2, 2 * this.#slots));
   }

@@ -73,8 +73,8 @@ export interface Catalogue {
 }
 
 /**
- * A run of one of our systems that a document refers to. The site shows the first of `runs` that fails, or the first
- * one if all pass.
+ * A run of a reference implementation that a document links to. The site shows the first of `runs` that fails, or the
+ * first one if all pass.
  */
 export interface ShownRun {
   readonly lab: string;

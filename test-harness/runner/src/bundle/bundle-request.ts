@@ -216,8 +216,8 @@ function withoutPrefix(text: string, prefix: string): string {
 /**
  * SES rejects three character sequences anywhere in a source, even inside a string: the two HTML comment markers and
  * a call of `import`. So a harmless log line like `'n1 --> n2'` would fail the whole submission. This escapes one
- * character in each. That changes nothing in a string, template, regular expression or method name, and is a syntax
- * error elsewhere. esbuild never emits these sequences as code.
+ * character in each. The escape doesn't change the meaning of a string, template, regular expression or method name.
+ * Anywhere else, it's a syntax error. esbuild never emits these sequences as code.
  */
 function escapeForSes(js: string): string {
   return js

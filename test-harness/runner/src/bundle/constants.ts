@@ -17,8 +17,8 @@ const OPERATORS: Readonly<Record<string, (a: number, b: number) => number>> = {
 
 /**
  * Collects the integers at which a bundle's behavior may change, in ascending order. They come from its literals and
- * from constant expressions such as `64 * KIB`. A call like `padStart(3)` adds 1000, the first number that doesn't
- * fit. The result is empty if the code can't be parsed.
+ * from constant expressions such as `64 * KIB`. A call like `padStart(3)` contributes 1000, the first number that
+ * needs more than three digits. The result is empty if the code can't be parsed.
  */
 export function constantsOf(js: string): number[] {
   const values = new Map<AnyNode | null | undefined, number>();

@@ -29,8 +29,8 @@ const REQUIRE = '__lockstepRequire';
 
 /**
  * Finds the first `import()` or `require()` in a module. esbuild rejects most of them itself. But it treats a
- * template or concatenation argument as a pattern, and searches the disk before it asks any plugin. So a suspect
- * module that can't be parsed here never gets to the bundler.
+ * template or concatenation argument as a pattern, and searches the disk before it asks any plugin. So if a module
+ * might contain such a call and we can't parse it, we never pass it to the bundler.
  */
 export async function findForbiddenCall(transform: typeof Transform, text: string): Promise<Inspection> {
   if (!SUSPECT.test(text)) return {};

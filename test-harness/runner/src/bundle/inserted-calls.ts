@@ -113,7 +113,7 @@ function withInserted(
   } catch {
     return js;
   }
-  // At the same position, closing text goes before opening text, and an expression closes before its statement.
+  // If several insertions have the same position, closing brackets go first, and `)` goes before `}`.
   const order = (text: string): number => (text === ')' ? 0 : text === '}' ? 1 : 2);
   insertions.sort(([a, one], [b, other]) => a - b || order(one) - order(other));
   let result = '';

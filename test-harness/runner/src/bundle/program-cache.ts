@@ -84,7 +84,7 @@ async function build(program: Program): Promise<Built> {
   const [file] = result.outputFiles;
   if (file === undefined) throw new Error(`the bundler produced no output for ${program.name}`);
   const inputs = Object.keys(result.metafile.inputs)
-    // These are no files: the program's own text, and the modules that a `browser` field turns off.
+    // Skip inputs that aren't files: the program's entry text, and the modules that a `browser` field disables.
     .filter((input) => !input.startsWith('<') && !input.startsWith('(disabled):'))
     .map((input) => repoPath(resolve(REPO_ROOT, input)));
   return { code: file.text, inputs };

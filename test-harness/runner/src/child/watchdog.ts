@@ -8,7 +8,10 @@ const processorTime = process.cpuUsage.bind(process);
 const memoryUsage = process.memoryUsage.bind(process);
 const nowMs = performance.now.bind(performance);
 
-/** Starting a timeout takes half a millisecond, so slices share one timeout for up to this fraction of the limit. */
+/**
+ * Starting a timeout takes half a millisecond, so consecutive slices share one. We start a new timeout after this
+ * fraction of the limit.
+ */
 const SHARE = 0.1;
 
 /** The heap limit in bytes. `node:v8` also reports it, but loading that module would slow start-up by 10%. */
@@ -67,7 +70,7 @@ export class Watchdog {
   }
 }
 
-/** Uncollected garbage alone stays well below half of the limit. */
+/** Garbage alone stays well below half of the heap limit, so anything above that is live data. */
 function isHeapFilling(): boolean {
   return memoryUsage().heapUsed > HEAP_LIMIT / 2;
 }

@@ -46,11 +46,11 @@ function guardConstructor(name: (typeof CONSTRUCTORS)[number]): void {
   const native = Reflect.get(globalThis, name) as Constructor;
   const holder: object = {
     [name]: function (first: unknown, second: unknown, third: unknown): object {
-      // The bundle is a script, and sloppy-mode functions have properties that SES needs to remove but can't.
+      // The bundle isn't in strict mode by default, and non-strict functions have properties that SES can't remove.
       'use strict';
       const made: unknown = new.target;
       if (made === undefined) throw new TypeError(`Constructor ${name} requires 'new'`);
-      // If a resizable buffer can't reserve its memory, it throws an error that also has other causes.
+      // Reject resizable buffers. When one runs out of memory, its error looks the same as other errors.
       if (name === 'ArrayBuffer' && second !== undefined) {
         throw new RangeError('buffers that change their size are not available here');
       }

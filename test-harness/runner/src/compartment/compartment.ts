@@ -91,8 +91,8 @@ export function makeImplementation(bundle: Bundle, options: LoadOptions): Implem
 }
 
 /**
- * Returns the per-node globals that the code uses, so that each boot creates only those. Calls like `Math.max` don't
- * count. A node's `Math` differs from the shared `Math` only in `random`, and V8 inlines only the shared functions.
+ * Returns the per-node globals that the code uses, so that each boot creates only those. Calls like `Math.max` use
+ * the shared `Math`, which V8 can inline. Only `Math.random` needs the node's own copy.
  */
 function neededOf(names: readonly OwnGlobal[], text: string, sharedMath: object): readonly OwnGlobal[] {
   const rest = text.replace(/\bMath\.([\w$\\]+)/g, (use, member: string) =>
@@ -136,8 +136,8 @@ function readExports(exports: unknown): Readonly<Record<string, unknown>> {
 }
 
 /**
- * Hardens the exports of `@lockstep/api`. Our own `Error` controls all stack traces, and a subclass would expose it
- * as its prototype. So subclasses inherit from the compartment's `Error` instead.
+ * Hardens the exports of `@lockstep/api`. The harness's `Error` controls all stack traces, and untrusted code could
+ * reach it through a subclass's prototype. So subclasses inherit from the compartment's `Error` instead.
  */
 function hardenApi(namespace: object, sharedError: object): object {
   // Copy the namespace, because it has getters and hardening doesn't call them.

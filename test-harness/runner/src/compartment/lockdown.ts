@@ -95,8 +95,8 @@ function enable(prototype: object, names: readonly string[]): void {
       },
     };
     const get = Object.getOwnPropertyDescriptor(accessors, 'get')?.value as () => unknown;
-    // Hardening doesn't call getters, so it would miss this function. An unfrozen function would be memory that all
-    // nodes share.
+    // Hardening doesn't call getters, so it would miss this function unless we expose it. Nodes could use an unfrozen
+    // function to share data.
     Object.defineProperty(get, 'originalValue', { value });
     Object.defineProperty(prototype, name, {
       get,

@@ -4,12 +4,15 @@
  * nearest double except about once in many millions of cases.
  */
 
-/** An unevaluated sum whose second part is less than half a unit in the last place of the first. */
+/** A number stored as the sum of two doubles. The low part is less than half an ulp of the high part. */
 type Pair = readonly [high: number, low: number];
 
 const SPLITTER = 2 ** 27 + 1;
 const LN2: Pair = [0.6931471805599453, 2.3190468138462996e-17];
-/** If an exact result lies halfway between two doubles, its exponent is at most this, because 3 ** 34 has 54 bits. */
+/**
+ * A power can fall exactly halfway between two doubles only for exponents up to this limit, because 3 ** 34 already
+ * needs 54 bits.
+ */
 const MAX_MULTIPLIED = 64;
 /** In the range where we use these series, the omitted terms are below 2 ** -80. */
 const LOG_COEFFICIENTS: readonly Pair[] = Array.from({ length: 18 }, (_, n) =>

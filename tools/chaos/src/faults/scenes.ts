@@ -90,8 +90,8 @@ async function killWithSlowDisk(stage: Stage): Promise<void> {
 }
 
 /**
- * Kills a voter before its vote is on disk, and partitions the leader that it elected. If the voter forgets its vote,
- * it elects a second leader in the same term. The damage shows once the first one leads again.
+ * Kills a voter before its vote is on disk, and cuts off the leader that it voted for. If the voter forgets its vote,
+ * it can elect a second leader in the same term. Clients see the damage when the first leader takes over again.
  */
 async function forgetVote(stage: Stage): Promise<void> {
   const first = stage.leader ?? stage.other();
@@ -108,7 +108,7 @@ async function forgetVote(stage: Stage): Promise<void> {
   await stage.wait(SETTLE_MS);
   const next = stage.leader ?? first;
   stage.heal();
-  // Pause the next leader. Otherwise it would repair the candidate's log before the candidate is elected.
+  // Pause the next leader, so that it can't repair the candidate's log before the candidate is elected.
   if (next !== candidate) stage.pause(next);
   await stage.until(() => stage.leader === candidate, ELECTION_MS);
   await stage.wait(SETTLE_MS);

@@ -40,7 +40,7 @@ function bare(text: string): string {
   return text.replace(/^\W+|\W+$/g, '');
 }
 
-/** Reports whether `text` is a sequence of pieces, each of which may have become a plural. */
+/** Reports whether `text` can be built from the given pieces, in singular or plural form. */
 function isAssembled(text: string, pieces: ReadonlySet<string>): boolean {
   const starts = [0];
   for (const { index, 0: gap } of text.matchAll(/\W+|$/g)) {

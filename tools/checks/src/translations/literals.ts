@@ -36,7 +36,7 @@ export function literalsIn(path: string, source: string): Literal[] {
 /** The fixed text between the values of a string expression; `undefined` for any other node. */
 function piecesOf(node: ts.Node): string[] | undefined {
   if (ts.isStringLiteralLike(node)) return [node.text];
-  // The names of options, such as `longDelays`, are printed through Object.entries.
+  // Option names such as `longDelays` count as strings, because they are printed with Object.entries.
   if (ts.isShorthandPropertyAssignment(node)) return [node.name.text];
   if (ts.isTemplateExpression(node))
     return [node.head.text, ...node.templateSpans.map(({ literal }) => literal.text)];

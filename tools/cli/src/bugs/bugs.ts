@@ -23,7 +23,7 @@ export interface BugsOptions {
   readonly bug?: readonly string[];
   /** The number of seeds on which every test runs. */
   readonly seeds: number;
-  /** The total number of seeds. On each extra seed, tests run only until one of them fails. */
+  /** The total number of seeds. On the extra seeds, testing stops at the first failure. */
   readonly rate?: number;
   readonly jobs?: number;
   /** Runs only the general tests, and stops at the first failure of any kind. */
@@ -130,8 +130,8 @@ function seedsOf({ seeds, rate = 0 }: BugsOptions): { matrix: string[]; rate: st
 }
 
 /**
- * Reports whether the tests caught the bug, and only through properties that its file lists. With `--rate`, they must
- * also catch it often enough.
+ * Reports whether the tests caught the bug, and reported only the properties that the bug file lists. With `--rate`,
+ * the bug must also be caught often enough.
  */
 function isGood({ seedsCaught, chanceAtLeast, caughtBy }: BugReport, { rate }: BugsOptions): boolean {
   if (seedsCaught === 0 || caughtBy.some(({ isStated }) => !isStated)) return false;

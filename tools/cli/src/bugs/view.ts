@@ -33,7 +33,10 @@ export function showBugs(io: Io, reports: readonly BugReport[], general?: true):
   );
 }
 
-/** Selects half of all bugs by a hash of the id. General tests are tuned only on the other half. */
+/**
+ * Reports whether a bug is held out. A hash of the id selects half of all bugs, and the general tests are tuned only
+ * on the other half.
+ */
 export function isHeldOut(id: string): boolean {
   return Number.parseInt(createHash('sha256').update(id).digest('hex').slice(0, 2), 16) % 2 === 1;
 }

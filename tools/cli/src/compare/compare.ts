@@ -32,7 +32,10 @@ export interface CompareOptions {
   readonly json?: true;
 }
 
-/** Two tests that all compared labs have. One is measured, and the other is shown on the pages. */
+/**
+ * Two tests that all the compared labs share. We take measurements from the first, and draw the second on the HTML
+ * pages.
+ */
 interface Arena {
   readonly measured: string;
   readonly shown: string;

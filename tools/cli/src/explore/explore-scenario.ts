@@ -23,7 +23,7 @@ export interface ExploringOptions {
 /** Progress is printed after this many schedules. */
 const SCHEDULES_BETWEEN_LINES = 500;
 
-/** To find all violations, run every schedule, even if earlier schedules crashed the child process. */
+/** Never skip a schedule, even if earlier ones crashed the child process. Otherwise we could miss violations. */
 const NO_SKIPPING: Partial<Limits> = {
   lostRuns: Number.MAX_SAFE_INTEGER,
   lostMs: Number.MAX_SAFE_INTEGER,

@@ -16,7 +16,7 @@ const schema = z.strictObject({
   code: z.string(),
   runs: count,
   news: count,
-  /** For each feature, the number of runs that showed it. */
+  /** How many runs had each feature. */
   features: z.array(z.tuple([count, count])),
   kept: z.array(
     z.strictObject({

@@ -39,11 +39,11 @@ export function translate(given: string | Sentence, language: Language): string 
   return inSentences(text, sentences, (part) => translate(part, language));
 }
 
-/** Marks the edges of an inserted value until the sentence is complete. */
+/** A marker that surrounds each inserted value while a sentence is being built. */
 const SEAM = '\0';
 /**
- * Matches those marks. Between two Chinese characters it also matches the space next to the mark, which only Latin
- * text needs.
+ * Matches the markers, so they can be removed. Between two Chinese characters it also matches the adjacent space,
+ * because Chinese has no spaces between words.
  */
 const SEAMS = /(?<=\p{Script=Han}) \0+(?=\p{Script=Han})|(?<=\p{Script=Han})\0+ (?=\p{Script=Han})|\0/gu;
 

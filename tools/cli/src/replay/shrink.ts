@@ -70,7 +70,10 @@ export async function shrinkAndShow(
   return EXIT.interrupted;
 }
 
-/** This takes two more runs, and ignores the first interrupt. A second Ctrl-C still ends the process. */
+/**
+ * Writes and prints the shrunk failure. This takes two more runs, which continue after the first Ctrl-C. A second
+ * Ctrl-C ends the process.
+ */
 async function writeAndShow(
   io: Io,
   failure: Failure,

@@ -70,7 +70,7 @@ export function findSuites({ suites, test }: Failure, file: string, tests: reado
   });
 }
 
-/** Captures the folder in which `lockstep test` ran, from the path of a failure file. */
+/** Matches the start of a failure file's path, which is the folder where `lockstep test` ran. */
 const OWN_FOLDER = /^(.*?)[\\/]\.lockstep[\\/]/;
 
 /** Finds the code that a failure file refers to. */

@@ -96,7 +96,7 @@ async function loadFolder(
   return { bundle: built.bundle, path: shortPath(resolve(path)), ...(await referenceOf(shelf, below)) };
 }
 
-/** Loads the layer's reference, for tests that need an optional part of the contract that other code may lack. */
+/** Loads the layer's reference as a fallback. Some tests need optional methods that a student's layer may not have. */
 async function referenceOf(shelf: ReferenceShelf, below: LabInfo): Promise<Pick<LoadedLayer, 'reference'>> {
   const reference = await shelf.bundleIfThere(below.id);
   return reference === undefined ? {} : { reference };

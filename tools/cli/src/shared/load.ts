@@ -60,8 +60,8 @@ export async function loadImplementation(
 }
 
 /**
- * In the student edition, makes the student's own work the default. That edition has no reference sources, only
- * compiled references for lower layers.
+ * In the student edition, defaults to the student's own work, because that edition has no reference sources. It has
+ * only compiled references for the lower layers.
  */
 export function ownInCourse(lab: LabInfo): Pick<ImplementationOptions, 'impl'> {
   if (existsSync(lab.reference)) return {};

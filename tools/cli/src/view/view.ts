@@ -35,7 +35,7 @@ interface Wanted {
   readonly loaded: Loaded;
   readonly asked: AskedRun;
   readonly context: FailureContext;
-  /** The failure file that the run came from. For a run without one, the name that such a file would have. */
+  /** The path of the run's failure file, whether or not that file exists. */
   readonly file: string;
 }
 

@@ -40,14 +40,14 @@ type Sightings = ReadonlyMap<NodeId, Sighting>;
  * after a crash.
  *
  * With one group, any long enough prefix of its log is a consistent cut. Several groups depend on each other, so no
- * server may apply anything between the first pin and the last. Every server must also be up. A missing server may
- * have sent another group a result that its own group hasn't applied yet.
+ * server may apply anything between the first pin and the last. Every server must also be up. Otherwise, a server
+ * that is down could have sent another group a result that the rest of its own group hasn't applied yet.
  */
 export class Cuts {
   readonly #source: CutSource;
   /**
-   * The server processes that were up when the groups last settled. If a process died before then, the others have
-   * already applied every result that it sent.
+   * The server processes that were up the last time all groups caught up. If a process died earlier, the rest of its
+   * group has already applied every result that it sent.
    */
   #settled: Sightings = new Map();
 

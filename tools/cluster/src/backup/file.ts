@@ -18,7 +18,7 @@ export interface BackupHeader {
 /** One group's log. */
 export interface BackupPart {
   readonly group: string;
-  /** The last command that an earlier backup already has, or 0 for a full backup. */
+  /** The index of the last command in the previous backup, or 0 for a full backup. */
   readonly from: number;
   /** The last command in it. */
   readonly index: number;

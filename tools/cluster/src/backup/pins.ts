@@ -4,7 +4,7 @@ import { concatenate } from './entries.ts';
 const MAX_PINS = 64;
 
 /**
- * Together, the recordings may use this many times as much memory as the largest one. They may always use
+ * Together, all recordings may use this multiple of the largest recording's size. The budget is never less than
  * `MIN_BUDGET_BYTES`.
  */
 const MAX_COPIES = 3;

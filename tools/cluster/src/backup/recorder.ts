@@ -24,7 +24,7 @@ const START: Position = { index: 0, term: 0 };
  * and terms so that the service sees one continuous log.
  */
 export class Recorder {
-  /** The end of the restored data. To the service, the fresh log starts here. */
+  /** The position where the restored data ends. The service sees the fresh log as starting here. */
   #base: Position = START;
   #last: Position = START;
   readonly #log = new EntryLog();

@@ -29,7 +29,7 @@ export async function restoreBackup(file: string, data: string): Promise<BackupH
 export interface Restored {
   /** The backup files in order. Empty if the folder wasn't restored. */
   readonly files: readonly string[];
-  /** Identifies the first backup, in whichever folder it was restored. */
+  /** Identifies the first backup. The id is the same in every folder that the backup is restored to. */
   readonly id: string | undefined;
 }
 

@@ -21,7 +21,7 @@ export interface Pin extends Position {
 
 /** A request to keep a recording. */
 export interface PinRequest {
-  /** The hold that must still be in force, if any. */
+  /** The id of the hold, if any. The request fails if that hold has ended. */
   readonly hold: string | undefined;
   /** The position that the reader already has. It is ignored if the log has been compacted past it. */
   readonly after: Position | undefined;

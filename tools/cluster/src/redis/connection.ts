@@ -13,7 +13,7 @@ export interface ConnectionParts {
   readonly info: () => Promise<string>;
   /** The password that clients must send first. Without it, anyone who can connect may use the store. */
   readonly password?: string;
-  /** The commands that are handled elsewhere, for the reply to COMMAND. */
+  /** The commands that other modules handle. The reply to COMMAND lists them too. */
   readonly others: Readonly<Record<string, StoreCommand | Arity>>;
 }
 

@@ -17,9 +17,9 @@ type Sent = SentCommand<StringCommand>;
 interface KeyTask {
   readonly key: string;
   readonly commands: readonly Sent[];
-  /** Their result, if it doesn't depend on the key's value. */
+  /** The commands' result, if it doesn't depend on the key's value. */
   readonly blind: Result | undefined;
-  /** True if they read the key and then write it. */
+  /** True if the commands read the key and then write it. */
   readonly isReplacing: boolean;
 }
 

@@ -50,7 +50,7 @@ export class MergedKey {
     return new MergedKey(store, name, head, await readBody(store, name, head.generation));
   }
 
-  /** Concurrent writes can give a key several types. SET wins over SADD, and SADD over INCR. */
+  /** Concurrent writes can give a key several types. In that case, SET wins over SADD, and SADD wins over INCR. */
   get type(): 'string' | 'set' | 'none' {
     if (this.#head.value !== undefined) return 'string';
     if (this.#body.members.length > 0) return 'set';
@@ -71,7 +71,8 @@ export class MergedKey {
 
   async set(value: string | undefined): Promise<void> {
     let { generation } = this.#head;
-    // A concurrent reset may have lost the head but left increments in a later generation.
+    // Skip generations that are already in use. A concurrent reset may have written to one, even if its update of the
+    // head was overwritten.
     for (let body = this.#body; isUsed(body); body = await readBody(this.#store, this.#name, generation))
       generation++;
     await this.#store.update(headKey(this.#name), {

@@ -28,8 +28,8 @@ const BEFORE_PASSWORD = new Set(['auth', 'hello', 'quit']);
 const UNQUEUED = new Set(['multi', 'exec', 'discard', 'watch', 'quit']);
 
 /**
- * A web page can make a browser send an HTTP request to any port, with commands hidden in its body. These words give
- * such a request away.
+ * A web page can make a browser send an HTTP request to any port, with commands hidden in its body. We recognize such
+ * a request by these words.
  */
 const HTTP_WORDS = new Set(['post', 'host:']);
 
@@ -45,7 +45,7 @@ export class Session {
   #queuedBytes = 0;
   /** True if EXEC must fail, because a command that the transaction relies on was rejected. */
   #mustAbort = false;
-  /** True if the client has sent a write since the last time that all its requests were answered. */
+  /** True if the client has sent a write since we last caught up with its requests. */
   #hasWrite = false;
   readonly #own: Readonly<Record<string, OwnCommand>> = {
     multi: { arity: 1, run: () => this.#multi() },
@@ -69,8 +69,8 @@ export class Session {
    */
   async *answers(requests: readonly Request[], hasMore = (): boolean => false): AsyncGenerator<string> {
     const { connection } = this;
-    // After an error that it can retry, go-redis resends the whole pipeline, including its writes. The requests that
-    // we haven't parsed yet may also be writes.
+    // When go-redis gets a retryable error, it resends the whole pipeline, including the writes. So look ahead for
+    // writes, and assume that unparsed requests may be writes too.
     this.#hasWrite ||= requests.some(
       ([word = '']) => this.#findOnData(word.toLowerCase(), [])?.command.isWrite,
     );

@@ -52,7 +52,7 @@ export class NotExecuted extends Unavailable {
     this.#fate = fate;
   }
 
-  /** The same error with a code that clients don't retry. */
+  /** Returns the same error, but with a code that stops clients from retrying. */
   withoutRetry(): RedisError {
     return new RedisError(`ERR ${NO_ANSWER}; ${this.#fate}`);
   }

@@ -68,7 +68,8 @@ export class ClassFolder {
       return;
     }
     const name = known?.id ?? (isArchive ? item.name.replace(ARCHIVE_NAME, '') : item.name);
-    // A folder and an archive with the same name are two submissions, unless a platform names their owner.
+    // A folder and an archive with the same name count as separate submissions, unless the platform says that they
+    // belong to the same student.
     const key = known === undefined ? item.name : `${known.id} of ${known.platform}`;
     const pile = this.#piles.get(key) ?? emptyPile(name);
     this.#piles.set(key, pile);
@@ -117,7 +118,8 @@ export class ClassFolder {
     }
     const others = [...pile.typed, ...pile.others].map((path) => [basename(path), path] as const);
     const sources = [...pile.files].flatMap(([file, [path = '']]) => [[file, path] as const]);
-    // The other files are never read. We list them so that a student without source files still has a unique path.
+    // Files other than sources are never read. List them anyway, so that a student who has no source files still gets
+    // a unique path.
     const files = new Map(sources.length > 0 ? sources : others);
     return { handin: { name, path: this.#folder, files }, ...why };
   }

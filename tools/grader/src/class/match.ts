@@ -121,7 +121,7 @@ function rowsFor(files: readonly string[]): Absent[] {
 /** A submission that may belong to a student who seems to have none. */
 interface Clue {
   readonly submission: Submission;
-  /** The student whose number is on the submission, if the submission doesn't count for that student. */
+  /** The student whose id is on the submission, if the submission was matched to someone else or to nobody. */
   readonly sender: RosterEntry | undefined;
   readonly isUnmatched: boolean;
 }
@@ -130,7 +130,7 @@ function cluesIn(identities: ReadonlyMap<Submission, Identity>, roster: Roster):
   return [...identities].flatMap(([submission, { entries }]) => {
     const isUnmatched = entries.length === 0;
     const ids = submission.students.map(({ id }) => id);
-    // Moodle numbers groups and students separately, so a matched group's number says nothing about a student.
+    // Moodle numbers groups and students separately, so don't look up a group's id as if it were a student's.
     const hasStudentId = isUnmatched || submission.platform === 'Canvas';
     const sender = hasStudentId ? findInRoster(roster, ids) : undefined;
     const isOutsider = sender !== undefined && !entries.includes(sender);
@@ -235,7 +235,7 @@ function identify(
       return identityOf(submission, people, group.map(personOf), group, []);
     const who = sender.name ?? sender.id;
     const note = `${who} handed this in, but has left the group. It counts for the current members.`;
-    // The sender's id must not select this row for --student or an override.
+    // Leave out the uploader's id, so that --student and overrides don't select this row by it.
     const keys = new Set(group.flatMap((entry) => [...entry.keys]));
     return { students: group.map(personOf), entries: group, notes: [note], keys };
   }
@@ -310,7 +310,7 @@ class Groups {
     if (platform !== 'Canvas' || members.length === 0) return members;
     const sender = findInRoster(this.#roster, [students[0]?.id ?? '']);
     if (sender?.name === undefined || members.includes(sender)) return members;
-    // A student without a group hands in under their own name, and a group might have the same name.
+    // A student who has no group submits under their own name, which could also be the name of a group.
     return wordsOf(sender.name).every((word) => title.includes(word)) ? [] : members;
   }
 

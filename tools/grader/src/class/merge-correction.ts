@@ -43,7 +43,7 @@ export function hasEntry(lab: LabInfo, sources: Sources): boolean {
   return locateEntry(lab, sources).sources !== undefined;
 }
 
-/** True if grading this lab needs nothing from the earlier sources. */
+/** True if the correction has everything that is needed to grade this lab. */
 function isComplete({ lab, layers }: LabPlan, correction: Sources, earlier: Sources): boolean {
   const { sources } = locateEntry(lab, correction);
   if (sources === undefined) return !hasEntry(lab, earlier);

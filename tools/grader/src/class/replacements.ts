@@ -69,8 +69,8 @@ export class Replacements {
     this.#labs = plans.map(({ lab }) => lab);
     this.#all = readRecords(folder);
     const shared = ({ labs }: Replacement): number => this.#labs.filter(({ id }) => labs.includes(id)).length;
-    // A correction still applies if the teacher adds or drops a lab. The best match is sorted last, so it overwrites
-    // the others.
+    // A correction still applies if the teacher adds or drops a lab. Sort the best match last, so that it overwrites
+    // the others in the map.
     const records = this.#all
       .filter((record) => shared(record) > 0)
       .sort((a, b) => shared(a) - shared(b) || b.labs.length - a.labs.length);
@@ -186,8 +186,8 @@ export class Replacements {
   }
 
   /**
-   * A new correction overwrites the student's earlier one, unless the earlier one covers a lab that isn't being
-   * graded now.
+   * Returns the folder for a new correction. It overwrites the student's earlier correction, unless that covers a lab
+   * that isn't being graded now.
    */
   #folderFor(name: string): string {
     const ids = this.#labs.map(({ id }) => id);
@@ -197,7 +197,10 @@ export class Replacements {
     return widest?.folder ?? safeFolderName(own.length === 0 ? name : [name, ...ids].join('-'));
   }
 
-  /** The sources that were last graded for a student, and the code that the class folder had at that time. */
+  /**
+   * Returns the student's most recently graded sources, and the hashes of their code in the class folder at that
+   * time.
+   */
   async #lastGraded(
     engine: Reader,
     name: string,

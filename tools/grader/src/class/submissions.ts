@@ -119,7 +119,8 @@ function isOfOneStudent(folder: string): boolean {
   const own = basename(folder);
   const platform = readExportNames([own]).get(own)?.platform;
   if (platform !== 'Canvas') return platform === 'Moodle' || readGradescope(dirname(folder)).has(own);
-  // A name in Canvas's format can mean an unpacked archive, or a class folder whose name happens to contain numbers.
+  // A name in Canvas's format is ambiguous. The folder could be one student's unpacked archive, or a class folder
+  // whose name happens to contain numbers.
   const [only, ...others] = classItems(folder);
   return only !== undefined && others.length === 0 && only.known === undefined;
 }

@@ -25,7 +25,7 @@ export interface Grading {
   readonly hasSecret: boolean;
   /** A fingerprint of the secret. */
   readonly secretCheck?: string;
-  /** Stop running a test once its points are decided. */
+  /** Stop running a test as soon as further runs can't change its score. */
   readonly untilDecided: boolean;
   readonly showsHiddenFailures: boolean;
   readonly limits: Partial<Limits>;
@@ -43,7 +43,7 @@ export interface GradingInput {
   readonly read: ReadConfig;
   /** The default number of seeds per test. */
   readonly seeds: number;
-  /** Stop running a test once its points are decided. */
+  /** Stop running a test as soon as further runs can't change its score. */
   readonly untilDecided?: boolean;
   /** Run the seeds that failed most often in these results first. Requires {@link untilDecided}. */
   readonly hardestFirst?: Results | undefined;
@@ -163,7 +163,7 @@ function noteOnRestored({ lab, restoredTests = [] }: LabPlan): string[] {
   ];
 }
 
-/** A teacher who adds a suite wants its tests, but an older `tests` list may exclude them. */
+/** Warns if the `tests` list excludes a private suite's tests. The teacher probably forgot to update the list. */
 function noteOnLeftOut({ lab, hidden }: LabPlan): string[] {
   const graded = new Set(testsOf(lab).map(({ id }) => id));
   const left = [...hidden].filter((id) => !graded.has(id));
@@ -196,8 +196,8 @@ async function testsBySuite(
 }
 
 /**
- * If all seeds must pass, a test ends after one run that hangs or crashes. After such runs in three tests, we stop
- * running the submission.
+ * If all seeds must pass, a test stops at the first run that hangs or crashes. When that has happened in three tests,
+ * we give up on the submission.
  */
 function limitsOf(limits: GradingConfig['limits'] = {}, credit: Credit): Partial<Limits> {
   const isAllOrNothing = credit === 'all-seeds' && limits.lostRuns === undefined;

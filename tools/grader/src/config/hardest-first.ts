@@ -4,8 +4,8 @@ import type { LabPlan } from './plan.ts';
 /**
  * Reorders each test's seeds, putting those that failed most often in an earlier grading near the front. With
  * `--until-decided`, failing submissions then finish sooner. The set of seeds is the same, so the points are too. The
- * first seed keeps its place, so that a submission has a chance to pass the other tests before three lost runs end
- * its grading.
+ * first seed stays first. Otherwise a submission could crash on three hard seeds and be stopped before it had passed
+ * any other test.
  */
 export function hardestFirst(plan: LabPlan, earlier: Results): LabPlan {
   const failures = countFailures(earlier, plan.lab.id);

@@ -28,8 +28,8 @@ export interface LabPlan {
   /** Tests added after the class was first graded. They count only if the teacher lists them. */
   readonly laterTests: readonly string[];
   /**
-   * Replaced tests that are graded because the teacher's settings mention them. They take their points back from
-   * their replacements.
+   * Replaced tests that are still graded because the teacher's settings mention them. Their points are deducted from
+   * the tests that replaced them.
    */
   readonly restoredTests?: readonly string[];
   /** The additional suite files that define a test. */
@@ -65,7 +65,8 @@ export function planLab(input: PlanInput): LabPlan {
   const patterns = config.tests ?? ['*'];
   const knownThen = RELEASES[release - 1]?.[input.lab.id]?.tests;
   const isListed = (id: string): boolean => patterns.some((pattern) => fitsPattern(id, pattern));
-  // For a class from an older release, every test added since then is a later test, even if it has been replaced.
+  // If the class was first graded with an older release, treat all tests added since then as new, including those
+  // that were later replaced.
   const since = knownThen === undefined ? [] : RELEASES.slice(release - 1);
   const released = since.flatMap((labs) => labs[input.lab.id]?.tests ?? []);
   const kept = (input.lab.replaced ?? []).filter(({ id }) => patterns.includes(id) || released.includes(id));
@@ -111,7 +112,7 @@ export function planLab(input: PlanInput): LabPlan {
   };
 }
 
-/** Up to this release, a pattern matched replaced tests only if it matched no current test. */
+/** Up to this release, a pattern could select a replaced test only if no current test matched it. */
 const LAST_RELEASE_WITH_NARROW_PATTERNS = 3;
 
 /** Lists the replaced tests that are mentioned in the configuration, the overrides or the expected scores. */

@@ -31,8 +31,7 @@ export function restoreTests(lab: LabInfo, tests: readonly TestInfo[]): LabInfo 
 }
 
 /**
- * When replaced tests are restored, takes their points back from their replacements. Each part's total stays the
- * same.
+ * Moves points back to the restored tests from the tests that replaced them. Each part's total stays the same.
  *
  * @param lab a lab in which `tests` are already restored.
  * @param isPayer false for a test that isn't graded, and so has no points to give.
@@ -48,8 +47,8 @@ export function reclaimPoints(
     all.filter(({ id }) => id === replacedBy).flatMap((next) => [next, ...successors(next)]);
   const parts = lab.parts.map((part) => {
     const points = new Map(part.tests.map((test) => [test.id, test.points]));
-    // In Raft, several general tests share the points of the replaced tests. If the replacement has too few points,
-    // take the rest from the other general tests.
+    // In Raft, the points of the replaced tests were spread over several general tests. If the direct replacement
+    // doesn't have enough points, take the rest from the other general tests.
     const others = part.tests.filter((test) => test.general === true && !tests.includes(test)).reverse();
     for (const test of tests.filter((one) => isIn(lab, part, one))) {
       let owed = test.points;

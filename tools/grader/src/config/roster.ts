@@ -340,7 +340,8 @@ export function findInRoster(roster: Roster, names: readonly string[]): RosterEn
   for (const name of names) {
     const key = plainKey(name);
     const found = roster.filter(({ keys }) => keys.has(key));
-    // One student's platform id may be another's university id. The list's main id column wins.
+    // One student's platform id may equal another student's university id. In that case, prefer the roster's main id
+    // column.
     const [only, ...others] = found.length > 1 ? found.filter(({ id }) => plainKey(id) === key) : found;
     if (only !== undefined && others.length === 0) return only;
   }

@@ -11,7 +11,7 @@ export const EPOCH = new Date(1980, 0, 1);
 /** The name of the page inside an archive or folder. */
 export const PAGE = 'report.html';
 
-/** A student's results in two forms. */
+/** A student's results, as HTML and as plain text. */
 export interface Feedback {
   readonly html: string;
   readonly lines: readonly string[];

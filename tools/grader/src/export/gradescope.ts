@@ -16,7 +16,7 @@ import { explain, onlyRow, reportedTests, type ReportedTest } from './one-row.ts
 export function toGradescope(input: ExportInput): string {
   const { results, times } = input;
   const row = onlyRow(input, 'A Gradescope autograder');
-  // If time ran out partway, the finished labs still count.
+  // Report "not graded" only if no lab was graded. If time ran out partway, the finished labs still count.
   if (row.status === 'not-graded' && row.labs.every(({ status }) => status === 'not-graded'))
     return toJson({ score: 0, output: NOT_GRADED });
   const ms = times?.submissions.find(({ name }) => name === row.name)?.wallMs;

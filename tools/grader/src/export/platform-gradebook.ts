@@ -49,7 +49,7 @@ export function fillCanvasGradebook(input: ExportInput): Exported {
     throw new BadGrading(
       `${list.file} isn't a Canvas gradebook. Export one from Canvas and pass it with --roster.`,
     );
-  // The label "Points Possible" may be translated, so also accept any such row that has numbers.
+  // The label "Points Possible" may be translated, so also accept any non-student row that contains numbers.
   const above = list
     .otherRows()
     .filter((row) =>
@@ -215,7 +215,7 @@ class ClassList {
       possible: possibleIn(this.table.rows[first] ?? {}),
     });
     const { byRow, unknown } = this.#match(results);
-    // Otherwise everyone would get 0 for work that is listed under another name.
+    // If no listed student has any work, the names probably didn't match. Refuse to give everyone 0.
     const hasNoWork = (row: SubmissionResult): boolean =>
       isAbsent(row) || row.labs.every(({ status, hash }) => status === 'not-graded' && hash === undefined);
     if ([...byRow.values()].every(hasNoWork))

@@ -23,8 +23,8 @@ export function selectLabs(results: Results, ids: readonly string[]): Results {
 
 /**
  * True if all labs have the same late policy. Earlier releases recorded a lab's lateness only if the lab had its own
- * due date. In their results, the only sign of a second due date may be a daily penalty that varies or isn't a round
- * number.
+ * due date. For their results, we also check the daily penalty: if it varies or isn't a round number, there was a
+ * second due date.
  */
 function hasOneDueDate({ submissions }: Results): boolean {
   if (submissions.some(({ labs }) => labs.some(({ late }) => late !== undefined))) return false;

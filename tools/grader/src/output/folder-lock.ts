@@ -135,6 +135,6 @@ function removeIfEmpty(folder: string): void {
   try {
     rmdirSync(folder);
   } catch {
-    // The folder has contents, so it stays.
+    // The folder isn't empty, so keep it.
   }
 }

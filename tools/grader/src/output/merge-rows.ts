@@ -6,7 +6,7 @@ import type { Results, SubmissionResult } from '../results.ts';
 /** The identity of a row. */
 export type RowKey = Pick<SubmissionResult, 'name' | 'students'>;
 
-/** The results without their rows. What remains is the grading's settings. */
+/** The grading's settings, which are the results without the rows. */
 export type ResultsHeader = Omit<Results, 'submissions'>;
 
 /**

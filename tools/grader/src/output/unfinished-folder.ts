@@ -8,8 +8,8 @@ import type { Results } from '../results.ts';
 import { pageOf, REPORT, writeFailure } from './failure-pages.ts';
 
 /**
- * Between updates of the report, wait this many times as long as the last update took. For a large class, an update
- * takes seconds.
+ * The delay between updates of the report, as a multiple of the time that the last update took. For a large class, an
+ * update takes seconds.
  */
 const PAUSE = 30;
 

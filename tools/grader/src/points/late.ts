@@ -59,8 +59,8 @@ export function deadlineOf(entries: readonly RosterEntry[], policy: LatePolicy):
 }
 
 /**
- * Adjusts a policy that has only a fixed offset. If the submission time has a different offset, the clocks may have
- * changed since the due date. The returned policy then has a zone with that change.
+ * Adjusts a policy whose zone is only a fixed offset. If the submission time has a different offset, daylight saving
+ * time may have started or ended since the due date. In that case, the returned policy uses a matching named zone.
  */
 export function withClockChange(policy: LatePolicy, handedIn: string): LatePolicy {
   const [ms, offsetMs] = [parseMoment(handedIn, policy.zone), localOffsetIn(handedIn)];

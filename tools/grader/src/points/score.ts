@@ -78,8 +78,8 @@ const MOST_TIMES = 4;
  * reached in k of n seeds. If too few runs reach one, we draw more seeds, up to 4n. We don't draw more once a run has
  * failed, because failing runs end early.
  *
- * A situation that is still missing counts against the submission only if the reference reaches it on the same seeds.
- * An avoidable situation never does. Afterwards, `dividePoints` splits the points of general tests.
+ * If the situation is still missing, the submission loses points only if the reference reaches it on the same seeds.
+ * Missing an avoidable situation never costs points. Afterwards, `dividePoints` splits the points of general tests.
  */
 export function assess(evidence: Evidence): Assessment {
   const { test, runs, credit, costs = [] } = evidence;
@@ -193,7 +193,7 @@ function countReached(runs: readonly ScoredRun[], name: string): number {
 }
 
 type Judgement = Pick<TestScore, 'status' | 'failure' | 'note'> & {
-  /** No run reached the test's situation, so none earns credit. */
+  /** No run reached the test's situation, so the test earns no points. */
   readonly isWorthless?: boolean;
   /** Runs that missed only avoidable situations count as passed. */
   readonly countsAvoided?: boolean;
@@ -248,7 +248,8 @@ function failedJudgement({ seed, verdict, notRun }: ScoredRun): Judgement {
 }
 
 /**
- * @param atLeast the minimum denominator of the pass rate. It makes void runs count against code that caused them.
+ * @param atLeast the minimum denominator of the pass rate. If the code caused void runs, this makes them count as
+ * failures.
  */
 function done(
   evidence: Evidence,

@@ -4,7 +4,7 @@ import { isVoid, type ScoredRun } from './situations.ts';
 
 /*
  * A general test checks safety, progress and cost in every run, so one small mistake could cost all of its points.
- * This file divides the points among those three. It also makes sure that an exceeded cost bound loses points in only
+ * This file divides the points among those three. It also makes sure that exceeding a cost bound loses points in only
  * one test.
  */
 
@@ -21,8 +21,8 @@ export type Costs = NonNullable<LabInfo['costs']>;
 const RUNAWAY: readonly string[] = ['bounded work', 'bounded traffic', 'bounded timers'];
 
 /**
- * Returns the first share that a run loses, or `undefined` if it passed. The run loses the later shares too. A crash,
- * a hang or a wrong answer loses all three.
+ * Returns the first share of the points that a run loses, or `undefined` if it passed. The shares are safety,
+ * progress and cost, and losing one also loses those after it. A crash, a hang or a wrong answer loses all three.
  */
 export function failedAspect({ verdict, notRun }: ScoredRun, costs: Costs): Aspect | undefined {
   if (verdict.status === 'pass') return undefined;
@@ -33,12 +33,12 @@ export function failedAspect({ verdict, notRun }: ScoredRun, costs: Costs): Aspe
   return costOf(verdict.property, costs) === undefined ? 'safety' : 'cost';
 }
 
-/** A cost bound may have different names in different tests. Its first name identifies it. */
+/** A cost bound may have different names in different tests. We identify it by the first name in its list. */
 function costOf(name: string, costs: Costs): string | undefined {
   return costs.find((names) => names.includes(name))?.[0];
 }
 
-/** A test with its runs, and the points that it earns if they aren't divided. */
+/** A test with its runs, and its points before they are split into safety, progress and cost. */
 export interface UndividedScore {
   readonly test: Pick<TestInfo, 'id' | 'points' | 'general' | 'situations' | 'avoidable'>;
   readonly runs: readonly ScoredRun[];
@@ -57,8 +57,8 @@ export interface DividedScore {
  * Divides the points of the general tests in `scores`, which must be in the suite's order. Returns the tests that
  * gain points, keyed by id.
  *
- * An exceeded cost bound loses points in the special test that fails on it. If there is none, it loses points in the
- * first general test that does.
+ * Exceeding a cost bound loses points only once: in the targeted test for that bound if it fails, and otherwise in
+ * the first general test that fails on the bound.
  */
 export function dividePoints(
   scores: readonly UndividedScore[],

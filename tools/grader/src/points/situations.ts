@@ -10,7 +10,7 @@ export function isAvoidable({ avoidable = [] }: Situations, name: string): boole
   return avoidable.includes(name);
 }
 
-/** The situations that the test sets up on every seed, and that this passing run didn't reach. */
+/** Lists the situations that this passing run missed, although the test sets them up on every seed. */
 export function missedSituations({ situations }: Situations, { verdict, reached }: ScoredRun): string[] {
   if (verdict.status === 'fail') return [];
   return Object.keys(situations).filter((name) => situations[name] === 'always' && !reached.includes(name));

@@ -92,8 +92,8 @@ export async function recordFailures(
     }
     const asReleased = { ...row, overrides: { ...row.overrides, ...SHARED_DEVICE_SITES } };
     if (isOfRelease(row)) {
-      // The first releases drew device delays differently, so try their way. If the trace still differs, the failure
-      // counts but gets no file.
+      // The first releases chose device delays differently, so retry with their method. If the trace still differs,
+      // the failure counts but has no failure file.
       const [old] = await record(engine, loaded, [asReleased], { signal });
       if (old?.traceHash === row.traceHash) add(old, asReleased);
       continue;

@@ -22,7 +22,7 @@ export interface LoadedLayer {
   readonly path?: string;
   /** Set if the layer is another lab's reference, such as Paxos in place of Raft. */
   readonly lab?: string;
-  /** The layer's reference, if the bundle is some other implementation. */
+  /** The layer's reference, as a fallback if `bundle` is a different implementation. */
   readonly reference?: Bundle;
 }
 

@@ -116,7 +116,7 @@ class Runs {
     for (const defect of defects) done.add(keyOf(defect));
     this.#defects.push(...defects);
     const missing = requests.find((request) => !done.has(keyOf(request)));
-    // A job must return every row or report an error. Catch a job that does neither.
+    // A job must either return every row or report an error. Treat anything else as an internal error.
     if (isOfRun === true && missing === undefined) this.#defectText ??= internalError;
     else {
       this.#internalError =

@@ -55,7 +55,7 @@ export async function shrinkFailure(
   }
 }
 
-/** The same lab and suites with the reference in place of the code. A students' edition has no reference. */
+/** Returns the same lab and suites, but with the reference implementations. The students' edition has no reference. */
 async function withReferences(loaded: Loaded): Promise<Loaded | undefined> {
   const built = await buildReference(loaded.lab);
   if (!built.ok) return undefined;

@@ -3,11 +3,11 @@ import type { Engine, EngineOutcome } from './engine.ts';
 import { keyOf } from './run-many.ts';
 
 /*
- * When fewer submissions than cores are left, some cores have nothing to do. They become helpers, which work backward
- * from the end of a job while the job continues as usual. The job stops once the helpers have finished all of its
- * remaining runs.
+ * When fewer submissions than cores are left, some cores have nothing to do. We use them as helpers, which work
+ * through a job's runs from the end while the job works from the start. The job stops once the helpers have finished
+ * all of its remaining runs.
  *
- * A run is a pure function, so it doesn't matter which process executes it. That changes once a run crashes its
+ * A run is a pure function, so it doesn't matter which process executes it. The exception is a run that crashes its
  * process, because the order of the runs then determines which ones are skipped. In that case, the helpers' rows are
  * discarded.
  */
@@ -59,7 +59,7 @@ class SharedJob {
   readonly #stopHelpers = new AbortController();
   /** The index of the job's next run. */
   #next = 0;
-  /** The helpers have taken the runs from this index on. */
+  /** The index of the first run that the helpers have taken. */
   #taken: number;
   /** The wall time of the runs before `#next`, in ms. */
   #spentMs = 0;

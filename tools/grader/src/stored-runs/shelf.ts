@@ -18,7 +18,7 @@ const lineSchema = z.strictObject({
   traceHash: z.string(),
   simulatedMs: z.number(),
   wallMs: z.number(),
-  /** If the run was skipped and counted as failed, this identifies the limits and the other tests of its job. */
+  /** For a run that was skipped and counted as failed: a key for its job's limits and list of tests. */
   limits: z.string().exactOptional(),
   /** Present if this line is the result of a search. */
   search: z

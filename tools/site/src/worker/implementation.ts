@@ -63,7 +63,7 @@ export function implementationOf(code: Code, label: string, watchdog: Watchdog):
           const target = code.modules[path]?.imports?.[specifier];
           return target === undefined ? api : load(target);
         };
-        // TypeScript's generated code looks in `this` for replacements of its helper functions.
+        // TypeScript's generated code looks up its helper functions on `this`, so we can pass in our own.
         compile(path).call({ __rest: rest }, module.exports, module, require, ...given);
         return module.exports;
       };

@@ -15,7 +15,7 @@ export const LANGUAGE: readonly string[] = (
   'undefined unescape'
 ).split(' ');
 
-/** The harness needs these globals. Nodes get either a replacement or nothing. */
+/** Globals that we keep because the harness needs them. Nodes get a replacement, or don't see them at all. */
 const HARNESS =
   'Date Float32Array Float64Array Function Math TextDecoder TextEncoder atob eval globalThis'.split(' ');
 

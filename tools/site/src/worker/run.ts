@@ -79,7 +79,7 @@ function describe(lab: Lab, row: RunResult, name: string): Outcome {
 }
 
 function view({ id: lab, contract }: Lab, row: RunResult, test: RunView['test'], name: string): RunView {
-  // The page needs only the causes of the failure, so the fields about files and Node stay empty.
+  // The page needs only the causes of the failure, so leave the file paths and the Node version empty.
   const failure = makeFailure(row, {
     lab,
     contract,

@@ -304,7 +304,7 @@ export class Drawing {
       let x = this.#x(step.opener.atUs);
       const lane = this.#run.lane(step.node ?? this.#run.view.why[i]?.node);
       const y = lane < 0 ? TOP + 9 : this.#y(lane);
-      // A number must stay on its lane, so it moves sideways to make room.
+      // If labels overlap, move this one sideways so that it stays on its lane.
       const shift = x > this.#view.width - 60 ? -4 : 4;
       while (taken.some(([tx, ty]) => Math.abs(tx - x) < 15 && Math.abs(ty - y) < 12)) x += shift;
       taken.push([x, y]);
