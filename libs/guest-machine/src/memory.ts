@@ -23,8 +23,8 @@ const DECODED_BYTES = 8;
 /**
  * The machine's memory, along with its decoded instructions and page hashes.
  *
- * Stores take the fast path if their page has no flags. Each flag means that a store needs extra bookkeeping. The
- * first store to a clean page clears that flag, so each page takes the slow path once after each hash.
+ * Stores take the fast path if their page has no flags, since each flag means extra bookkeeping. Hashing marks a page
+ * as clean and the next store clears the mark, so only that store takes the slow path.
  */
 export class Memory {
   readonly bytes: Uint8Array;
@@ -36,7 +36,7 @@ export class Memory {
    * is never decoded, and stops a processor that runs past the last word.
    */
   readonly decoded: DataView;
-  /** The offset of the word `tohost`, or a value that no store can overlap. */
+  /** The offset of the word `tohost`. If there is none, this is an offset that no store can reach. */
   #tohost = -8;
   /** Each page's hash as two words. It's valid only while the page is clean. */
   readonly #pageHashes: DataView;

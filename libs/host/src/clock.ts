@@ -22,7 +22,7 @@ export class ProcessClock implements Clock {
   readonly #timers = new TimerHeap<PendingTimer>();
   #sequence = 0;
   #wakeUp: { readonly dueMs: number; cancel(): void } | undefined;
-  /** Timers that are due before this time have already been delayed once to let messages in. */
+  /** Timers due before this time have already been postponed once, so that incoming messages could be handled first. */
   #caughtUpAtMs = -Infinity;
   #stoppedAtMs: number | undefined;
 

@@ -15,7 +15,7 @@ export function parseExactly(json: string): unknown {
   );
 }
 
-/** A fraction counts as rounded if it looks like a Unix time with more than millisecond precision. */
+/** Treat a decimal fraction as inexact if it looks like a Unix time with more than millisecond precision. */
 function isExact(found: string): boolean {
   const [, , whole = '', fraction] = found.length < LONG ? [] : (DECIMAL.exec(found) ?? []);
   return fraction === undefined
@@ -32,8 +32,8 @@ export function digitsOf(value: unknown): string | undefined {
 const TIME_DIGITS = 19;
 
 /**
- * Converts a file's times to numbers without changing their order. If the first time has too many digits for a
- * number, all times become offsets from it, in a unit small enough to be exact.
+ * Converts a file's times to numbers without changing their order. If the first time is too precise for a JavaScript
+ * number, we store all times as exact offsets from it.
  */
 export class Times {
   /** Undefined if times are used unchanged. */
@@ -41,7 +41,7 @@ export class Times {
   #decimals = 0;
   #isBegun = false;
 
-  /** Converts a time to a number. If the value isn't numeric or would be rounded, the result isn't a number. */
+  /** Converts a time to a number. Returns a non-number if the value isn't numeric or would lose precision. */
   read(value: unknown): unknown {
     const digits = digitsOf(value) ?? (typeof value === 'number' ? String(value) : undefined);
     if (digits === undefined) return value;

@@ -9,8 +9,8 @@ const SUCCESS = /^(?:ok|success|succeeded)$/i;
 const OUTCOME = /^(?:type|status|state|result|outcome)$/i;
 
 /**
- * Tracks unknown fields, most of which are skipped. A misspelled `ret` is rejected, because the operation would count
- * as pending. A field that reports an error is rejected too.
+ * Tracks unknown fields. Most are ignored, but a misspelled `ret` is an error, because it would make the operation
+ * look pending. So is a field that reports a failure.
  */
 export class UnknownFields {
   readonly #skipped = new Set<string>();

@@ -13,8 +13,8 @@ import {
 /**
  * The offset of pc in the register file. It follows x0 to x31 and a dummy register for writes to x0.
  *
- * As a field of an object, pc would outgrow a small integer and change that object's hidden class. V8 then deoptimizes
- * the loop at the end of every call, which makes it twenty times slower.
+ * If pc were an object's field, it would outgrow V8's small integers and change the object's hidden class. V8 then
+ * deoptimizes the loop at the end of every call, which makes it twenty times slower.
  */
 export const PC = 33 * 4;
 

@@ -11,7 +11,8 @@ interface ValuesFile {
   /** The number of names whose durable values are in this file. */
   names: number;
   /**
-   * The number of reads in progress. The write that created the file also counts, until the log refers to the file.
+   * The number of reads in progress. The write that created the file counts as one too, until its log record is
+   * durable.
    */
   users: number;
 }

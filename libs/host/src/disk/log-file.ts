@@ -16,8 +16,8 @@ import { encodeBatch, MAX_BATCH_BYTES, nextMark, readRecord, recordBytes, toReco
  * before the next one starts. Each record notes how much of the file was durable before its group.
  *
  * A damaged or missing record counts as the torn tail of a crash, unless the header or a later valid record proves
- * that it was complete. In that case the write was acknowledged, and the file is corrupt. Only the last group lacks
- * this proof, because nothing follows it.
+ * that it was complete. In that case the write was acknowledged, and the file is corrupt. Damage to the last group
+ * can't be told apart from a torn write, because no record follows it.
  */
 
 const LOG = 'disk.log';
@@ -203,7 +203,7 @@ function readRecords(
   return { contents, end: position, durableUpTo };
 }
 
-/** Scans the valid records after a damaged one, and returns how much of the file they say was durable. */
+/** Scans the valid records after a damaged one, and returns the highest position that they record as durable. */
 function durableAccordingToRest(file: Buffer, broken: number, salt: number): number {
   let durableUpTo = 0;
   let position = nextMark(file, broken + 1);

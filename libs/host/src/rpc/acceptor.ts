@@ -97,7 +97,7 @@ export class Acceptor {
         deadline.cancel();
         wire.allow(limits.maxFrameBytes);
       },
-      // The caller's ping is stuck behind its large message, so answer without waiting for the ping.
+      // The caller's ping would be queued behind its large message, so send a pong without waiting for it.
       underWay: () => {
         if (peer !== undefined) wire.send({ kind: 'pong' });
       },

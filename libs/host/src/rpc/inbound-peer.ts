@@ -88,7 +88,7 @@ export class InboundPeer {
 
   #answer(wire: Wire, id: number, outcome: Outcome): void {
     const { limits, log } = this.#parts;
-    // The call failed when its connection closed.
+    // If the connection has been replaced, the caller has already seen this call fail.
     if (this.#wire !== wire) return;
     if (wire.backlogBytes > limits.maxQueuedBytes)
       return log.warn(`${this.id} is not reading its replies: dropped one`);

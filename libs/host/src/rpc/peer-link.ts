@@ -47,8 +47,8 @@ export class PeerLink {
   #deadline: Timer | undefined;
   #probe: Timer | undefined;
   /**
-   * When the peer went silent with a reply outstanding, or undefined if none is outstanding. Withdrawn requests count
-   * too.
+   * The time since which we have been waiting for the peer to send anything, or undefined if no reply is outstanding.
+   * Withdrawn requests count as outstanding.
    */
   #silentSinceMs: number | undefined;
   /** When the unanswered ping was sent. */

@@ -31,9 +31,9 @@ export interface Broken<Input, Output> extends BreakingPoint {
 }
 
 /**
- * Finds the partition that becomes non-linearizable first. Only one partition is checked in full: the first one found
- * to have a violation. The others are checked up to the time of that violation. If one of those checks runs out of
- * steps, `isEarliest` is false.
+ * Finds the partition that becomes non-linearizable first. We fully check only the first partition that we find a
+ * violation in. The others are checked up to the time of that violation. If one of those checks runs out of steps,
+ * `isEarliest` is false.
  */
 export function firstBroken<State, Input, Output>(
   model: Model<State, Input, Output>,

@@ -16,8 +16,8 @@ const TOTAL_STEPS_FACTOR = 40;
  * Builds a contradictory set, starting from one operation. Use this for histories that are too large to minimize.
  *
  * At first, all other operations are free: only their inputs are known, and they may take effect at any time. If the
- * set is linearizable with the help of some free inputs, we add all operations with those inputs, which pins down
- * their timing. If it is linearizable without any, we add the latest earlier write. We repeat this until the set is
+ * set is linearizable only because of some free inputs, we add the real operations with those inputs, so that their
+ * timing counts. If it is linearizable without any, we add the latest earlier write. We repeat this until the set is
  * contradictory, and return `undefined` if that takes too long.
  */
 export function growContradiction<State, Input, Output>(

@@ -63,8 +63,9 @@ function endOf(operations: readonly Operation<unknown, unknown>[], index: number
 
 /**
  * Finds the first return after which a partition isn't linearizable. Every prefix of a linearizable history is
- * linearizable, so binary search works. `stuck` is where the search of the whole partition failed. That search
- * already knew the results of open operations, so the answer may be later than `stuck`, but never earlier.
+ * linearizable, so binary search works. `stuck` is where the search of the whole partition failed. That search also
+ * used the results of operations that hadn't returned yet, so the answer may be later than `stuck`, but never
+ * earlier.
  */
 export function breakingPoint<State, Input, Output>(
   model: Model<State, Input, Output>,

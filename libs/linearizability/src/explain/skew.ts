@@ -8,7 +8,10 @@ import { returnOrder } from './prefix.ts';
 /** A version of a key that an operation saw. */
 type Seen = readonly [key: string, version: number];
 
-/** The operation `witness` missed `next`, a write to the key `one`, but saw a later `write` to the key `other`. */
+/**
+ * An inconsistent read. `witness` saw `write` on the key `other`, but missed the earlier write `next` on the key
+ * `one`.
+ */
 interface Skew<Input, Output> {
   readonly witness: Operation<Input, Output>;
   readonly one: string;

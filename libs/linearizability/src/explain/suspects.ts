@@ -23,7 +23,7 @@ export function findSuspects<State, Input, Output>(
   const surplus = firstSurplus(model, operations);
   if (surplus !== undefined) {
     const { key, witness, writes } = surplus;
-    // The version numbers were still correct shortly before the witness ran.
+    // Only recent writes are suspects, because the version numbers were still correct shortly before.
     const since = writes.at(-MAX_NAMED)?.call ?? 0;
     const rejected = operations.filter(
       ({ input, output, call, ret }) =>

@@ -2,7 +2,7 @@ import { returnOf, type Operation } from '../model.ts';
 
 /** Stands for no operation. */
 export const NONE = -1;
-/** Means that more than one operation is possible. */
+/** A marker for "more than one operation fits". */
 export const AMBIGUOUS = -2;
 
 /**
@@ -31,7 +31,10 @@ export class Chains {
   readonly firstReturnOf: number[];
   readonly lastCall: number[];
   readonly lastCallOf: number[];
-  /** Operations that are valid in every state, or in all but one. Each maps to the excluded state, or to NONE. */
+  /**
+   * Operations that are valid in every state, or in all but one. The map gives each operation's forbidden state, or
+   * NONE if it has none.
+   */
   readonly floating = new Map<number, number>();
 
   constructor(operations: readonly Operation<unknown, unknown>[]) {

@@ -53,7 +53,7 @@ export class Decoder {
     );
   }
 
-  /** Parses a value and links its writes into a chain, with `reader` as the witness. */
+  /** Parses a value and links its writes into a chain. `reader` is the operation that proves their order. */
   decode(value: string, reader: number): Decoded {
     const known = this.#known.get(value);
     if (known !== undefined) return { write: known };

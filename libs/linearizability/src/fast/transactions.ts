@@ -16,8 +16,8 @@ import { decideStore } from './store.ts';
 
 type TransactionsOperation = Operation<TransactionsInput, TransactionsOutput>;
 /**
- * With more pending operations than this, known versions hardly prune the search. The general search is better then,
- * since it discards old configurations and accepts a limit.
+ * With more pending operations than this, pruning by version is ineffective. We then use the general search, which
+ * needs less memory and can be given a limit.
  */
 const MAX_PENDING = 12;
 

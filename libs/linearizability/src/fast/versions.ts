@@ -15,7 +15,7 @@ interface Level {
   readonly refused: number[];
   /** Pending puts that expect this version. */
   readonly pending: number[];
-  /** The earliest moment at which the version can exist, and the operation that sets this bound. */
+  /** The earliest time at which the version can exist, and the operation that determines that time. */
   begin: number;
   beginOf: number;
 }
@@ -129,7 +129,7 @@ function valueOf(operation: VersionedOperation | undefined): string | undefined 
   return operation?.input.op === 'put' ? operation.input.value : undefined;
 }
 
-/** A pending operation is constrained only by its call time, so the earliest one is the best choice. */
+/** Choose the pending operation that was called first, since its call time is its only constraint. */
 function earliestOf(pending: readonly number[] = [], operations: readonly VersionedOperation[]): number {
   let earliest = NONE;
   for (const index of pending) {

@@ -11,7 +11,7 @@ function calledBy<O extends Some>(operations: readonly O[], failing: O): O[] {
     .toSorted((a, b) => a.call - b.call);
 }
 
-/** The other operations that had returned when `failing` did, in the order of their returns. */
+/** The other operations that returned no later than `failing`, in the order they returned. */
 function returnedBy<O extends Some>(operations: readonly O[], failing: O): O[] {
   return calledBy(operations, failing)
     .filter((one) => returnOf(one) <= returnOf(failing))
@@ -43,7 +43,8 @@ export function mutexConflict(
   const latest = acquisitions.at(-1);
   if (latest !== undefined && unlocks.every((unlock) => returnOf(unlock) < latest.call))
     return conflictWith('two holders', latest);
-  // A mutex has no owner, but clients usually release their own locks. Other unlocks release the oldest one.
+  // A mutex has no owner, but clients usually release their own locks. So match each unlock with the same client's
+  // lock if possible, and otherwise with the oldest lock.
   const unmatched = new Map<Some['client'], number>();
   for (const { client } of unlocks) unmatched.set(client, (unmatched.get(client) ?? 0) + 1);
   const held = acquisitions.filter(({ client }) => !takeOne(unmatched, client));

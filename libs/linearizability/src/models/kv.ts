@@ -25,9 +25,9 @@ function step(state: string, input: KvInput, output: KvOutput | undefined): stri
 }
 
 /**
- * Merges all values that aren't a prefix of anything that was read or compared. No matter what is appended to such a
- * value, no operation sees it before a put replaces it. Without this merging, each order of appends would be a
- * separate state.
+ * Treats values as equal if no operation can ever observe them. That is the case if a value isn't a prefix of
+ * anything that was read or compared, no matter what is appended to it later. Without this merging, each order of
+ * appends would be a separate state.
  */
 function representative(operations: readonly Operation<KvInput, KvOutput>[]): (value: string) => string {
   const read = new Set<string>();

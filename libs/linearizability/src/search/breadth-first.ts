@@ -13,7 +13,7 @@ export function searchBreadthFirst(problem: Problem, budget: Budget): SearchResu
   return new BreadthFirst(problem, budget).run();
 }
 
-/** Free appends can grow a value forever, so give up after this many states. */
+/** If appends may be repeated any number of times, the search never ends, so give up after this many states. */
 const MAX_STATES_WITH_FREE = 1000;
 
 class BreadthFirst {

@@ -47,7 +47,7 @@ export class Configurations {
 
   clear(): void {
     this.#count = 0;
-    // Shrink again, so that one wide frontier doesn't make every later `clear` slow.
+    // Shrink the arrays, so that one large set doesn't slow down every later `clear`.
     if (this.#index.length > INITIAL_CAPACITY * 16) this.#index = new Int32Array(INITIAL_CAPACITY * 2);
     else this.#index.fill(0);
     if (this.#records.length > INITIAL_CAPACITY * 16 * this.#width)

@@ -93,7 +93,7 @@ class DepthFirst {
     if (cursor === FORCED || (rank[cursor] ?? 0) < byReturn.length) {
       let index = cursor === FORCED ? this.#open.first() : this.#open.after(cursor);
       for (; index >= 0 && (call[index] ?? 0) <= until; index = this.#open.after(index)) {
-        // If the state allowed a read-only operation, we would already have linearized it.
+        // Skip read-only operations. If one were valid in this state, we would already have linearized it.
         if (index !== earliest && observes[index] === 0 && !this.#hasTwin(index, until)) return index;
       }
     } else {

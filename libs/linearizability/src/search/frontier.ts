@@ -6,9 +6,9 @@ const NONE = -1;
 /**
  * A set of configurations. Each has a state, bits for completed operations, and bits for pending ones.
  *
- * Suppose two configurations differ only in their pending operations. If one has used a subset of the other's, it can
- * do everything the other can, so we keep only the one with the subset. Otherwise, operations with unknown outcomes
- * would multiply the configurations, even though most of them explain nothing.
+ * Suppose two configurations differ only in their pending operations. If one has used only a subset of the pending
+ * operations that the other has used, it has at least as many options left, so we drop the other. Otherwise,
+ * operations with unknown outcomes would multiply the configurations, even though most of them explain nothing.
  */
 export class Frontier {
   readonly #groups: Configurations;

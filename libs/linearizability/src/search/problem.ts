@@ -5,7 +5,10 @@ import { plainText, States } from './states.ts';
 export type SearchResult =
   /** `order`: the operations in the order of their linearization points. */
   | { readonly kind: 'linearizable'; readonly order?: readonly number[] }
-  /** `failing`: the operation whose return no configuration survives. The history before it is linearizable. */
+  /**
+   * `failing` is the first operation whose return can't be explained by any order. The history before it is
+   * linearizable.
+   */
   | { readonly kind: 'violated'; readonly failing: number }
   | { readonly kind: 'unknown'; readonly reached: 'steps' | 'configurations' | 'time' };
 

@@ -42,7 +42,7 @@ export function search<State, Input, Output>(
   return searchBreadthFirst(layOut(model, operations), budget);
 }
 
-/** True if the search gave up for a reason that doesn't apply to the other search. */
+/** True if the search hit a limit that the other search might stay within. */
 function shouldTryOtherSearch(result: SearchResult, budget: Budget): boolean {
   return result.kind === 'unknown' && result.reached !== 'time' && !budget.isUsedUp;
 }

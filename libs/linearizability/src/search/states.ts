@@ -30,8 +30,8 @@ export class States<State> {
   }
 
   /**
-   * The memory that the states use, measured in configurations. One long queue can take as much as a thousand
-   * registers.
+   * The memory that the states use, in units of one configuration. States vary in size: a long queue can be as large
+   * as a thousand registers.
    */
   get weight(): number {
     return this.#values.length + this.#textLength / CHARACTERS_PER_CONFIGURATION;

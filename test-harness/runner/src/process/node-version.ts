@@ -20,7 +20,7 @@ export const PERMISSION_FLAG = process.allowedNodeEnvironmentFlags.has('--permis
 export const RESERVED_MB = NODE_MAJOR >= 24 ? 512 : 0;
 
 /**
- * V8 flags tuned for two children that warm up at the same time, with no spare core for the optimizing compiler. With
+ * V8 flags that speed up the warm-up when every core is busy and the optimizing compiler has to compete for one. With
  * less inlining, a suite runs 5 to 15% faster for one seed, and no slower for twelve.
  *
  * The other flags stop Node 20 from optimizing code that rarely runs. Later versions have more compiler tiers and

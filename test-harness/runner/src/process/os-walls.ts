@@ -49,8 +49,8 @@ const PROBE_MS = 5000;
 
 /**
  * The cache entry that lists the layers that worked last time. We cache them because testing a layer means starting
- * Node. If they stop working, children fail to start and the layers are tested again, so a stale entry can never turn
- * a layer off.
+ * Node. If a cached layer stops working, children fail to start and we test the layers again. So a stale entry never
+ * silently disables a layer.
  */
 export const WORKING_WALLS = 'walls';
 

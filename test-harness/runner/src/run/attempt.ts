@@ -246,7 +246,8 @@ export async function codeOf(job: Job): Promise<JobCode> {
     implementation: instrumentCoverage === undefined ? own : { ...own, js: instrumentCoverage(own.js).js },
     layers: await requests(job.layers),
     references: await requests(job.references),
-    // Coverage of a module's top-level code needs a fresh instance for each boot. A search ignores that code.
+    // Coverage of a module's top-level code needs a fresh instance for each boot. Searches don't need that coverage,
+    // so they can share one instance.
     isOneForAll: isUninstrumented && (!hasCoverage || job.explore === true) && isAllReference(job),
   };
 }

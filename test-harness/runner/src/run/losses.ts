@@ -4,7 +4,7 @@ import { MEMORY_PROPERTY } from './lost-run.ts';
 import type { RunFailure } from './failed-row.ts';
 import { broken } from './words.ts';
 
-/** Once this many tests have killed their child again on a retry, further crashes are accepted without a retry. */
+/** Once retries have confirmed crashes in this many tests, we stop retrying. */
 const CONFIRMED_AFTER_TESTS = 3;
 /** The default for `Limits.lostRuns`. */
 const DEFAULT_LOST_RUNS = 3;

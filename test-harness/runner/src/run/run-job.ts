@@ -12,7 +12,8 @@ import { broken } from './words.ts';
 /** A lost run is retried alone with this many times the slice limit. */
 const RETRY_FACTOR = 10;
 /**
- * If a run may be about to run out of memory, its limit is also multiplied by this, so that we report the real cause.
+ * An extra factor for the time limit of a run that is filling the heap. It lets the run reach the memory limit, so
+ * that we report the real cause.
  */
 const MEMORY_RETRY_FACTOR = 4;
 /** The job gives up after this many children in a row die before their first run. */
@@ -133,7 +134,7 @@ class JobDriver {
       },
       { ...this.#options, signal: this.#signal, ...(stackEnd === undefined ? {} : { stackEnd }) },
     );
-    // When overflows are thrown, our own code may be the one that hits the limit, so ignore its errors.
+    // If stack overflows are thrown as errors, the harness itself may hit one, so don't count its errors as defects.
     if (stackEnd !== 'thrown') for (const [run, message] of result.defects) this.#defects.set(run, message);
     if (result.hang !== undefined || result.openRun !== undefined)
       this.#losses.wallMs += performance.now() - lastProgress;
@@ -177,8 +178,8 @@ class JobDriver {
 
   /**
    * Retries a run in its own child with ten times the limit. If it times out again after getting its full CPU time,
-   * it counts as a hang. Otherwise it gets one more try with an even higher limit. That result is final, since the
-   * code may just be waiting.
+   * it counts as a hang. Otherwise it gets one more try with an even higher limit. That result is final, even with
+   * little CPU time, because the code may be blocked.
    *
    * @param made an attempt that already had ten times the limit.
    */

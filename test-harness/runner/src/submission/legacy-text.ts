@@ -47,7 +47,7 @@ const CHINESE = [/^\p{Script=Han}+$/u];
 interface CodePage {
   readonly encoding: string;
   readonly languages: readonly (string | RegExp)[];
-  /** The bytes of ordinary text. The Chinese code pages put the common characters first. */
+  /** Matches the byte sequences of ordinary text. In the Chinese code pages, the common characters come first. */
   readonly bytes?: RegExp;
 }
 

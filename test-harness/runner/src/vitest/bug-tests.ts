@@ -18,15 +18,15 @@ export interface CatalogueVitest extends Vitest {
   /** Requires every violation to come from a `words.ts` table, so that it can be translated. */
   readonly areTranslated?: true;
   /**
-   * Runs only one bug per `caughtBy` test, to show that the test can fail. The other bugs only have to apply. So do
-   * the bugs of general tests, which may need ten long runs each.
+   * Runs only one bug for each `caughtBy` test, to show that the test can fail. For the other bugs, we only check
+   * that the patch applies. The same goes for the bugs of general tests, which may need ten long runs each.
    */
   readonly isSample?: boolean;
 }
 
 /** These seeds are tried in order until the bug is caught. The first one usually catches it. */
 const SEEDS = ['1', '2', '3'];
-/** A general test draws its faults, so it gets ten seeds, as in grading. */
+/** A general test picks its faults at random, so it gets ten seeds, as in grading. */
 const GENERAL_SEEDS = Array.from({ length: 10 }, (_, i) => String(i + 1));
 /** A generous timeout for one bug on a busy machine. */
 const BUG_TIMEOUT_MS = 120_000;

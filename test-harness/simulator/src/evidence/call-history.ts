@@ -22,7 +22,9 @@ export interface Exchange extends CallHeader {
   returnedMs?: number;
 }
 
-/** A call that holds its own record. A WeakMap with this many entries would slow down the garbage collector. */
+/**
+ * A call that stores its own history record. Keeping the records in a WeakMap would slow down the garbage collector.
+ */
 export interface RecordedCall {
   readonly name: string;
   exchange?: Exchange | undefined;

@@ -104,9 +104,8 @@ export class DiskHistory {
   }
 
   /**
-   * Checks whether a node reused a version number. The operation that dropped the lost value names the values that
-   * its client had read. If the node lost one of those in a crash before it stored the lost value, it may have given
-   * both values the same version.
+   * Checks whether a node may have reused a version number. Suppose that the node lost value A in a crash, and then
+   * stored value B under the same version. A client that had read A could then overwrite B without having seen it.
    */
   #explainReuse({ node, atMs: storedMs }: Write, drop: Write, value: string): Finding | undefined {
     for (const other of String(drop.trigger).match(/<[^<>\s]+>/g) ?? []) {
@@ -131,7 +130,7 @@ export class DiskHistory {
     const later = firstDrop === undefined ? [] : moves.slice(moves.indexOf(firstDrop));
     const kept = holders.filter((node) => !later.some(({ write }) => write.node === node));
     const parts = kept.length === 0 ? [] : [say('never dropped', { nodes: kept, value })];
-    // A copy that arrived late and was dropped again did no harm.
+    // Ignore copies that arrived late and were dropped again.
     const back = later.find(
       (move) => !move.isDrop && later.findLast(({ write }) => write.node === move.write.node) === move,
     );
@@ -152,7 +151,7 @@ export class DiskHistory {
     return findingOf([...parts, say('stored again', values), ...marker], [drop, back]);
   }
 
-  /** Explains what happened to the record, such as a tombstone, that replaced a value before the value reappeared. */
+  /** Explains what happened to the tombstone or other record that had replaced a value before the value reappeared. */
   #describeMarker(drop: Move, back: Move, boots: readonly Occurrence[]): Sentence[] {
     const {
       key,
@@ -214,7 +213,7 @@ export class DiskHistory {
       return value === undefined ? undefined : detailOf(value, QUOTED_CHARACTERS);
     });
     if (theirs === undefined || content === theirs) return [];
-    // A key that holds only the value has nothing to add.
+    // If the key holds nothing but the value, quoting its contents adds no information.
     if (content === undefined)
       return theirs === JSON.stringify(text) ? [] : [say('holds nothing', { key, node, other, theirs })];
     return [say('holds instead', { key, node, content, other, theirs })];

@@ -117,7 +117,7 @@ export class Evidence {
     this.#sizes.bytes.set(node, Math.max(bytes, this.#sizes.bytes.get(node) ?? 0));
   }
 
-  /** Returns what the evidence shows about a lead, or `undefined`. `node` is where the violation was detected. */
+  /** Follows up a lead, and returns the explanation if there is one. `node` is where the violation was detected. */
   follow(lead: Lead, node?: NodeId): Finding | undefined {
     const records = { calls: this.#calls, disks: this.#history, boots: this.#boots, crashes: this.#crashes };
     switch (lead.kind) {

@@ -72,7 +72,7 @@ export function explainTorn(
     (one) =>
       one.from === answer.to && servers.has(one.to) && one.sentMs >= call.atMs && one.sentMs <= returnedMs,
   );
-  // If a request was sent several times, the copy that was answered last is the most informative.
+  // If a request was sent several times, show the last copy that got a reply.
   const distinct = groupBy(during.filter(hasNews), ({ method, request }) => `${method} ${request}`).flatMap(
     (copies) => copies.findLast(({ reply }) => reply !== undefined) ?? copies.slice(0, 1),
   );

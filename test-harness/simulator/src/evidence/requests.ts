@@ -58,7 +58,7 @@ export function explainMissing(
   const hasGotIt = (copy ?? request ?? poll) !== undefined;
   const early = hasGotIt ? [] : describeEarlyReply({ calls, disks }, { text, value }, node, nowMs);
   const difference = copy === undefined ? disks.describeDifference(node, text) : [];
-  // If the node holds something else in the value's place, its last calls show how the two were reconciled.
+  // If the node has different data under the same key, show its last calls, which reveal how it merged the two.
   const last = hasGotIt || difference.length === 0 ? [] : describeLastCalls(calls, node);
   const gotMs = poll?.returnedMs ?? (copy === undefined ? request?.arrivalsMs[0] : undefined);
   return {
@@ -67,7 +67,7 @@ export function explainMissing(
   };
 }
 
-/** If a node dropped a value because of a reply, adds the replies that it based that decision on. */
+/** If a node dropped a value because of a reply, adds the replies that it had just received to the finding. */
 function withReplies({ exchanges }: CallHistory, finding: Finding): Finding {
   const [{ node, atMs } = { atMs: 0 }] = finding.events;
   const replies = exchanges.filter(
@@ -88,7 +88,7 @@ function describeLastCalls({ exchanges }: CallHistory, node: NodeId): Sentence[]
   return parts.length === 0 ? [] : [say('last calls to', { node, parts })];
 }
 
-/** Points out if a node's last reply came from a peer that didn't write the value until after it had replied. */
+/** Detects the case where a node asked a peer too early, before the peer had written the value. */
 function describeEarlyReply(
   { calls, disks }: Pick<Records, 'calls' | 'disks'>,
   { text, value }: { readonly text: string; readonly value: string },
@@ -115,7 +115,7 @@ function neverReached({ exchanges }: CallHistory, text: string, node: NodeId): b
   return first >= 0 && !received.some((message) => message.includes(text) || /…| bytes/.test(message));
 }
 
-/** Finds a write that a server stored, but that the client reported as rejected without having received a reply. */
+/** Finds a write that the client reported as rejected without getting a reply, although a server had stored it. */
 export function explainRejected(
   { calls, disks }: Records,
   rejected: readonly { readonly text: string; readonly atMs: number }[],
@@ -204,10 +204,7 @@ export function explainUnseen(
   };
 }
 
-/**
- * Points out if a server answered a request without checking with another server, and how old its latest reply from
- * one was.
- */
+/** Detects a server that answered a request without contacting another server, and says when it last heard from one. */
 function describeUnconfirmedReply(
   { exchanges }: CallHistory,
   node: NodeId,
@@ -241,7 +238,7 @@ export function explainRepeated(records: Records, texts: readonly string[]): Fin
     (texts.length === 1 ? candidates[0] : undefined);
   if (found === undefined) return undefined;
   const { text, arrivals, stored } = found;
-  // A busy server writes a request later, together with others, so not every write can be matched with an arrival.
+  // A busy server batches its writes, so we can't always match a write with the request that caused it.
   const relevant = stored.length > 1 ? stored : arrivals;
   const [first, again] = [relevant[0], relevant.at(-1)];
   if (first === undefined || again === undefined) return undefined;

@@ -15,7 +15,7 @@ export function describeStartingOver(exchanges: readonly Exchange[]): Sentence |
   for (const link of groupBy(exchanges, ({ from, to, method }) => `${from} ${to} ${method}`)) {
     const fields = link.flatMap((call) => {
       const all = [...call.request.matchAll(FIELD)];
-      // A name that occurs twice belongs to the items of a list.
+      // Skip field names that occur more than once, because they belong to list items.
       const single = all.filter(([, name]) => all.filter(([, other]) => other === name).length === 1);
       return single.map(([, field = '', digits]) => ({ call, field, value: Number(digits) }));
     });

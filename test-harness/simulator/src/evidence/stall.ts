@@ -217,10 +217,10 @@ function describeTransfer(
 }
 
 /**
- * Describes an old request that was repeated after a value's last transfer. The request had already been answered
- * before the previous transfer, so the sender may have mistaken the reply for an answer about the last one. If there
- * are several, this picks the one whose first fields best match the transfer, since it's probably about the same
- * data.
+ * Describes an old request that was sent again after a value's last transfer. The sender may have mistaken its reply
+ * for an acknowledgement of that transfer. Only requests that were first answered before the previous transfer count.
+ * If there are several, we pick the one whose leading fields best match the transfer, since it's probably about the
+ * same data.
  */
 function describeOutdated(
   exchanges: readonly Exchange[],

@@ -40,7 +40,7 @@ type Counted = Exclude<Unit, 'disk'>;
 /** A node is named only if it's involved in at least this fraction of the total. */
 const HUB_SHARE = 0.8;
 
-/** With fewer nodes than this, most messages involve the same node by chance. */
+/** In a smaller cluster, one node can be involved in most messages just by chance. */
 const MIN_NODES_AROUND_HUB = 4;
 
 const START: Reading = { atMs: 0, position: 0, scope: undefined };
@@ -63,9 +63,9 @@ export class Traffic {
   }
 
   /**
-   * Breaks down the latest measurement, which ends at the last reading of the counters. It starts at the reading
-   * after which the items add up to `value`. If there is no such reading, for example because `value` is an average,
-   * it starts at the second-to-last one.
+   * Breaks down the latest measurement, which ends at the last reading of the counters. It starts at the earlier
+   * reading that makes the total equal `value`. If no reading does, for example because `value` is an average, it
+   * starts at the second-to-last reading.
    */
   describeMeasured(unit: Counted, value: number): Breakdown | undefined {
     const end = this.#readings.at(-1) ?? START;

@@ -89,7 +89,7 @@ export const EVIDENCE = sentences('evidence', {
   ],
   blocked: 'These calls between servers arrived, but their handlers never replied: {parts; }.',
   'request at': 'at {at}, {from} sent {method} {request} to {to}',
-  // Stored failures may contain this one.
+  // No longer produced, but stored failures may contain this sentence.
   'no calls':
     'No request was sent between {from} and {to}, so look for a loop that ended or a promise that never settled.',
   'repeated calls': 'While the test waited ({from} to {to}): {parts; }.',

@@ -127,7 +127,7 @@ class Exploration {
   }
 
   #sample(): Schedule {
-    // Half of the walks restart from a root, so that schedules with few deviations aren't crowded out.
+    // Half of the walks restart from a root. Otherwise most schedules would soon have many deviations.
     const { schedule, result } = this.#draw.pick(this.#draw.chance(0.5) ? this.#roots : this.#known);
     const once = mutate(schedule, result, this.#draw);
     return this.#draw.chance(0.5) ? mutate(once, result, this.#draw) : once;

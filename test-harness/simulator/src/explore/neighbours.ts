@@ -27,8 +27,8 @@ export function crashesOf(schedule: Schedule, result: RunResult): Schedule[] {
 }
 
 /**
- * Gives the shortest possible first timeout to each node, to each pair of nodes, and to all nodes. Such ties happen
- * by chance only once in a thousand runs.
+ * Returns schedules in which one node, a pair of nodes, or all nodes get the shortest possible first timeout. By
+ * chance, timeouts collide only once in a thousand runs.
  */
 export function rivalriesOf(schedule: Schedule, result: RunResult): Schedule[] {
   const first = new Map<string, string>();

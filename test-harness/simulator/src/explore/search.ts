@@ -9,7 +9,7 @@ import { aimAt, isAim } from './aim.ts';
 const BATCH = 32;
 /** The maximum number of runs to keep. The oldest are dropped first. */
 const MAX_KEPT = 1_000;
-/** The search samples this many kept runs, and mutates the one with the rarest feature. */
+/** The search samples this many runs from its corpus, and mutates the one with the rarest feature. */
 const SAMPLE_SIZE = 4;
 /** The fraction of runs that target a constant from the code. */
 const AIMED = 0.2;
@@ -111,7 +111,7 @@ export async function search<Result extends RunResult>(
   return { state: state() };
 }
 
-/** Repeats a kept run's plan with a new seed, and sets some of its dimensions near constants from the code. */
+/** Repeats a saved run's plan with a new seed, and moves some of its sizes close to constants from the code. */
 function aimed(draw: Draw, { test, drawn }: KeptRun, constants: readonly number[], seed: string): SearchRun {
   return { test, seed, overrides: { ...valuesOf(drawn), ...aimAt(draw, drawn.filter(isAim), constants) } };
 }
@@ -149,12 +149,14 @@ function next(
   };
 }
 
-/** A uniformly random value would almost always be huge, so we drop the targeted value instead of changing it. */
+/**
+ * For a choice that targets a constant, a uniformly random value would almost always be huge. Reset it to 0 instead.
+ */
 function changedValue(draw: Draw, choice: Choice): number {
   return isAim(choice) ? 0 : draw.integer(0, choice.domain - 1);
 }
 
-/** Picks the run with the rarest feature, weighted by length: a run that is half as long can be tried twice. */
+/** Picks the run with the rarest feature. Shorter runs are preferred, because they are cheaper to try. */
 function rarest(runs: readonly KeptRun[], features: ReadonlyMap<number, number>): KeptRun {
   const price = ({ news, events }: KeptRun): number =>
     events * Math.min(...news.map((feature) => features.get(feature) ?? 0));

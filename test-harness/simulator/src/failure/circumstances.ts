@@ -33,9 +33,9 @@ function describeRestart({ verdict, trace = [] }: Failed): Told[] {
 /** Repeats the last note of `noteScales`. */
 function describeScales({ trace = [], phrases = [] }: Failed): Told[] {
   const isNote = ({ phrase }: TraceEvent): boolean => isScalesNote(phrase);
-  // A judge may report at the end of the run about an earlier round.
+  // A judge may report a violation from an earlier round at the end of the run, so use that round's note.
   const note = (upToStory(trace) ?? trace).findLast(isNote);
-  // If the recording has lost all its notes, the last one still applies to all its events.
+  // If the recording was truncated and has no note left, the most recent note still describes its events.
   const lost = trace.some(isNote) ? undefined : phrases.findLast(([, one]) => isScalesNote(one));
   const [message, phrase] = note === undefined ? (lost ?? []) : [note.text, note.phrase];
   return message === undefined || phrase?.id !== 'world/scales' ? [] : [{ message, phrase }];

@@ -8,7 +8,10 @@ import { SHARED_DEVICE_SITES } from '../world/chooser.ts';
 /** The revision of the files that this version writes. */
 export const REVISION = 2;
 
-/** The release eecf59b6 wrapped a phrase in another list each time its text recurred, so its phrases can be deep. */
+/**
+ * In release eecf59b6, a phrase gained a level of nesting each time its text was repeated, so old phrases can be very
+ * deep.
+ */
 export const MAX_OLD_DEPTH = 200;
 
 /** The parts of a failure file that differ between revisions. */

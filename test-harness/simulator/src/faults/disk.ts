@@ -35,7 +35,7 @@ export function disk(options: DiskOptions = {}): DiskModel {
     writeLatencyUs: (_bytes, draw) => between(writeMs, (n) => draw.below('latency', n)),
     readLatencyUs: (draw) => between(readMs, (n) => draw.below('latency', n)),
     writeFails: (draw) => draw.chance('failure', failure),
-    // Survival is the benign outcome, so it has to be the draw's default.
+    // A draw of 0 must give the benign outcome, which here is that the batch survives.
     survives: (draw) => !draw.chance('fate', 1 - survival),
   };
 }

@@ -18,11 +18,11 @@ import type { HistoryEvent } from './history.ts';
 /** Limits the cost of an explanation, so that a failing run doesn't take much longer than a passing one. */
 const STEPS_PER_QUESTION = 100;
 /**
- * We look for a minimal contradiction only if the number of operations is at most this, divided by the number of keys
- * involved. For longer histories, we report where the longest linearizable prefix ends.
+ * We look for a minimal contradiction only if the number of operations times the number of keys is at most this. For
+ * longer histories, we report where the longest linearizable prefix ends.
  */
 const MAX_EXPLAINED = 240;
-/** That search builds many states. With larger operations, in bytes, it would run out of memory. */
+/** The size limit in bytes for that search. It builds many states, so larger operations would exhaust memory. */
 const MAX_EXPLAINED_BYTES = 65_536;
 
 /** An operation that may not have returned yet. */

@@ -163,7 +163,7 @@ class MajorityWatch {
   }
 }
 
-/** Names the servers that counted toward the majority before the value was on their disks. */
+/** Names the servers that were counted in the majority before they had written the value to disk. */
 function blameEarly(node: NodeId, heard: readonly NodeId[], holders: readonly NodeId[]): Sentence {
   const servers = heard.filter((server) => server !== node && !holders.includes(server));
   const [first] = servers;

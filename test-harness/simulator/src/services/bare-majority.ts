@@ -42,15 +42,15 @@ export function drawnNetwork({
 
 /**
  * In each round, a bare majority runs on slow disks until some of its servers fail in the middle of a step. We call
- * those servers bridges. They then form a new majority with the servers that were left out, and must pass on what was
- * agreed.
+ * those servers bridges, because they then form a second majority with the servers that were left out. They must tell
+ * those servers what the first majority agreed on.
  */
 export interface MajorityRound {
   /** The duration of a write. It ranges from less than a message delay to more than an election. */
   readonly diskMs: number;
   /** The duration of a read, which matters when a server boots. */
   readonly readMs: number;
-  /** Which servers have slow disks: the whole majority, or only the bridges. */
+  /** Which servers have slow disks: the whole first majority, or only the servers that will also be in the second. */
   readonly slow: 'all' | 'heirs';
   /** The probability that an unconfirmed write survives a crash. */
   readonly survival: number;
@@ -59,11 +59,11 @@ export interface MajorityRound {
   /** Whether the servers outside the majority are partitioned or down. */
   readonly absence: 'cut' | 'down';
   /**
-   * When the fault happens: at an overlap, between two consecutive writes, or right after a message or write. With
-   * `alone`, the server is isolated first, so that it has to act on its own.
+   * When the fault happens: when an event arrives in the middle of a step, between two consecutive writes, or right
+   * after a message or write. With `alone`, the server is isolated first, so that it has to act on its own.
    */
   readonly when: 'overlap' | 'next write' | 'effect' | 'alone';
-  /** Which overlap or effect triggers the fault, and the delay after it. */
+  /** Which occurrence of the event triggers the fault, and the delay before the fault. */
   readonly overlap: number;
   readonly afterMs: number;
   readonly fault: 'crash' | 'pause' | 'cut';
@@ -72,7 +72,7 @@ export interface MajorityRound {
   readonly isSlowAfter: boolean;
   /** If true, everything is repaired before the next round. */
   readonly heals: boolean;
-  /** Offsets that select the followers in the majority, and the first bridge. */
+  /** Offsets that select the followers in the first majority, and which of its servers join the second. */
   readonly place: number;
   readonly heir: number;
 }
@@ -110,7 +110,7 @@ export interface Replicas {
   leader(): NodeId | undefined;
 }
 
-/** How long the script waits for the overlap. */
+/** How long the script waits for an event that can trigger the fault. */
 const OVERLAP_MS = 2000;
 /** How often the script checks for a crash or a leader. */
 const POLL_MS = 20;
@@ -182,7 +182,7 @@ async function awaitMoment(
   return bridges.some((node) => !world.isUp(node));
 }
 
-/** Picks the first majority, the bridges within it, and the servers that are left out. */
+/** Picks the first majority, the servers that will also be in the second, and the servers that are left out. */
 function rolesOf(
   { servers, leader }: Replicas,
   { place, heir }: MajorityRound,

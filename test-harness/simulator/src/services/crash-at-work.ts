@@ -5,8 +5,8 @@ import type { ScriptWorld } from '../suite/types.ts';
 export type CrashWorld = Pick<ScriptWorld, 'crash' | 'crashAfterEffects' | 'isUp' | 'now' | 'sleep'>;
 
 /**
- * Crashes a node right after its next `effects` messages and writes, or after `withinMs` if it doesn't make that
- * many. Returns whether it made that many.
+ * Crashes a node right after it has sent or written `effects` more times, or after `withinMs` at the latest. Returns
+ * false if the time ran out first.
  */
 export async function crashAtWork(
   world: CrashWorld,

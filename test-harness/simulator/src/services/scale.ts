@@ -39,9 +39,8 @@ export function drawScales<T extends Dimensions>(draw: Draw, dimensions: T, extr
 }
 
 /**
- * Draws the scales for several rounds of one run. Each round has `extremes` extreme dimensions, and no dimension gets
- * a second turn until all have had one. That way a few seeds cover every dimension, which independent draws wouldn't
- * guarantee.
+ * Draws the scales for several rounds of one run. Each round has `extremes` extreme dimensions, and the dimensions
+ * take turns. That way a few seeds cover every dimension, which independent draws wouldn't guarantee.
  */
 export function drawScaledRounds<T extends Dimensions>(
   draw: Draw,

@@ -16,8 +16,8 @@ const STRIKES = {
   fault: ['hold', 'hold', 'again', 'crash', 'crash', 'crash', 'pause', 'cut', 'block'],
   whom: ['receiver', 'receiver', 'sender'],
   /**
-   * How many later faults are injected before this one ends. With 0, a server comes back immediately and a held
-   * message is lost.
+   * The fault lasts until this many more faults have been injected. With 0, a crashed server restarts immediately and
+   * a held message is lost.
    */
   lasts: [0, 0, 1, 1, 2, 4],
 } as const;

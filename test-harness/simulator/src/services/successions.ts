@@ -17,8 +17,8 @@ const SUCCESSIONS = {
   hears: [0, 0, 1],
   fall: ['cut', 'cut', 'crash'],
   /**
-   * How many commands a leader accepts while it can reach a majority, and how long it then leads before it gets its
-   * last commands.
+   * How many commands a leader accepts while it can reach a majority, and how long it stays leader before its final
+   * commands arrive.
    */
   words: [0, 0, 1, 2],
   peaceMs: [0, 5, 30, 200],

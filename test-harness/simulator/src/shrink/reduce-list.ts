@@ -22,7 +22,7 @@ export async function reduceList<T>(
       const found = await findFirst(candidates);
       if (found < 0) break;
       kept = candidates[found] ?? kept;
-      // The chunks before the removed one have been tried, and the later ones have moved up.
+      // Resume at the removed chunk's position, because the earlier chunks have already been tried.
       start += found * chunk;
     }
   }

@@ -2,7 +2,7 @@ import { reduceList } from './reduce-list.ts';
 import type { FindFirst } from './reduce-list.ts';
 
 interface Options {
-  /** If true, only remove list items. Lowering a number may take away time or machines that a deadline depends on. */
+  /** If true, only remove list items. Lowering a number could make a deadline impossible to meet. */
   readonly keepsNumbers?: boolean;
 }
 

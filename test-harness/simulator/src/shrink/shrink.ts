@@ -82,7 +82,9 @@ export async function shrink(options: ShrinkOptions): Promise<Shrunk | undefined
  * value.
  */
 const CALMABLE = /^(message|disk):/;
-/** The number of seeds that each variant tries per turn. It's chosen so that the runs add up to `events` events. */
+/**
+ * The number of seeds to try for each variant in a turn. We aim for a total of `events` events, within these limits.
+ */
 const SEEDS = { atLeast: 4, atMost: 128, events: 300_000 };
 /** The maximum number of turns. Shrinking stops early after a turn without progress. */
 const MAX_TURNS = 6;
@@ -99,10 +101,7 @@ class Shrinking {
   #step = '';
   /** Where in the current code the crash's exception is thrown. */
   #place: string | undefined;
-  /**
-   * Whether the failure can be reproduced with parts of the script cut out. In such a run, only a judge's verdict
-   * counts.
-   */
+  /** Whether we may cut parts out of the script. If we do, only failures that a judge reports count. */
   #mayCut = false;
   #control: ShrinkOptions['control'];
 
@@ -123,7 +122,7 @@ class Shrinking {
     this.#control = this.#options.control;
     if (!(await this.#isFair(this.#run))) this.#control = undefined;
     this.#mayCut = !this.#isTimed && (await this.#findFirst([this.#with({ [cutFamily('fault')]: 0 })])) >= 0;
-    // Start with the steps that remove the most per try, so that other seeds are tried on a smaller run.
+    // Start with the steps that shrink the run fastest, so that trying other seeds is cheaper.
     await this.#calmFamilies();
     await this.#cutScript();
     for (let turn = 0; turn < MAX_TURNS && !this.#isSpent; turn++) {
@@ -298,8 +297,8 @@ class Shrinking {
   }
 
   /**
-   * Runs the candidates. Returns the results of those that fail in the same way and don't cut a protected part of the
-   * script.
+   * Runs the candidates, and returns the results of those that fail in the same way. Candidates that cut a protected
+   * part of the script are rejected.
    */
   async #try(batch: readonly ShrunkRun[]): Promise<(RunResult | undefined)[]> {
     const runs = batch.slice(0, this.#options.maxRuns - this.#runs);

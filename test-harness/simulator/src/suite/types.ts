@@ -178,11 +178,11 @@ export interface Causality {
   /** The latest boot of a node. */
   bootOf(node: NodeId): Mark;
   /**
-   * True if the current event of `node` can depend on something that `witness` did after the mark could have reached
-   * `witness`. A node counts as a witness for its own marks.
+   * True if a chain of messages can lead from the mark to `witness`, and from there to the current event of `node`. A
+   * node counts as a witness for its own marks.
    */
   hasHeard(node: NodeId, witness: NodeId, since: Mark): boolean;
-  /** True if the disk of `node` holds a write that started after the mark could have reached the node. */
+  /** True if `node` has completed a disk write that started after news of the mark could have reached it. */
   hasStored(node: NodeId, since: Mark): boolean;
 }
 
@@ -298,10 +298,7 @@ export interface Device {
    * node's calls arrive in order.
    */
   readonly hopUs?: readonly [lo: number, hi: number];
-  /**
-   * Handlers that wait for something to happen. A node that has called one doesn't count as being in the middle of a
-   * step.
-   */
+  /** The handlers that block until something happens. A node that is waiting in one of them counts as idle. */
   readonly waits?: readonly string[];
   /** Called once before the run starts, with the device's access to the world. */
   start?(world: DeviceWorld): void;
@@ -464,7 +461,10 @@ export interface AwaitedEvent {
   /** Which event of this kind to wait for. 1 is the next one. */
   readonly count: number;
   readonly withinMs: number;
-  /** `it` holds back the message until it is released. `a copy` delivers the message and holds back a duplicate. */
+  /**
+   * With `it`, the message is held back until it is released. With `a copy`, it is delivered and a duplicate is held
+   * back.
+   */
   readonly keeps?: 'it' | 'a copy';
 }
 

@@ -18,7 +18,7 @@ export interface Occurrence {
   readonly node?: NodeId | undefined;
   /** Virtual time in ms. */
   readonly atMs: number;
-  /** The node whose acknowledgement this node should have waited for, after it received something at `sinceMs`. */
+  /** The peer whose acknowledgement this node should have waited for, and the time from which it should have waited. */
   readonly needed?: { readonly from: NodeId; readonly sinceMs: number };
 }
 
@@ -136,7 +136,7 @@ export type Verdict =
 
 /**
  * Thrown by a script, or by a function that the code under test calls, to end the run with a violation. The code
- * under test may catch this error, so it has a mark that can't be forged and gives no access to its constructor.
+ * under test may catch this error, so we make sure that it can't forge one or reach the constructor.
  */
 export class ViolationError extends Error {
   override readonly name = 'ViolationError';

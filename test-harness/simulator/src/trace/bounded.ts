@@ -19,8 +19,8 @@ export const MAX_DEPTH = 12;
 const SPLIT_CHARACTER = /\p{Surrogate}(?=…)|(?<=…)\p{Surrogate}/gu;
 
 /**
- * Removes what is left of an emoji that was split when a text was shortened. Labs can't avoid the split themselves,
- * because their shortened values go into trace hashes.
+ * Removes the leftover half of an emoji that was split by truncation. We can't fix the labs' truncation itself,
+ * because its results go into trace hashes.
  */
 export function withoutSplitCharacters(text: string): string {
   return text.includes('…') ? text.replace(SPLIT_CHARACTER, '') : text;

@@ -1,7 +1,9 @@
 import type { TraceEvent } from './event.ts';
 import { shortenOldValues, type StateChange } from './states.ts';
 
-/** The maximum number of changes. If there are more, disks and applied entries are kept only for the last event. */
+/**
+ * The maximum number of state changes. Above this, we keep disk contents and applied entries only for the last event.
+ */
 const MAX_CHANGES = 4_000;
 
 /** The values that change too often to record in a long run, and how many of them are kept for the last event. */

@@ -4,10 +4,7 @@ import { preview } from './preview.ts';
 /** How much of a message is kept for searching. */
 const SEARCHED_CHARACTERS = 600;
 
-/**
- * How many different contents are cached. With so few, we can assume that contents with the same hash and size are
- * equal.
- */
+/** The size of the cache. It's small enough that we can ignore hash collisions between contents of the same size. */
 const CAPACITY = 256;
 
 /** The texts that a recording keeps of a message's content. */

@@ -10,8 +10,8 @@ import { visibleText } from './visible-text.ts';
  * After a liveness failure, names the methods that only ever replied `undefined`. Their handlers may be missing a
  * `return`. Returns `undefined` if there are no such methods.
  *
- * We assume that no value was needed if the caller acted on the reply, if a client then called another method, or if
- * the handler called the caller back.
+ * An empty reply isn't suspicious if the caller acted on it, if a client went on to call another method, or if the
+ * handler called the caller back.
  */
 export function emptyRepliesSentence(kind: string, events?: readonly TraceEvent[]): string | undefined {
   return emptyReplies(kind, events)?.toString();
@@ -38,7 +38,7 @@ export function clearingEvents(trace: readonly TraceEvent[], selection: readonly
   return suspects.flatMap((method) => cleared.get(method) ?? []);
 }
 
-/** A method, and the events that show that its handler isn't missing a `return`. */
+/** A method, with the events that prove that its handler doesn't lack a `return`. */
 type Cleared = readonly [method: string, proof: readonly TraceEvent[]];
 
 function suspectsIn(events: readonly TraceEvent[]): string[] {

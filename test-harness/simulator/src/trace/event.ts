@@ -31,7 +31,7 @@ export interface Contradicted {
   readonly node?: NodeId;
   /** Virtual time in µs. */
   readonly atUs: number;
-  /** This node should have waited until `from` acknowledged what happened at `sinceUs`. */
+  /** This node should have waited for `from` to acknowledge the event at `sinceUs`. */
   readonly needed?: { readonly from: NodeId; readonly sinceUs: number };
 }
 

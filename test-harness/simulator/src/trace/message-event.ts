@@ -47,7 +47,10 @@ function textOf(
   return `${content} ${kind === 'send' ? `→ ${to}` : kind === 'deliver' ? `← ${from}` : `✗ ${to}: ${why}`}`;
 }
 
-/** Returns the `text` and `phrase` of a message event. Events that are given the same `said` share its memory. */
+/**
+ * Returns the `text` and `phrase` of a message event. Passing the same `said` for several events lets them share one
+ * copy of the text.
+ */
 export function describeMessage(
   kind: TraceEvent['kind'],
   rpc: Rpc,

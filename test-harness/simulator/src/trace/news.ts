@@ -79,7 +79,7 @@ export function upToStory(events: readonly TraceEvent[]): TraceEvent[] | undefin
   const violation = events.at(-1);
   const { contradicts = [], node, atUs = 0 } = violation ?? {};
   if (violation === undefined || node !== undefined || contradicts.length === 0) return undefined;
-  // A missing acknowledgment becomes visible only later, when the other node takes over.
+  // The effects of a missing acknowledgment appear only when the other node takes over, so keep the whole trace.
   if (contradicts.some(({ needed }) => needed !== undefined)) return undefined;
   const endUs = Math.max(...contradicts.map((event) => event.atUs));
   return endUs >= atUs ? undefined : [...events.filter((event) => event.atUs <= endUs), violation];
@@ -136,7 +136,7 @@ function newsFilter(
         // Show a send only if the message was still in flight at the end. The others appear when they arrive.
         return event.message !== undefined && !settled.has(event.message) && !repeats.has(event);
       case 'control':
-        // Show a call that the test made only if it had an effect that no other row shows.
+        // Show a call from the test only if its effect doesn't appear in another row.
         return causes.has(event.sequence) && !consequential.has(event.sequence);
       case 'disk-write':
       case 'disk-done':

@@ -14,8 +14,8 @@ export interface Representative {
 }
 
 /**
- * Finds the links that have traffic from `sequence` on but no visible message, and picks the first message on each.
- * These messages only repeat earlier ones, but without them the link would look silent.
+ * Finds the links whose messages from `sequence` on are all hidden, and picks the first message on each. These
+ * messages only repeat earlier ones, but without them the link would look silent.
  */
 export function representatives(
   events: readonly TraceEvent[],

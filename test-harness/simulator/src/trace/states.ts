@@ -64,8 +64,8 @@ export class StateRecorder {
   /** The last trace event before the current simulation event. */
   #before = 0;
   /**
-   * The characters of long values added since we last shortened them, and the first change that may still have a long
-   * value.
+   * The total length of the long values added since the last shortening, and the index of the first change that may
+   * hold one.
    */
   #long = { characters: 0, from: 0 };
 

@@ -40,7 +40,7 @@ export interface Row {
   /** For a message: when it was sent, if known. */
   readonly sentUs?: number;
   readonly text: string;
-  /** Whether a fold, note or reboot is worth showing at any age. */
+  /** Whether this fold, note or reboot should be shown even if it's old. */
   readonly isLandmark?: boolean;
 }
 
@@ -202,7 +202,7 @@ function cut(
       hasHiddenDetail ||= !isLandmarkRow(row);
       continue;
     }
-    // Between landmarks, mark a gap only if it hides another landmark.
+    // In the early part of the timeline, show a gap only if it hides a landmark.
     const isJump = hidden > 0 && rows.slice(i - hidden, i).some(isLandmarkRow);
     if (isJump || (i === detailFrom && hasHiddenDetail))
       result.push({ ...gap(row, hidden, i < detailFrom, phrases) });
@@ -344,7 +344,7 @@ export function foldRepeats(
   return foldBy(onSameNodes, shapeOf, 8, tokens, phrases);
 }
 
-/** Rows without a node name their nodes in the text, so their numbers matter and we compare the whole text. */
+/** A row that belongs to no node has node names in its text, so compare the whole text, including numbers. */
 function placeAndShape(row: Row): string {
   if (row.node === undefined && row.kind !== 'gap' && row.kind !== 'fold') return `${row.kind} ${row.text}`;
   return `${row.from ?? ''}>${row.node ?? ''} ${shapeOf(row)}`;

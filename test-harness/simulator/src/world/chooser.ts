@@ -18,7 +18,10 @@ export const SITE = {
   plan: 4,
   /** A draw by the running script: (-, number of the draw, -). */
   script: 5,
-  /** A draw for a device call: (device and call, caller's node and boot plus the number of the draw). */
+  /**
+   * A draw for a device call. The site identifies the device and call, the caller's node and boot, and the number of
+   * the draw.
+   */
   device: 6,
   /** A cut in the script: (number of the step, -, purpose). Only overrides make cuts; see cuts.ts. */
   cut: 7,
@@ -32,8 +35,8 @@ export const SITE = {
 const SITE_NAMES = ['tie', 'message', 'disk', 'random', 'plan', 'script', 'device', 'cut', 'aim'] as const;
 
 /**
- * The override that replays a run of the first three releases. Their device sites left out the caller, so the k-th
- * device call of every node and boot drew the same values.
+ * The override that replays a run of the first three releases. In those releases, a device's choices didn't depend on
+ * the caller, so the k-th call drew the same values on every node and boot.
  */
 export const SHARED_DEVICE_SITES = { 'legacy:shared-device-sites': 1 } as const;
 

@@ -142,7 +142,8 @@ function addLength(n: number): void {
 }
 
 /**
- * V8 has many internal string types. Code that handles them all would look up this method again for each character.
+ * Look the method up once. V8 has many internal string types, and would otherwise repeat the lookup for each
+ * character.
  */
 const { charCodeAt } = String.prototype;
 
@@ -223,7 +224,7 @@ function walkObject(value: object, depth: number): unknown {
   return copy;
 }
 
-/** A sentence is hashed by its frozen wording, so rewording a message changes no hash. */
+/** Hash a sentence by its original wording, so that rewording a message doesn't change any hash. */
 function walkSentence(value: object): Sentence {
   if (!Sentence.isOne(value)) throw REFUSED;
   walk(value.hashedText, 0);

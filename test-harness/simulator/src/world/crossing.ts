@@ -45,8 +45,8 @@ export function crossing<A, B, R>(crossings: Crossings, run: (a: A, b: B) => R):
     try {
       result = run(a, b);
     } catch (error) {
-      // Errors that we throw on purpose leave the world consistent. If this check also overflows, the call counts as
-      // unfinished, as it should.
+      // Errors that we throw on purpose leave the world consistent, so the call counts as finished. If this check
+      // itself overflows the stack, the call correctly stays unfinished.
       if (!isOverflow(error)) crossings.left++;
       throw error;
     }

@@ -83,7 +83,7 @@ export class Cuts {
     const mark = (purpose: number): void => void this.#chooser.choose(SITE.cut, 0, 0, purpose, 1);
     const end = (): void => mark(UNCUT.end);
     mark(UNCUT.begin);
-    // The caller gets the part's own promise: one more link in the chain would change the order of microtasks.
+    // Return the original promise, because chaining another one would change the order of microtasks.
     const running = part();
     void running.then(end, end);
     return running;

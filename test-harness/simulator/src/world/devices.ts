@@ -12,8 +12,8 @@ import { CODE, Scheduled } from './world.ts';
 import type { World } from './world.ts';
 
 /**
- * The number that the first device uses for breaking ties between events. Nodes, links and the script have lower
- * numbers.
+ * The source number of the first device, used to break ties between simultaneous events. Nodes, links and the script
+ * have lower numbers.
  */
 const FIRST_DEVICE = 70_000;
 
@@ -138,7 +138,7 @@ function call({ incarnation, stream }: Caller, to: Named, method: string, args: 
     }
     incarnation.afterEffect();
   };
-  // A promise swallows errors from its executor, so the executor must count its own overflow.
+  // Wrap the executor itself, because the Promise constructor would catch a stack overflow in it and hide it from us.
   const promise = new Promise(crossing(world.crossings, submit));
   // Callers don't have to await the promise; see `Host`.
   promise.then(undefined, () => undefined);

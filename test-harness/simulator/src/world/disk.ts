@@ -111,7 +111,8 @@ export class SimDisk {
       this.#endAt(endUs, write);
       incarnation.afterEffect();
     };
-    // A promise swallows errors from its executor, so the executor must count its own overflow.
+    // Wrap the executor itself, because the Promise constructor would catch a stack overflow in it and hide it from
+    // us.
     return new Promise<void>(crossing(world.crossings, submit));
   }
 
@@ -119,7 +120,7 @@ export class SimDisk {
     return Math.max(1, Math.floor(this.#model.writeLatencyUs(bytes, this.#draw(incarnation, operation))));
   }
 
-  /** Schedules the end of a write. If it was already scheduled to end later, the later event does nothing. */
+  /** Schedules the end of a write. This overrides any later end that was already scheduled. */
   #endAt(endUs: number, write: PendingWrite): void {
     write.endUs = endUs;
     this.#node.world.schedule(endUs, this.#node.index, new WriteEnd(this, write));

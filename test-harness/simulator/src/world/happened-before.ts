@@ -8,7 +8,7 @@ interface Events {
   node(id: NodeId): { readonly index: number };
 }
 
-/** A matrix clock. Row i counts the marks of each process that process i is known to have seen. */
+/** A matrix clock. Entry [i][j] is how many of process j's marks process i is known to have seen. */
 type Knowledge = readonly (readonly number[])[];
 
 /**
@@ -23,9 +23,9 @@ export interface Past {
 interface Process {
   sequence: number;
   past: Past;
-  /** The knowledge last received from each process. We skip the merge if it arrives again. */
+  /** The last clock received from each process, so that we can skip merging the same clock twice. */
   readonly latest: (Knowledge | undefined)[];
-  /** For each process, how many of its marks the node had seen when it submitted its durable writes. */
+  /** For each process, how many of its marks the node had seen when it submitted its latest durable write. */
   stored: readonly number[];
 }
 

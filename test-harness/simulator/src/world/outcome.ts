@@ -7,8 +7,7 @@ import type { World } from './world.ts';
 
 /**
  * Reports whether an unhandled rejection could still change the verdict. If so, the run continues until the rejection
- * is handled or overdue. A run can't pass while a rejection is pending, and the rejection may explain why a node
- * stalled.
+ * is handled or overdue. This applies to a passing run, and to a stalled run, where the rejection may be the cause.
  */
 export function mayHideCrash(verdict: Verdict): boolean {
   return verdict.status === 'pass' || verdict.kind === 'liveness';

@@ -55,8 +55,8 @@ export class Rejections implements RejectionListener {
   }
 
   /**
-   * The first exception that was still uncaught when the run ended. It isn't the verdict if its node crashed or the
-   * run ended within the grace period, but it's the likely cause.
+   * The first exception that was still uncaught when the run ended. It may not have failed the run, because its node
+   * crashed or the run ended within the grace period. But it's the likely cause of the failure.
    */
   firstUncaught(): (Violation & { readonly atMs: number }) | undefined {
     if (this.#world === undefined) return undefined;

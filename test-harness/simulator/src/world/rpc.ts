@@ -168,8 +168,8 @@ function transmit(
 }
 
 /**
- * How many messages a node may send per second of virtual time. In the longest test, the whole cluster sends fewer
- * than this. This limit stops a message storm long before the run's budget would.
+ * How many messages a node may send per second of virtual time. This is more than a correct cluster sends during the
+ * whole of the longest test. This limit stops a message storm long before the run's budget would.
  */
 const MAX_MESSAGES_PER_SECOND = 40_000;
 

@@ -26,7 +26,7 @@ import type { EventWaits, Overlap, Waits } from './waits.ts';
 /** A slice ends once it has copied this much. That takes about as long as a thousand small events. */
 const SLICE_BYTES = 1_000_000;
 
-/** When a node's code crashed. Each value has its own `no crash` sentence. */
+/** What a node was doing when its code crashed. Each value has its own sentence under `no crash`. */
 export type CrashTime = 'running' | 'starting' | 'loading' | 'rejected' | 'rejected at its start';
 
 /** A scheduled event. `parent` is the trace event that caused it. */
@@ -60,7 +60,7 @@ export type Failure = Violation & { readonly stack?: string; readonly notImpleme
 /** Returns the text, phrase and property of a violation's trace event. */
 export function describeViolation(violation: Violation): Pick<TraceEvent, 'text' | 'phrase' | 'property'> {
   const { message, phrase } = violation;
-  // In a timeline, "no crash" would read as if nothing had crashed.
+  // Label the event "crash". The property's name, "no crash", would be misleading in a timeline.
   const property = violation.property === 'no crash' ? 'crash' : violation.property;
   return {
     text: cut(violationText(property, message)),

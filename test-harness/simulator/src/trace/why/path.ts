@@ -59,8 +59,8 @@ export const MAX_STEPS = 15;
 const FEW_STEPS = 6;
 
 /**
- * How many similar steps a path shows. Doing something twice may be the bug, but showing it a third time adds
- * nothing.
+ * The maximum number of similar steps in a path. The second may show that something wrongly happened twice, but a
+ * third adds nothing.
  */
 const MAX_ALIKE = 2;
 

@@ -52,7 +52,7 @@ export function* snapshots(story: Story): Iterable<Clue> {
       entries.some((one) => one.node === node && one.index === entry.index && one.sequence >= boot);
     const entry = tokens.areUnique ? entries.findLast((one) => !isOwn(one)) : undefined;
     const token = tokens.all.find((one) => entry?.text.includes(one) === true);
-    // The entry at a snapshot's edge is the easiest one to lose or to apply twice.
+    // The last entry in a snapshot is the most likely to be lost or applied twice.
     const edge = applied.find(
       (one) => groups.of(one.node) === groups.of(node) && one.index === index && !one.isSnapshot,
     );

@@ -8,7 +8,7 @@ const MAX_CHAIN = 200;
 export function* causes(story: Story, found: Found): Iterable<Clue> {
   for (const moment of found.keys()) {
     const chain = chainTo(story, found, moment);
-    // The nearest message matters even if it had no visible effect.
+    // Always show the last message before the failure, even if it had no visible effect.
     const first = [moment, ...chain].find((work) => messageOf(work) !== undefined);
     const relevant = chain.filter((work) => messageOf(work) !== undefined || newsOf(story, work).length > 0);
     for (const [distance, work] of relevant.entries())
@@ -46,8 +46,8 @@ function chainTo(story: Story, found: Found, moment: Work): Work[] {
 }
 
 /**
- * Returns the cause of a work item. For a timer that resends something, it's the work item in which the node first
- * learned it.
+ * Returns the cause of a work item. For a timer that resends data, the cause is the work item in which the node first
+ * received that data.
  */
 function causeOf({ works }: Story, work: Work, after: Work): Work | undefined {
   const { kind, sequence } = work.opener;
@@ -64,7 +64,7 @@ function isMinor(story: Story, work: Work, isFirst: boolean): boolean {
   const news = newsOf(story, work);
   if (tokens.areUnique && !news.some((text) => tokens.areIn(text))) return true;
   if (news.length === 0) return !isFirst;
-  // When the log sits below a service, a follower that stores the leader's entries shows nothing new.
+  // In a lab that runs on top of a log, followers routinely store the leader's entries, so that isn't worth showing.
   const isCopy = groups.isCopy(messageOf(work));
   return isCopy && insideOf(work).every((text) => idOf(phrases.of(text)) === 'trace/stores');
 }

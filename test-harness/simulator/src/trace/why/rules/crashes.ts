@@ -15,7 +15,7 @@ export function* crashes(story: Story, found: Found): Iterable<Clue> {
     // If a node crashes several times in a row, show only the last crash.
     const isLast = works.lastOf(node, 'crash', next) === crash;
     if (!isLast || !own.some((sequence) => sequence < opener.sequence)) continue;
-    // If the node only sent a message, its crash matters only if it acts again.
+    // If all the node did was send a message, show its crash only if it does something later.
     if (next === Infinity && !acts.some((work) => work.node === node && found.has(work))) continue;
     const boot = works.lastOf(node, 'boot', next);
     const isUp = boot !== undefined && boot.opener.sequence > opener.sequence;
@@ -23,7 +23,7 @@ export function* crashes(story: Story, found: Found): Iterable<Clue> {
   }
 }
 
-/** Repeats {@link crashes} on everything found so far, unless a crash was already found. */
+/** Runs the {@link crashes} rule again on all steps found so far, unless they already include a crash. */
 export function firstCrashes(story: Story, found: Found): Iterable<Clue> {
   return [...found.keys()].some(({ opener }) => opener.kind === 'crash') ? [] : crashes(story, found);
 }

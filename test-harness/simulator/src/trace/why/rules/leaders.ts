@@ -12,7 +12,8 @@ export function* roles(story: Story, found: Found): Iterable<Clue> {
   const changed = new Set(takeoversIn(story).map(({ work }) => groups.of(work.node)));
   for (const work of lastRoles(story)) {
     const group = groups.of(work.node);
-    // An election matters only if its winner acted. With several groups, the group's leader must also have changed.
+    // Show an election only if the winner did something. With several groups, show it only if the group's leader
+    // changed.
     if (groups.areSeveral && !changed.has(group)) continue;
     if (group !== undefined && !actors.has(work.node)) continue;
     yield { work };
@@ -58,10 +59,10 @@ export function* handover(story: Story): Iterable<Clue> {
   ];
 }
 
-/** A message that took less than this is an ordinary one, even if the term changed meanwhile. */
+/** A message counts as late only if it took at least this long, even if the term changed while it was in flight. */
 const LATE_US = 100_000;
 
-/** Finds the last message that reached the failing node in its present term, but was sent well before that term. */
+/** Finds the last delayed message from an earlier term that the failing node received in its current term. */
 export function* outdated({ violation: { node }, works }: Story): Iterable<Clue> {
   if (node === undefined) return;
   const change = works.lastOf(node, ({ changes }) =>

@@ -5,7 +5,7 @@ import { messageOf, type Work } from '../works.ts';
 /** How many steps we show for a timeout. */
 const MAX_SHOWN = 8;
 
-/** How many crashed nodes we show, and how long before the latest crash the others may have crashed. */
+/** The maximum number of crashed nodes to show, and how far back from the latest crash we look for others. */
 const MAX_DOWN = 4;
 const RECENT_US = 60_000_000;
 
@@ -37,7 +37,8 @@ export function* lastRound(story: Story, found: Found): Iterable<Clue> {
   // If an operation returned, the problem is a wrong answer rather than a missing one.
   const isWrong = [...found.values()].some(({ said }) => said.some((one) => idOf(one) === 'trace/returns'));
   if (isWrong || (violation.node !== undefined && found.size > 0)) return;
-  // A test with several rounds notes the sizes of each. Earlier rounds don't explain a timeout in this one.
+  // Look only at the current round, which starts at the last note about sizes. Earlier rounds don't explain this
+  // timeout.
   const round = story.trace.findLast(({ phrase }) => isScalesNote(phrase))?.sequence ?? 0;
   const isInRound = ({ opener }: Work): boolean => opener.sequence > round;
   yield* latestCrashes(story)
@@ -49,7 +50,8 @@ export function* lastRound(story: Story, found: Found): Iterable<Clue> {
   const isReplyToWaiter = (work: Work): boolean =>
     areSeveral && isDelivery(work) && groups.of(work.node) === undefined && named.has(work.node ?? '');
   const isNews = (work: Work): boolean => newsOf(story, work).length > 0;
-  // A measurement refers to its start and end times, but not to a node. Events before the start don't count.
+  // If the violation is about a measurement, it gives a start and an end time but no node. Ignore events before the
+  // start.
   const [start, end] = violation.contradicts ?? [];
   const sinceUs = end !== undefined && (start?.node ?? end.node) === undefined ? (start?.atUs ?? 0) : 0;
   const last = works.all

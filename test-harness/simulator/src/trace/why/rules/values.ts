@@ -2,7 +2,7 @@ import { say } from '../../words.ts';
 import type { Clue, Story } from '../story.ts';
 import { factsOf, messageOf, type Work } from '../works.ts';
 
-/** Finds where each fact about one of the violation's values first appeared. */
+/** Finds the first appearance of each state or observation that mentions one of the violation's values. */
 export function* values({ tokens, works }: Story): Iterable<Clue> {
   const known = new Set<string>();
   for (const work of works.all) {
