@@ -141,7 +141,7 @@ describe('the judges', () => {
       verdictAmong(['n1'], ...done('1', input, output));
     expect(alone(put('a'), 1)).toMatchObject({
       property: 'commitment needs a majority',
-      message: expect.stringContaining('only n1 (of 3 servers) can have stored it'),
+      message: expect.stringContaining('only n1 (of 3 servers) could have stored it'),
     });
     expect(alone(append('<a>'), 1)).toMatchObject({ property: 'commitment needs a majority' });
     expect(alone(get, { value: '', version: 0 })).toBeUndefined();

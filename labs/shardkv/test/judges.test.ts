@@ -261,7 +261,7 @@ describe('what took effect', () => {
 
   it('can have been stored by a majority of a group, or of the controller', () => {
     expect(verdictOf([...joined, ...written], ['n1', 'n3', 'g1a', 'g1b'])).toBeUndefined();
-    expect(verdictOf(joined, ['n1', 'g1a', 'g1b'])).toContain('only n1 (of 3 servers) can have stored it');
+    expect(verdictOf(joined, ['n1', 'g1a', 'g1b'])).toContain('only n1 (of 3 servers) could have stored it');
     expect(verdictOf([...joined, ...written], ['n1', 'n3', 'g1b'])).toMatch(
       /^c1 gets an answer \(put\(k, v\) gives version 1\), but only g1b \(of 3 servers\)/,
     );

@@ -9,7 +9,9 @@ const failure = z
   .strictObject({
     kind: z
       .enum(['safety', 'liveness', 'budget', 'crash', 'hang', 'not-reached'])
-      .describe('`not-reached`: every run passed, but the runs missed the situation that the test is about.'),
+      .describe(
+        "`not-reached`: every run passed, but the situation that the test is meant to check didn't occur.",
+      ),
     property: z.string().describe('The name of the violated property.'),
     message: z.string(),
     phrase: phraseSchema.exactOptional(),
@@ -24,8 +26,8 @@ const failure = z
     explanation: explanationSchema
       .exactOptional()
       .describe(
-        'The first internal invariant that was violated. It usually breaks earlier than the property, and is ' +
-          'closer to the cause.',
+        'The first internal invariant that was violated. It usually breaks before the reported violation, ' +
+          'and is closer to the cause.',
       ),
     artefact: z
       .string()
@@ -56,8 +58,8 @@ const test = z.strictObject({
     .enum(['pass', 'fail', 'suite-fault'])
     .describe(
       '`pass`: the test earns all its points. `fail`: a run failed, or too few runs counted; the test may ' +
-        'still earn some points. `suite-fault`: the test also throws or misses its situations on the ' +
-        "reference, so it doesn't count for anyone.",
+        "still earn some points. `suite-fault`: the test is faulty, so it doesn't count for anyone. Even " +
+        'with the reference solution, it throws an error or fails to create its required situations.',
     ),
   points: z.number(),
   possible: z.number().describe("The test's points, or 0 for `suite-fault`."),
@@ -66,7 +68,10 @@ const test = z.strictObject({
   failed: z.int(),
   void: z
     .int()
-    .describe('Runs that passed but missed a required situation. They count as neither passed nor failed.'),
+    .describe(
+      'Runs that passed but never reached a situation that the test requires. They count as neither passed ' +
+        'nor failed.',
+    ),
   skipped: z
     .int()
     .describe(
@@ -75,7 +80,7 @@ const test = z.strictObject({
     ),
   interval: z
     .strictObject({ low: z.number(), high: z.number() })
-    .describe('The 95 % Wilson interval of the pass rate over all seeds, estimated from these runs.'),
+    .describe('The 95 % Wilson interval for the true pass rate, estimated from these runs.'),
   override: override.exactOptional(),
   failure: failure.exactOptional(),
   note: z.string().exactOptional(),
@@ -110,7 +115,10 @@ const labResult = z.strictObject({
   below: z
     .record(z.string(), z.string())
     .exactOptional()
-    .describe("If the lab was graded on the student's own lower layers, the hash of each, keyed by lab."),
+    .describe(
+      "The hashes of the labs that this one builds on, keyed by lab. Present if the student's own code was " +
+        'used for them.',
+    ),
   points: z.number(),
   possible: z.number(),
   ceiling: ceiling.exactOptional(),
@@ -138,7 +146,7 @@ const submission = z.strictObject({
     .describe('The authors, according to the roster or the platform. A group submission has several.'),
   status: z
     .enum(['graded', 'not-graded'])
-    .describe('`not-graded` if a lab is not graded or needs review, unless an override sets the total.'),
+    .describe("`not-graded` if any lab wasn't graded or needs review, and no override sets the total."),
   handedInAt: z.string().exactOptional().describe('ISO 8601, UTC.'),
   exportName: z
     .string()
@@ -162,7 +170,7 @@ export const resultsSchema = z.strictObject({
   version: z.literal(RESULTS_VERSION),
   nodeMajor: z.int().describe('The major version of Node that graded the class.'),
   credit: z.enum(CREDIT_POLICIES).describe('The policy for partial credit.'),
-  seeds: z.int().describe('The default number of seeds per test. Some tests draw extra seeds.'),
+  seeds: z.int().describe('The default number of seeds per test. Some tests run extra seeds.'),
   hasSecretSeeds: z.boolean().describe('True if the seeds are derived from a course secret.'),
   secretCheck: z
     .string()
@@ -172,8 +180,8 @@ export const resultsSchema = z.strictObject({
     .literal(true)
     .exactOptional()
     .describe(
-      'True if each test stopped once its points were decided. The run counts are lower, but the points ' +
-        'are the same.',
+      'True if each test stopped as soon as more runs could no longer change its points. The run counts ' +
+        'are lower, but the points are the same.',
     ),
   labs: z.array(
     z.strictObject({
@@ -187,8 +195,8 @@ export const resultsSchema = z.strictObject({
           part: z
             .string()
             .describe(
-              'The letter of the part, or `search` for the row of a search. For a search, `seeds` is the maximum ' +
-                'number of runs.',
+              'The letter of the part, or `search` if this row is the result of the bug search. For a search, ' +
+                '`seeds` is the maximum number of runs.',
             ),
           title: z.string(),
           about: z.string(),
@@ -204,7 +212,7 @@ export const resultsSchema = z.strictObject({
       edition: z
         .int()
         .exactOptional()
-        .describe('The number of the release whose tests the class is graded on. Default: 1.'),
+        .describe("Which release's set of tests the class is graded on. Default: 1."),
       laterTests: z
         .array(z.string())
         .exactOptional()

@@ -25,8 +25,8 @@ const group = z.strictObject({
   kind: z
     .enum(['equivalent', 'allowed', 'elsewhere'])
     .describe(
-      '`equivalent`: no run can detect the change. `allowed`: it behaves differently, but the contract ' +
-        "permits that. `elsewhere`: it's wrong, and tests outside the suite catch it.",
+      '`equivalent`: no run can detect the change. `allowed`: the mutant behaves differently, but the ' +
+        'contract permits that. `elsewhere`: the mutant is a real bug, but tests outside the suite catch it.',
     ),
   reason: z.string().min(20).describe('The reason, in enough detail for a reader to check it.'),
   mutants: z.array(explainedMutant).min(1),

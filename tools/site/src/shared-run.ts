@@ -26,8 +26,8 @@ export const sharedRunSchema = z.strictObject({
   overrides: z
     .record(z.string(), z.number())
     .optional()
-    .describe('The "what if" changes, keyed by choice site.'),
-  plan: z.unknown().optional().describe('A plan that replaces the randomly drawn one.'),
+    .describe('The "what if" changes, keyed by the random choice that each one overrides.'),
+  plan: z.unknown().optional().describe('A fault schedule and workload to use instead of the random ones.'),
   files: files
     .optional()
     .describe("The implementation's sources, keyed by path. If absent, the lab's reference is used."),
@@ -35,7 +35,7 @@ export const sharedRunSchema = z.strictObject({
   layers: z
     .record(name, files)
     .optional()
-    .describe("The sources of any lower layers that aren't references, keyed by lab."),
+    .describe("The source files of any lower layers that use the student's own code, keyed by lab."),
   traceHash: z.string().max(16).optional().describe("The run's trace hash at the time it was shared."),
 });
 

@@ -12,8 +12,8 @@ export const EVIDENCE = sentences('evidence', {
   'only copy dropped': '{node} dropped the only copy of {value}: {write}.',
   'last dropped': '{node} dropped the last copy: {write}.',
   'seen, then lost': [
-    'A client had already read {other}, but {node} lost it in a crash at {at}, before it reached the disk. ',
-    '{node} may then have reused its version number for {value}.',
+    'A client had already read {other}, but {node} crashed at {at} before writing that value to disk. {node} ',
+    'may then have reused the same version number for {value}.',
   ],
   'still stored': '{value} is still on disk on {nodes, }.',
   stored: '{value} is on disk on {nodes, }, and no server has dropped it.',
@@ -21,9 +21,9 @@ export const EVIDENCE = sentences('evidence', {
   'stored then': 'At the time of the read, {value} had been written to disk on {nodes, }.',
   'written only later': 'No server had written {value} to disk at the time of the read.',
   'stored again': '{node} dropped {value} at {dropped}, then stored it again: {write}.',
-  'stored late': '{node} stored {value} after {other} had dropped it at {dropped}: {write}.',
-  'marker kept': 'Until then, "{key}" was still on its disk, as {content}.',
-  'marker deleted': 'It had deleted "{key}" at {at}, so it no longer had a record of the removal.',
+  'stored late': 'Although {other} had dropped {value} at {dropped}, {node} stored it later: {write}.',
+  'marker kept': 'Until then, the server still had "{key}" on disk, with the value {content}.',
+  'marker deleted': 'The server had deleted "{key}" at {at}, so it no longer had a record of the removal.',
   'restarted with marker': '{node} had restarted at {at}, so check that it loads that key when it boots.',
   'never dropped': '{nodes, } never dropped {value} from disk.',
   overwrote: 'at {at}{trigger}, it overwrote "{key}" with {content}',
@@ -33,34 +33,43 @@ export const EVIDENCE = sentences('evidence', {
   'on a request': ', while handling {method} from {from}',
   'on a reply': ', while handling the reply to {method} from {from}',
   'on an operation': ', during {operation}',
-  'has it': '{node} itself has it, in "{key}".',
-  'holds instead': 'On disk, "{key}" is {content} on {node}, and {theirs} on {other}.',
-  'holds nothing': '{node} has no "{key}" on disk. On {other}, it is {theirs}.',
-  'being dropped': '{node} has submitted a write that drops it: {write}.',
+  'has it': '{node} does have the value on its own disk, under "{key}".',
+  'holds instead': 'The disk entry "{key}" contains {content} on {node}, but {theirs} on {other}.',
+  'holds nothing': '{node} has no "{key}" on disk. On {other}, that key contains {theirs}.',
+  'being dropped': '{node} has started a disk write that will remove the value: {write}.',
   'last calls to': 'The last calls that {node} answered: {parts; }.',
   'elected without': '{node} became leader at {at} without {value} on its disk.',
-  'replies before': 'The last replies to {node} up to then: {parts; }.',
-  'repliers had it': 'When they replied, {value} was on disk on {nodes, }.',
-  'never got it': 'No request or reply that reached {node} contained it.',
-  'got it in a reply': '{node} received it at {at}, in the reply to {method} from {from}.',
-  'got it in a request': '{node} received it at {at}, in {method} from {from}, but has not stored it.',
-  'got it just now': '{node} received it at {at}, in {method} from {from}.',
-  'answered too early': '{from} answered its last {method} at {at}, but wrote {value} only at {stored}.',
+  'replies before': 'The last replies that {node} received before that: {parts; }.',
+  'repliers had it': '{nodes, } already had {value} on disk when replying.',
+  'never got it': '{node} never received the value in any request or reply.',
+  'got it in a reply': '{node} received the value at {at}, when {from} replied to its {method} call.',
+  'got it in a request':
+    '{node} received the value at {at} in a {method} request from {from}, but has not stored it.',
+  'got it just now': '{node} received the value at {at} in a {method} request from {from}.',
+  'answered too early':
+    "{from} answered the last {method} call at {at}, but didn't write {value} to disk until {stored}.",
   'rejected, then stored': [
     'The write of {value} was rejected at {reported}. A copy of that request reached {node} at {at}, and {node} ',
     'stored it. Check that servers remember rejections too.',
   ],
-  'rejected in doubt':
-    '{client} reported {value} as rejected at {reported}, but no reply triggered this. {node} stored it at {at}.',
+  'rejected in doubt': [
+    'At {reported}, {client} reported that the write of {value} was rejected, although it had no reply saying ',
+    'so. {node} stored the value at {at}.',
+  ],
   // A request that took effect twice.
-  'arrived again':
-    '{method} from {from} carried {value} to {first} at {firstAt}, and again to {node} at {at}.',
+  'arrived again': [
+    '{from} sent {value} in two {method} requests. One reached {first} at {firstAt}, and the other reached ',
+    '{node} at {at}.',
+  ],
   'arrived once':
     'Only one request with {value} arrived (at {node}), so the servers must have duplicated it.',
   'knew it': 'By then, {node} had the first copy on disk in "{key}".',
-  'restarted between': '{node} had restarted at {at}, so check what it restores about earlier requests.',
-  'received between':
-    'It got that copy at {at}{trigger}, so check that the state for detecting duplicates moves with the data.',
+  'restarted between':
+    '{node} had restarted at {at}, so check that it still remembers earlier requests after a restart.',
+  'received between': [
+    'The server received that copy at {at}{trigger}. Check that your duplicate-detection state is transferred ',
+    'along with the data.',
+  ],
   'retry differs':
     'The retry has {after} where the first request had {before}, so it may look like a new write.',
   'still pending':
@@ -70,18 +79,23 @@ export const EVIDENCE = sentences('evidence', {
   'read with it':
     '{node} answered that operation at {at}. It had written {value} to "{key}" on its disk at {since}.',
   'read without it': '{node} answered that operation at {at}, and did not have {value} on disk.',
-  'read alone': 'It received no reply from another server between the request and its answer.',
-  'read alone since':
-    "It didn't wait for another server before it answered. Its last reply from one had arrived {age} earlier, at {at}.",
+  'read alone': 'It answered the request without waiting for a reply from any other server.',
+  'read alone since': [
+    'It answered without waiting for any other server. The last reply from another server had arrived {age} ',
+    'earlier, at {at}.',
+  ],
   exchange: '{from} sent {method} {request} to {to}{outcome}',
   'between write and read': 'Between the write and the read: {parts; }.',
   // The calls around an event.
   'at a time': 'at {at}, {what}',
   'calls before': 'The last calls to and from {node} before that: {parts; }.',
   'no calls before': '{node} had neither sent nor received a request since it booted.',
-  'calls during': '{node} answered that operation. Its last calls while the operation ran: {parts; }.',
-  'came late':
-    '{node} last received {value} at {at}, in a late request that {from} had sent at {sent}: {method} {request}.',
+  'calls during':
+    '{node} answered that operation. These are the last calls it made during the operation: {parts; }.',
+  'came late': [
+    '{node} last received {value} at {at}, in a delayed request. {from} had sent that request at {sent}: ',
+    '{method} {request}.',
+  ],
   // The calls during a wait that timed out.
   'no calls from': [
     '{nodes, } sent no request between {from} and {to}. If you expected one, look for a loop that ended or a ',
@@ -99,19 +113,20 @@ export const EVIDENCE = sentences('evidence', {
   'calls lost': '{from, } sent {count} × {method} to {to, } that never arrived',
   'futile calls': '{from, } kept sending {method} to {to} ({count} times), which has been down since {at}.',
   'started over': [
-    '{from} restarted its series of {method} calls to {to} {count} times, about every {period}: ',
-    '"{field}" went back to {first}, and never got past {highest}.',
+    'The {method} calls from {from} to {to} started over {count} times, about every {period}. The field ',
+    '"{field}" kept going back to {first} and never got past {highest}.',
   ],
   'resent early': [
     '{from} resent the same {method} request to {to} {count} times, about every {period}, although a reply took ',
     'about {latency} to arrive.',
   ],
   'not retried':
-    'At {at}, {method} {request} from {from} to {to} was lost, and {from} never sent it to {to} again.',
-  carried: 'Servers last passed on {value} at {at}, in {method} from {from} to {to}{outcome}.',
+    'At {at}, the request {method} {request} from {from} to {to} was lost, and {from} never resent it to that server.',
+  carried:
+    'The last request between servers that contained {value} was {method} from {from} to {to} at {at}{outcome}.',
   outdated: [
-    'At {at}, {from} repeated an old request from {first}: it sent {method} {request} to {to}{outcome}. Check that ',
-    "the reply to an old request can't affect data that has arrived since.",
+    'At {at}, {from} repeated a request that it had first sent at {first}. It sent {method} {request} to ',
+    "{to}{outcome}. Check that the reply to an old request can't affect data that has arrived since.",
   ],
   'restarted after': '{node} then restarted at {at}.',
   'with the reply': ', and the reply was {reply}',

@@ -29,15 +29,20 @@ const event = z.strictObject({
   node: z
     .string()
     .exactOptional()
-    .describe('The node where it happened. Absent for events of the script and the world.'),
+    .describe(
+      'The node where it happened. Absent for events that come from the test script or the simulator.',
+    ),
   parent: z.int().exactOptional().describe('The sequence number of the event that caused this one.'),
   message: z
     .string()
     .exactOptional()
-    .describe("The message's link and number. Its send and its delivery have the same one."),
+    .describe("The message's link and number. The send event and the delivery event have the same value."),
   text: z.string().describe('The event in English, for display.'),
   phrase: phraseSchema.exactOptional(),
-  property: z.string().exactOptional().describe('For a violation: the property, as `text` names it.'),
+  property: z
+    .string()
+    .exactOptional()
+    .describe('For a violation: the name of the property, as it appears in `text`.'),
   contradicts: contradictsSchema.exactOptional(),
 });
 
@@ -88,7 +93,10 @@ export const failureSchema = z.strictObject({
   revision: z
     .literal(REVISION)
     .exactOptional()
-    .describe('Absent in files of the first three releases. Those are upgraded when they are read.'),
+    .describe(
+      'Absent in files written by the first three releases. Lockstep upgrades those files when it reads ' +
+        'them.',
+    ),
   lab: z.string(),
   contract: z.string().describe("The version of the lab's contract that the run used."),
   nodeMajor: z
@@ -107,7 +115,9 @@ export const failureSchema = z.strictObject({
     about: z.string().describe('What the test checks, and where to read about it.'),
   }),
   seed: z.string(),
-  overrides: z.record(z.string(), z.number()).describe("Choices that replace the seed's choices, by site."),
+  overrides: z
+    .record(z.string(), z.number())
+    .describe("Values that override the seed's random choices, keyed by where each choice is made."),
   plan: z.unknown().describe('The random fault schedule and workload of the test.'),
   implementation: bundle,
   source: z
@@ -125,10 +135,13 @@ export const failureSchema = z.strictObject({
         lab: z
           .string()
           .exactOptional()
-          .describe("The lab whose reference was used, if it wasn't the layer's own."),
+          .describe('The lab that supplied the reference implementation, if it was a different lab.'),
       }),
     )
-    .describe('The implementations of the lower layers, by lab. One without a path is a reference.'),
+    .describe(
+      'The implementations of the lower layers, by lab. An entry without a path is a reference ' +
+        'implementation.',
+    ),
   suites: z.array(z.string()).describe('Additional suite files.'),
   verdict: failureVerdictSchema,
   traceHash: z.string().describe('A 64-bit hash of all events in the run, in hex.'),
@@ -146,7 +159,9 @@ export const failureSchema = z.strictObject({
       }),
     )
     .exactOptional()
-    .describe('Facts that may explain the failure: a recent restart, or the sizes that the test drew.'),
+    .describe(
+      'Facts that may explain the failure: a recent restart, or the random sizes that the test chose.',
+    ),
   why: z
     .array(
       z.strictObject({
@@ -164,14 +179,14 @@ export const failureSchema = z.strictObject({
     .array(change)
     .exactOptional()
     .describe(
-      "Changes in the nodes' states. Each has an event's sequence number, its virtual time in µs, the " +
-        'node, a name, the new value (null if removed) and a description. Absent in older files, or if there ' +
-        'are none.',
+      "Changes in the nodes' states. Each change starts with the sequence number and virtual time (in µs) " +
+        'of its event. Then come the node, the name of the state, its new value (null if removed) and a ' +
+        'description. Absent in older files, or if there are none.',
     ),
   phrases: z
     .array(z.tuple([z.string(), phraseSchemaOf(MAX_OLD_DEPTH)]).readonly())
     .exactOptional()
-    .describe('The texts of steps and states, each paired with the same text as data.'),
+    .describe('The descriptions of steps and states, each paired with a structured form for translation.'),
   trace: z
     .strictObject({
       nodes: z.array(z.string()).describe('All nodes that took part.'),
@@ -180,7 +195,7 @@ export const failureSchema = z.strictObject({
     })
     .nullable()
     .describe(
-      'Null if there is no recording because the run crashed its process. A run that hangs still has one.',
+      'Null if the process crashed, so that nothing was recorded. A run that hangs still has a trace.',
     ),
 });
 

@@ -6,7 +6,7 @@ import { isPhrase, MAX_DEPTH, MAX_NAME, MAX_TEXT } from '../trace/bounded.ts';
 export function phraseSchemaOf(depth: number): z.ZodType<Phrase> {
   return z
     .strictObject({
-      id: z.string().max(MAX_NAME).describe("The sentence's id in the tables of each language."),
+      id: z.string().max(MAX_NAME).describe('The id under which the translation tables list this message.'),
       values: z
         .record(z.string(), z.unknown())
         .refine((values) => isValue(Object.values(values), depth))
@@ -36,7 +36,10 @@ export const contradictsSchema = z
       needed: z
         .strictObject({ from: z.string().max(MAX_NAME), sinceUs: z.number() })
         .exactOptional()
-        .describe('This node should have waited until `from` acknowledged what happened at `sinceUs`.'),
+        .describe(
+          'The acknowledgement that this node failed to wait for. `from` is the node that should have sent it, ' +
+            'and `sinceUs` is the time of the event to be acknowledged.',
+        ),
     }),
   )
   .readonly()

@@ -16,8 +16,10 @@ const ENGLISH = {
     '{node} had restarted {age} earlier. Check that your disk writes and snapshots hold all the state it needs.',
   scales: 'This part of the run used these randomly chosen values: {values, }.',
   'usual scales': 'This part of the run used no extreme values.',
-  'empty replies':
-    'Calls of {methods, } always returned undefined. If they should return a value, the handler may lack a `return`.',
+  'empty replies': [
+    'Calls to {methods, } always returned undefined. If they should return a value, the handler may be ',
+    'missing a `return`.',
+  ],
   // Crashes.
   'no crash/running': '{node} crashed: {error}',
   'no crash/starting': '{node} crashed while starting: {error}',
@@ -37,7 +39,7 @@ const ENGLISH = {
   'bound/explained': '{what}. {why}',
   'progress/time': 'the test did not finish within {limit} s of virtual time',
   'progress/nothing left': 'the test is still waiting, but no timers or messages are pending',
-  'progress/no answer': 'After {waited} ms, operations of {clients, } still had no reply, although {why}',
+  'progress/no answer': 'After {waited} ms, {clients, } still had unanswered operations, although {why}',
   // Contract violations.
   'contract/misused': '{node}: {what}',
   'contract/said': '{what}',
@@ -47,8 +49,8 @@ const ENGLISH = {
   'contract/no such function': 'the default export of {entry} must be an object with a function {name}',
   'contract/second Raft': 'the server started Raft twice in the same boot',
   'contract/status below': [
-    'status() of the underlying Raft must return its term (a non-negative integer), whether it is the leader, and ',
-    "optionally the leader's id",
+    "the underlying Raft's status() must return its term (a non-negative integer), whether it is the leader, ",
+    "and optionally the leader's id",
   ],
   'contract/Raft below': 'the underlying Raft does not implement "{contract}"',
   'contract/no Raft below':
@@ -63,18 +65,24 @@ const ENGLISH = {
   'exactly once/some append': 'an append',
   'exactly once/it': 'it',
   'exactly once/twice':
-    '"{key}", read by {client} {span}, contains {token} twice: {append} took effect more than once.',
+    '{client} read "{key}" {span}, and the value contains {token} twice: {append} took effect more than once.',
   'exactly once/order': [
-    '"{key}", read by {client} {span}, contains {token} after {other}, although {later} started only after {earlier} ',
-    'had returned',
+    '{client} read "{key}" {span}, and the value has {token} after {other}, although {later} started only ',
+    'after {earlier} had returned',
   ],
-  'exactly once/lacking':
-    '"{key}", read by {client} {span}, is missing {token}, although {append} had returned before the read began',
-  'election needs a majority/few':
-    '{node} leads term {term}, but {few} can have voted for it: {node} has heard from no other server in that term',
-  'commitment needs a majority/few':
-    '{node} {what}, but {few} can have stored it: no other server has sent a message that could acknowledge it',
-  'commitment needs a majority/too early': '{node} {what}, but {few} can have it on disk: {culprit}',
+  'exactly once/lacking': [
+    '{client} read "{key}" {span}, and the value is missing {token}, although {append} had returned before ',
+    'the read began',
+  ],
+  'election needs a majority/few': [
+    '{node} leads term {term}, but {few} could have voted for it: {node} has received no message from any ',
+    'other server in that term',
+  ],
+  'commitment needs a majority/few': [
+    '{node} {what}, but {few} could have stored it: no other server has sent any message that could be an ',
+    'acknowledgement',
+  ],
+  'commitment needs a majority/too early': '{node} {what}, but {few} could have it on disk: {culprit}',
   'acknowledged early': '{node} acknowledged it before its own write had finished',
   'all acknowledged early': '{servers, } acknowledged it before their own writes had finished',
   'counted itself early': '{node} counted its own copy before its write had finished',

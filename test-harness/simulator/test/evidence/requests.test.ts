@@ -111,7 +111,7 @@ describe('a wait that timed out', () => {
   it('names a lost request only if nobody retried it', () => {
     const run = new Run().call('c1 n1 kv.put', V, { isLost: true }).wait(600);
     expect(run.explain(STALL)).toBe(
-      'At 1.0 ms, kv.put "<v7>" from c1 to n1 was lost, and c1 never sent it to n1 again.',
+      'At 1.0 ms, the request kv.put "<v7>" from c1 to n1 was lost, and c1 never resent it to that server.',
     );
     expect(run.call('c1 n2 kv.put', V, { reply: 1 }).explain(STALL)).toBeUndefined();
   });
@@ -170,7 +170,9 @@ describe('a wait that timed out', () => {
         .boot('n1')
         .boot('n2')
         .explain({ ...STALL, text: V }),
-    ).toBe(`Servers last passed on <v7> at 2.0 ms, in kv.move from n1 to n2, ${end}`);
+    ).toBe(
+      `The last request between servers that contained <v7> was kv.move from n1 to n2 at 2.0 ms, ${end}`,
+    );
   });
 });
 
@@ -180,22 +182,23 @@ describe('a write that took effect twice', () => {
   it('is traced to a restart between the two requests', () => {
     const run = new Run().call('c1 n1 kv.put', V, { stores: 'snapshot' }).boot('n1');
     expect(run.call('c1 n1 kv.put', V, { stores: 'log/9' }).explain(REPEATED)).toBe(
-      'kv.put from c1 carried <v7> to n1 at 1.0 ms, and again to n1 at 3.0 ms. By then, n1 had the first copy on ' +
-        'disk in "snapshot". n1 had restarted at 2.0 ms, so check what it restores about earlier requests.',
+      'c1 sent <v7> in two kv.put requests. One reached n1 at 1.0 ms, and the other reached n1 at 3.0 ms. ' +
+        'By then, n1 had the first copy on disk in "snapshot". n1 had restarted at 2.0 ms, so check that it ' +
+        'still remembers earlier requests after a restart.',
     );
   });
 
   it('is traced to the message that brought the first copy to another server', () => {
     const run = new Run().call('c1 n1 kv.put', V, { stores: 'k' }).call('n1 n2 kv.move', V, { stores: 'k' });
     expect(run.call('c1 n2 kv.put', V, { stores: 'l' }).explain(REPEATED)).toContain(
-      'It got that copy at 2.0 ms, while handling kv.move from n1, so check',
+      'The server received that copy at 2.0 ms, while handling kv.move from n1. Check',
     );
   });
 
   it('is traced to both requests even if the first was written later', () => {
     const run = new Run().call('c1 n1 kv.put', V).write('n1', 'log/1', V);
     expect(run.call('c1 n1 kv.put', V, { stores: 'log/2' }).explain(REPEATED)).toContain(
-      'at 1.0 ms, and again to n1 at 3.0 ms',
+      'at 1.0 ms, and the other reached n1 at 3.0 ms',
     );
   });
 
@@ -231,7 +234,8 @@ describe('a write that took effect twice', () => {
     const lead = (atMs: number): Lead => ({ kind: 'repeated', texts: [], rejected: [{ text: V, atMs }] });
     expect(run.explain(lead(1))).toBeUndefined();
     expect(run.explain(lead(0.5))).toBe(
-      'c1 reported <v7> as rejected at 0.5 ms, but no reply triggered this. n1 stored it at 1.0 ms.',
+      'At 0.5 ms, c1 reported that the write of <v7> was rejected, although it had no reply saying so. n1 ' +
+        'stored the value at 1.0 ms.',
     );
   });
 });
@@ -247,9 +251,9 @@ describe('a read that missed a write', () => {
       .call('n2 n1 raft.append', [], { reply: true })
       .call('c1 n1 kv.put', V, { stores: 'k' });
     expect(explain(run, 'n2')).toBe(
-      "n2 answered that operation at 3.0 ms, and did not have <v7> on disk. It didn't wait for another server before " +
-        'it answered. Its last reply from one had arrived 2.0 ms earlier, at 1.0 ms. At the time of the read, <v7> ' +
-        'had been written to disk on n1.',
+      'n2 answered that operation at 3.0 ms, and did not have <v7> on disk. It answered without waiting ' +
+        'for any other server. The last reply from another server had arrived 2.0 ms earlier, at 1.0 ms. At ' +
+        'the time of the read, <v7> had been written to disk on n1.',
     );
   });
 
@@ -276,34 +280,37 @@ describe('a node that is missing a value', () => {
 
   it('may have it on its own disk', () => {
     expect(stored().explain(LOST, 'n2')).toBe(
-      '<v7> is on disk on n1, n2, and no server has dropped it. n2 itself has it, in "k".',
+      '<v7> is on disk on n1, n2, and no server has dropped it. n2 does have the value on its own disk, ' +
+        'under "k".',
     );
   });
 
   it('may never have received it, which is certain only if no message was cut', () => {
     const run = stored().call('n1 n2 raft.accept', V).call('n3 n1 raft.prepare', 5, { reply: [] });
-    expect(run.explain(LOST, 'n3')).toContain('No request or reply that reached n3 contained it.');
+    expect(run.explain(LOST, 'n3')).toContain('n3 never received the value in any request or reply.');
     expect(run.call('n1 n3 raft.snapshot', 'x'.repeat(999)).explain(LOST, 'n3')).not.toContain('No request');
   });
 
   it('may have asked a node that stored it only later', () => {
     const run = new Run().write('n1', 'k', V).call('n3 n2 read', 'k', { reply: [] }).write('n2', 'k', V);
     expect(run.explain(LOST, 'n3')).toContain(
-      'n2 answered its last read at 2.0 ms, but wrote <v7> only at 3.0 ms.',
+      "n2 answered the last read call at 2.0 ms, but didn't write <v7> to disk until 3.0 ms.",
     );
     expect(run.wait(600).explain(LOST, 'n3')).not.toContain('answered');
   });
 
   it('may have ignored it in a request or a reply', () => {
-    expect(stored().call('n1 n3 raft.append', [V]).explain(LOST, 'n3')).toMatch(/in raft.append from n1\.$/);
+    expect(stored().call('n1 n3 raft.append', [V]).explain(LOST, 'n3')).toMatch(
+      /in a raft.append request from n1\.$/,
+    );
     expect(stored().call('n1 n3 raft.append', [V]).wait(600).explain(LOST, 'n3')).toContain(
-      'n3 received it at 3.0 ms, in raft.append from n1, but has not stored it.',
+      'n3 received the value at 3.0 ms in a raft.append request from n1, but has not stored it.',
     );
     expect(
       stored()
         .call('n3 n1 raft.prepare', 5, { reply: [V] })
         .explain(LOST, 'n3'),
-    ).toContain('n3 received it at 3.0 ms, in the reply to raft.prepare from n1.');
+    ).toContain('n3 received the value at 3.0 ms, when n1 replied to its raft.prepare call.');
   });
 });
 
@@ -316,7 +323,7 @@ it('names an old request that was repeated after the last transfer of a value', 
   run.call('n2 n1 kv.install', { shard: 4, hop: 2, data: V }, { reply: 'ok' });
   expect(offer(3).explain(lead)).not.toContain('old request');
   expect(offer(4).explain(lead)).toContain(
-    'n1 repeated an old request from 3.0 ms: it sent kv.offer {shard: 4, hop: 1}',
+    'n1 repeated a request that it had first sent at 3.0 ms. It sent kv.offer {shard: 4, hop: 1}',
   );
 });
 
@@ -326,11 +333,13 @@ describe('a removed value that is back', () => {
     run.write('n1', 'k', V).explain({ kind: 'stale', text: V });
 
   it('says when the tombstone was deleted', () => {
-    expect(explainReturn(removed().write('n1', 'k', undefined))).toContain('It had deleted "k" at 3.0 ms');
+    expect(explainReturn(removed().write('n1', 'k', undefined))).toContain(
+      'The server had deleted "k" at 3.0 ms',
+    );
   });
 
   it('says that the tombstone was still on disk, and whether the server had restarted', () => {
-    expect(explainReturn(removed())).toMatch(/"k" was still on its disk, as "gone"\.$/);
+    expect(explainReturn(removed())).toMatch(/still had "k" on disk, with the value "gone"\.$/);
     expect(explainReturn(removed().boot('n1'))).toContain(
       'n1 had restarted at 3.0 ms, so check that it loads',
     );
@@ -372,7 +381,9 @@ describe('a value that was dropped', () => {
       run.write('n1', 'k', V).submit('n1', 'k', '<v8>', 'put(k, <v8>) after reading <v6>').keep();
       return run.explain(LOST);
     };
-    expect(explain('lose')).toContain('A client had already read <v6>, but n1 lost it in a crash at 1.0 ms');
+    expect(explain('lose')).toContain(
+      'A client had already read <v6>, but n1 crashed at 1.0 ms before writing',
+    );
     expect(explain('keep')).not.toContain('crash');
   });
 
@@ -399,7 +410,8 @@ it('traces a misplaced value to a request only if that request was late', () => 
   const explain = (delayMs: number): string | undefined =>
     new Run().call('n1 n2 append', V, { delayMs }).explain({ kind: 'misplaced', text: V, name: 'v7' }, 'n2');
   expect(explain(500)).toBe(
-    'n2 last received v7 at 501.0 ms, in a late request that n1 had sent at 1.0 ms: append "<v7>".',
+    'n2 last received v7 at 501.0 ms, in a delayed request. n1 had sent that request at 1.0 ms: append ' +
+      '"<v7>".',
   );
   expect(explain(1)).toBeUndefined();
 });
@@ -410,8 +422,8 @@ it('lists the calls that a server made while an operation on several keys ran', 
   run.call('n1 n2 kv.prepare', 2, { isLost: true }).call('n1 n2 kv.prepare', 2, { reply: 'yes' });
   run.call('n1 n3 raft.append', 0, { reply: 0 }).call('c1 n1 kv.transact', 0, { reply: 0 });
   expect(run.explain({ kind: 'torn', call, returnedMs: run.now })).toBe(
-    'n1 answered that operation. Its last calls while the operation ran: at 4.0 ms, n1 sent kv.prepare 2 to n2, ' +
-      'and the reply was "yes".',
+    'n1 answered that operation. These are the last calls it made during the operation: at 4.0 ms, n1 ' +
+      'sent kv.prepare 2 to n2, and the reply was "yes".',
   );
 });
 
@@ -420,8 +432,8 @@ describe('a committed value that a new leader lacks', () => {
     const run = new Run().write('n1', 'log/2', V).call('n3 n1 raft.vote', 4, { reply: true });
     const election = { node: 'n3', atMs: run.now };
     expect(run.explain({ kind: 'lost', text: V, election })).toContain(
-      'n3 became leader at 2.0 ms without <v7> on its disk. The last replies to n3 up to then: n3 sent raft.vote 4 ' +
-        'to n1, and the reply was true. When they replied, <v7> was on disk on n1.',
+      'n3 became leader at 2.0 ms without <v7> on its disk. The last replies that n3 received before that: ' +
+        'n3 sent raft.vote 4 to n1, and the reply was true. n1 already had <v7> on disk when replying.',
     );
   });
 
@@ -435,15 +447,15 @@ describe('a committed value that a new leader lacks', () => {
     const run = new Run().write('n1', 'log/2', V);
     run.submit('n1', 'log/2', 'other');
     expect(run.explain({ kind: 'lost', text: V }, 'n2')).toBe(
-      '<v7> is still on disk on n1. n1 has submitted a write that drops it: ' +
-        'at 2.0 ms, it overwrote "log/2" with "other".',
+      '<v7> is still on disk on n1. n1 has started a disk write that will remove the value: at 2.0 ms, it ' +
+        'overwrote "log/2" with "other".',
     );
   });
 
   it('shows what a node has in its place', () => {
     const run = new Run().write('n1', 'log/2', V).write('n2', 'log/2', 'other');
     expect(run.explain({ kind: 'lost', text: V }, 'n2')).toContain(
-      'On disk, "log/2" is "other" on n2, and "<v7>" on n1.',
+      'The disk entry "log/2" contains "other" on n2, but "<v7>" on n1.',
     );
   });
 });
@@ -457,8 +469,8 @@ describe('a transfer during a wait that timed out', () => {
 
   it('is reported if it keeps starting over', () => {
     expect(explain([0, 8, 0, 8, 0, 8, 0])).toContain(
-      'n1 restarted its series of copy calls to n2 3 times, about every 200.0 ms: ' +
-        '"at" went back to 0, and never got past 8.',
+      'The copy calls from n1 to n2 started over 3 times, about every 200.0 ms. The field "at" kept going ' +
+        'back to 0 and never got past 8.',
     );
   });
 

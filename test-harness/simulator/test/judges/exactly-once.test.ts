@@ -39,23 +39,23 @@ describe('the exactly-once judge', () => {
 
   test('reports whose append is missing, when it returned, and when it was missed', () => {
     expect(judged([append('<a>', 'c1'), appended('<a>'), ...read('')])).toBe(
-      '"k", read by c3 (3.0 to 4.5 ms), is missing <a>, although c1\'s append of it (0.0 to 1.5 ms) had returned ' +
-        'before the read began',
+      'c3 read "k" (3.0 to 4.5 ms), and the value is missing <a>, although c1\'s append of it (0.0 to 1.5 ' +
+        'ms) had returned before the read began',
     );
   });
 
   test('reports whose append appears twice, even if it never returned', () => {
     expect(judged([append('<a>', 'c1'), ...read('<a><a>')])).toBe(
-      '"k", read by c3 (1.5 to 3.0 ms), contains <a> twice: c1\'s append of it (from 0.0 ms, no reply) took effect ' +
-        'more than once.',
+      'c3 read "k" (1.5 to 3.0 ms), and the value contains <a> twice: c1\'s append of it (from 0.0 ms, no ' +
+        'reply) took effect more than once.',
     );
   });
 
   test('reports when each of two misordered appends ran', () => {
     const inTurn = [append('<a>', 'c1'), appended('<a>'), append('<b>', 'c2'), appended('<b>')];
     expect(judged([...inTurn, ...read('<b><a>')])).toBe(
-      '"k", read by c3 (6.0 to 7.5 ms), contains <a> after <b>, although c2\'s append of <b> (3.0 to 4.5 ms) started ' +
-        "only after c1's append of <a> (0.0 to 1.5 ms) had returned",
+      'c3 read "k" (6.0 to 7.5 ms), and the value has <a> after <b>, although c2\'s append of <b> (3.0 to ' +
+        "4.5 ms) started only after c1's append of <a> (0.0 to 1.5 ms) had returned",
     );
   });
 });

@@ -52,7 +52,7 @@ describe('the status that the underlying Raft reports', () => {
     expect(ViolationError.violationOf(thrown)).toMatchObject({
       kind: 'crash',
       property: 'contract',
-      message: expect.stringMatching(/^status\(\) of the underlying Raft must return/) as string,
+      message: expect.stringMatching(/^the underlying Raft's status\(\) must return/) as string,
     });
     expect(below.status).toEqual({ term: 0, isLeader: false });
     expect(shown).toEqual([]);

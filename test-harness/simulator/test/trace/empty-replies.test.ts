@@ -54,5 +54,5 @@ test('a selection of events keeps the reply that shows that a method can return 
   const selection = trace.events.slice(skipped);
   expect(emptyRepliesSentence('liveness', selection)).toContain('shardkv.latest, shardkv.get always');
   const kept = [...clearingEvents(trace.events, selection), ...selection];
-  expect(emptyRepliesSentence('liveness', kept)).toContain('Calls of shardkv.get always');
+  expect(emptyRepliesSentence('liveness', kept)).toContain('Calls to shardkv.get always');
 });

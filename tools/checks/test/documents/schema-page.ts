@@ -27,7 +27,9 @@ interface Format {
 const FORMATS: readonly Format[] = [
   {
     version: RESULTS_VERSION,
-    what: '`results.json` of `lockstep grade`, also printed with `--json`. The same inputs give the same bytes.',
+    what:
+      '`results.json` of `lockstep grade`, also printed with `--json`. The same inputs always produce an ' +
+      'identical file.',
     schema: resultsSchema,
   },
   {
@@ -67,14 +69,12 @@ const FORMATS: readonly Format[] = [
   },
 ];
 
-const HEAD = `# Files that Lockstep writes and reads
-
-<!-- Generated from the schemas in the code: UPDATE_DOCS=1 npx vitest run --project checks docs -->
-
-All files are JSON except \`grading.yaml\`. Each names its format in \`version\`. The number changes when an old
-reader would misread the new format, but not when fields are added. Virtual time is time in the simulation.
-A map is a JSON object with arbitrary keys.
-`;
+const HEAD =
+  '# Files that Lockstep writes and reads\n\n<!-- Generated from the schemas in the code: UPDATE_DOCS=1 ' +
+  'npx vitest run --project checks docs -->\n\nAll files are JSON except `grading.yaml`. The `version` ' +
+  'field of each file identifies its format. The version number changes when an old\nreader would ' +
+  'misread the new format, but not when fields are added. Virtual time is time in the simulation.\nA ' +
+  'map is a JSON object with arbitrary keys.\n';
 
 /** Generates the page that describes every file format from the schemas. */
 export function schemaPage(): string {

@@ -13,8 +13,8 @@ export function addBugs(program: Command, io: Io, settle: (status: number) => vo
     .addOption(new Option('--seeds <n>', 'run every test with seeds 1 to n').default(3).argParser(parseCount))
     .option(
       '--rate <n>',
-      'try n seeds to estimate how likely the grader is to catch each bug; extra seeds stop at the first ' +
-        'failing test',
+      'use n seeds to estimate how likely the grader is to catch each bug (on the extra seeds, stop at the ' +
+        'first failing test)',
       parseCount,
     )
     .option('--general', "run only the general tests, which aren't written for a specific bug")

@@ -13,7 +13,10 @@ const bugReport = z.strictObject({
   seeds: z.int().describe('The number of seeds tried.'),
   seedsCaught: z
     .int()
-    .describe("The number of seeds on which a test reported a property listed in the bug's file."),
+    .describe(
+      'The number of seeds that caught the bug. A seed counts if a test reported one of the violations ' +
+        'listed in the bug file.',
+    ),
   chance: z
     .number()
     .describe('The estimated probability that grading with the default number of seeds catches the bug.'),
@@ -21,12 +24,12 @@ const bugReport = z.strictObject({
   changesNoRun: z
     .literal(true)
     .exactOptional()
-    .describe('Every run matches the reference’s, so no test reaches the buggy code.'),
+    .describe("True if the bug doesn't change any run, which means that no test reaches the buggy code."),
   caughtBy: z
     .array(
       z.strictObject({
         test: z.string(),
-        seeds: z.int().describe('The number of matrix seeds on which this test failed.'),
+        seeds: z.int().describe('How many of the seeds in `matrixSeeds` made this test fail.'),
         furtherSeeds: z
           .int()
           .describe('The number of extra seeds on which this test was the first to catch the bug.'),
@@ -45,7 +48,11 @@ export const bugsSchema = z.strictObject({
   version: z.literal(BUGS_VERSION),
   lab: z.string(),
   matrixSeeds: z.array(z.string()).describe('The seeds on which every test ran.'),
-  seeds: z.array(z.string()).describe('All seeds. On the extra seeds, tests ran only until one failed.'),
+  seeds: z
+    .array(z.string())
+    .describe(
+      "All seeds. For seeds that aren't in `matrixSeeds`, testing stopped at the first failing test.",
+    ),
   graderSeeds: z.int(),
   bugs: z.array(bugReport),
 });

@@ -25,7 +25,10 @@ export function addChaos(program: Command, io: Io, settle: Settle): void {
         .choices(['log', 'index', 'lease'])
         .default('log'),
     )
-    .option('--faults <kinds>', 'kill, pause, partition, disk, lying-disk (default: all but the last)')
+    .option(
+      '--faults <kinds>',
+      'the faults to inject: kill, pause, partition, disk, lying-disk (default: all but the last)',
+    )
     .option(
       '--seed <n>',
       'the seed that picks the order of the faults; their timing still varies (default: random)',

@@ -11,7 +11,7 @@ export function addCompare(program: Command, io: Io, settle: (status: number) =>
       'Compare the costs of replicated logs. With "kv dynamo", compare how the two stores behave during a ' +
         'partition.',
     )
-    .argument('[lab...]', 'the labs to compare, using their references (default: all replicated logs)')
+    .argument('[lab...]', 'the labs whose reference solutions to compare (default: all replicated logs)')
     .option('--seeds <n>', 'run each lab on the same n seeds, and report medians', parseCount, 5)
     .option('--pages <folder>', 'also write HTML pages that show the results and a sample run of each lab')
     .option('--json', 'print JSON (lockstep-compare/1, see docs/results-schema.md)')

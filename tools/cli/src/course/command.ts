@@ -11,7 +11,7 @@ export function addCourse(program: Command, io: Io, settle: (status: number) => 
     )
     .argument('<folder>', 'the folder to create')
     .option('--labs <ids>', 'the labs to include, e.g. raft,kv (default: all)')
-    .option('--reference <ids>', 'include the compiled references of these labs, e.g. after their deadline')
+    .option('--reference <ids>', 'include the compiled solutions to these labs, e.g. after their deadline')
     .option(
       '--update',
       "update Lockstep and the suites in an existing course, without changing anyone's work",

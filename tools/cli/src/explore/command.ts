@@ -14,7 +14,7 @@ export function addExplore(program: Command, io: Io, settle: (status: number) =>
     .argument('<lab>', 'the lab, e.g. raft')
     .option(
       '--minutes <n>',
-      'search random runs for this many minutes, building on runs that show new behavior',
+      'search random runs for this many minutes, focusing on runs that show new behavior',
       parseMinutes,
     )
     .option('--scenario <name>', 'explore only this scenario; may be repeated', collect)

@@ -8,12 +8,12 @@ export function addGrade(program: Command, io: Io, settle: (status: number) => v
   const command = program
     .command('grade')
     .description(
-      'Grade submissions. Each is a folder or an archive (.zip, .tgz, .tar.gz) that contains an entry file ' +
-        'such as raft.ts.',
+      'Grade submissions. Each submission is a folder or an archive (.zip, .tgz, .tar.gz) that contains an ' +
+        'entry file such as raft.ts.',
     )
     .argument(
       '<path...>',
-      'single submissions, or a folder with a whole class, such as an unpacked Canvas, Moodle or ' +
+      'individual submissions, or a folder with a whole class, such as an unpacked Canvas, Moodle or ' +
         'Gradescope export',
     )
     .option(
@@ -70,14 +70,14 @@ function addResultOptions(command: Command): Command {
     .addOption(
       new Option(
         '--hardest-first <results.json>',
-        'run the seeds that failed most often in these results right after the first seed; implies ' +
+        'after the first seed, try the seeds that failed most often in this results file; implies ' +
           '--until-decided',
       ).implies({ untilDecided: true }),
     )
     .addOption(
       new Option(
         '--below <which>',
-        "use the reference or the student's own code for the lower layers, unless grading.yaml sets this",
+        "whether the lower layers use the reference or the student's own code; grading.yaml takes precedence",
       )
         .choices(['reference', 'own'])
         .default('reference'),

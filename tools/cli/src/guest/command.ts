@@ -11,7 +11,8 @@ export function addGuest(program: Command, io: Io, settle: (status: number) => v
   guest
     .command('run')
     .description(
-      'Run one program without replication. It gets its own disk and the real clock, but no network.',
+      'Run one program without replication. The machine gets its own disk and the real clock, but no ' +
+        'network.',
     )
     .argument('<file.elf>', 'a 32-bit RISC-V executable (RV32IM), see libs/guest-machine')
     .option('--memory <kib>', 'memory in KiB, a multiple of 4', parseCount, 1024)

@@ -7,8 +7,9 @@ import type { MutantsOptions } from './mutants.ts';
 export function addMutants(program: Command, io: Io, settle: (status: number) => void): void {
   const closing = said(
     io,
-    "The command exits with 1 if a mutant survives and labs/<lab>/mutants.json doesn't explain it.\n" +
-      "Explained mutants run with the first seed only. Mutants that don't compile aren't counted.",
+    "The command exits with 1 if a mutant survives and labs/<lab>/mutants.json doesn't explain " +
+      "it.\nMutants that are explained there run with only the first seed. Mutants that don't compile " +
+      "aren't counted.",
   );
   program
     .command('mutants')

@@ -49,7 +49,9 @@ const mutantReport = z.strictObject({
         'unchanged.',
     ),
   runs: z.int(),
-  changed: z.int().describe('The number of runs whose trace differs from the reference’s.'),
+  changed: z
+    .int()
+    .describe('The number of runs in which the mutant produced a different trace from the reference.'),
   killer: z
     .strictObject({
       test: z.string(),
@@ -62,7 +64,7 @@ const mutantReport = z.strictObject({
   explanation: z
     .string()
     .exactOptional()
-    .describe('Why the mutant may survive, from the lab’s mutants.json.'),
+    .describe('Why this mutant is allowed to survive, from the lab’s mutants.json.'),
 });
 
 /** The format of `lockstep mutants --json`. */

@@ -7,8 +7,8 @@ import type { ReplayOptions } from './replay.ts';
 export function addReplay(program: Command, io: Io, settle: (status: number) => void): void {
   const closing = said(
     io,
-    "Rows are cut to the terminal's width, up to 160 columns. For wider rows, up to 240, put COLUMNS=200\n" +
-      'before the command. Ctrl-C stops --shrink and keeps the smallest run so far.',
+    "Rows are cut to the terminal's width, up to 160 columns. For wider rows (240 at most), put e.g. " +
+      'COLUMNS=200\nbefore the command. Ctrl-C stops --shrink and keeps the smallest run so far.',
   );
   program
     .command('replay')
@@ -16,7 +16,7 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
     .argument('<failure.json>', 'a failure file from test or grade, or a file or link shared from the site')
     .option('--impl <folder>', 'the implementation to run (default: the one that failed)')
     .addOption(
-      new Option('--recorded', 'run the code as it was when it failed').conflicts(['impl', 'inspectBrk']),
+      new Option('--recorded', 'run the version of the code that failed').conflicts(['impl', 'inspectBrk']),
     )
     .option(
       '--last <rows>',

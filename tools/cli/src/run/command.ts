@@ -13,7 +13,7 @@ export function addRun(program: Command, io: Io, settle: Settle): void {
       'Run a system as real processes with real disks, and connect to it with redis-cli or any other Redis ' +
         'client. Press Ctrl-C to stop; the data is kept for the next run.',
     )
-    .argument('<lab>', 'the system to run: kv, shardkv, dynamo, or a bare log (raft, paxos, zab)')
+    .argument('<lab>', 'the system to run: kv, shardkv, dynamo, or just a replicated log (raft, paxos, zab)')
     .addOption(new Option('--servers <n>', 'number of servers per group (default: 3)').argParser(parseCount))
     .addOption(new Option('--groups <n>', 'number of shardkv groups (default: 2)').argParser(parseCount))
     .option('--impl <folder>', 'your implementation (default: the reference)')
@@ -24,7 +24,10 @@ export function addRun(program: Command, io: Io, settle: Settle): void {
       'the address to listen on; a non-local address requires a password',
       '127.0.0.1',
     )
-    .option('--password-file <file>', 'require clients to send the password on the first line of this file')
+    .option(
+      '--password-file <file>',
+      'require a password from clients, and read it from the first line of this file',
+    )
     .option('--data <folder>', "folder for the servers' disks (default: .lockstep/run/LAB)")
     .option('--embedded', 'run all servers in this process; they start faster, but crash together')
     .option(

@@ -42,17 +42,19 @@ const testReport = z.strictObject({
   earned: z
     .number()
     .exactOptional()
-    .describe('The points for a general test that failed but still earns some. If absent, `status` decides.'),
+    .describe('Partial credit for a general test that failed. If absent, the points follow from `status`.'),
   note: z
     .string()
     .exactOptional()
-    .describe('Why the test earns points despite a failure or a missed situation.'),
+    .describe("Why the test earns points even though it failed or didn't reach a situation."),
   status: z.enum(['pass', 'fail', 'void', 'not-run']),
   passed: z.int().describe('The number of runs that passed and were not void.'),
-  missing: z.array(z.string()).describe('The required situations that void runs missed.'),
+  missing: z
+    .array(z.string())
+    .describe('The required situations that some runs never reached, which made those runs void.'),
   rare: z
     .array(z.strictObject({ name: z.string(), reached: z.int(), atLeast: z.int(), of: z.int() }))
-    .describe('Situations that these runs reached less often than the grader requires.'),
+    .describe('Situations that occurred in fewer runs than the grader requires.'),
   failure: z.string().exactOptional().describe('The failure file for the shortest failing run.'),
   runs: z.array(run).describe('The runs, in seed order.'),
 });

@@ -6,9 +6,10 @@ import type { ViewOptions } from './view.ts';
 export function addView(program: Command, io: Io, settle: (status: number) => void): void {
   const closing = said(
     io,
-    'If you pass a test id such as raft/C/figure-8, the page shows its run with --seed, whether it passes or fails.\n' +
-      'With --serve, you can drop or delay a message, crash a node or fire a timer early, and see where the runs\n' +
-      'diverge. The page is served only on this machine, until you press Ctrl-C.',
+    "If you pass a test id such as raft/C/figure-8, the page shows that test's run for the given --seed, " +
+      'even if it passes.\nWith --serve, you can drop or delay a message, crash a node or fire a timer ' +
+      'early, and see where the runs\ndiverge. The page is served only on this machine, until you press ' +
+      'Ctrl-C.',
   );
   program
     .command('view')
@@ -18,7 +19,7 @@ export function addView(program: Command, io: Io, settle: (status: number) => vo
     .option('--seed <seed>', 'the seed to use with a test id (default: 1)')
     .option('--out <page.html>', 'write the page to this file instead of opening it')
     .option('--serve', 'serve the page, so that you can experiment with "what if" changes')
-    .option('--recorded', 'run the code as it was when it failed, instead of the current code')
+    .option('--recorded', 'run the version of the code that failed, instead of the current code')
     .addHelpText('after', `\n${closing}`)
     .action(async (file: string, options: ViewOptions) => {
       const { view } = await import('./view.ts');

@@ -67,8 +67,11 @@ const labConfig = z.strictObject({
   layers: z
     .enum(['reference', 'own'])
     .exactOptional()
-    .describe("The lower layers: the reference (default), or the student's own implementation."),
-  late: late.exactOptional().describe("The lab's own due date, which replaces the class's."),
+    .describe(
+      "Which code to use for the labs that this one builds on: the reference (default) or the student's " +
+        'own.',
+    ),
+  late: late.exactOptional().describe('A due date for this lab, which overrides the one for the class.'),
 });
 
 const columns = z.strictObject({

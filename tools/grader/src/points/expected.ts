@@ -17,14 +17,16 @@ const expectation = z.strictObject({
     .record(z.string(), z.array(z.string()))
     .exactOptional()
     .describe(
-      'The tests that must fail, by id. Each lists the kinds of failure or the properties that it may fail ' +
-        'with.',
+      'The tests that must fail, by id. Each id maps to the failure kinds or violated properties that are ' +
+        'accepted for that test.',
     ),
   passes: z.array(z.string()).exactOptional().describe('Tests that must pass, by id.'),
   reason: z
     .string()
     .exactOptional()
-    .describe('Text that must appear in the reason for a refusal, or in every failure.'),
+    .describe(
+      'Text that must appear in the reason why the submission was refused, or in every failure message.',
+    ),
 });
 
 /** The expected scores of a class, which `lockstep grade --expect` checks. */
