@@ -5,7 +5,7 @@ import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 
 const ROUNDS = 6;
-/** Long enough for a command to reach the other disks, and short enough to end before most heartbeats. */
+/** Long enough for a command to reach the other disks, but short enough that usually no heartbeat is sent meanwhile. */
 const STORED_MS = 5;
 
 const prompt = (): NetworkModel => labrpc({ longDelays: true });

@@ -2,9 +2,9 @@ import type { Cluster } from '@lockstep/lab-raft/cluster';
 import { labrpc } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 
-/** Whether a bug shows depends on which server leads next. */
+/** We run several rounds, because whether a bug shows up depends on which server becomes the next leader. */
 const ROUNDS = 6;
-/** After this long without a majority, a leader has stepped down and is quick to try again. */
+/** After this long without a majority, a leader has stepped down and will soon start a new election. */
 const GIVEN_UP_MS = 2000;
 
 /** The next leader finds two commands at one index, and has to pick the committed one. */

@@ -16,7 +16,7 @@ interface Place {
   readonly key: string;
 }
 
-/** A violation points to this many of the latest updates. */
+/** How many of the latest updates a violation refers to. */
 const SUSPECTS = 8;
 
 function against(changes: readonly Change[]): Pick<Violation, 'events'> {

@@ -4,7 +4,7 @@ import type { DynamoSeen, Writing } from '../src/seen.ts';
 /** Where and when a write was requested. */
 type Asked = Pick<Moment, 'node' | 'atMs'>;
 
-/** A violation points to this many writes that may have replaced too much. */
+/** How many suspect writes a violation refers to. These writes may have replaced a version by mistake. */
 const SUSPECTS = 2;
 
 /** Returns the hint that lets a report find a value on the disks. It omits the value's padding. */
@@ -58,8 +58,8 @@ export class History {
   }
 
   /**
-   * Returns the latest writes to a key that replaced some versions but hadn't seen `id`. One may have dropped it by
-   * mistake.
+   * Returns the latest writes to a key that replaced other versions without having seen `id`. One of them may have
+   * dropped `id` by mistake.
    */
   suspects(key: string, id: string): Asked[] {
     const others = this.#of(key).entries.filter(
@@ -75,8 +75,8 @@ export class History {
   }
 
   /**
-   * Returns the last confirmed put that is missing from `values`, although no removal and none of those values can
-   * have replaced it.
+   * Returns the last confirmed put that was lost. A put is lost if it's missing from `values`, and neither a removal
+   * nor a write in `values` could have replaced it.
    */
   lost(key: string, values: readonly string[]): string | undefined {
     const { entries, confirmed } = this.#of(key);

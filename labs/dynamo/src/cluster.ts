@@ -171,7 +171,10 @@ export class Cluster {
     for (const key of keys) await Promise.all(this.servers.map((server) => this.read(server, key, settled)));
   }
 
-  /** Returns a new number for a moment when the replicas must have converged. Reads pass this number as `settled`. */
+  /**
+   * Returns a new id for a moment at which the replicas must have converged. Reads made at that moment pass the id as
+   * `settled`.
+   */
   nextSettled(): number {
     return ++this.#settled;
   }

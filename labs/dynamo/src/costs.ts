@@ -69,7 +69,7 @@ export interface Change {
   readonly crashes?: 'none' | 'the first' | 'all';
   /** True if another server then gets a delayed, older change. The newer one must win. */
   readonly isOvertaken?: boolean;
-  /** How many values clients write meanwhile. These are sent too. */
+  /** How many values clients write during the change. Their traffic counts too. */
   readonly writes?: number;
 }
 

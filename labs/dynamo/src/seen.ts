@@ -26,7 +26,7 @@ export interface Written {
 export interface Reading {
   readonly kind: 'reading';
   readonly key: string;
-  /** A unique name, which the read's result repeats. */
+  /** A unique id that links this request to its result. */
   readonly request: string;
 }
 
@@ -75,7 +75,7 @@ export function showData({ count, members, value }: DynamoData): string {
   );
 }
 
-/** The timeline finds values by their quotes. */
+/** Quotes a value, because the timeline looks for values in quotes. */
 function quoted(value: string): string {
   return `"${value}"`;
 }

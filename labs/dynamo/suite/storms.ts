@@ -57,7 +57,7 @@ const WORLD = {
 };
 const ROUNDS = 3;
 const ROUND = {
-  /** How many of every ten steps run, spread over the same time. Later writes can hide a bug. */
+  /** How many steps out of every ten actually run. We skip some because later writes can hide a bug. */
   density: [2, 5, 10],
   /** Clients and crashes concentrate on this many servers, starting at `first`. */
   meeting: [1, 2, 9],
@@ -74,7 +74,7 @@ const STEP = {
 };
 const FAULTS = 4;
 const OVERLAP_MS = 400;
-/** Which overlap of events triggers the crash. With 0, the crash happens right after a reply. */
+/** Crash at the n-th event that arrives in the middle of a step. With 0, crash right after a reply. */
 const FAULT = {
   overlap: [0, 0, 0, 1, 2, 4, 9],
   afterMs: [0, 0.3, 2],
@@ -316,7 +316,10 @@ async function answerOf(cluster: Cluster, server: NodeId): Promise<void> {
   while (cluster.answersOf(server) === before && cluster.world.now < latest) await cluster.world.sleep(0.5);
 }
 
-/** @returns the groups of servers that are up and can reach each other, if that is going to last. */
+/**
+ * @returns the sides of the partition, if the fault is a partition and all servers are up. Otherwise the list is
+ * empty.
+ */
 async function cause(
   cluster: Cluster,
   { kind, left, victim, overlap, afterMs, isInPairs }: Fault,

@@ -52,7 +52,8 @@ async function withoutSome(
   { keys }: Filling,
 ): Promise<void> {
   const { servers } = cluster;
-  // One server must stay if all hold every key. Otherwise two must stay, to form a sloppy quorum (Dynamo §4.6).
+  // If every server holds every key, at least one must stay reachable. Otherwise at least two must, to form a sloppy
+  // quorum (Dynamo §4.6).
   const bits = servers.length > 3 ? away : away & 3;
   for (let turn = 0; turn < turns; turn++) {
     const isAway = (server: string): boolean =>

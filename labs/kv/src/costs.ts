@@ -9,8 +9,8 @@ const OPERATIONS = 10;
 const WIDTH = 64;
 const KEY = 'k1';
 /**
- * How many bytes a server may keep for the measured clerk. The server can't know which results the clerk has
- * received.
+ * How many bytes a server may store for the measured clerk. This includes results that the clerk has received but not
+ * yet acknowledged.
  */
 export const MEASURED_BYTES = N.CLIENT_BYTES + WIDTH * N.RESULT_BYTES;
 /** How much a server's state may grow during a hundred puts by one clerk: less than two bytes per put. */
@@ -98,7 +98,8 @@ async function checkPuts(cluster: Cluster, meter: Meter, isCompacted: boolean): 
   if (!isCompacted) return;
   const before = cluster.largestSnapshot;
   await meter.put(WIDTH, 80);
-  // Force a snapshot that holds no more pending results than the previous one.
+  // Force another snapshot. It holds no more unacknowledged results than the previous one, so we can compare their
+  // sizes.
   await meter.put(1, 20);
   const growth = cluster.largestSnapshot - before;
   world.bound('bytes of the snapshot for 100 more puts', growth, { atMost: GROWTH_BYTES, of: 'disk' });

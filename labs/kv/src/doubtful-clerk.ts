@@ -2,9 +2,12 @@ import { OutcomeUnknown } from '@lockstep/api';
 import type { KvClerk, KvEntry } from '@lockstep/api';
 import type { Lcg } from '@lockstep/test-harness/services';
 
-/** How long after its clerk has given up a write may still take effect. */
+/** How long a write may still take effect after its clerk has given up on it. */
 const LATE_MS = 300;
-/** How long the clerk waits before it gives up. By then, a lock that it released may have a new holder. */
+/**
+ * How long the clerk waits before it gives up. That is long enough for another client to take a lock that the write
+ * released.
+ */
 const TIMEOUT_MS = 60;
 
 /**

@@ -42,7 +42,7 @@ const ODD_KEYS = [
   'k:0',
   'é',
 ];
-/** The key to which clients append in turn. */
+/** The key that clients take turns appending to. */
 const TURNS = 'turns';
 const ODD_VALUE = '"\\\n, |:é ';
 
@@ -112,7 +112,7 @@ export class DrawnClients {
     await Promise.all([1, 2].map(() => this.make(machine).get(key)));
   };
 
-  /** Appends to a fresh key with new clerks, at least one of which may try the leader first. */
+  /** Appends to a fresh key with two new clerks, to improve the odds that one of them tries the leader first. */
   readonly news: Task = async (machine) => {
     const key = `news ${++this.#news}`;
     await Promise.all([1, 2].map(() => forgiving(() => this.make(machine).append(key, this.#token()))));

@@ -21,7 +21,10 @@ export class RaftUsage {
     this.#options = options;
   }
 
-  /** Starts Raft. A smaller drift bound than the server's own would make leases too long. */
+  /**
+   * Starts Raft, and checks its drift bound. A bound below the one that the server was given would make leases too
+   * long.
+   */
   readonly start: StartRaft = (apply, options: RaftOptions | undefined) => {
     const { reads, clockDriftBound: given = 0, maxLogBytes } = this.#options;
     const passed = options?.clockDriftBound;
@@ -35,7 +38,7 @@ export class RaftUsage {
     return this.below.start(maxLogBytes === undefined ? apply : counted, options ?? {});
   };
 
-  /** How many snapshots the server may have taken for the entries that it has applied. */
+  /** The maximum number of snapshots allowed so far, given the size of the applied entries. */
   get allowedSnapshots(): number {
     const { maxLogBytes } = this.#options;
     if (maxLogBytes === undefined) return 0;

@@ -42,7 +42,7 @@ class Recent {
     this.#count = count;
   }
 
-  /** Makes each clerk write once, or drops it from the list. */
+  /** Makes the least recent clerk write and then a new clerk, and repeats that `count` times. */
   readonly write: Task = async (machine) => {
     for (let i = 0; i < this.#count; i++) {
       const oldest = this.#clerks.shift();

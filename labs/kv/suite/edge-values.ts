@@ -15,7 +15,7 @@ import { reliable } from './networks.ts';
 /** The key of a rejected put. It is at version 0, and the put expects version 1. */
 const REFUSED = 'k3';
 
-/** The key of a clerk's only write. No later request tells the server that the write is finished. */
+/** The key that one clerk writes once before it goes silent. The server never learns that the clerk got the result. */
 const ONLY = 'k4';
 
 /** Writes the edge-case values. */

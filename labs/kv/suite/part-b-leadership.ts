@@ -64,7 +64,10 @@ const minority = defineTest<Cluster>({
   run: askMinority,
 });
 
-/** Checks that a leader with one follower out of four stays silent while the majority serves. */
+/**
+ * Checks that a leader that can reach only one of its four followers doesn't answer, while the majority serves
+ * requests.
+ */
 export async function askMinority(cluster: Cluster): Promise<void> {
   const { world, network } = cluster;
   const [inside, outside] = [cluster.client(0), cluster.client(1)];

@@ -60,8 +60,8 @@ const VOTER_WRITE_MS = [20, 30] as const;
  */
 const STUCK_MS = 900;
 /**
- * Some replicated logs commit inherited entries before they lead. This delay keeps those entries from being applied
- * before the retries arrive, even on the next leader's fast clock.
+ * Some replicated logs commit the previous leader's entries before they start to lead. We delay applying those
+ * entries until the retries have arrived, even if the new leader's clock runs fast.
  */
 const LAG_MS = 2 * STUCK_MS;
 const INHERITED = 'another server led, and could commit nothing, while appends were under way';
@@ -80,9 +80,8 @@ function appends(
 }
 
 /**
- * Waits for the next leader and blocks its incoming messages, so that its log stays uncommitted for a while. If the
- * favored server's log is outdated, it can't win, and its fast clock disrupts the other candidate. So the clocks are
- * soon reset.
+ * Waits for the next leader and blocks its incoming messages, so that its log stays uncommitted for a while. We soon
+ * reset the clocks, because a fast server with an outdated log can't win and would keep disrupting the election.
  */
 async function stuck(cluster: Cluster, { others, restore }: Succession): Promise<void> {
   let looks = 0;

@@ -41,7 +41,8 @@ const lagging = defineTest<Cluster>({
     await cluster.run(client, 'a first append', async (machine) => {
       await machine.makeClerk().append('k0', cluster.token());
     });
-    // Let it apply that append first. Otherwise a snapshot from the leader would look like its own.
+    // Let the server apply that append first. Otherwise we could mistake a snapshot from the leader for one that it
+    // took itself.
     await cluster.sleep(ELECTION_MS / 2);
     cluster.network.disconnect(away);
     const append: Task = async (machine) => {

@@ -160,11 +160,14 @@ const secondTerm = defineTest<Cluster, number>({
 
 /** The interval between reads sent to the old leader, whether or not earlier ones were answered. */
 const READ_EVERY_MS = 20;
-/** The clock rate of the sleeping leader and of its loyal follower. Almost no time passes for them. */
+/**
+ * The clock rate of the old leader and its one remaining follower. It's so slow that they barely notice the
+ * partition.
+ */
 const ASLEEP = 0.05;
 /** Long enough for the leader to start confirming a read or two, and to get one reply. */
 const HALF_ASKED_MS = 50;
-/** Long enough for the woken leader to ask again and get a reply from another server. */
+/** Long enough for the old leader, once it's reconnected, to retry and get a reply from another server. */
 const AWAKE_MS = ELECTION_MS / 3;
 const REPLACED = 'another leader took a put while the old one slept, and reads came for that one afterwards';
 

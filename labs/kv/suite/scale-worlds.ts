@@ -17,7 +17,7 @@ import { reliable } from './networks.ts';
 
 const MINUTE_MS = 60_000;
 
-/** A dimension and its step. A step runs only when its dimension is extreme, so `usual` doesn't matter. */
+/** A dimension, and the test step that exercises it. A step runs only with an extreme value, so `usual` is unused. */
 function range(least: number, most: number, step: Step): Dimension & { readonly step: Step } {
   return { least, usual: least, most, step };
 }
@@ -66,7 +66,7 @@ const TEXTS: readonly Name[] = ['keyBytes', 'valueBytes'];
  * snapshots.
  */
 const LOG_BYTES_PER_ITEM = 15;
-/** Up to these amounts, any `maxLogBytes` is affordable. */
+/** Up to these sizes, a run is cheap to simulate with any `maxLogBytes`. */
 const FEW_ITEMS = 100;
 const SHORT_TEXT_BYTES = 5000;
 /** The largest `maxClerks` for a run that has only a few clerks. */
@@ -134,13 +134,19 @@ function drawLimits(draw: Draw, drawn: readonly Planned[]): Pick<Plan, 'settings
   };
 }
 
-/** Draws the options of part D. A drift bound doesn't allow leases unless `reads` asks for them. */
+/**
+ * Draws the options of part D. A server may be given a drift bound without `reads: 'lease'`, and must not use leases
+ * in that case.
+ */
 function drawReads(draw: Draw, reads: 'index' | 'lease'): KvSettings {
   const clockDriftBound = draw.pick([0.8, 0.4, 0.1, 0.0001, 0, 0, 0]);
   return reads === 'lease' || draw.chance(0.5) ? { reads, clockDriftBound } : { reads };
 }
 
-/** The cluster sizes of each part. Catching up needs three servers, and a minority with a follower needs five. */
+/**
+ * The cluster sizes of each part. We need three servers to test catching up, and five for a minority that includes a
+ * follower.
+ */
 const SERVERS = {
   B: [1, 1, 1, 1, 2, 2, 2, 3, 3, 4, 7],
   C: [1, 1, 2, 3, 3, 3, 3, 3, 3, 4],

@@ -14,7 +14,10 @@ const HEARTBEATS_MS = 200;
 
 /** One turn deposes the leader while all other servers are healthy. Over several turns, some servers lead again. */
 const TURN = {
-  /** The server with the fast clock, which should lead next: a former leader if there is one, or a given follower. */
+  /**
+   * The server that should become the next leader, and so gets a fast clock. It's either a former leader or the
+   * follower at this position.
+   */
   heir: ['former', 'former', 0, 1, 2],
   /** The speed of the other followers' clocks. The leader's is always slow. */
   clocks: ['slow', 'fast'],
@@ -30,8 +33,8 @@ const TURN = {
   /** The client that crashes and restarts before the turn, so that its clerks are new. -1 means none. */
   victim: [-1, -1, 0, 1],
   /**
-   * Which overlap of events at the leader starts the turn. With 0, the turn starts right after a client has been
-   * answered.
+   * Start the turn at the n-th event that reaches the leader in the middle of a step. With 0, start right after a
+   * client has been answered.
    */
   overlap: [0, 0, 0, 1, 3, 9],
   /** If true, the leader's replies are dropped, so clients retry applied requests at the next leader. */
@@ -67,8 +70,8 @@ const PLAIN_TURN = {
 } as const;
 
 /**
- * A turn that tests only clocks. The next leader is elected as early as possible, while the old leader's clients read
- * what the others write. The old leader's followers may have restarted.
+ * A turn that tests only clocks. The next leader is elected as early as possible. Its clients then write, while the
+ * old leader's clients read the same keys. The old leader's followers may have restarted.
  */
 const CLOCKS_TURN = {
   ...PLAIN_TURN,
@@ -133,7 +136,7 @@ export async function prepare(cluster: Cluster, turn: Turn, links: Links, led: S
     world.useDisk(server, isSlow ? disk({ writeMs: [turn.diskMs / 2, turn.diskMs] }) : promptDisk());
   }
   delayApply(cluster, others, turn.lagMs);
-  // Together with the leader, `enough` friends are a bare majority.
+  // With `enough`, the leader can reach exactly a majority, counting itself.
   const friends = turn.friends === 'enough' ? Math.floor(servers.length / 2) : turn.friends;
   return { leader, others, friends: others.slice(0, friends) };
 }
@@ -175,8 +178,8 @@ export async function takeTurn(
 }
 
 /**
- * The new leader's clients read the old leader's last writes and make new ones. Then a client of the old leader
- * reads.
+ * Checks for stale reads in both directions. First the new leader's clients read what the old leader wrote, and write
+ * new values. Then a client of the old leader reads those keys.
  */
 async function compare(cluster: Cluster, drawn: DrawnClients, { faithful, aloneMs }: Turn): Promise<Begun[]> {
   const reader = cluster.client(faithful);

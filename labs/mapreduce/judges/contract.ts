@@ -14,7 +14,7 @@ export function contract(isWhole: boolean): Judge<Seen> {
   let job: JobPosted | undefined;
   let last: JobProgress | undefined;
   let boot = 0;
-  /** The coordinator's first boot in this job, in which no task is done yet. */
+  /** The number of the coordinator's first boot in this job. That boot must start with no finished tasks. */
   let firstBoot: number | undefined;
 
   return {

@@ -8,8 +8,8 @@ import type { MappedRecords } from './mapped-records.ts';
 const MAX_FILES = 5;
 
 /**
- * Collects outputs whose only fault is missing lines. Whether those lines are in another output is known only when
- * the job ends.
+ * Collects outputs that are correct except for missing lines. We can't tell until the job ends whether those lines
+ * went to another output.
  */
 export class Lacks {
   readonly #lines: string[] = [];
@@ -20,7 +20,7 @@ export class Lacks {
     this.#first = undefined;
   }
 
-  /** Records an incorrect output. Returns false if missing lines aren't its only fault. */
+  /** Records an incorrect output. Returns false if it has other errors besides missing lines. */
   take({ path, by, content = '' }: FileChanged, expected: string): boolean {
     const lines = linesOf(content);
     const wanted = linesOf(expected);

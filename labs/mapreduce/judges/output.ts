@@ -84,7 +84,7 @@ function misplacedKey(
   const homes = new Map<string, string>();
   for (const [task, text] of parts.entries())
     for (const key of countKeys(text).keys()) {
-      // If the same word starts lines in two outputs, this application's lines don't start with their keys.
+      // If the same word starts lines in two correct outputs, the first word isn't the key, so skip this check.
       if (homes.has(key)) return undefined;
       homes.set(key, outputPath(folder, task));
     }

@@ -31,7 +31,7 @@ export class ReduceInput implements Judge<Seen> {
     const { key, count } = seen;
     const expected = this.#expected.get(key) ?? count;
     if (count === expected) return undefined;
-    // The output judge names a record that was never mapped, which is closer to the cause.
+    // If map skipped a record, let the output judge report that instead, because it's closer to the cause.
     this.#hasSkippedRecord =
       this.#job !== undefined && this.#mapped.blame(this.#job, { path: '', by: node }) !== undefined;
     if (this.#hasSkippedRecord) return undefined;

@@ -357,7 +357,7 @@ export class Cluster {
     return say('progress', { phases, workers: progress.workers, stuck: this.#describeStuck() });
   }
 
-  /** Names a call of the application that began long ago, never returned, and wasn't repeated elsewhere. */
+  /** Describes a map or reduce call that started long ago, never returned, and wasn't retried on another worker. */
   #describeStuck(): Sentence | '' {
     const calls = [...this.watch.unfinished.values()];
     const call = calls.find(({ atMs }) => this.#world.now - atMs > N.PER_FAILURE_MS);

@@ -111,7 +111,7 @@ const fail = (): never => {
   throw new Error('this is bad');
 };
 
-/** Throws a string, as JavaScript allows. */
+/** Throws a string rather than an `Error`, which JavaScript allows. */
 export const failWithText = (): never => {
   const thrown: unknown = 'this is bad';
   throw thrown;

@@ -79,7 +79,7 @@ const LINKS_MS = 60_000;
 const LEAST_BACKUP_MS = 900;
 const EVEN = 1.5;
 
-/** An application that fails once on each machine must fail fewer than four times, or the job fails. */
+/** The maximum number of machines for an application that fails once on each. A fourth failure would fail the job. */
 const MOST_AT_FIRST = 3;
 
 /** A record is skipped after this many failures. */
@@ -111,7 +111,7 @@ function post(cluster: Cluster, world: Plan['world'], drawn: OneJob, trouble: Tr
     job: {
       ...made.job,
       ...(backupTasks && job.usesDefaults ? {} : { backupTasks }),
-      // With only one machine, a single failure is no reason to skip a record.
+      // Turn skipping on. With one machine the record fails only once, so it must not be skipped.
       ...(trouble === 'at first' && job.isPoisoned && !several ? { skipBadRecords: true } : {}),
     },
   });
@@ -124,7 +124,10 @@ function post(cluster: Cluster, world: Plan['world'], drawn: OneJob, trouble: Tr
   return { made, expected, isPlain, isStuck, backupTasks, withinMs, ...pace };
 }
 
-/** How long one machine may hold up a phase. The other tasks show that it is too slow (paper §3.6). */
+/**
+ * Returns how long a stuck machine may delay a phase. The coordinator can detect it by comparing its task with the
+ * others (paper §3.6).
+ */
 function stuckFor(tasks: number, longestMs: number): number {
   return tasks === 1 ? STUCK_ALONE_MS : PER_FAILURE_MS + 3 * longestMs;
 }
@@ -162,7 +165,7 @@ async function playJob(cluster: Cluster, world: Plan['world'], drawn: OneJob): P
   }
   if (strike === 'out of reach' && machines > 2 && !job.isPoisoned && !isStuck) {
     await hideOne(cluster, expected.mapTasks);
-    // The worker's map tasks run again once the other workers have given up on it.
+    // Allow time to rerun the worker's map tasks after the other workers give up fetching from it.
     await cluster.succeed(withinMs + expected.mapMs + expected.reduceMs + 3 * PER_FAILURE_MS);
     cluster.network.heal();
     return;
@@ -213,8 +216,8 @@ function longest({
 }
 
 /**
- * Checks that without failures, each task starts once, plus any backups. Duplicate requests are exempt, because the
- * reply to a duplicate may assign a task that no worker sees.
+ * Checks that without failures, each task starts once, plus any backups. We skip the check if the network duplicates
+ * requests, because the reply to a duplicate may assign a task that no worker receives.
  */
 function checkAttempts(
   { world, progress }: Cluster,
@@ -235,8 +238,8 @@ function checkWork(cluster: Cluster, links: Plan['world'], posted: Posted): void
   const keys = expected.keys.map(({ length }) => length);
   const atMost = links.loses ? 1.6 + (3 * Math.max(0, ...records)) / Math.max(1, expected.records) : 1.2;
   const longestMs = longest(posted);
-  // Backup tasks are for stragglers (paper §3.6). Slow links can make a task look like one, and so can having no
-  // other task to compare it with.
+  // Only stragglers should get backup tasks (paper §3.6). But we allow them if links are slow, or if there is no
+  // other task to compare with.
   const areEven = (sizes: readonly number[]): boolean =>
     sizes.length > 1 && Math.max(...sizes) <= EVEN * Math.min(...sizes);
   const isShort = (ms: number, sizes: readonly number[]): boolean =>
@@ -260,7 +263,7 @@ async function play(cluster: Cluster, plan: Plan): Promise<void> {
     // Let duplicates from the previous job arrive before the next one starts.
     await cluster.sleep(plan.world.againMs);
     if (i > 0) cluster.renew();
-    // Costs are bounded only on good links, so every job but the first gets those.
+    // We can check costs only on a reliable, fast network, so use one for every job after the first.
     const world: Plan['world'] = i === 0 ? plan.world : { ...plan.world, loses: false, bytesPerMs: 0 };
     cluster.network.use(drawnNetwork(world));
     await playJob(cluster, world, job);

@@ -13,7 +13,7 @@ import { broken } from '../src/words.ts';
 /** A memory limit this large is never reached. */
 const LARGE_BYTES = 1_000_000;
 
-/** Applications without a combiner, whose pairs a worker has to keep as they are. */
+/** Applications without a combiner, for which a worker has to store every pair. */
 const UNMERGED = ['word-count', 'sum', 'indexer', 'ordered', 'odd', 'tagged'];
 
 /** Checks that the coordinator reports a failed job and its cause, and that the workers exit. */
@@ -27,7 +27,7 @@ export async function checkFailure(cluster: Cluster, withinMs: number, thrown = 
   await cluster.exit();
 }
 
-/** The time by which the coordinator knows all workers, and how long the script counts their calls, in ms. */
+/** How long the coordinator gets to hear from all workers, and how long the script then counts their calls, in ms. */
 const KNOWN_MS = 1_000;
 const LISTENING_MS = 1_000;
 

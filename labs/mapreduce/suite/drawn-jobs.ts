@@ -93,7 +93,10 @@ function withPoison(text: string, number: number, draw: Draw): string {
 /** The outcome of a poisoned job: bad records are skipped, a retry succeeds, or the job fails. */
 export type Trouble = 'skipped' | 'at first' | 'map' | 'reduce' | 'partition' | 'no input';
 
-/** The approximate limit on map tasks, and the longest split that texts are aligned with. */
+/**
+ * The approximate limit on the number of map tasks, and the largest split size for which we align lines with split
+ * boundaries.
+ */
 const MOST_TASKS = 40;
 const LONGEST_FORM = 800;
 
@@ -110,7 +113,7 @@ export function makeJob(draw: Draw, drawn: DrawnJob, trouble: Trouble = 'skipped
       : [{ path: 'in/form/été.txt', text: FORMS[form](Math.min(splitBytes, LONGEST_FORM)) }];
   // A line spans at most a dozen splits, because each split is a task.
   const words = Math.min(repeats, 4 * splitBytes);
-  // A long split has more copies of one word than a task sends at once.
+  // With large splits, repeat the word so often that its values don't fit in one block.
   const lines = Array.from({ length: splitBytes > 10_000 ? 5 : 2 }, (_, i) => `${i}${' o'.repeat(words)}\n`);
   if (words > 0) more.push({ path: 'in/repeats', text: lines.join('') });
   if (ownWords > 0) more.push({ path: 'in/own-words', text: `1 ${ownWordsOf(drawn).join(' ')}\n` });

@@ -118,7 +118,7 @@ const jobCount = defineTest<Cluster, Input[]>({
     const { calls } = cluster.world.counters();
     checkNotAgain(cluster, cluster.watch.mapCalls - records);
     cluster.world.bound('reduce calls beyond one for each key', cluster.watch.reduceCalls - 2, { atMost: 0 });
-    // 12 tasks, 8 x 4 fetches, and up to ten heartbeats per worker and second.
+    // Allow for 12 tasks, 8 x 4 fetches, and ten heartbeats per second from each worker.
     cluster.world.bound('calls', calls, { atMost: 100 + 4 * 10 * (tookMs / 1000), of: 'calls' });
     cluster.reached('every record was mapped');
   },

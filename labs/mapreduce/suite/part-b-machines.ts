@@ -42,7 +42,7 @@ const lostDisk = defineTest<Cluster, Victim>({
     await cluster.mapsDone(expected.mapTasks);
     await cluster.sleep(waitMs);
     const victim = cluster.worker(place);
-    // There were no failures or backup tasks, so whatever this worker mapped is output that is still needed.
+    // Nothing has failed and there are no backup tasks, so the job still needs all of this worker's map output.
     if (cluster.watch.mappers.has(victim) && cluster.watch.committed.size < 6)
       cluster.reached('map output was lost when it was still needed');
     cluster.crash(victim, 'lost');

@@ -5,7 +5,10 @@ import type { Input } from '../src/sequential.ts';
 import { drawInputs } from '../src/text.ts';
 import { reliable } from './networks.ts';
 
-/** With this many tasks, the default partition of the empty key isn't 0, which is where the second job puts it. */
+/**
+ * With this many reduce tasks, the empty key's default partition isn't 0. The second job's custom partition function
+ * puts it in 0.
+ */
 const REDUCE_TASKS = 3;
 
 const emptyValues = defineTest<Cluster, Input[]>({

@@ -49,7 +49,7 @@ const KILOBYTE_MS = 20;
 /** A job is stuck in a loop if it needs this many times the expected attempts. */
 const MOST_REPEATS = 10;
 
-/** How much later than two timeouts a coordinator may notice that a worker is silent. */
+/** The extra time, beyond two worker timeouts, that a coordinator gets to notice a silent worker. */
 const SWEEP_MS = 600;
 
 function checkEqual(cluster: Cluster, name: string, value: number | undefined, wanted: number): void {
@@ -90,7 +90,7 @@ async function playSized(cluster: Cluster, drawn: SizedJob): Promise<void> {
   checkEqual(cluster, 'records and keys skipped', cluster.progress?.skipped, badRecords + badKeys);
   if (badRecords > 0 && victim === undefined) checkTries(cluster, 2, options.isBad);
   const { spills = 0 } = drawn.sizes;
-  // The pairs of a failed attempt are never written, so they would count as buffered.
+  // Skip this check if attempts fail, because their pairs are never written and would count as buffered.
   if (spills > 0 && failures === 0 && options.app === 'scaled') cluster.boundMemory(memoryBytes);
   const pieces = (expected.mapTasks + spills + fills) * expected.keys.length;
   const fetches = 3 * (pieces + Math.ceil(pairBytes / Math.min(localBlockBytes, BLOCK_BYTES)));
@@ -105,7 +105,7 @@ async function playSized(cluster: Cluster, drawn: SizedJob): Promise<void> {
 
 /** While a single reduce call is the only work left, earlier attempts must not cause any more traffic. */
 async function checkIdle(cluster: Cluster, workers: number, timeoutMs: number): Promise<void> {
-  // A shorter wait might not outlast the fetches.
+  // With a shorter timeout, the fetches might still be running when we measure.
   if (timeoutMs < N.WORKER_TIMEOUT_MS) return;
   const { world, watch } = cluster;
   await cluster.sleep(timeoutMs / 2);
@@ -156,7 +156,7 @@ async function checkRestart(
 /** The slowdown of the application on a stuck machine. */
 const STUCK = 10_000;
 
-/** However long tasks take, only the task on a stuck machine needs a backup (paper §3.6). */
+/** Checks that only the task on a stuck machine gets a backup, no matter how long the tasks take (paper §3.6). */
 async function playEven(cluster: Cluster, { taskMs, workers, isOneStuck }: Plan['even']): Promise<void> {
   const nodes = cluster.workers.slice(0, workers);
   const workerTimeoutMs = Math.ceil(taskMs / 2);
@@ -197,7 +197,7 @@ async function playEven(cluster: Cluster, { taskMs, workers, isOneStuck }: Plan[
 
 /** Any function of the application may throw, and it may throw any value. */
 async function playFailing(cluster: Cluster, app: AppName, callMs: number): Promise<void> {
-  // Each file has one key, so keys are first compared in the reduce task.
+  // Give each file a single key, so that the comparison function isn't called until the reduce task.
   const inputs = [3, 4].map((key) => ({ path: `in/${key}`, text: `${key} word\n`.repeat(6) }));
   const job = { reduceTasks: 1, workerTimeoutMs: N.WORKER_TIMEOUT_MS };
   cluster.launch({ app, inputs, recordMs: callMs, keyMs: callMs, job }, cluster.workers.slice(0, 2), {});

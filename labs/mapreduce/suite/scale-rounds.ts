@@ -11,7 +11,7 @@ const QUARTER_HOUR_MS = 900_000;
 /** The most workers in a round. */
 export const MOST_WORKERS = 24;
 
-/** The workers in a `waiting` round. There are enough for the idle ones to make most of the calls. */
+/** The number of workers in a `waiting` round. With this many, most calls come from idle workers. */
 const WAITING_WORKERS = 8;
 
 /** The long call of a `waiting` round lasts this many worker timeouts. */
@@ -50,7 +50,7 @@ const STYLE = {
   since: ['start', 'map', 'map', 'reduce', 'reduce'],
   away: ['crash', 'cut', 'pause'],
   failing: ['append', 'read'],
-  /** These three apply only to rounds with faults. */
+  /** These three settings apply only to rounds with faults. */
   loses: [false, false, true],
   againMs: [0, 0, 1_000],
   backupTasks: [false, false, true],

@@ -22,7 +22,10 @@ const KEYS = ['a', 'e', 'g'];
 const LONG_RECORD = '0 a 1';
 const LONG_KEY = 'a';
 
-/** This record's key comes before the long key in its task, so the output is half written during the long call. */
+/**
+ * This record's key sorts before the slow key in the same reduce task. The output is therefore half written while the
+ * slow call runs.
+ */
 const WIDE_RECORD = `0 C 0 ${'x'.repeat(BLOCK_BYTES)}\n`;
 
 /** The time of the other map calls. It's long enough for every worker to get a task. */
@@ -72,7 +75,7 @@ function start(cluster: Cluster, round: Round): Running {
     nodes,
     { ...conditions, ...faults },
   );
-  // Twenty calls for each task, and five for each piece of map output.
+  // Allow twenty calls for each task, and five for each piece of map output.
   const steps = 20 * (inputs.length + REDUCE_TASKS) + 5 * inputs.length * REDUCE_TASKS;
   const workMs = expected.mapMs + mapMs + reduceMs + steps * stepMsOf(conditions);
   const jobMs = workMs + N.stretch(N.SLACK_MS, workerTimeoutMs);
@@ -210,7 +213,7 @@ async function playLost(running: Running): Promise<void> {
 /** Extra time to find the worker that the others can't reach, and to work around it. */
 const APART_MS = 30_000;
 
-/** Either side of the partition could finish the job, so the job must finish. */
+/** Cuts one worker off from the others. The job must still finish, because either side could complete it alone. */
 async function playApart({ cluster, nodes, conditions, workMs }: Running): Promise<void> {
   const victim = cluster.draw.pick(nodes);
   cut(
@@ -227,7 +230,7 @@ async function playWaiting(running: Running): Promise<void> {
   const { world } = cluster;
   await untilLongCall(running);
   const { calls } = world.counters();
-  // The script may notice the long call one timeout late.
+  // Measure for one timeout less, because the script may take that long to notice the slow call.
   const ms = (WAITING_TIMEOUTS - 1) * conditions.workerTimeoutMs;
   await cluster.sleep(ms);
   world.bound('calls while workers wait for one task', world.counters().calls - calls, {
@@ -252,7 +255,7 @@ function mostCalls({ kind, nodes, conditions, faults, expected }: Running, ms: n
   const steady = 200 + N.steadyCalls(nodes.length, ms, conditions.workerTimeoutMs);
   if (kind === 'calm') return steady + oneJob;
   const repeats = 4 + faults.workerRestarts + faults.coordinatorRestarts + faults.diskErrors;
-  // While a worker is away, every fetch from it may be retried at the steady rate.
+  // While a worker is unreachable, allow for regular retries of every fetch from it.
   const isWorkerAway =
     kind !== 'faults' || faults.allWorkersAwayMs + faults.oneWorkerAwayMs + faults.diskErrors > 0;
   const retries = isWorkerAway ? N.steadyCalls(pieces, ms, conditions.workerTimeoutMs) : 0;

@@ -36,9 +36,12 @@ const STYLE = {
   app: ['scaled', 'scaled', 'scaled-with-all'],
   workers: [1, 2, 3],
   workerTimeoutMs: [100, 1_000, 4_000],
-  /** The part of the pairs that fills the memory. */
+  /** Which part of each pair is large: the key, a text value or a list. */
   bulk: ['key', 'text', 'list'],
-  /** For a job with large data: the splits of the largest file, and how many times the data fills the memory. */
+  /**
+   * For a job with large data: how many splits its largest file has, and how many times the data fills a worker's
+   * memory.
+   */
   pieces: [0, 0, 3],
   fills: [0, 0, 6],
   /**

@@ -38,11 +38,14 @@ const WORLD = {
 const FAILURE = {
   /** How far the job has progressed by then. */
   since: ['now', 'now', 'all mapped', 'half written', 'one committed'],
-  /** The fault happens `afterMs` after this overlap on a worker or the coordinator. */
+  /**
+   * The fault happens `afterMs` after the n-th event that reaches a worker or the coordinator in the middle of a
+   * step.
+   */
   at: ['worker', 'worker', 'coordinator'],
   overlap: [1, 1, 2, 3, 5, 9, 33],
   afterMs: [0, 0.2, 1, 5, 40, 300],
-  /** The victims: the machine with the overlap, another one, or several. */
+  /** The machines that fail: the one that was in the middle of a step, another one, or several. */
   struck: ['it', 'it', 'it', 'another', 'coordinator', 'workers', 'all'],
   fault: ['crash', 'lost disk', 'pause', 'cut', 'apart', 'slow', 'unheard', 'unheard'],
   /** Downtimes both shorter and longer than the worker timeout. */
@@ -67,7 +70,7 @@ function drawPlan(draw: Draw, blows: number): Plan {
   };
 }
 
-/** How long the script waits for a phase of the job, and for an overlap, in ms. */
+/** How long the script waits for a phase of the job, and for an event that can trigger the fault, in ms. */
 const PATIENCE_MS = 2_000;
 const STEP_MS = 200;
 /** The polling interval. */
@@ -141,7 +144,7 @@ async function strike(cluster: Cluster, failure: Failure, mapTasks: number): Pro
   const nodes = struckBy(cluster, failure, it ?? cluster.worker(0));
   for (const node of nodes) cause(cluster, node, failure.fault);
   await cluster.sleep(failure.downMs);
-  // The crash ensures that the worker never reports the work that it did in the meantime.
+  // Crash the worker, so that it never reports the work that it did while its messages were lost.
   if (failure.fault === 'unheard') for (const node of nodes) cluster.crash(node);
   if (failure.returns) repair(cluster, nodes);
 }
@@ -215,7 +218,7 @@ async function play(cluster: Cluster, { world, job, blows }: Plan): Promise<void
     cluster.crash(COORDINATOR);
     cluster.restart(COORDINATOR);
   }
-  // Wait until the others need the map output of the worker that they won't reach.
+  // For a partition, wait until the map phase is over, so that the other workers need this worker's output.
   if (world.leavingBy === 'apart') await untilSince(cluster, 'all mapped', mapTasks, withinMs);
   else await cluster.sleep(world.leavingMs);
   const gone = leave(cluster, world);

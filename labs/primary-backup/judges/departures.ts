@@ -5,7 +5,7 @@ import type { OutputMade } from '../src/seen.ts';
 import { say } from '../src/words.ts';
 import type { MachineRecord } from './record.ts';
 
-/** A packet that was sent: by which machine, and which servers could have acknowledged it by then. */
+/** Records which machine sent a packet, and which servers could have acknowledged it by then. */
 interface Departure {
   readonly from: MachineRecord;
   readonly atMs: number;

@@ -20,10 +20,10 @@ interface Bound {
 
 /**
  * Checks the Output Rule (§2.2), as far as messages reveal it. A primary must not send a packet or write to the disk
- * (§4.1) before its backup could have acknowledged the cause: the last client packet that the guest got. This catches
- * a primary that doesn't wait, even if nothing crashes.
+ * (§4.1) until its backup could have acknowledged the last client packet that the guest received. This catches a
+ * primary that doesn't wait, even if nothing crashes.
  *
- * The winner of a new epoch may be alone, so it's only checked once the script knows that it has a backup.
+ * The winner of a new epoch may have no backup, so we check it only after the script has seen it get one.
  */
 export function outputRule({
   servers,

@@ -33,11 +33,11 @@ export class MachineRecord {
   lives = 0;
   /** When it last went live, in ms. */
   liveSinceMs = 0;
-  /** How long its server has been kept from taking over since the last epoch was won, in ms. */
+  /** How long the script's faults have prevented its server from taking over since the last epoch began, in ms. */
   heldUpMs = 0;
   /** The machine whose inputs it replays. */
   model: MachineRecord | undefined;
-  /** True while all its inputs have matched its model's. */
+  /** True as long as all its inputs match those of the machine that it replays. */
   isFollowing = true;
   count = 0;
   /** The instruction count at which the latest timer was armed. */
@@ -45,7 +45,7 @@ export class MachineRecord {
   readonly inputs: Recorded[] = [];
   /** Packets by number, in hex. */
   readonly outputs = new Map<number, string>();
-  /** The instruction count of its first input that no earlier machine had, if any. */
+  /** The instruction count of the first input that it didn't replay from another machine, if any. */
   ownSince: number | undefined;
   /** True if its state was copied from another machine. */
   isCopy = false;
@@ -68,7 +68,7 @@ export class MachineRecord {
     return this.id.slice(0, this.id.lastIndexOf('.'));
   }
 
-  /** Like `count`, but includes a read of the clock or of a random word that an input has just completed. */
+  /** Like `count`, plus one if the last input completed a clock or entropy read. */
   get retired(): number {
     const last = this.inputs.at(-1);
     const isRead = last?.input.kind === 'clock' || last?.input.kind === 'entropy';
@@ -90,14 +90,14 @@ export class MachineRecord {
     return 0;
   }
 
-  /** Records a timer. It's due no later than the same timer on the model. */
+  /** Records a timer. If this machine is replaying another, the timer is due no later than it was on that machine. */
   armed(count: number, dueMs: number): void {
     this.armedAt = count;
     const before = this.isFollowing ? this.model?.timersDueMs.get(count) : undefined;
     this.timersDueMs.set(count, Math.min(before ?? dueMs, dueMs));
   }
 
-  /** Takes over another machine's record as of a saved state. */
+  /** Copies another machine's record, up to the point where the state was saved. */
   inherit(saved: SavedState): void {
     const from = saved.of;
     this.model = from;

@@ -14,7 +14,7 @@ import { SharedDisk } from './shared-disk.ts';
 /** A packet that has gone out to the clients. */
 interface SentPacket {
   readonly packet: string;
-  /** When each machine sent it in each of its lives, in ms. The latest comes last. */
+  /** When the packet was sent, in ms, for each period in which a machine was live. The latest comes last. */
   readonly sentAtMs: Map<string, number>;
 }
 
@@ -27,9 +27,9 @@ interface Written {
 }
 
 /**
- * Checks single-machine equivalence: clients must not be able to tell the servers from one machine. That machine is
- * the *lineage*, the machine of the newest epoch's winner. Its inputs are the part of the log that it replayed,
- * followed by its own. Clients must see all of its packets (O*) and no others.
+ * Checks single-machine equivalence: clients must not be able to tell the servers from one machine. We call that
+ * machine the *lineage*. It belongs to the winner of the newest epoch, and its inputs are the log entries that it
+ * replayed, followed by its own inputs. Clients must see all of its packets (O*) and no others.
  *
  * Most violations are reported as they happen. At the end, the lineage is replayed to find the rest.
  */
@@ -45,11 +45,11 @@ export class Witness implements Judge<Seen> {
   readonly #saved = new Map<string, SavedState>();
   /** The winner of each epoch. */
   readonly #winners: Map<number, string>;
-  /** When each past life of a machine ended, in ms. Time in which its successor was held up doesn't count. */
+  /** When each machine stopped being live, in ms. This excludes any time for which faults delayed its successor. */
   readonly #endedMs = new Map<string, number>();
   readonly #departures: Departures;
   #live: MachineRecord | undefined;
-  /** When the service may have lost its last machine, or `undefined` while one is left. */
+  /** The time from which no server may have had the machine's state, or `undefined` if one still does. */
   #lostMs: number | undefined;
   /** How long the script keeps a successor from going live, in ms. */
   #delayedMs = 0;
@@ -166,7 +166,10 @@ export class Witness implements Judge<Seen> {
     return undefined;
   }
 
-  /** An input must either match the model's input at the same position, or be new and genuine. */
+  /**
+   * An input must either match the replayed machine's input at the same position, or be a new input from the
+   * hardware.
+   */
   #input(machine: MachineRecord, made: Recorded, { atMs }: Moment): Violation | undefined {
     const index = machine.inputs.length - 1;
     if (machine.isFollowing && this.#isOfTheLog(machine, made, index)) return undefined;
@@ -183,7 +186,10 @@ export class Witness implements Judge<Seen> {
     return this.#inputs.faultOf(machine, made.input, atMs);
   }
 
-  /** True if a machine that has been live had the same input. That machine may differ from the current model. */
+  /**
+   * True if any machine that has been live had the same input, even if it isn't the one that this machine is
+   * replaying.
+   */
   #isOfTheLog(machine: MachineRecord, made: Recorded, index: number): boolean {
     if (machine.model?.inputs[index]?.key === made.key) return true;
     const other = [...this.#machines.values()].find(
@@ -223,7 +229,8 @@ export class Witness implements Judge<Seen> {
     const [sender = '', beforeMs = atMs] = [...spoken.sentAtMs].at(-1) ?? [];
     spoken.sentAtMs.set(life, atMs);
     if (spoken.packet === packet) this.#departures.left(machine, number, atMs);
-    // Only its sender knew that the packet had left, so what counts is the time that the sender had to report it.
+    // Only the original sender knew that the packet had gone out. Resending is an error only if that sender had
+    // enough time to tell its backup.
     const ageMs = machine.liveSinceMs - beforeMs;
     if (ageMs > IN_DOUBT_MS && (this.#endedMs.get(sender) ?? 0) - beforeMs > IN_DOUBT_MS)
       return broken('no packet twice/late', { node, number, age: Math.round(ageMs) });

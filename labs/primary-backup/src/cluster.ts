@@ -50,7 +50,7 @@ export class Cluster {
     return this.world.driver(server)?.machine.outputs ?? 0;
   }
 
-  /** Measures the inputs of a server's machine, which its log must hold. */
+  /** Returns the number and size of the inputs to a server's machine. Its log must contain at least these. */
   recordedBy(server: NodeId): {
     readonly events: number;
     readonly eventBytes: number;

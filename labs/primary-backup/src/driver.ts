@@ -55,7 +55,10 @@ export class Driver {
     this.#context.observe({ kind: 'status', text });
   }
 
-  /** A backup has to watch its primary, so a long time without an event means that it was paused. */
+  /**
+   * Reports a pause. A running backup keeps checking on its primary, so a long gap between events means that it was
+   * paused.
+   */
   #reportPause(): void {
     const { host, boot } = this.#context;
     const nowMs = host.clock.now();

@@ -60,7 +60,7 @@ export class KvClients {
     const packet = encodeKvRequest({ client, number, ...request });
     this.#listen(client);
     const { operation, key, value } = request;
-    // Keys that expire, or that the guest names itself, don't fit the plain key/value model.
+    // Don't record operations on expiring or generated keys, because the key/value model doesn't cover them.
     const isPlain = operation !== 'create' && request.ttlMs === undefined;
     if (isPlain) this.#network.observe({ kind: 'called', client, number, operation, key, value });
     const reply = await this.#repeat(packet, client, number);

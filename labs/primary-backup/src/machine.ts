@@ -10,7 +10,7 @@ import type { Seen, StateSeen } from './seen.ts';
 import type { Settings } from './settings.ts';
 import { say } from './words.ts';
 
-/** How much of a packet is shown. It's one byte more than fits, so that a longer packet gets an ellipsis. */
+/** How many bytes of a packet we keep for display. The extra byte lets us add an ellipsis to longer packets. */
 const SHOWN_BYTES = 13;
 
 /** The size of the header that precedes the core's snapshot. */

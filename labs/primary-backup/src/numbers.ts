@@ -29,8 +29,8 @@ export const REDUNDANT_MS = 3_000;
 export const BROKEN_MS = FAILOVER_MS + 300;
 
 /**
- * A new primary may resend packets that its predecessor sent less than this many ms before it went live. It may have
- * received nothing during a whole outage, and then needed time to go live.
+ * A new primary may resend packets that its predecessor sent less than this many ms before it went live. The limit
+ * allows for a whole outage in which it heard nothing from the old primary, plus the time to go live.
  */
 export const IN_DOUBT_MS = 5_000;
 

@@ -153,7 +153,7 @@ export type ClientSeen =
 export interface GaveUp {
   readonly kind: 'gave-up';
   readonly text: string | Sentence;
-  /** Nothing had failed until this time, in ms. Packets that were due by then still count as lost. */
+  /** The time of the first fault, in ms. Packets that should have gone out before then still count as lost. */
   readonly soundUntilMs?: number;
 }
 
@@ -163,7 +163,10 @@ export interface HeldUp extends OfServer {
   readonly ms: number;
 }
 
-/** The script's slow hardware delays the next takeover by up to `ms`. Packets stay in doubt that much longer. */
+/**
+ * The script has slowed the hardware, which delays the next takeover by up to `ms`. The new primary may resend
+ * packets that are that much older.
+ */
 export interface TakeoverDelayed {
   readonly kind: 'takeover-delayed';
   readonly ms: number;

@@ -91,7 +91,7 @@ export class Clients {
   #asked = 0;
   #soundUntilMs = 0;
   /**
-   * The packets that the live server had taken from its network card, but not given to its guest, when the load
+   * How many packets the live server had read from its network card but not yet delivered to the guest when the load
    * began.
    */
   #waiting = { epoch: 0, packets: 0 };

@@ -39,8 +39,8 @@ async function ask(cluster: Cluster, clients: Clients, guest: GuestName): Promis
 }
 
 /**
- * Leaves the live server alone, lets a new backup join, and then fails over to it. The backup must have all of the
- * guest's state, from before and after the copy.
+ * Crashes all servers except the live one, lets a new backup join, and then fails over to it. The backup must have
+ * all of the guest's state, from before and after the copy.
  */
 export async function succeed(
   cluster: Cluster,
@@ -84,7 +84,7 @@ async function interruptCopy(cluster: Cluster, server: NodeId): Promise<void> {
   world.network.use(compose(labrpc(), duplication(0.3, LATEST_MS), slow));
   world.restart(server);
   await world.sleep(world.draw.integer(...JOINING_MS));
-  // A server with a complete copy may go live as soon as it is disconnected.
+  // Disconnect the server only if its copy is incomplete. Otherwise it might go live.
   const isCut = world.draw.chance(0.5) && cluster.countOf(server) <= 0;
   if (isCut) world.network.disconnect(server);
   else world.crash(server);
@@ -224,7 +224,7 @@ export const TTL_MS = FAILOVER_MS + 1_000;
 /** The key must have expired by this time, whatever the clock skew. */
 export const GONE_MS = 9_000;
 
-/** Waits for the expiry of a key that lives for {@link TTL_MS} and outlives its server. */
+/** Waits for a key to expire. The key was written with a lifetime of {@link TTL_MS}, before a failover. */
 export async function untilExpired({ world, kv }: Cluster, key: string): Promise<void> {
   const deadline = world.now + GONE_MS;
   while (await kv.holds(1, key)) {

@@ -18,7 +18,7 @@ interface Loss {
   readonly clients?: Unreachable;
 }
 
-/** Most entries break only one thing, because a fully isolated server can't do much wrong. */
+/** Most of these outages break only one connection, because a fully isolated server has little chance to do harm. */
 const LOSSES: readonly Loss[] = [
   {},
   { sends: 'lost' },

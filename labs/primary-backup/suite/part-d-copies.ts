@@ -31,8 +31,8 @@ const justCopied = defineTest<Cluster>({
     world.crash('n1');
     world.network.heal();
     await world.sleep(REPAIR_MS);
-    // No server has to take over, because the primary may have had no backup. A server that does must have the full
-    // state.
+    // The primary may have had no backup, so we don't require a takeover. But any server that does take over must
+    // have the full state.
     if (cluster.live !== 'n1') await kv.appendWords(1, 'a', 1);
   },
 });
@@ -52,7 +52,7 @@ const wholeState = defineTest<Cluster>({
   timeLimitMs: 60_000,
   async run(cluster) {
     const { world, kv } = cluster;
-    // From the cut on, clients get no answers until the spare has become the backup and gone live.
+    // After the partition, clients get no answers until the spare has become the backup and gone live.
     kv.patienceMs = 2 * REPAIR_MS;
     await kv.appendWords(1, 'a', world.draw.integer(1, 3));
     world.crash('n3');
@@ -144,7 +144,7 @@ const unheard = defineTest<Cluster>({
   },
 });
 
-/** The delay of the first primary's messages in ms. Their receiver follows another primary by then. */
+/** The delay of the first primary's messages, in ms. By the time they arrive, the receiver follows another primary. */
 const LATE_MS = 2 * REPAIR_MS + 3_000;
 
 const oldLog = defineTest<Cluster>({
@@ -177,7 +177,7 @@ const oldLog = defineTest<Cluster>({
     await kv.appendWords(1, 'a', 1);
     await world.sleep(REPAIR_MS);
     await world.sleep(sent + LATE_MS - world.now);
-    // Let the new log grow to the old one's length while the old one arrives.
+    // Keep the new log growing, so that it's about as long as the old log when the old entries arrive.
     while (world.now < sent + LATE_MS + 250) {
       await kv.get(4, 'a');
       await world.sleep(6);

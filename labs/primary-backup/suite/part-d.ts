@@ -148,7 +148,7 @@ const ghost = defineTest<Cluster>({
     if (isAsleep) world.resume('n1');
     else cluster.heal();
     await Promise.all(workingOn);
-    // Two servers are left, and after the failover only n1.
+    // Two servers are left, and after the failover only n1 remains.
     world.crash('n2');
     await kv.appendWords(1, 'a', 2);
     await world.sleep(REPAIR_MS);

@@ -7,7 +7,9 @@ import { broken } from '../src/words.ts';
 /** Long enough to detect a missing backup and make a new one, in ms. */
 export const REPAIR_MS = FAILOVER_MS + REDUNDANT_MS;
 
-/** A spare with a copy must be the backup after this time, in ms. The clock skew may be larger than this. */
+/**
+ * Once a spare has a copy, it must become the backup within this time, in ms. The clock skew may be larger than this.
+ */
 export const CONFIRMED_MS = 1_000;
 
 /** Crashes the live server and waits for its backup to take over. */

@@ -14,7 +14,7 @@ import { devices } from './devices.ts';
  * none does. The witness judge does the checking.
  */
 
-/** The first delay lets a retry overtake. The second triggers a failure timeout. */
+/** The short delay lets a retry overtake the message. The long delay triggers a failure timeout. */
 const network = (): NetworkModel => deviations([30, 400]);
 
 /** Runs `body` with the plan's faults, and then `after` without faults. */
@@ -48,7 +48,7 @@ const failover = defineTest<Cluster, ScenarioPlan>({
   async run(cluster, plan) {
     const { world, kv } = cluster;
     await explored(cluster, plan, {
-      // Both may crash before either has a new backup.
+      // If both servers crash, the second may do so before it has a new backup.
       mayBeLost: new Set(plan.crashes.map(({ node }) => node)).size > 1,
       body: async () => {
         await kv.appendWords(1, 'a', 2);

@@ -61,7 +61,10 @@ const SURROUNDINGS = {
 const ROUND = {
   /** The slowdown of the other servers' machines until the failure. */
   slowness: [1, 20, 1_000],
-  /** The long outage starts after clients have worked this long, at this overlap on the victim. */
+  /**
+   * The long outage starts after clients have worked this long, at the n-th event that reaches the victim in the
+   * middle of a step.
+   */
   sinceMs: [5, 20, 100, 300],
   overlap: [1, 2, 3, 5, 9, 33],
   /** The number of packets that the guest receives during each outage. */
@@ -85,7 +88,7 @@ interface Round extends Drawn<typeof ROUND> {
 
 interface Plan {
   readonly world: Drawn<typeof WORLD>;
-  /** The surroundings after the last round. */
+  /** The disk and network conditions after the last round. */
   readonly around: Surroundings;
   readonly rounds: readonly Round[];
   /** The live server's outage before each crash. Each crash comes just after another server has received a copy. */
@@ -125,7 +128,7 @@ const SHORT = [
   { clients: 'to send' },
 ] as const;
 
-/** Outages after which another server can take over. After the outages in `LAST`, that may be impossible. */
+/** Outages that still allow another server to take over, unlike those in `LAST`. */
 const HARMLESS = [
   { victim: 'live', loses: {} },
   { victim: 'live', loses: {} },

@@ -13,7 +13,7 @@ import { broken, say } from '../src/words.ts';
  */
 export function electionSafety(): Judge<RaftSeen> {
   const leaders = new Map<number, Claim>();
-  /** The term that each server led according to its last status. */
+  /** The term that each server was leading when it last reported its status. */
   const leading = new Map<NodeId, { readonly boot: number; readonly term: number }>();
   const restarts = new Restarts();
 
@@ -96,7 +96,7 @@ interface Claim {
   readonly node: NodeId;
   readonly boot: number;
   readonly atMs: number;
-  /** The previous term that the server led, if it never stepped down in between. */
+  /** The previous term that the server led, if it hasn't stepped down since. */
   readonly before: number | undefined;
 }
 

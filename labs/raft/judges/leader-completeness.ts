@@ -5,7 +5,7 @@ import type { RaftSeen } from '../src/seen.ts';
 import { broken } from '../src/words.ts';
 import { Terms } from './terms.ts';
 
-/** The server that applied an index in the lowest term so far. */
+/** The server that applied an index while in the lowest term. */
 interface Witness extends Occurrence {
   readonly node: NodeId;
   readonly term: number;

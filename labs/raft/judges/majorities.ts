@@ -19,8 +19,8 @@ export function majorities(
   let lastApplied = 0;
   return majority(world, (seen) => {
     if (isStrict && seen.kind === 'applied') {
-      // In a long log, check only the first server that applies an entry. At that point the servers have had the
-      // least time to store it.
+      // In a long log, check only the first time that an entry is applied. That is the strictest check, because the
+      // servers have had the least time to store it.
       if (seen.index <= lastApplied && isOneOfMany(seen.command)) return undefined;
       lastApplied = Math.max(lastApplied, seen.index);
     }

@@ -17,7 +17,10 @@ export interface FirstApplied extends Occurrence {
   readonly inTerm: number;
 }
 
-/** Remembers elections and first applications, so that a judge can say how a committed entry was lost. */
+/**
+ * Remembers the elections, and when each entry was first applied, so that a judge can explain how a committed entry
+ * was lost.
+ */
 export class Terms {
   readonly #isRaft: boolean;
   readonly #current = new Map<NodeId, number>();
@@ -36,7 +39,7 @@ export class Terms {
     this.#applied[index - 1] = { node, boot, atMs, command, term, inTerm: this.#current.get(node) ?? term };
   }
 
-  /** The first application of an index. */
+  /** Returns when and where an index was first applied. */
   at(index: number): FirstApplied | undefined {
     return this.#applied[index - 1];
   }
@@ -47,12 +50,13 @@ export class Terms {
     return this.#applied.findIndex((entry) => entry?.command === command && entry.term === term) + 1;
   }
 
-  /** Points to the entry on the disks, to its first application, and to the election of `node`'s present leader. */
+  /** Returns the evidence for a lost entry: when it was first applied, and the election of `node`'s current leader. */
   factsOfLoss(entry: FirstApplied, node: NodeId): Required<Pick<Violation, 'events' | 'lead'>> {
     const election = this.#elections.get(this.#current.get(node) ?? 0);
     const lead = { kind: 'lost', text: entry.command, name: show(entry.command) } as const;
     if (election === undefined) return { events: [entry], lead };
-    // A leader that was elected before the entry was applied didn't have to have it.
+    // Don't blame an election that happened before the entry was applied, because that leader didn't need to have the
+    // entry.
     return { events: [entry, election], lead: election.atMs > entry.atMs ? { ...lead, election } : lead };
   }
 

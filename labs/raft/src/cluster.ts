@@ -131,7 +131,7 @@ export class Cluster {
     return describeNextTerm(this.#changesAfter(term));
   }
 
-  /** Points a violation to the server that ended a term. */
+  /** Returns the event at which a server ended a term, for a violation to refer to. */
   leadToEndOf(term: number): Pick<Violation, 'lead'> {
     return leadToNextTerm(this.#changesAfter(term));
   }
@@ -252,7 +252,7 @@ export class Cluster {
    * because a leader that is cut off may still believe that it leads.
    */
   async startEverywhere(operation: string): Promise<Start | undefined> {
-    // One nonce plus the server's name gives each call a unique command.
+    // Append the server's name to a single nonce, so that each call gets a unique command.
     const nonce = this.#world.nonce();
     let connected: Start | undefined;
     let cutOff: Start | undefined;
@@ -405,7 +405,7 @@ export class Cluster {
     return broken('waited', values, { kind: 'liveness', property, lead, ...this.#leadToLaggard(from) });
   }
 
-  /** If a follower of the current leader is stuck, points to the next entry that it should apply. */
+  /** If a follower of the current leader is stuck, returns a hint to look for the next entry that it should apply. */
   #leadToLaggard(sinceMs: number): Pick<Violation, 'lead'> {
     const [leader] = this.claimants();
     if (leader === undefined) return {};

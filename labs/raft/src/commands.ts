@@ -36,7 +36,7 @@ export function change(data: unknown): void {
   }
 }
 
-/** Converts an applied value to a command. Anything else gets a name that no command has. */
+/** Converts an applied value to a command. Any other value gets a placeholder name that can't match a real command. */
 export function asCommand(value: unknown): Command {
   if (typeof value === 'string') return value;
   if (typeof value === 'object' && value !== null) {

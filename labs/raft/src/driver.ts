@@ -48,7 +48,7 @@ export class Driver {
     return this.#status;
   }
 
-  /** Returns the server's first move beyond this term, in this boot. */
+  /** Returns the first time in this boot that the server moved past this term. */
   leftTerm(term: number): TermChange | undefined {
     return this.#termChanges.find((change) => change.term > term);
   }

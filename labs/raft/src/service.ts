@@ -33,8 +33,8 @@ export interface ServiceSettings {
   /** How long `apply` takes, in ms. It then returns a promise. With the default of 0 it's synchronous. */
   readonly applyMs?: number;
   /**
-   * False for algorithms other than Raft. In those, a later candidate may displace a leader, because each candidate
-   * has its own ballots. An election may also leave data on disk that isn't a command, and that no snapshot replaces.
+   * False for algorithms other than Raft. In those algorithms, each candidate has its own ballots, so a late
+   * candidate may depose a leader. Elections may also leave metadata on disk that snapshots never remove.
    */
   readonly isRaft?: boolean;
   /**
@@ -57,7 +57,10 @@ export interface ServiceSettings {
  * after a crash Raft must deliver everything again.
  */
 export class Service {
-  /** The commands applied since the boot, at index - 1. A snapshot fills in the commands that it covers. */
+  /**
+   * The commands applied since boot, where command i is at position i - 1. A snapshot fills in the commands that it
+   * covers.
+   */
   readonly commands: Command[] = [];
   /** How many snapshots this server has received from a leader since it booted. */
   installed = 0;

@@ -10,7 +10,7 @@ const ROUNDS = 30;
  */
 const ENTRIES_MIN = 5;
 const ENTRIES_MAX = 14;
-/** The 2021 course sent this many in every round. */
+/** The number of commands per round in the 2021 course's tests. */
 const ENTRIES_2021 = 11;
 /**
  * In the last round, the absent server misses more entries than the others are allowed to keep. That forces a
@@ -76,7 +76,7 @@ export async function snapshotRounds(
       atMost: STATE_BYTES - 1,
       of: 'disk',
     });
-    // A short log only counts if the snapshot is on disk instead.
+    // Check that the snapshot is on disk. Otherwise code could keep its log short by simply deleting it.
     const kept = Math.min(...cluster.servers.map((node) => cluster.shareOfSnapshotKept(node)));
     if (kept < LEAST_KEPT) {
       cluster.world.fail(broken('snapshot kept/gone', {}));

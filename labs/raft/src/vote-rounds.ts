@@ -27,7 +27,7 @@ export interface VoteRoundOptions {
 }
 
 /**
- * Two of three servers can't reach each other, and the third votes for one of them. As soon as that one becomes
+ * Two of three servers can't reach each other, and the third votes for one of them. As soon as the winner becomes
  * leader, the voter crashes and restarts. The other candidate, unaware of the election, then asks for its vote in the
  * same term.
  */

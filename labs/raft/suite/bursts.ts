@@ -83,7 +83,7 @@ async function beginToMiss(
   if (miss === 'cut') cluster.disconnect(follower);
   if (miss === 'large') cluster.network.use(losingLarge(follower, LARGE_BYTES));
   if (miss !== 'answers') return;
-  // The reply to this command arrives after the burst, when it is out of date.
+  // Delay the reply to this command, so that it arrives out of date after the burst.
   cluster.network.use(lateReplies(LATE_MS, { by: follower }));
   await cluster.start(leader, 'answered late');
   await cluster.sleep(WINDOW_MS);
@@ -98,7 +98,7 @@ async function startAll(cluster: Cluster, leader: NodeId, { commands, characters
   return Math.max(1, ...started.map((start) => start?.index ?? 0));
 }
 
-/** What all servers spent in an interval, and how much of that heartbeats may account for. */
+/** The calls, bytes and disk writes of all servers in an interval, and the allowance for heartbeats. */
 interface Spent {
   readonly calls: number;
   readonly bytes: number;

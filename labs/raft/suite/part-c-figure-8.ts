@@ -16,7 +16,7 @@ interface Iteration {
   readonly revive: number;
 }
 
-/** One pause in ten is long enough for an election or a commit. The others last about one round trip. */
+/** One pause in ten is long enough for an election or a commit. The rest are about as long as one round trip. */
 function drawIteration(draw: Draw): Iteration {
   return {
     pauseMs: draw.integer(0, draw.chance(0.1) ? LONG_PAUSE_MAX_MS : SHORT_PAUSE_MAX_MS),

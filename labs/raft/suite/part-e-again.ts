@@ -11,7 +11,7 @@ const PADDING = 60;
 /** Shorter than any election timeout, so the follower doesn't start an election. */
 const AWAY_MS = 40;
 const TRYING_MS = 700;
-/** A lost call takes this long to fail. By then its sender leads a later term. */
+/** How long a lost call takes to fail. By then, the caller is the leader of a later term. */
 const HANGING_MS = 1500;
 /** By this time the leader has found out what the follower lacks, and has sent it. */
 const SENT_MS = 250;

@@ -12,7 +12,7 @@ import { lateReplies, reliable } from './networks.ts';
  * timeout.
  */
 const ANSWERS_MS = [130, 260, 400];
-/** Long enough for several terms, each of which is another chance to miscount. */
+/** Long enough for several terms, so that the candidate has several chances to miscount its votes. */
 const CAMPAIGN_MS = 2 * ELECTION_MS;
 /** A clock this slow keeps a server from starting an election. */
 const PATIENT = 0.1;

@@ -48,7 +48,7 @@ const slowBoot = defineTest<Cluster, number[]>({
     cluster.restart(near);
     reboot(cluster, HASTY, far);
     await cluster.sleep(ELECTION_MS / 2);
-    // If it won without the entry, this command overwrites it.
+    // If this server was elected without the entry, this command overwrites the entry.
     await cluster.start(far, 'in its place');
     reboot(cluster, 1, far);
     await goOnWithout(cluster, leader, [near, far]);

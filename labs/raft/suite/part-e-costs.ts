@@ -11,7 +11,7 @@ import { idleSecond } from './repaired.ts';
 
 const TERMS = 15;
 const leisurely = (): DiskModel => disk({ writeMs: [30, 50] });
-/** Slow enough that a leader is elected while this server is still persisting its candidacy. */
+/** With this disk, a leader is elected while the slow server is still writing its own vote. */
 const slow = (): DiskModel => disk({ writeMs: [400, 500] });
 /** The same rate as in part B, which allows 60 for two followers. */
 const IDLE_CALLS_PER_SECOND = 120;

@@ -131,8 +131,8 @@ async function upToSnapshot(cluster: Cluster, leader: NodeId): Promise<void> {
 }
 
 /**
- * Like {@link committedAt}, with a second command. Either its write finishes just before the follower's reply
- * arrives, or it starts during the main command's write.
+ * Like {@link committedAt}, but with a second command. The second command's write either finishes just before the
+ * follower's reply arrives, or starts during the first command's write.
  */
 async function committedBeside(
   cluster: Cluster,

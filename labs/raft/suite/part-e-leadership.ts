@@ -103,7 +103,8 @@ async function replaceAndLeadAgain(cluster: Cluster): Promise<void> {
   await cluster.sleep(HEARTBEATS_MS);
   cluster.crash(successor);
   network.heal();
-  // With PreVote they would stay loyal to the crashed leader for a long time, because their clocks are slow.
+  // With PreVote, their slow clocks would make them refuse votes for a long time after the leader crashed. Restart
+  // them so that they forget it.
   reboot(cluster, PATIENT, near, far);
   reboot(cluster, HASTY, leader);
   if (!(await awaitLead(cluster, leader))) return;

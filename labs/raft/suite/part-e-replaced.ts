@@ -70,7 +70,9 @@ async function agreeUpTo(cluster: Cluster, index: number): Promise<void> {
 }
 
 const ALONE = 10;
-/** The number of commands that the server misses. It is smaller than the number that it lost before. */
+/**
+ * The number of commands that the server misses. This is fewer than the number of its entries that were overwritten.
+ */
 const BEHIND = 3;
 /** Long enough for an entry to reach the other disks, and shorter than any election timeout. */
 const STORED_MS = 30;
@@ -118,7 +120,7 @@ async function askWithShorterLog(cluster: Cluster, server: NodeId): Promise<void
   reboot(cluster, PATIENT, ...others);
   cluster.connect(server);
   await cluster.sleep(ELECTION_MS);
-  // If it won without the missed commands, this one overwrites them.
+  // If the server was elected without the commands that it missed, this command overwrites them.
   await cluster.start(server, 'in their place');
   reboot(cluster, 1, ...others);
 }

@@ -103,7 +103,7 @@ async function electBesideLateVotes(cluster: Cluster, candidate: NodeId, delayMs
   cluster.network.use(lateReplies(delayMs, { to: candidate }));
   cluster.restart(candidate);
   const hasBegun = (): boolean => cluster.termOf(candidate) > before;
-  // With PreVote, an isolated server doesn't start a term. It then gets its voters a little later.
+  // With PreVote, an isolated server doesn't start a new term, so restart the voters after a while anyway.
   await waitShortly(cluster, hasBegun, VOTED_MS);
   cluster.restart(...voters);
   await waitShortly(

@@ -17,7 +17,7 @@ import { reliable } from './networks.ts';
 /** A write that was submitted before a crash survives it. */
 const retentive = (): DiskModel => disk({ survival: 1 });
 
-/** After how many sends and writes a voter crashes, and what makes it leave its term. */
+/** How many sends and writes a voter makes before it crashes, and what causes it to move to a new term. */
 const DEPARTURES = [
   { effects: 1, by: 'message' },
   { effects: 2, by: 'message' },
@@ -83,7 +83,7 @@ async function rivalRound(cluster: Cluster, round: number, { effects, by }: Depa
   for (const voter of voters) world.bendClock(voter, { rate: PATIENT });
   world.bendClock(favourite, { rate: HASTY });
   cluster.restart(favourite, ...voters);
-  // Voting resets their timers. Use short timeouts if they should become candidates themselves.
+  // Voting has reset their election timers. If they should time out next, restore their clocks to normal speed.
   if (by === 'timeout') {
     await cluster.sleep(1);
     for (const voter of voters) world.bendClock(voter, { rate: 1 });

@@ -50,7 +50,8 @@ export async function checkRepaired(
 ): Promise<void> {
   const { world, size } = cluster;
   const { isRaft = true } = world.settings as ServiceSettings;
-  // Paxos answers a late request with everything accepted since, and the commands below are large.
+  // Wait for late requests first. Paxos answers them with everything that it has accepted since, which would include
+  // the large commands below.
   if (!isRaft) await cluster.sleep(LATEST_MS);
   for (const burst of bursts) await checkBurst(cluster, snapshots ? { ...burst, characters: 1 } : burst);
   await cluster.agree('quiet', size, patience);

@@ -83,7 +83,8 @@ function complaintAboutBalance(after: ShardConfiguration): Sentence | undefined 
 
 /**
  * Returns the minimum number of shards that must move. These are the shards of groups that have left, and the shards
- * that a group has beyond its share. If the shards don't divide evenly, the groups that have the most get one extra.
+ * that a group has beyond its share. If the shards don't divide evenly, the extra ones go to the groups that already
+ * have the most.
  */
 function fewestTransfers(before: ShardConfiguration, after: ShardConfiguration): number {
   const stayed = countsOf({ ...before, groups: after.groups });

@@ -111,7 +111,10 @@ class History {
     return broken('configurations/wrong', { number, ...change });
   }
 
-  /** At the end, each configuration that no operation returned must come from an operation that is still pending. */
+  /**
+   * At the end of the run, any configuration that no finished operation created must have been created by a pending
+   * one.
+   */
   finish(): Violation | undefined {
     const unfinished = [...this.#pending.values()].flatMap(({ input }) =>
       input.op === 'query' ? [] : [input],

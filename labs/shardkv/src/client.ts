@@ -18,7 +18,8 @@ export class Client extends ClientMachine {
   readonly #recorder: Recorder<TransactionsInput, TransactionsOutput>;
   #made = 0;
   /**
-   * For each key and each kind of effect, the last operation that returned on this machine. The oldest comes first.
+   * The last operation that returned on this machine, for each key and each kind of effect. Each list is sorted
+   * oldest first.
    */
   readonly lastReturned = new Map<string, readonly Answer[]>();
   readonly #inputs = new Map<string, TransactionsInput>();

@@ -7,7 +7,7 @@ import { ALL_SHARDS, keyOf } from './keys.ts';
  */
 const FIRST = 3;
 
-/** Returns one key from every second shard. The next round uses the other shards. */
+/** Returns one key from every other shard. Even and odd rounds use different shards. */
 export function crowdKeys(round: number): string[] {
   return ALL_SHARDS.filter((shard) => shard % 2 === round % 2).map((shard) => keyOf(shard, FIRST + round));
 }
@@ -27,7 +27,8 @@ export function crowd(cluster: Cluster, round: number, isTransacting: boolean): 
         await clerk.append(key, cluster.token());
         await clerk.get(keys[(place + 1) % keys.length] ?? '');
       }),
-      // Concurrent writes decide whether these succeed. A retry must get the same result.
+      // Whether these conditional writes succeed depends on the concurrent writes. A retry must return the original
+      // result.
       ...(halves[0] ?? keys).map((key) => {
         const [clerk, value] = [machine.makeClerk(), cluster.token()];
         return isTransacting ? clerk.transact([], [{ key, value, version: 1 }]) : clerk.putIf(key, value, 1);

@@ -34,8 +34,8 @@ function task(cluster: Cluster, seed: number, { keys, restMs }: DrawnTransaction
     while (!machine.isStopping) {
       if (random.below(3) > 0) await transaction(cluster, clerk, keys, random);
       else {
-        // A transaction that reads one key and writes the other must come before both of these operations, or after
-        // both.
+        // Write one key and then read another. A transaction that reads the first key and writes the second must not
+        // appear to run between the two.
         const [changed = '', seen = ''] = [keys[random.below(keys.length)], keys[random.below(keys.length)]];
         await mixedOperation(clerk, changed, false, random.below(13), cluster.token());
         await clerk.get(seen);

@@ -26,9 +26,9 @@ export const AT_ONCE = 1;
 /** Idle traffic is measured over windows of this length, so an idle period must last at least `IDLE_MS`. */
 export const WINDOW_MS = 3000;
 export const IDLE_MS = SETTLE_MS + WINDOW_MS;
-/** The most that slow links and disks add to one message and one write together, inside a group. */
+/** The maximum combined delay of one message within a group and one disk write. */
 export const SLOWEST_MS = 75;
-/** The limit for those two plus a message that leaves the group, and the limit for a message of the controller. */
+/** The same limit with a message between groups added, and the maximum delay of a controller's message. */
 export const SLOWEST_LINK_MS = 90;
 export const SLOWEST_CONTROLLER_MS = 40;
 /** The extra time for each operation in a long series, and for each configuration in a backlog. */

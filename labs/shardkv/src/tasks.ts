@@ -61,8 +61,8 @@ function readers(keys: readonly string[], seed: number, restMs: number): Task {
 }
 
 /**
- * Runs short-lived clerks that do mixed operations and never return. The servers never learn that their last results
- * arrived.
+ * Runs short-lived clerks that each make a few operations and are then discarded. The servers never learn that the
+ * clerks received their last results.
  */
 function visitors(
   cluster: Cluster,

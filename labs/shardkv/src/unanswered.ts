@@ -40,9 +40,9 @@ function unreleased(answers: readonly Answer[]): Answer[] {
 }
 
 /**
- * Extends `why` with an operation that got no answer, and its shards. It names the latest one, because a script first
- * sends the requests that it expects to block. It also names the last answer for the same keys, and the latest
- * transaction that didn't write them, because either may have left a lock behind.
+ * Adds an unanswered operation and its shards to `why`. We pick the latest such operation, because scripts start with
+ * requests that are expected to block. The sentence also names the last answered operation on the same keys, and the
+ * latest transaction that locked them without writing. Either one may have left a lock behind.
  *
  * @param answersFor returns each client's last answer of each effect for a key.
  */
@@ -70,7 +70,7 @@ export function unanswered(
   });
 }
 
-/** Returns a token that is stored under the keys of the operation that {@link unanswered} names. */
+/** Returns a token stored under a key of the unanswered operation, so that a report can trace where the data went. */
 export function neededValue(
   open: readonly TransactionsInput[],
   answersFor: (key: string) => readonly Answer[],

@@ -83,7 +83,7 @@ async function loseAnswer(cluster: Cluster, shard: number): Promise<void> {
   if (present !== leader && !(await leadsAgain(cluster, mine, leader))) return;
   cluster.reached(ANSWERED);
   await cluster.move(shard, 2);
-  // Until then the old owner may answer.
+  // Wait until the old owner knows about the move, because it may answer until then.
   await cluster.sleep(KNOWN_MS);
   await cluster.run(client, 'a look at what has gone again', readAndAppend(cluster, [keyOf(shard)]));
 }

@@ -42,7 +42,8 @@ export const lonelyLeader = defineTest<Cluster>({
       for (const shard of moving) await cluster.move(shard, target);
       await cluster.waitForLeader(others);
       await cluster.sleep(QUIET_MS / 2);
-      // Ask for these first. A timeout at the old leader would also make the clerk move on.
+      // Use the moved shards first. Otherwise a timeout at the old leader would make the clerk switch servers, and
+      // hide the bug.
       await append(`what has come to group ${target}, of which ${lonely} has not heard`, moved);
       await append('what has not moved', kept);
       cluster.network.heal();

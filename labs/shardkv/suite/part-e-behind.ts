@@ -8,7 +8,7 @@ import { readAll } from '../src/tasks.ts';
 import { reliable } from './networks.ts';
 
 interface Round {
-  /** The shard of each group that the transaction uses. This may decide which group coordinates. */
+  /** Which of each group's shards the transaction uses. In some designs, this determines the coordinator. */
   readonly places: readonly number[];
   /** The time from the start of the transaction to the partition, in ms. */
   readonly cutMs: number;

@@ -101,7 +101,8 @@ export const emptyCoordinator = defineTest<Cluster>({
     await cluster.join(1, 2, 3);
     const [mine, others] = [await shardsOf(cluster, 1), await shardsOf(cluster, 2)];
     const clerk = new Kept();
-    // Most implementations let the first or the last shard coordinate, so try both for the one that is read.
+    // In most implementations the first or the last shard is the coordinator, so try the read-only shard in both
+    // positions.
     for (const place of [0, -1]) {
       const read = mine.at(place) ?? 0;
       const keys = [keyOf(read), keyOf(others.at(-1 - place) ?? 0)] as const;

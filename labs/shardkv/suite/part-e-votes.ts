@@ -10,8 +10,8 @@ import { reliable } from './networks.ts';
 
 const GROUPS = [1, 2, 3];
 /**
- * The highest key number in a shard. A round's second transaction counts down from here, and its first counts up from
- * 0.
+ * The highest key number in a shard. The first transaction of each round takes its keys from 0 upward, and the second
+ * from this number downward.
  */
 const LAST_KEY = 7;
 

@@ -38,7 +38,10 @@ export async function playTransactionCosts(cluster: Cluster, plan: Plan): Promis
   await checkDeletion(stage);
 }
 
-/** Sets up the only round. Each write copies the whole state here, so the sizes are a quarter of the drawn ones. */
+/**
+ * Sets up the test's single round. Every write triggers a snapshot of the whole state, so we divide the drawn sizes
+ * by four.
+ */
 function stageOf(cluster: Cluster, { rounds: [round] }: Plan, hasTransactions: boolean): Stage {
   if (round === undefined) throw new RangeError('the plan has no round');
   const { keys, clients, valueBytes, handovers } = round;
@@ -89,7 +92,7 @@ const transactions: Work = (stage, { reads, writes, refusals }, phase) => {
         ),
     ),
     ...upTo(1 + (writes >> 3)).map(() => twice),
-    // A later transaction may have to clear the results of earlier ones.
+    // Add two plain writes, because some designs clear a transaction's results only on a later request.
     write,
     write,
   ];
@@ -103,14 +106,15 @@ async function checkGrowth(stage: Stage, owners: Owners, work: Work): Promise<vo
   const { cluster, round } = stage;
   const [client, kept] = [cluster.client(0), new Kept()];
   const [home, away] = [owners.of(round.shard), owners.onward(round.shard)[1]];
-  // A write to each group replaces the last results there, and whatever a new leader has added to its log.
+  // Write to each group, so that it discards its last results and anything that a new leader has added to its log.
   const shards = cluster.groups.map(({ id }) => ALL_SHARDS.findLast((one) => owners.of(one) === id) ?? 0);
-  // There are two at once, because a design may keep state for each operation in flight.
+  // Send two writes at once, because some designs keep state for each operation in flight.
   const last = [round.shard, ...shards].map(
     (shard) => (clerk: ShardClerk) =>
       forEach([0, 1], (place) => clerk.put(keyOf(shard, place), cluster.token())),
   );
-  // Cleanup must not wait for an idle group. These keys are never written, so the results always have the same size.
+  // Keep reading meanwhile, because cleanup must also work in a busy group. These keys are never written, so the
+  // results always have the same size.
   const reader: Traffic = {
     clerk: new Kept(),
     operations: [(clerk, key) => clerk.get(key)],
@@ -167,7 +171,8 @@ async function checkWaiting(stage: Stage, owners: Owners): Promise<void> {
     atMost: N.CALLS_AT_REST,
     of: 'calls',
   });
-  // A group may have to receive all shards of one configuration before it starts on the next.
+  // Skip this if shards are moving to the dead group, because some designs finish one configuration before they start
+  // the next.
   if (!isIncoming) {
     await owners.move(stage, to(OTHER, [passing]));
     await look(`a look at two shards that have nothing to do with group ${DEAD}`, [passing, staying]);

@@ -29,7 +29,8 @@ export async function checkIndependence(stage: Stage, owners: Owners): Promise<v
     forEach([round.shard, ...others], (shard) => kept.of(machine).get(stage.key(shard, 'free'))),
   );
 
-  // A script can't see when a handover is over. After the first move, only the client loses the group.
+  // The script can't tell when a handover has finished. So once any shard has moved, cut the group off from the
+  // client only.
   const { servers } = cluster.group(group);
   const rest = cluster.world.nodes.filter((node) => !servers.includes(node));
   cluster.cut(servers, owners.haveMoved ? [client] : rest);

@@ -12,7 +12,10 @@ import { beginInterrupted } from './scale-transactions.ts';
 /** Usually long enough for a group to learn of a configuration, and for a restarted group to elect a leader. */
 const LEARNED_MS = 250;
 const ELECTED_MS = 700;
-/** A client with more unanswered transactions is paused, because their retries would dominate the run. */
+/**
+ * We pause a client that has more unanswered transactions than this, because the retries would take up most of the
+ * run.
+ */
 const MOST_RETRYING = 10;
 
 /**
@@ -43,7 +46,7 @@ export async function outage(stage: Stage, owners: Owners): Promise<number> {
   cluster.world.resume(transacting);
   stage.allowBacklog(round.configurations + moved.length);
   const baseMs = stage.recoveryMs;
-  // While a server is missing, any step may include a call that times out.
+  // Double the time limit while a server is missing, because any step may include a call that times out.
   const withinMs = stage.limitMs({ baseMs, operations: locked.length }) * (isLacking ? 2 : 1);
   const looking = await cluster.begin(client, 'a look at the shards that have moved', async (machine) => {
     await forEach([...moved.map((shard) => keyOf(shard)), ...locked], (key) => machine.makeClerk().get(key));

@@ -4,7 +4,7 @@ import type { Draw, DrawnWorld } from '@lockstep/test-harness/suite';
 import { ALL_SHARDS } from '../src/keys.ts';
 import * as N from '../src/numbers.ts';
 
-/** The top quarter of this range lies above 1,024, a popular size for batches and caches. */
+/** This is large enough to often exceed 1,024, a popular size for batches and caches. */
 const MANY = 1400;
 
 /** The dimensions of a round. The handout lists the largest values. */
@@ -67,7 +67,7 @@ const CHOICES = {
   /** If true, clients lose a few messages, so one operation can fall far behind the others. */
   isLossy: [false, true],
   isAscii: [true, false],
-  /** The group that crashes at the start of the outage, counted from the shard's owner. */
+  /** The group that crashes at the start of the outage: the shard's old owner, its new owner, or none. */
   down: ['none', 'none', 'old owner', 'new owner'],
   /** If true, requests still get through in one direction, but their replies don't. */
   isOneWay: [false, false, true],
@@ -120,7 +120,7 @@ export function drawPlan(draw: Draw, ranges: Ranges): Plan {
     .toSorted((one, other) => (other.handovers >> 4) - (one.handovers >> 4) || bytesOf(one) - bytesOf(other));
   const bytes = rounds.reduce((sum, round) => sum + bytesOf(round), 0);
   const isFixed = ranges.cluster.logBytes.most === ranges.cluster.logBytes.least;
-  // Each snapshot copies the whole state, so a large state gets a larger log.
+  // Each snapshot copies the whole state, so raise the log limit for a large state to take fewer snapshots.
   const maxLogBytes = isFixed || bytes < SMALL_STATE_BYTES ? logBytes : Math.max(logBytes, bytes >> 1);
   return {
     controllers,
@@ -152,7 +152,10 @@ export function slownessOf({ linkMs, peerMs, diskMs }: Round): number {
   return linkMs + peerMs + diskMs;
 }
 
-/** A design may lock keys one at a time, so a transaction has fewer keys if each step is slow. */
+/**
+ * Some designs lock keys one at a time. To keep them within this time, we use fewer keys per transaction when each
+ * step is slow.
+ */
 const MOST_SLOW_STEPS_MS = 10_000;
 
 /** With this many waiting transactions, the outage lasts long enough to measure the servers' calls. */
@@ -166,7 +169,7 @@ function withinLimits(round: Round): Round {
   const slowness = Math.max(1, slownessOf(round));
   return {
     ...round,
-    // Only a group that is down misses configurations.
+    // A group has to be down to miss configurations, so crash one if the round creates a backlog.
     down: round.down === 'none' && round.configurations > USUAL.configurations ? 'new owner' : round.down,
     outageMs: Math.max(round.outageMs, round.interrupted < MANY_WAITING ? 0 : N.IDLE_MS),
     peerMs: reduced(round.peerMs),
@@ -175,7 +178,7 @@ function withinLimits(round: Round): Round {
   };
 }
 
-/** Every server repeats the work of its leader, so more than three servers get shorter series and outages. */
+/** Scales a round down for groups of more than three servers, which take longer to simulate. */
 function affordable(round: Round, controllers: number, groupSize: number): Round {
   const fewer =
     controllers > 3 ? { configurations: round.configurations >> 3, clients: round.clients >> 3 } : {};

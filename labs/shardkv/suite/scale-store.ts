@@ -54,7 +54,8 @@ async function playRound(stage: Stage, owners: Owners): Promise<number> {
   const retried = stage.keys(shard, 'retried', inFlight);
   const retrying = await beginRetried(stage, retried);
   await whileWorking(stage, traffic, async () => {
-    // A follower in the controller may still name the old owner. If that owner answers, two moves merge into one.
+    // Pause between moves. Otherwise a lagging controller server may still name the old owner, and two moves could
+    // collapse into one.
     const isSpaced = cluster.controllers.length > 1 && round.handovers > 1;
     const spread = (): Promise<void> => cluster.sleep(REST_MS);
     for (let i = 0; i < round.handovers; i++)

@@ -9,7 +9,7 @@ import { forEach, upTo } from './scale-stage.ts';
 import type { Stage } from './scale-stage.ts';
 import { TRANSACTION_STEPS } from './scale-traffic.ts';
 
-/** While groups are this far apart, a client can get its answer before another group gets the decision. */
+/** With this delay between groups, a client can get its answer before a participant receives the decision. */
 const APART_MS = 6;
 
 function writesTo({ cluster }: Stage, keys: readonly string[]): ShardWrite[] {
@@ -32,7 +32,8 @@ export async function runTransactions(stage: Stage, owners: Owners): Promise<voi
     key,
     value: place === 0 ? stage.value(round.transactionBytes) : cluster.token(),
   }));
-  // The later steps have long time limits. If no transaction can commit, their retries would use up the run's budget.
+  // Try a simple transaction first. If none can commit, the later steps would retry until they had used up the run's
+  // budget.
   await stage.run(client, 'a transaction over two groups', TRANSACTION_STEPS, async (machine) => {
     await machine.makeClerk().transact([], writesTo(stage, pair('first')));
   });

@@ -58,7 +58,7 @@ export async function playFinale(
     if (i > 0) await cluster.sleep(DONE_MS);
     await move(cluster, keys, 1);
   }
-  // The reader can reach only the outdated leaders.
+  // Let the reader reach only the deposed leaders.
   if (behind === 'leader') cluster.cut([reader], able.flat());
   const meddling = await cluster.begin(reader, 'reads and writes', meddle(cluster, keys));
   await cluster.sleep(ms);
@@ -134,7 +134,10 @@ function transact(cluster: Cluster, keys: readonly string[], isShared: boolean):
   };
 }
 
-/** Writes the first key and then reads the others. Also writes some of the others, and reads the next one. */
+/**
+ * Writes the first key and then reads all the others. Meanwhile, other clerks each read one key, and half of them
+ * write another key first.
+ */
 function meddle(cluster: Cluster, keys: readonly string[]): Task {
   return async (machine) => {
     await Promise.all(

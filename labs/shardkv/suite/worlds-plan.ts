@@ -60,8 +60,8 @@ const TROUBLE = {
     'uninformed',
   ],
   /**
-   * The fault happens in the middle of a step, or just after a client gets an answer that other servers don't know
-   * about.
+   * When the fault happens: in the middle of a step, or just after a client gets an answer that some servers don't
+   * know about yet.
    */
   moment: ['overlap', 'overlap', 'answer'],
   /** If true, all groups lose power while they are partitioned from each other. */
@@ -117,7 +117,7 @@ const CHANGES = {
 
 const TROUBLES = { changes: CHANGES, operations: TROUBLE, transactions: TRANSACTIONS } as const;
 
-/** A write that some groups can't learn about, and what happens meanwhile. */
+/** A write whose outcome doesn't reach some of the groups, and the faults that follow it. */
 const UNTOLD = {
   /** If true, the shards have already moved to their destination and back. */
   returns: [false],
@@ -152,7 +152,7 @@ const RETURNED = {
   ms: [1200],
 } as const;
 
-/** One group hasn't received a decision. Another group has received it, and is asked to vote again. */
+/** One group misses the decision. Another group receives it, and then gets a duplicate of the prepare request. */
 const COPIED = {
   ...UNTOLD,
   againMs: [1200],
@@ -224,7 +224,7 @@ export function networkOf(world: Plan['world']): NetworkModel {
   return againMs === 0 ? reliable() : compose(reliable(), duplication(0.5, againMs));
 }
 
-/** An administrator notices the end of the test only after its pause, and the test waits 20 s for that. */
+/** The longest pause of an administrator. It can't stop during a pause, and the test waits only 20 s for it to stop. */
 const LONGEST_REST_MS = 2_000;
 
 /**

@@ -52,7 +52,7 @@ function look(kept: Kept, keys: readonly string[]): Task {
   };
 }
 
-/** Reads each key with a new clerk, so that no other request can lead it to the right server. */
+/** Reads each key with its own new clerk, so that no read benefits from what another has learned. */
 const lookAnew: Task = async (machine) => {
   await Promise.all(ONE_OF_EACH.map((key) => machine.makeClerk().get(key)));
 };

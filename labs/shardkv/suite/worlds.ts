@@ -15,10 +15,7 @@ import type { Length, Load, Plan, Round } from './worlds-plan.ts';
 import { checkRepaired } from './worlds-repaired.ts';
 import { OVERLAP, repair, trouble } from './worlds-troubles.ts';
 
-/**
- * The pause between changes. Each controller snapshot holds every configuration, so their number sets the cost of a
- * run.
- */
+/** The pause between changes. Every controller snapshot holds all configurations, so more changes make a run slower. */
 const PAPER_MS = 100;
 
 /** Group ids for tests without real groups. There are more of them than shards. */

@@ -138,7 +138,7 @@ export async function fillSnapshot(stage: Stage): Promise<void> {
 async function stateBytes(stage: Stage): Promise<number | undefined> {
   const { cluster, settings } = stage;
   if (!stage.isAlone && settings.maxLogBytes === undefined) return undefined;
-  // These writes acknowledge all earlier results.
+  // These writes tell the servers that all earlier results have been received.
   await stage.warmUp();
   if (stage.isAlone) {
     await cluster.plannedRestart(cluster.at(0));

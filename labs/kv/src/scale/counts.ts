@@ -62,7 +62,7 @@ export const manyInFlight: Step = async (stage, count, faults) => {
 };
 
 const ROUND_TRIP_MS = 200;
-/** A clerk may wait for an earlier batch, and may need a round trip of its own. */
+/** The number of round trips that an operation may take. It may have to wait for an earlier batch before it's sent. */
 const ROUND_TRIPS = 4;
 
 /** Checks that a clerk's operations don't wait for each other. */
@@ -103,8 +103,8 @@ const STRAGGLER_BYTES = 6000;
 const COPY_MS = 2000;
 
 /**
- * Many writes to one key overtake three earlier writes by the same clerk. The first has a late duplicate, the second
- * loses its reply, and the third loses its request.
+ * A clerk sends three writes and then a long series to one key, which overtakes them. The first write is duplicated
+ * late, the second loses its reply, and the third loses its request.
  */
 export const manyWrites: Step = async (stage, count, faults) => {
   const { cluster, one } = stage;
@@ -127,7 +127,7 @@ export const manyWrites: Step = async (stage, count, faults) => {
     const series = await cluster.begin(one, `${count} writes`, (machine) =>
       writeSeries(stage, machine, key, count, faults.variation % 3 === 0),
     );
-    // If a clerk batches its writes, the series can't overtake the large writes.
+    // If a clerk batches its writes, the series is stuck behind the large write that we drop, so limit the wait.
     while (!cluster.hasEnded(series) && world.now < copyAt) await cluster.sleep(EXECUTED_MS);
     if (faults.variation % 2 === 0 && cluster.hasEnded(series)) await stage.crash(faults);
     stage.repair();
@@ -146,7 +146,10 @@ export const manyWrites: Step = async (stage, count, faults) => {
   await boundOperation(stage, faults.variation < 3 ? put : (clerk) => clerk.append(early, cluster.token()));
 };
 
-/** How many times the clerk in {@link rareRequests} returns. Even a leak of ten bytes each time exceeds the limit. */
+/**
+ * How many visits the clerk in {@link rareRequests} makes. With this many, even a leak of ten bytes per visit exceeds
+ * the limit.
+ */
 export const RETURNS = 200;
 
 /**
@@ -188,7 +191,7 @@ export const manyReads: Step = async (stage, count, { variation }) => {
 /** Many rejected puts, half of them for keys that don't exist, must leave nothing behind. */
 export const manyRejections: Step = async (stage, count) => {
   const missing = stage.freshKey();
-  // These versions equal 0 in 8, 16 or 32 bits.
+  // The larger versions wrap around to 0 if they are stored in 8, 16 or 32 bits.
   const versions = [1, 256, 65_536, 4_294_967_296];
   const reject = (clerk: KvClerk, i: number): Promise<unknown> =>
     i % 2 === 0

@@ -24,7 +24,10 @@ async function pass({ cluster, isAlone }: Stage, ms: number): Promise<void> {
   await cluster.sleep(ms - pausedMs);
 }
 
-/** Lets a new clerk write. A server that expires clerks by the time in its log does so now. */
+/**
+ * Makes a write with a new clerk. If a server expires clerks based on timestamps in its log, this triggers the
+ * expiry.
+ */
 function visit(stage: Stage, key: string): Promise<void> {
   return stage.run(stage.two, 'an append by a new clerk', (machine) =>
     stage.append(machine, key, machine.makeClerk()),

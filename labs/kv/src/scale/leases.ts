@@ -11,7 +11,7 @@ const WRITERS = 3;
 /** Cuts a leader off from a majority, in a way that could make its lease look longer than it is. */
 type Cut = (stage: Stage, leader: NodeId, followers: readonly NodeId[]) => Promise<readonly NodeId[]>;
 
-/** The leader keeps as many followers as a minority can have. */
+/** Leaves the leader with the largest possible minority. */
 const keepsMinority: Cut = ({ cluster }, leader, followers) => {
   const kept = Math.floor((followers.length - 2) / 2);
   cluster.cut([leader, ...followers.slice(0, kept)], followers.slice(kept));

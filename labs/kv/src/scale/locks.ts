@@ -135,7 +135,7 @@ async function compete(stage: Stage, name: string, turns: number, streak: number
   await takeTurns(stage, `${turns} turns with a lock`, async (machine, place, acquired) => {
     const doubts = new Doubts(stage.clerk(machine), acquired);
     const lock = machine.makeLock(doubts.clerk, name);
-    // The second client takes only a few turns, spread over those of the first.
+    // The second client takes the lock only a few times, spread over the first client's run.
     for (let turn = 0; turn < (place === 0 ? turns : Math.min(turns, 12)); turn++) {
       const count = place === 0 && turn === 0 ? streak : 1;
       doubts.isPrompt = turn % 3 === 1;
@@ -146,7 +146,8 @@ async function compete(stage: Stage, name: string, turns: number, streak: number
       await machine.sleep(holdMs);
       doubts.left = turn % 4 < 2 ? count : 0;
       await lock.release();
-      // If a release gives up too early, a late write must not hide that by completing it.
+      // Drop the postponed writes. Otherwise one of them could release the lock, and hide a `release` that gave up
+      // too early.
       if (count > 1) doubts.drop();
       await machine.sleep(place === 0 ? holdMs : (holdMs * turns) / 3);
       await doubts.flush();

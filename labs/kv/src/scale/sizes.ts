@@ -5,8 +5,8 @@ import { inParallel } from './stage.ts';
 import type { Stage, Step } from './stage.ts';
 
 /**
- * A block has an odd length and characters of every width, so cutting the text at round positions soon splits a
- * character.
+ * A block has an odd length and mixes characters of one to four bytes. Code that cuts the text into fixed-size pieces
+ * will soon split a character.
  */
 const WIDE_BLOCK = 'é鍵😀"\\\n'.padEnd(58, '.');
 const WIDE_BYTES = 63;
@@ -31,7 +31,7 @@ export const longKeys: Step = async (stage, bytes, faults) => {
   await stage.look(keys);
 };
 
-/** Above this `maxLogBytes`, filling the log several times would cost too much. */
+/** Above this value of `maxLogBytes`, filling the log several times would take too long to simulate. */
 const FILLED_BYTES = 20_000;
 
 /** Fills the log with a few large entries. A server that counts entries instead of bytes doesn't notice. */
@@ -50,7 +50,10 @@ async function fillLog(stage: Stage, isRejected: boolean): Promise<void> {
 
 const PIECES = 16;
 
-/** Fills the log once, with many entries. A server with a lower limit of its own takes too many snapshots. */
+/**
+ * Fills the log once, with many entries. This catches a server that ignores `maxLogBytes` and takes snapshots too
+ * often.
+ */
 async function fillLogInPieces(stage: Stage): Promise<void> {
   const { maxLogBytes } = stage.settings;
   if (maxLogBytes === undefined) return;

@@ -245,7 +245,7 @@ export class Stage {
   boundSnapshots(since: SnapshotCounts = new Map()): void {
     for (const [server, { taken, allowed }] of this.countSnapshots()) {
       const before = since.get(server);
-      // One snapshot may be due to earlier entries, and both allowances are rounded.
+      // Allow two extra snapshots: one for entries from before the count, and one for rounding.
       const atMost = before === undefined ? allowed : allowed - before.allowed + 2;
       if (taken > 0)
         this.cluster.world.bound('snapshots that a server took', taken - (before?.taken ?? 0), { atMost });

@@ -44,7 +44,7 @@ export async function untilRedundant(
   const limit = repairMs(service);
   await world.uncut(async () => {
     while (service.backups.length === 0) {
-      // A design may also take its former backup back without a copy, so a missing copy proves nothing.
+      // Some designs take a former backup back without copying the machine, so don't require a copy.
       await service.within(sinceMs + limit - world.now, () => copied() !== undefined);
       const isLastChance = world.now >= sinceMs + limit;
       const backups = await steadyFollowers(service);
@@ -61,7 +61,7 @@ export async function untilRedundant(
   });
 }
 
-/** Returns the servers that keep up with the live one for long enough to have become its backup. */
+/** Returns the servers that have kept up with the live server for so long that one of them must be its backup. */
 async function steadyFollowers(service: Service): Promise<readonly NodeId[]> {
   const { cluster } = service;
   const { epoch } = cluster.storage;
@@ -78,7 +78,10 @@ async function steadyFollowers(service: Service): Promise<readonly NodeId[]> {
   return cluster.storage.epoch === epoch && copied() === undefined ? followers() : [];
 }
 
-/** Restarts a spare for a lone server that is busy, and waits until the spare must have become the backup. */
+/**
+ * Restarts a spare while the live server is busy and has no backup. Waits until the spare must have become the
+ * backup.
+ */
 export async function admit(service: Service, spare: NodeId): Promise<void> {
   const { cluster } = service;
   const { world, live } = cluster;

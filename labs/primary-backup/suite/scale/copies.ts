@@ -103,7 +103,10 @@ export function drawBusyJoin(draw: Draw): BusyJoin {
   return drawEach(draw, BUSY_JOIN);
 }
 
-/** The slowdown of the live machine until it has a backup. It lets one short computation outlast the copy. */
+/**
+ * How much we slow down the live machine until it has a backup, so that a short computation lasts longer than the
+ * copy.
+ */
 const CRAWL = 400;
 
 /** Runs a busy join. The limit on the lag must hold for the new backup, although no input interrupts the guest. */
@@ -121,7 +124,7 @@ export async function runBusyJoin(service: Service, { slowness, victim }: BusyJo
   service.hasBackup([spare]);
   service.slow([live], 1);
   service.slow([spare], slowness);
-  // Without a limit, the guest would finish its last slow slice and the rest of its work in this time.
+  // Wait as long as the guest would need to finish its work if the lag weren't limited.
   await service.within(
     (SLICE * CRAWL + work) / INSTRUCTIONS_PER_MS,
     () => service.unfinished() === undefined,
@@ -132,7 +135,7 @@ export async function runBusyJoin(service: Service, { slowness, victim }: BusyJo
   await service.serves();
 }
 
-/** One new backup after another is lost. */
+/** An episode in which new backups keep failing. */
 export interface Churn {
   readonly copies: number;
   /**
@@ -159,14 +162,20 @@ export function drawChurns(draw: Draw): Churn[] {
   ];
 }
 
-/** The round trip during a churn, in ms. It lets the script see a copy before the primary does. */
+/**
+ * The round-trip time while backups keep failing, in ms. It gives the script time to act on a finished copy before
+ * the primary hears of it.
+ */
 const CHURN_TRIP_MS = 10;
 
-/** After this many ms, most designs have made a copy their backup or given up on a silent copy. */
+/** How long most designs take, in ms, to promote a copy to backup or to give up on a copy that doesn't respond. */
 const PROMOTED_MS = 80;
 const ABANDONED_MS = 700;
 
-/** Runs a series of lost backups. The numbers of copies and boots exceed 9, and the epoch exceeds 99. */
+/**
+ * Makes one backup after another fail. The run is long enough for more than 9 copies and boots, and more than 99
+ * epochs.
+ */
 export async function runChurn(service: Service, { copies, fault, claimMs }: Churn): Promise<void> {
   const { cluster } = service;
   const { world, storage } = cluster;

@@ -34,7 +34,8 @@ const LOAD = {
   slowness: { least: 1, usual: 1, most: 1_000 },
   confirmMs: CONFIRM_MS,
   /**
-   * How many instructions the gauge runs for one request. For the disk guest, a disk request takes 1 ms per 20 units.
+   * How many instructions the gauge runs for one request. For the disk guest, this value divided by 20 is the
+   * duration of a disk request in ms.
    */
   effort: { least: 0, usual: 40, most: 1_600_000 },
 } as const;
@@ -77,7 +78,7 @@ const SLOW_FOR_MS = 40_000;
 /** How much longer the service may stall after it has lost messages, in ms. */
 const LOSS_MS = 5_000;
 
-/** Returns how many requests fit into a run, for a design that does one thing at a time. */
+/** Returns how many requests fit into a run if the implementation handles them one at a time. */
 function affordable({ setup }: Service, load: Load, { work }: Request, diskMs: number): number {
   const instructions = WORKLOADS[setup.guest].instructions + work;
   const most = Math.min(
@@ -103,7 +104,7 @@ async function slowDown(service: Service, load: Load, diskMs: number): Promise<v
   service.slow(load.isLiveSlow ? [live, ...service.others] : service.others, slowness);
   network.confirmMs = confirmMs;
   storage.times = [0.8 * diskMs, diskMs];
-  // A slow request that fails would only make the run longer.
+  // Don't inject failures into slow requests, which would only make the run longer.
   storage.failsEvery = load.diskFails === 0 || diskMs > 1_000 ? undefined : load.diskFails;
 }
 
@@ -153,7 +154,9 @@ const BACKLOG = { packets: { least: 1, usual: 80, most: 1_400 }, bytes: PACKET_B
 
 /** The guest's packets pile up while the live server can't send them. */
 export interface Backlog extends Scaled<typeof BACKLOG> {
-  /** Which server sends them in the end: the live one, its backup, or a spare that gets a copy meanwhile. */
+  /**
+   * The server that eventually sends the packets: the live server, its backup, or a spare that joins in the meantime.
+   */
   readonly sender: 'live' | 'backup' | 'spare';
 }
 
@@ -184,7 +187,7 @@ export async function runBacklog(service: Service, { packets, bytes, sender }: B
   await service.stream(count, request);
   if (sender === 'spare') {
     await admit(service, spare);
-    // The copy has brought the backlog so far, and the log adds to it.
+    // The spare got the existing backlog with its copy. Add more packets, which it gets through the log.
     await service.stream(Math.min(count, BACKLOG.packets.usual), request);
   }
   network.refusals.afterMs = afterMs;

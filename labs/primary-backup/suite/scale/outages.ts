@@ -20,7 +20,7 @@ const BACK_OFF_MS = 3_000;
 /** A server that retries at once gets about this many attempts during a long outage. */
 const ATTEMPTS = 1_200;
 
-/** A server that stays isolated only repeats itself, so a long outage pauses it after at most this long, in ms. */
+/** In a long outage, we pause an isolated server after at most this many ms, because it would only keep retrying. */
 const ISOLATED_MS = 5_000;
 
 /** Lets an outage of `ms` pass. The longer it is, the longer a call to a device takes to fail. */
@@ -38,7 +38,10 @@ async function endure(
 const TAKEOVER = {
   /** How long the survivor can't reach the storage. */
   storageMs: OUTAGE_MS,
-  /** How long it then has no spare, and can't reach the switch or, with the disk guest, the storage. */
+  /**
+   * How long the survivor then runs without a spare. During that time it can't reach the switch (or the storage, for
+   * the disk guest).
+   */
   aloneMs: OUTAGE_MS,
 } as const;
 
@@ -87,7 +90,8 @@ export async function runTakeover(service: Service, takeover: Takeover): Promise
   for (let i = 0; i < 2; i++) service.send();
   await world.sleep(takeover.afterMs);
   for (const server of survivors) {
-    // Without answers, the disk guest's writes would be executed thousands of times.
+    // For the disk guest, drop the calls rather than the answers. Otherwise its writes would be executed thousands of
+    // times.
     storage.cut(server, hasDisk ? 'calls' : takeover.lost);
     if (!hasDisk) network.cut(server, 'to send');
   }
@@ -138,7 +142,10 @@ async function checkAlone({ cluster }: Service, ms: number): Promise<void> {
 const CLIENT = 1;
 const KEY = 'soon gone';
 
-/** The guest's clock can stand still after a failover, and a shorter timer would then fire thousands of times. */
+/**
+ * The minimum lifetime of a key. The guest's clock can stand still after a failover, and a shorter timer would then
+ * fire thousands of times.
+ */
 const MIN_TTL_MS = 300;
 
 /**

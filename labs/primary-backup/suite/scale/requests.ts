@@ -29,10 +29,13 @@ export const LIFETIME_MS = 4_000_000;
 /** The instructions in one iteration of the gauge's work loop. */
 const LOOP = 3;
 
-/** The key/value guest can hold one more key, which tests use for its timer. */
+/** This leaves room for one more key, which tests use to set the guest's timer. */
 export const FILLED_KEYS = KV_KEYS - 1;
 
-/** Returns bytes that no guest mistakes for a request, unless they have a header. Their values cover 0 to 255. */
+/**
+ * Returns filler bytes that cycle through all values from 0 to 255. Without a header, no guest mistakes them for a
+ * request.
+ */
 function pattern(number: number, bytes: number): Uint8Array {
   const view = new DataView(new ArrayBuffer(bytes));
   for (let at = 0; at < bytes; at++) view.setUint8(at, number + 37 * at);

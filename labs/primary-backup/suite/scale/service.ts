@@ -88,7 +88,7 @@ export class Service {
     }
   }
 
-  /** Waits until `unfinished` returns nothing. Otherwise it returns what the service has left to do. */
+  /** Waits until `unfinished` returns `undefined`. Until then, its result describes the work that is left. */
   async until(unfinished: () => Sentence | undefined): Promise<void> {
     const { world } = this.cluster;
     const began = world.now;
@@ -143,7 +143,8 @@ export class Service {
     await this.until(() => {
       if (network.sent > before) return undefined;
       const why = this.unfinished();
-      // A server that goes live again may discard the packet that its earlier `receive` was waiting for.
+      // Resend the request, because a server that goes live again may lose the packet that its old `receive` call
+      // gets.
       if (why === undefined && world.now - askedMs > REPEAT_MS) {
         askedMs = world.now;
         this.send(request);

@@ -69,7 +69,7 @@ function drawPlan(draw: Draw, guest: Guest, servers: Dimension, episodes: readon
   return {
     guest,
     servers: drawOption(draw, servers),
-    // A design may use a fraction of this limit as an instruction count.
+    // Round to a multiple of 200, so that code that divides the limit still gets a whole number of instructions.
     maxLag: 200 * Math.ceil(drawOption(draw, MAX_LAG) / 200),
     maxWaiting: drawOption(draw, MAX_WAITING),
     ...drawScales(draw, { bytes: { least: 1, usual: 40, most: MAX_PACKET_BYTES } }, 1),
@@ -101,7 +101,7 @@ function drawFailoverPlan(draw: Draw): Plan {
     { is: 'takeover', ...drawTakeover(draw, true) },
   ]);
   const plan = drawPlan(draw, guest, { least: 1, usual: 2, most: 4 }, [...loads, last]);
-  // The script has to know when this guest halts, so the backup must not hold it up.
+  // Use the usual lag limit, so that the backup doesn't slow this guest down. The script needs to know when it halts.
   return guest === 'corners' ? { ...plan, maxLag: MAX_LAG.usual } : plan;
 }
 
@@ -213,7 +213,7 @@ const NEARLY_HALTED = 276_000;
 /** Keeps sending packets while the guest halts, and after its backup has taken over. */
 async function playHalt(service: Service): Promise<void> {
   const { cluster } = service;
-  // The machine is slow, so a packet arrives even during its short last slice.
+  // Slow the machine down, so that a packet arrives even in the short time just before it halts.
   const greet = async (): Promise<void> => {
     for (let i = 0; i < 200; i++) {
       service.send({ kind: 'junk', bytes: 4, work: 0 });

@@ -62,7 +62,10 @@ const OUTSIDERS = ['some', 'some', 'some', 'deaf', 'mute', 'down'] as const;
 interface Topology {
   readonly place: number;
   readonly isLeaderOutside: boolean;
-  /** For each server outside the majority, how it's connected and to how many of the majority. */
+  /**
+   * For each server outside the majority: the kind of connection, and how many servers in the majority it has links
+   * to.
+   */
   readonly outsiders: readonly { readonly how: (typeof OUTSIDERS)[number]; readonly links: number }[];
 }
 
@@ -122,8 +125,8 @@ export async function playConditions(cluster: Cluster, plan: Conditions): Promis
 }
 
 /**
- * Limits a delay to 150 ms, so the whole top quarter of `linkMs` tests the handout's limit. More than three servers get
- * less, because their timeouts more often fall within one delay and split the vote.
+ * Caps a delay at the handout's limit of 150 ms. Clusters of more than three servers get a lower cap, because they
+ * are more likely to split the vote.
  */
 function fitted({ size }: Cluster, ms: number): number {
   return Math.min(ms, Math.floor(600 / Math.max(4, size + 1)));
@@ -171,7 +174,7 @@ async function slowFollower(cluster: Cluster, plan: Conditions): Promise<void> {
   const among = [leader, ...fast];
   cluster.crash(slow);
   const first = await commit(cluster, plan.snapshots ? snapshotting(0) : 'missed', { among });
-  // A call from an earlier episode may still hang, and delay a design that has one call in flight.
+  // A call from an earlier episode may still be pending, which would delay a design that sends one call at a time.
   const wasPrompt = (await timeCommands(cluster, among)) <= PROMPT_MS / 2;
   if (plan.place % 3 === 0)
     world.useDisk(slow, disk({ writeMs: [plan.followerDiskMs, plan.followerDiskMs] }));
@@ -198,7 +201,7 @@ async function timeCommands(cluster: Cluster, among: readonly NodeId[]): Promise
   return Math.floor((cluster.world.now - from) / IN_A_ROW);
 }
 
-/** With the slowest services, this many commands take longer than an election may. */
+/** With the slowest services, applying this many commands takes longer than the time limit for an election. */
 const QUEUED = 20;
 
 /** Every service falls behind, and then the leader fails. */
@@ -215,8 +218,9 @@ async function slowServices(cluster: Cluster, { applyMs, snapshots }: Conditions
 }
 
 /**
- * A server outside the majority may keep deposing leaders, or may lead with a majority of its own. So any majority
- * may apply the commands. A deaf server restarts first: Figure 2 lets a leader that can only send block elections.
+ * Tests partial connectivity. A server outside the planned majority may keep deposing leaders or form another
+ * majority, so we accept commits from any majority. We first restart any server that can send but not receive,
+ * because Figure 2 allows such a leader to block elections forever.
  */
 async function partialConnectivity(cluster: Cluster, { topologies }: Conditions): Promise<void> {
   if (cluster.size < 3) return;
@@ -265,12 +269,13 @@ async function crashInAStep(cluster: Cluster, { round }: Conditions): Promise<vo
   });
 }
 
-/** Other tests have up to this many servers, and enough elections for any two of them to compete. */
+/** Other tests already make every pair of servers compete in clusters of up to this size. */
 const USUAL_SERVERS = 7;
 
 /**
- * Each server in turn misses an election that the first one wins, and then stands for election. The two must not win
- * the same term. The clocks exceed `clockDriftBound` here, so nothing is read until they are back to normal.
+ * The first server wins an election while another server is away, and then that server becomes a candidate. The two
+ * must not win the same term. We repeat this for each server. The clocks exceed `clockDriftBound` here, so we send no
+ * reads until they are back to normal.
  */
 async function standInTurn(cluster: Cluster): Promise<void> {
   if (cluster.size <= USUAL_SERVERS) return;

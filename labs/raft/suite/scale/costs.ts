@@ -85,7 +85,7 @@ export async function checkIdle(cluster: Cluster, ms = ELECTION_MS, by = cluster
   const last = await commit(cluster, 'idle', { by });
   const from = world.now;
   await pass(cluster, ELECTION_MS / 5);
-  // There is no traffic while the calls are counted, because its allowance would hide a leak.
+  // Send no requests while we count calls, because the extra allowance for them could hide a leak.
   await awaitReads(cluster, last.node, ms + READS_MS);
   const spent = meter(cluster);
   await cluster.sleep(Math.max(ms, ELECTION_MS));
@@ -101,7 +101,10 @@ export async function checkIdle(cluster: Cluster, ms = ELECTION_MS, by = cluster
   return Math.round(idle.calls / idle.seconds);
 }
 
-/** Checks the costs of a second without commands, unless the leader that accepted `last` loses its place. */
+/**
+ * Checks the costs of one idle second. The check is skipped if the server that accepted `last` is no longer the
+ * leader.
+ */
 export async function boundQuietSecond(cluster: Cluster, last: Start): Promise<void> {
   await cluster.sleep(SETTLE_MS);
   const spent = meter(cluster);
@@ -122,7 +125,7 @@ export async function awaitReads(cluster: Cluster, node: NodeId, withinMs = READ
   });
 }
 
-/** The limits of `raft/E/catching-up`, which apply to each `commands` that a follower has missed. */
+/** The limits from `raft/E/catching-up`. They scale with the number of commands that a follower has missed. */
 const CATCHING_UP = { commands: 200, calls: 60, diskWrites: 60, bytes: 20_000 };
 /** Large data may travel and be stored in pieces of this size. */
 export const PIECE_BYTES = 4096;
@@ -183,7 +186,7 @@ export async function boundDiskUse(cluster: Cluster, extraMs = 0): Promise<numbe
   const limit = (node: NodeId): number =>
     STATE_BYTES + ENTRY_BYTES * ((world.driver(node)?.service.lastApplied ?? index) - index);
   await poll(cluster, STORED_MS + extraMs, () => servers.every((node) => hasSnapshot(cluster, node, index)));
-  // A design may put off the write until its next one.
+  // Commit another command, because some designs don't store the snapshot until their next write.
   await commit(cluster, 'after the snapshot', inTime);
   await pass(cluster, STORED_MS / 5);
   await poll(cluster, STORED_MS + extraMs, () =>

@@ -19,7 +19,10 @@ import { onServer, pass, read } from './traffic.ts';
 const SECOND = 1000;
 const DAY = 24 * 3600 * SECOND;
 
-/** The top quarter of each range lies beyond a round number, such as five minutes or a hundred times. */
+/**
+ * Each range is chosen so that its top quarter exceeds a likely hard-coded limit, such as five minutes or a hundred
+ * retries.
+ */
 const LENGTHS = {
   /** A minority is away. */
   absenceMs: { least: 0, usual: 500, most: 410 * SECOND },
@@ -73,7 +76,7 @@ const EPISODES: Readonly<Record<Length, (cluster: Cluster, plan: Outages) => Pro
   restarts,
 };
 
-/** These episodes need a server that the majority can do without. */
+/** These episodes need a cluster that can lose a server and still have a majority. */
 const WITH_A_MINORITY: ReadonlySet<Length> = new Set(['absenceMs', 'lostTerms', 'restarts']);
 
 /** Draws the episodes of a run. */
@@ -93,7 +96,8 @@ const MORE_IDLE_CALLS = 10;
 /** Plays the episodes. Afterward, the cluster must be as quiet as it was at first. */
 export async function playOutages(cluster: Cluster, plan: Outages): Promise<void> {
   const atFirst = await checkIdle(cluster);
-  // Episodes that restart every server would hide a leak, so the costs are checked after the elections too.
+  // Also check for leaks right after the elections, because a later episode that restarts every server would hide
+  // them.
   const checkLeaks = async (): Promise<void> =>
     cluster.world.bound('more calls in an idle second than at first', (await checkIdle(cluster)) - atFirst, {
       atMost: MORE_IDLE_CALLS,
@@ -187,7 +191,10 @@ async function idle(cluster: Cluster, { idleMs, place }: Outages): Promise<void>
   await failOver(cluster, await cluster.waitForLeader());
 }
 
-/** A stalled service must not delay the others, cause an election or cost anything, even if its server leads. */
+/**
+ * Stalls one server's service. That must not delay the other servers, cause an election or add traffic, even on the
+ * leader.
+ */
 async function stalledService(cluster: Cluster, { serviceMs, place }: Outages): Promise<void> {
   const slow = cluster.after((await commit(cluster, 'together')).node, place % 2);
   await onServer(cluster, slow, 'stall', ({ service }) => service.slowDown(serviceMs, 1));
@@ -224,8 +231,9 @@ async function blackout(cluster: Cluster, { blackoutMs, blackout: how }: Outages
 }
 
 /**
- * A bare majority commits a command, and its leader crashes before it can tell the others. After a long outage, the
- * next majority has as few servers with that command as possible. The judges check that the command survives.
+ * A bare majority commits a command, and the leader crashes before it announces the commit. After a long outage, we
+ * form a new majority in which as few servers as possible have that command. The judges check that the command
+ * survives.
  */
 async function loneWitness(
   cluster: Cluster,
@@ -243,7 +251,7 @@ async function loneWitness(
   await cluster.sleep(ms);
   for (const node of witnesses) world.resume(node);
   cluster.restart(...witnesses);
-  // The witnesses time out and start elections before any other server returns.
+  // Let the servers that have the command time out and start elections before the others return.
   await cluster.sleep(2 * ELECTION_MS);
   cluster.restart(...minority);
   await commit(cluster, 'remembered', { among: [...witnesses, ...minority] });
@@ -251,7 +259,10 @@ async function loneWitness(
   await commit(cluster, 'reunited');
 }
 
-/** Each term commits a command. Most leaders are disconnected rather than crashed, so that their leaks add up. */
+/**
+ * Runs many terms, with one committed command in each. We disconnect most leaders rather than crash them, so that any
+ * leaks accumulate.
+ */
 async function elections(cluster: Cluster, plan: Outages): Promise<void> {
   let last = await commit(cluster, 'together');
   const { majority, minority } = split(cluster, last.node, plan.place);
@@ -273,8 +284,8 @@ async function elections(cluster: Cluster, plan: Outages): Promise<void> {
 const LOST_BYTES = 300;
 
 /**
- * One server wins term after term, but its commands reach no other server. The others then overwrite them all. Paxos
- * and Zab can't get that far, because their leaders replicate the inherited entries first.
+ * One server wins term after term, but its commands reach no other server. The others then overwrite them all. This
+ * can't happen in Paxos or Zab, whose leaders replicate earlier entries before they accept commands.
  */
 async function lostTerms(cluster: Cluster, { lostTerms: count }: Outages): Promise<void> {
   if (count === 0) return;

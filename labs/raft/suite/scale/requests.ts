@@ -62,7 +62,10 @@ export async function readCheaply(cluster: Cluster, requests: number): Promise<v
   });
 }
 
-/** A leader must resolve a read however slow the cluster is, unless it loses its place. It has committed `last`. */
+/**
+ * Checks that a leader completes a read no matter how slow the cluster is, unless it's deposed. `last` is a command
+ * that this leader has committed.
+ */
 export async function readSlowly(cluster: Cluster, last: Start): Promise<void> {
   const { node } = last;
   const reader = cluster.world.driver(node)?.reader;

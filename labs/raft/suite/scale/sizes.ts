@@ -17,7 +17,10 @@ import { onServer, pass } from './traffic.ts';
 
 /* Long logs, large commands and large snapshots, which some servers miss. */
 
-/** The top quarter of each range lies beyond a round number: 1024 or 10,000 entries, and 64 KiB or 1 MiB. */
+/**
+ * Each range is chosen so that its top quarter exceeds a likely hard-coded limit: 1024 or 10,000 entries, and 64 KiB
+ * or 1 MiB.
+ */
 const MOST = { entries: 1400, longLog: 13_400, bytes: 100_000, largeBytes: 1_400_000 };
 
 const SIZES = {
@@ -38,8 +41,9 @@ const CHOICES = {
   /** Whether one service stops taking messages until the backlog is committed. */
   stalls: [false, false, true],
   /**
-   * How the minority returns. A candidate has to fetch what it missed in Paxos and Zab, and must lose in Raft. Voters
-   * return to elect a server whose service has the whole backlog ahead of it.
+   * How the minority rejoins. If it returns as a candidate, it must fetch the missed entries in Paxos and Zab, and
+   * must lose the election in Raft. If it returns as voters, it elects a server whose service hasn't applied the
+   * backlog yet.
    */
   returns: [
     'quietly',
@@ -51,8 +55,8 @@ const CHOICES = {
     'as voters',
   ],
   /**
-   * For a return under load: which server crashes, how long after the return, and whether messages are lost until
-   * then.
+   * If the minority rejoins under load: which server crashes, how long after the minority rejoins, and whether
+   * messages are lost until then.
    */
   victim: ['nobody', 'nobody', 'follower', 'leader'],
   afterMs: [10, 40, 110, 150, 300],
@@ -62,7 +66,10 @@ const CHOICES = {
 /** One round of sizes and faults. */
 export type SizeRound = Scaled<typeof SIZES> & Drawn<typeof CHOICES>;
 
-/** Draws a round in which all sizes are extreme, but none is beyond its smaller limit. */
+/**
+ * Draws a round in which all sizes are extreme. They stay within the lower limits, so that the round is cheap enough
+ * to simulate.
+ */
 export function drawMixedRound(draw: Draw): SizeRound {
   return { ...drawScales(draw, SIZES, Object.keys(SIZES).length), ...drawEach(draw, CHOICES) };
 }
@@ -71,7 +78,7 @@ export function drawMixedRound(draw: Draw): SizeRound {
 export function drawSizeRounds(draw: Draw, snapshots: boolean, isSearched: boolean): SizeRound[] {
   const largest = snapshots || draw.chance(0.25) ? LARGE : LONG;
   if (isSearched) return [{ ...drawScales(draw, largest, 1), ...drawEach(draw, CHOICES) }];
-  // These two sizes have a larger limit, which is affordable only for one at a time.
+  // These two sizes can be much larger, but making both large at once would be too slow to simulate.
   const { backlog, bytes } = largest;
   const alone = drawScaledRounds(draw, { backlog, bytes }, { rounds: 2, extremes: 1 }).map((scaled) => ({
     ...scaled,
@@ -95,8 +102,8 @@ export async function playSizes(
 }
 
 /**
- * The log stops growing once the servers have sent and written this much for it. A correct design may write its whole
- * log for each command, and a long log would then exceed the limits on real time and memory.
+ * We stop adding commands once the servers have sent and written this many bytes. A correct design may write its
+ * whole log for each command, and a long log would then exceed the limits on real time and memory.
  */
 const ALLOWED_BYTES = 60_000_000;
 /** Each burst is twice as long as the one before, so it costs at most four times as much. */
@@ -123,7 +130,7 @@ function busyLinks(base: NetworkModel): NetworkModel {
 class SizeRun {
   readonly #cluster: Cluster;
   readonly #snapshots: boolean;
-  /** The entries and pieces of data so far. A server may have to go through all of them again. */
+  /** The number of entries and data chunks so far. A server may have to process all of them again after a restart. */
   #items = 0;
   #spentBytes = 0;
 
@@ -303,13 +310,16 @@ class SizeRun {
     recover(cluster);
   }
 
-  /** As few servers as possible have the entries that the minority missed, and those servers time out last. */
+  /**
+   * Forms a majority in which as few servers as possible have the missed entries, and makes those servers time out
+   * last.
+   */
   async #returnAsCandidates(majority: NodeId[], minority: NodeId[]): Promise<void> {
     const cluster = this.#cluster;
     const witnesses = majority.slice(minority.length);
     cluster.crash(...majority);
     reboot(cluster, LATE_RATE, ...witnesses);
-    // This leaves the first timeout long, and makes later ones normal.
+    // Restore their clocks once their first timers are set, so that only the first timeout is long.
     await cluster.sleep(ITEM_MS);
     for (const node of witnesses) cluster.world.bendClock(node, { rate: 1 });
     cluster.restart(...minority);

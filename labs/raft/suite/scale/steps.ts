@@ -79,7 +79,8 @@ export interface Commitment {
 
 /**
  * Commits a command and returns it. Each leader gets the command only once, because the contract says that accepted
- * commands get applied. A read comes first, because a new leader is the most likely to return a stale index.
+ * commands get applied. It sends a read first, because a new leader is especially likely to return a stale read
+ * index.
  */
 export async function commit(
   cluster: Cluster,
@@ -98,7 +99,7 @@ export async function commit(
       await read(cluster, node);
       const started = await cluster.start(node, operation);
       if (started !== undefined) starts.push(started);
-      // Most commands are applied by now, so this saves a long pause.
+      // A short sleep is usually enough for the command to be applied, which avoids a long polling interval.
       await cluster.sleep(2);
     }
     return starts.some(isApplied);
@@ -118,7 +119,10 @@ export function leads(cluster: Cluster, { node, term }: Start): boolean {
   return isLeader && cluster.servers.every((server) => cluster.termOf(server) <= term);
 }
 
-/** Commits the first commands of a run: empty values, every type of data, and one that starts another. */
+/**
+ * Commits the first commands of a run. They include empty values, every type of data, and a command that makes the
+ * service submit another.
+ */
 export async function begin(cluster: Cluster): Promise<void> {
   const { node } = await commit(cluster, 'first');
   for (const value of PLAIN) await cluster.startPlain(node, value);

@@ -79,7 +79,10 @@ const CONDITIONS = {
   play: playConditions,
 };
 
-/** The other tests need three servers, so a smaller cluster also plays their sizes and outages. */
+/**
+ * The other tests need at least three servers, so this test also covers large sizes and long outages for smaller
+ * clusters.
+ */
 interface SmallCluster {
   readonly conditions: Conditions;
   readonly more?: { readonly sizes: SizeRound; readonly outages: Outages };

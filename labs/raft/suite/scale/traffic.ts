@@ -54,7 +54,7 @@ export function sendTraffic(cluster: Cluster): void {
 
 /** The usual pause between two rounds of traffic. */
 export const TRAFFIC_PAUSE_MS = 60;
-/** The rest of a longer wait is silent, because some bugs need minutes without any request. */
+/** Background requests stop after this long, because some bugs appear only after minutes without a request. */
 const TRAFFIC_MS = 1500;
 
 /** Lets time pass while the run's traffic goes on. */
