@@ -146,8 +146,8 @@ export class Journal<Head, Entry> {
   }
 
   /**
-   * The position up to which the disk matches memory. No entry counts until the head has been written, because a
-   * leader that forgets its term in a crash can't vouch for what it committed in that term.
+   * The position up to which the disk matches memory. No entry counts until the head is on disk. Otherwise a leader
+   * could commit entries in a term that it would forget in a crash.
    */
   get durable(): number {
     if (this.#changed.head || this.#underWay.head) return this.base.position;

@@ -63,7 +63,7 @@ export class Stream<Entry> implements Channel {
   readonly #leader: LeaderTerm;
   readonly #follower: Follower<Entry>;
   #needsRepair: boolean;
-  /** The number of the latest call to this follower, and its value when the last repair finished. */
+  /** The number of the latest call to this follower, and the number that was current when the last repair finished. */
   #lastCall = 0;
   #repairedAfter = 0;
 

@@ -14,9 +14,9 @@ export function update(known: Versions, event: Dot, change: DynamoUpdate): Versi
 }
 
 /**
- * Returns the subtotals that a new subtotal may include. A server that has handed off a key may know an old subtotal
- * but not its replacement, and would then count it twice. Only the server's latest subtotal is guaranteed to be
- * current.
+ * Returns the subtotals that a new subtotal may include. After a server has handed off a key, it may know an old
+ * subtotal but not the newer one that includes it. Adding the old one again would count it twice. Only the server's
+ * latest subtotal is guaranteed to be current.
  */
 function summable(known: Versions, { actor, count }: Dot): Versions {
   const [all = 0] = known.clock[actor] ?? [];

@@ -81,9 +81,9 @@ export class JobCoordinator implements Coordinator, CoordinatorRpc {
   /** Takes a worker's report and returns its next task. If there is no task, the reply waits a while for one. */
   next({ incarnation, turn, report }: NextArgs, from: NodeId = ''): Promise<NextReply> {
     const member = this.#heard(from, incarnation);
-    // The request seems to come from an old boot, so usually nobody is waiting for the reply. But a restarted
-    // coordinator can mistake a late message from an old boot for the live worker. Telling the worker to pick a new
-    // id fixes that case.
+    // The request seems to come from an earlier boot of the worker, so usually nobody is waiting for the reply. But
+    // after a coordinator restart, a late message can make us think that the current boot is the old one. So we ask
+    // the worker to pick a new id.
     if (member === undefined) return Promise.resolve(this.#reply({ kind: 'rename' }));
     // A newer request has already arrived, so the worker isn't waiting for this reply.
     if (turn < member.turn) return Promise.resolve(this.#reply({ kind: 'wait' }));

@@ -96,7 +96,10 @@ export class Ledger {
     }
   }
 
-  /** Returns true if an attempt is still needed. If we had given it up for dead, it is recorded as running again. */
+  /**
+   * Returns true if an attempt is still needed. If we had already written the attempt off, it's recorded as running
+   * again.
+   */
   isWanted({ phase, task: index, attempt }: HeartbeatArgs, worker: NodeId, now: number): boolean {
     const task = this.#phase(phase).tasks[index];
     if (task === undefined || task.isDone || this.isOver) return false;

@@ -5,9 +5,8 @@ import type { Accepted, AcceptorState, Value } from './messages.ts';
 export interface Promised {
   readonly ballot: number;
   /**
-   * The last instance known to be chosen when the promise was made. If the acceptor learns a later value during this
-   * ballot, it must have accepted that value in this ballot. So even after a restart, it can work out which values
-   * the leader doesn't have to resend.
+   * The last instance known to be chosen when the promise was made. The acceptor learns later values in this ballot
+   * only by accepting them. So even after a restart, it can work out which values the leader doesn't have to resend.
    */
   readonly chosen: number;
 }

@@ -8,7 +8,7 @@ import { Signal } from './signal.ts';
 
 /** A backup's initial state. */
 export interface Beginning extends CopiedState {
-  /** False for a fresh copy, because the primary doesn't wait for its acknowledgements yet. */
+  /** Whether the primary waits for this backup's acknowledgements. It doesn't yet for a fresh copy. */
   readonly isBinding: boolean;
 }
 
@@ -20,7 +20,7 @@ export class Backup {
   /** The entries waiting to be replayed. */
   readonly #entries: LogEntry[] = [];
   readonly #log = new LogReceiver();
-  /** We have all entries before this count, so the machine can safely run up to it. */
+  /** We have received every entry before this instruction count, so the machine can safely run up to it. */
   #reached = 0;
   #released = 0;
   #heardAt: number;

@@ -57,7 +57,7 @@ export interface StoredOwnership {
 /**
  * Tracks a group's shards and where they are moving.
  *
- * A shard works like a token: it's always either at one group or in transit between two. Each handover starts a new
+ * Like a token, a shard is always either held by one group or in transit between two. Each handover starts a new
  * ownership epoch (`hop` in messages). The group that first creates the shard has epoch 1. A group remembers the last
  * epoch in which it received each shard, so it can detect late duplicates of earlier handovers.
  *

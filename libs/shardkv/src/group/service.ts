@@ -141,7 +141,7 @@ export class GroupService implements GroupRpc {
       if (seen !== undefined && seen.kind !== 'locked') return seen;
       const reply = seen ?? (await work());
       const left = deadline - host.clock.now();
-      // An attempt that involves other groups can abort even if nothing is locked in this group.
+      // Retry only if the lock is in this group. An attempt can also abort because of a lock in another group.
       if (reply.kind !== 'locked' || left <= 0 || look()?.kind !== 'locked') return reply;
       await changes.until(() => look()?.kind !== 'locked', left);
     }

@@ -166,7 +166,7 @@ export class TransactionRecovery {
         (server, options) => server.settle(args, options),
         async () => (await this.#submit({ kind: 'settle', ...args })) as Told | undefined,
         undefined,
-        // An abort is sent only once, on behalf of a client's request.
+        // Aborts aren't rate-limited, because each is sent only once and is triggered by a client's request.
         isApplied ? told[0]?.shard : undefined,
       );
       for (const shard of reply?.shards ?? []) this.#replica.retries.succeeded(shard);
