@@ -144,7 +144,10 @@ export class Driver extends ClientMachine {
     });
   }
 
-  /** Part D doesn't depend on part C. A store that lacks part C's method may ignore the quorum. */
+  /**
+   * Returns the quorum that applies to mergeable keys. Part D doesn't depend on part C, so a store without part C may
+   * use a quorum of 1.
+   */
   #quorumOfData(): { readonly quorum?: 1 } {
     const { tracesCausality = false }: DynamoSettings = this.#context.settings;
     return tracesCausality && this.#store.setMembers === undefined ? { quorum: 1 } : {};

@@ -124,7 +124,10 @@ export async function boundRemains(cluster: Cluster, filling: Filling): Promise<
 /** How long the traffic between converged replicas is measured, in ms. */
 const REST_MS = 1000;
 
-/** Converged replicas with a few keys must stay within the traffic limit for 400 keys. */
+/**
+ * Checks the idle traffic of converged replicas. With only a few keys, it must stay within the limit that applies to
+ * 400 keys.
+ */
 export async function boundRest({ world, servers }: Cluster): Promise<void> {
   const before = world.counters().bytes;
   await world.sleep(REST_MS);

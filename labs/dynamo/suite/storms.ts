@@ -106,7 +106,7 @@ function drawPlan(draw: Draw, storm: Storm) {
   const names = ['k0', ...others].slice(0, storm.keys);
   return {
     world: { ...world, servers, settings, names },
-    /** This update is repeated many times at the end. */
+    /** An update that is repeated many times at the end of the run. */
     wear: drawUpdate(draw, 'worn'),
     rounds: below(ROUNDS).map((round) => drawRound(draw, storm, names, round)),
   };

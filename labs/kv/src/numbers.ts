@@ -17,7 +17,7 @@ export const LOG_FACTOR = 8;
 export const SNAPSHOT_BYTES = 500;
 /** How many bytes a server may keep per client indefinitely. */
 export const CLIENT_BYTES = 200;
-/** The allowance for a result that its client may not have received yet, including field names. */
+/** How many bytes a server may store for each unacknowledged result, including field names. */
 export const RESULT_BYTES = 50;
 /** Raft's term, vote and last entry may take this many bytes, however small `maxLogBytes` is. */
 export const LOG_BASE_BYTES = 500;

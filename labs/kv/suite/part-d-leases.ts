@@ -78,7 +78,7 @@ async function leads(cluster: Cluster, among: readonly NodeId[], withinMs: numbe
   }
 }
 
-/** The clock rate of a candidate that isn't bound by any lease. */
+/** The clock rate of a candidate that starts elections while the leader's lease is still valid. */
 const EAGER = 4;
 
 const settings = { clients: 2, reads: 'lease', clockDriftBound: 0.01 } as const;

@@ -61,10 +61,7 @@ const LAST: readonly Name[] = ['keyBytes', 'valueBytes', 'together'];
 /** The dimensions that make snapshots large. */
 const STATE: readonly Name[] = ['keys', 'clerks', 'inFlight', 'waiting', 'writes'];
 const TEXTS: readonly Name[] = ['keyBytes', 'valueBytes'];
-/**
- * A large state needs this much `maxLogBytes` per item. Otherwise the run would spend most of its time copying
- * snapshots.
- */
+/** The minimum `maxLogBytes` per item of state. With less, a run would spend most of its time copying snapshots. */
 const LOG_BYTES_PER_ITEM = 15;
 /** Up to these sizes, a run is cheap to simulate with any `maxLogBytes`. */
 const FEW_ITEMS = 100;

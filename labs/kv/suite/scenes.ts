@@ -29,7 +29,7 @@ const MAX_ELECTIONS = 10;
 
 /**
  * Makes a server the leader by speeding up its clock and disconnecting each other leader in turn. Another server may
- * still win a round, by chance or because it withholds its vote while it remembers the last leader.
+ * still win an election, by chance or because it refuses to vote so soon after hearing from a leader.
  */
 export async function bringToLead(cluster: Cluster, server: NodeId): Promise<boolean> {
   for (let election = 0; election < MAX_ELECTIONS; election++) {

@@ -194,7 +194,7 @@ async function compare(cluster: Cluster, drawn: DrawnClients, { faithful, aloneM
 
 /** Waits until a client's write has been answered. */
 async function answeredWrite(cluster: Cluster, drawn: DrawnClients, { diskMs }: Turn): Promise<Begun[]> {
-  // The clerk is new, and needs at most two disk writes.
+  // Allow time for two disk writes, which is the most that a new clerk needs.
   const latest = cluster.world.now + HEARTBEATS_MS + 4 * diskMs;
   const words = await cluster.begin(cluster.client(1), 'last words', drawn.news);
   while (!cluster.hasEnded(words) && cluster.world.now < latest) await cluster.sleep(0.2);

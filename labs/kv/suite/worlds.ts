@@ -33,7 +33,7 @@ const WORLD = {
   outageMs: [0, 0, 0, 10_000],
 } as const;
 
-/** Makes clients read fresh writes quickly, because an overlong lease is wrong only for a moment. */
+/** Makes clients read soon after each write, because a lease that lasts too long causes stale reads only briefly. */
 const QUICK_WORLD = { ...WORLD, keys: [2, 2, 3], hasReaders: [true] } as const;
 
 /** Longer than a client machine takes to boot. */

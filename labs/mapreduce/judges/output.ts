@@ -40,7 +40,7 @@ export function output(): Judge<Seen> {
       if (expected === actual) return undefined;
       const elsewhere = misplaced(seen, job, parts, actual);
       if (elsewhere !== undefined) return elsewhere;
-      // The missing lines may turn up in another output, which would be a better clue.
+      // Don't report missing lines yet. If they turn up in another output, we can give a more precise message.
       if (!job.isTagged && lacks.take(seen, expected)) return undefined;
       return (
         mapped.blame(job, seen) ??

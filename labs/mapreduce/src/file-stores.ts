@@ -216,7 +216,7 @@ export class LocalFiles implements Device {
       const { from, boot } = context;
       const run = (): unknown => {
         if (operation !== this.#failing || this.#errors === 0) return handler(this.#disk(from), request);
-        // A failed call has an unknown outcome, so every second failed call takes effect anyway.
+        // The outcome of a failed call is unknown, so we let every other failed call take effect.
         if (this.#errors-- % 2 === 0) handler(this.#disk(from), request);
         throw new FileError('failed', `the disk failed to ${operation} ${request.path}`);
       };

@@ -21,7 +21,7 @@ export class HeldBytes {
   #writes = 0;
   readonly #peak = { bytes: 0, pairs: 0, path: '', writes: 0 };
 
-  /** The most that the worker has held. */
+  /** The most bytes that the worker has held in memory at once. */
   get peak(): Held {
     return { ...this.#peak };
   }

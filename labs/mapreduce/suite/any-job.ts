@@ -67,8 +67,8 @@ function drawPlan(draw: Draw, jobs: number): Plan {
 const STUCK = 10_000;
 
 /**
- * Extra time for a phase with one stuck machine and only one task. The coordinator has no other task to compare it
- * with.
+ * Extra time for a phase with one stuck machine and only one task. This takes longer to detect, because the
+ * coordinator has no other task to compare with.
  */
 const STUCK_ALONE_MS = 12_000;
 
@@ -179,7 +179,8 @@ async function playJob(cluster: Cluster, world: Plan['world'], drawn: OneJob): P
   checkReport(cluster, made, expected);
   checkMemory(cluster, made);
   if (isExact && job.isPoisoned && trouble === 'skipped') checkTries(cluster, SKIPPED_AFTER, made.isBad);
-  // A worker that is silent for a moment may reasonably be treated as a straggler (paper §3.6).
+  // Skip these checks after a pause or a partition, because the silent worker may rightly be treated as a straggler
+  // (paper §3.6).
   if (posted.backupTasks && (strike === 'paused' || strike === 'apart')) return;
   if (isStuck && isPlain && longest(posted).map <= LEAST_BACKUP_MS) {
     // Each task on the stuck machine gets one backup, not two (paper §3.6).

@@ -113,7 +113,7 @@ const combiner = defineTest<Cluster, Input[]>({
   },
 });
 
-/** The contract makes this limit approximate, and a worker may count its overhead as it likes. */
+/** A small memory limit. The contract makes it approximate, and doesn't say how a worker must count its overhead. */
 const SMALL_MEMORY_BYTES = 1_024;
 
 const spills = defineTest<Cluster, Input[]>({

@@ -3,8 +3,8 @@ import type { DiskCompletion, DiskRequest, Input, NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 
 /**
- * What this lab's judges observe. The boundary around each virtual machine reports the first group, and the devices
- * report the second. Nothing comes from inside an implementation.
+ * What this lab's judges observe. Some observations come from the wrapper around each virtual machine, and the rest
+ * from the devices. Nothing comes from inside an implementation.
  */
 export type Seen =
   | MachineSeen

@@ -34,7 +34,10 @@ export class Storage implements Device {
   readonly handlers;
   /** How long requests take from now on. */
   times: DiskTimes;
-  /** True if judges also observe the start of a write. It's off in older tests, so that their hashes don't change. */
+  /**
+   * True if judges also observe the start of a write. Older tests leave this off, so that their trace hashes don't
+   * change.
+   */
   tellsWrites = false;
   /** If set, every nth request fails: it has no effect, and its completion reports the error. */
   failsEvery: number | undefined;

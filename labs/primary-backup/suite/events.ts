@@ -56,7 +56,7 @@ async function play(cluster: Cluster, { world: drawn, strikes }: Plan): Promise<
   const clients = new Clients(cluster, drawn);
   storage.tellsWrites = true;
   storage.times = [drawn.diskMs / 2, drawn.diskMs];
-  // The last server that has the machine may fail too.
+  // The faults may hit the last server that has the machine's state, so the service may be lost.
   clients.mayBeLost(true);
   clients.begin();
   await strikeEvents(world, world.servers, strikes);

@@ -3,7 +3,10 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../src/cluster.ts';
 import { broken } from '../src/words.ts';
 
-/** The duration of a disk request in ms. By the time of the crash, the backup's machine has issued the reads too. */
+/**
+ * The duration of a disk request in ms. It's long enough for the backup's machine to issue the same reads before the
+ * crash.
+ */
 const SLOW_MS = [250, 300] as const;
 
 export const readsPending = defineTest<Cluster>({

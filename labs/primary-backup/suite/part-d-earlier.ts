@@ -85,7 +85,7 @@ const lateAnswers = defineTest<Cluster>({
   timeLimitMs: 60_000,
   async run(cluster) {
     const { world, kv } = cluster;
-    // The first log is longer than the second one will be.
+    // Make the first log longer than the second one will be.
     await kv.appendWords(1, 'a', 8);
     world.network.use(compose(labrpc(), slowDirection('n2', 'n1', LATE_MS)));
     await world.sleep(LATE_MS - 5);

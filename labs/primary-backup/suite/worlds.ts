@@ -31,7 +31,10 @@ const WORLD = {
   clients: [1, 1, 2],
   /** A client's pause between two requests. */
   restMs: [0.1, 5, 40],
-  /** The pause during the final failovers. With 0, the guest only reads its clock now and then. */
+  /**
+   * The clients' pause between requests during the final failovers. With 0, the key/value guest gets no load and only
+   * reads its clock now and then.
+   */
   quietMs: [0, 0, 5, 100],
   /** The minimum number of requests per client and round. */
   least: [4, 4, 9],
@@ -91,7 +94,10 @@ interface Plan {
   /** The disk and network conditions after the last round. */
   readonly around: Surroundings;
   readonly rounds: readonly Round[];
-  /** The live server's outage before each crash. Each crash comes just after another server has received a copy. */
+  /**
+   * The outages of the live server that precede its crashes. Each crash comes just after another server has received
+   * a copy.
+   */
   readonly successions: readonly Succession[];
 }
 
@@ -234,7 +240,10 @@ class Pair {
     this.#redundantIn = undefined;
   }
 
-  /** Lets a server that may have just gone live replay its log. Otherwise we can't tell what it would have sent. */
+  /**
+   * Lets a server that may have just gone live replay its log. Until it has, we can't tell which packets it's going
+   * to send.
+   */
   async #letReplay(server: NodeId): Promise<void> {
     const { world } = this.#cluster;
     const machine = world.driver(server)?.machine;

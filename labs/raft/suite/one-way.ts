@@ -9,8 +9,8 @@ import { recover } from './faults.ts';
 import { steppedDown } from './part-e-stale.ts';
 
 /**
- * How the servers outside the majority rejoin. An old leader may reach only its successor's followers, as in
- * `raft/E/later-term`. Or the links work in one direction only, as in `raft/E/deaf-candidate` and
+ * How the servers outside the majority rejoin. In one case, the old leader can reach only the new leader's followers,
+ * as in `raft/E/later-term`. Or the links work in one direction only, as in `raft/E/deaf-candidate` and
  * `raft/E/stale-leader`.
  */
 export type ComesBack = 'to followers' | 'deaf' | 'mute';

@@ -105,7 +105,7 @@ async function startSideBySide(cluster: Cluster): Promise<boolean> {
   if (starts.length < CONCURRENT_STARTS) return false;
   for (const { index, command } of starts) {
     const applied = await cluster.waitFor(index, cluster.size, first.term);
-    // Only a leader of another term can have replaced the command.
+    // A different command at this index means that the term has changed.
     if (applied !== command) return false;
   }
   return true;

@@ -14,7 +14,7 @@ const LATE_MS = 900;
 const AHEAD_MS = 40;
 const COMMIT_MS = 150;
 
-/** Long enough for heartbeats that refer to the last entry. */
+/** Long enough for the leader to send heartbeats that refer to its last entry. */
 const HEARTBEATS_MS = 250;
 
 const SITUATION = 'a server led again, and entries were gone that it had had acknowledged';

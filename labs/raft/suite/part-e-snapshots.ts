@@ -208,7 +208,7 @@ const snapshotCrash = defineTest<Cluster, Outage[]>({
   },
 });
 
-/** The time limit for both kinds of threads. Every server takes a snapshot before it ends. */
+/** The time limit for submitting commands and for waiting to crash. Every server takes a snapshot within this time. */
 const COMMANDING_MS = 3 * ELECTION_MS;
 
 async function crashAfterSnapshot(cluster: Cluster, node: NodeId, afterMs: number): Promise<boolean> {

@@ -38,7 +38,7 @@ const deafCandidate = defineTest<Cluster>({
     const deaf = cluster.after(await cluster.checkOneLeader(), 1);
     cluster.disconnect(deaf);
     await cluster.agree('missed', cluster.size - 1, { retry: true });
-    // After the restart it knows no leader, so it starts an election at its first timeout.
+    // After the restart, the deaf server doesn't know of a leader, so it starts an election at its first timeout.
     cluster.crash(...cluster.servers);
     deafen(cluster, deaf);
     cluster.restart(...cluster.servers);

@@ -26,7 +26,7 @@ export const AT_ONCE = 1;
 /** Idle traffic is measured over windows of this length, so an idle period must last at least `IDLE_MS`. */
 export const WINDOW_MS = 3000;
 export const IDLE_MS = SETTLE_MS + WINDOW_MS;
-/** The maximum combined delay of one message within a group and one disk write. */
+/** The maximum delay that slow links and disks add, in total, to one message within a group and one disk write. */
 export const SLOWEST_MS = 75;
 /** The same limit with a message between groups added, and the maximum delay of a controller's message. */
 export const SLOWEST_LINK_MS = 90;

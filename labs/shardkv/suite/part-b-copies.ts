@@ -64,7 +64,8 @@ export const lateCopies = defineTest<Cluster>({
     for (const [round, meanwhile] of [goAndReturn, restart, goAgain].entries()) {
       const refused = shards.map((shard) => keyOf(shard, 2 + round));
       await cluster.run(one, 'appends, and puts that are refused', async (machine) => {
-        // This clerk sends nothing afterwards, so no server learns that these requests have finished.
+        // Use a separate clerk that sends nothing afterwards, so that the servers never learn that it got these
+        // results.
         const asksOnce = machine.makeClerk();
         await Promise.all(refused.map((key) => asksOnce.putIf(key, cluster.token(), 2)));
         const clerk = machine.makeClerk();

@@ -61,7 +61,7 @@ interface Cut {
 
 /** The delay of all duplicates. By then the restarted group has a leader, and others have written the same keys. */
 const COPY_MS = 1300;
-/** By this time the duplicates have arrived, and any group that they confused has asked for the decision. */
+/** By this time the duplicates have arrived, and any group that wrongly acted on one has asked for the decision. */
 const AWAY_MS = 1400;
 /** By this time the decision is in a snapshot as well as in the log. */
 const SNAPSHOT_MS = 300;

@@ -40,7 +40,7 @@ export interface Traffic {
   readonly clerk: Kept;
   /** The client repeats these operations in turn. */
   readonly operations: readonly Operation[];
-  /** The keys swap places after each turn through the operations. The client reads both at the end. */
+  /** The two keys swap roles after each pass through the operations. The client reads both at the end. */
   readonly keys: readonly [string, string];
 }
 

@@ -68,7 +68,7 @@ export interface Model<State, Input, Output> {
   /**
    * Finds the operation that conflicts with `failing`, the first operation whose return makes the partition
    * non-linearizable. This is used only in explanations. Without it, an explanation lists a minimal contradiction,
-   * and for a lock or a queue that includes every release.
+   * which for a lock or a queue can be very long.
    */
   readonly conflict?: (
     operations: readonly Operation<Input, Output>[],

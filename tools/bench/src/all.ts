@@ -13,7 +13,7 @@ import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { historyOf } from './history.ts';
 import { median, timed, type Cost } from './measure.ts';
 
-/** Both versions grade the same class: the examples of the version named by `--beside`. */
+/** Both versions grade the same submissions, which come from the examples of the version named by `--beside`. */
 const CLASS = 'examples/submissions/raft';
 const LABS = ['mapreduce', 'primary-backup', 'raft', 'kv', 'shardkv'];
 const COMMAND = 'tools/cli/bin/lockstep.mjs';

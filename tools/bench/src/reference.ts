@@ -4,7 +4,7 @@ import type { LabInfo, Row } from '@lockstep/test-harness/runner';
 import { builtOrThrow, layerBundles } from '../../../test-harness/runner/src/bundle/reference-bundles.ts';
 import { countsOf } from './measure.ts';
 
-/** A generous limit, so that a busy machine doesn't cause retries. */
+/** A generous time limit, so that a busy machine doesn't cause retries. */
 const PATIENT_SLICE_MS = 60_000;
 
 /** The passing runs of a lab's reference, and their total cost. */

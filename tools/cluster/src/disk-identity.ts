@@ -19,7 +19,7 @@ const IDENTITY = 'identity';
 
 interface OwnDisk {
   readonly id: string;
-  /** True once enough other servers have seen this disk. From then on, the server starts without asking. */
+  /** True once enough other servers have seen this disk. From then on, the server can start without contacting them. */
   readonly isKnown: boolean;
 }
 

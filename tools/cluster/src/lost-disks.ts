@@ -39,14 +39,17 @@ export interface LostDisksOptions {
  *
  * It can safely rejoin once the other servers have elected a leader without it, and have all applied a command from
  * that leader's term. Its old votes then no longer matter, and a majority of the other servers has every committed
- * entry. So the server waits for an election, which we force by restarting the leader.
+ * entry. To get a new leader elected, we restart the current one.
  */
 export class LostDisks {
   readonly #options: LostDisksOptions;
   readonly #marker: string;
   readonly #waiting = new Map<NodeId, ServerSettings>();
   readonly #released = new Set<NodeId>();
-  /** For each group, the other servers' terms when the loss was noticed. No lost server has voted in a later term. */
+  /**
+   * For each group, the other servers' terms at the time we noticed the disk loss. The server that lost its disk
+   * can't have voted in a later term.
+   */
   readonly #termsAtLoss = new Map<string, Map<NodeId, number>>();
   /** The servers that have had a disk. */
   readonly #made: Set<NodeId>;
@@ -111,7 +114,8 @@ export class LostDisks {
     const isSafe = others.every((id) => (statusOf(id)?.appliedTerm ?? -1) > lastVotes);
     if (!isSafe) {
       const leader = others.find((id) => statusOf(id)?.isLeader === true);
-      // A leader from a later term was elected without the lost servers, so we only have to wait.
+      // The others have already elected a leader without the servers that lost their disks, so there is no need to
+      // force an election.
       if (leader !== undefined && (statusOf(leader)?.term ?? 0) <= lastVotes) kill(leader);
       return;
     }

@@ -29,8 +29,8 @@ export interface FolderOptions extends Pick<
   /** Grade only these students, given by name, id or email. Default: all. */
   readonly students?: readonly string[];
   /**
-   * How many of this machine's cores to use. A core that has no submission to grade helps with another one. Default:
-   * 0.
+   * How many of this machine's cores to use. Idle cores help with the submissions that are still being graded.
+   * Default: 0.
    */
   readonly cores?: number;
   /** Discard the stored runs. */

@@ -90,7 +90,8 @@ class Scoring {
 
   async run(): Promise<LabScores> {
     const { plan, grading, onPlanned } = this.#task;
-    // Order by seed, not by test, so that we find out on the first seed if the code hangs in every test.
+    // Run all tests with one seed before moving to the next seed, so that we find out early if the code hangs in
+    // every test.
     let wanted: RunRequest[] = [];
     const most = grading.untilDecided
       ? 1
@@ -207,7 +208,7 @@ class Scoring {
 
   /**
    * Scores one of the teacher's tests that threw an error. If the test also throws on the reference, it doesn't count
-   * for anyone. That includes students whose runs failed before the error.
+   * for anyone. That applies even to students whose runs failed before they reached the error.
    */
   async #scoreBroken(progress: Progress): Promise<TestScore | undefined> {
     const { plan, references, loaded } = this.#task;

@@ -35,7 +35,7 @@ export class Regrade {
   readonly submissions: readonly Submission[];
   /** Existing rows that stay unless this grading replaces them. */
   readonly kept: readonly SubmissionResult[];
-  /** True if the existing results are for other students, or for another part of the same labs. */
+  /** True if the existing results are for a different class, or for a different part of the same labs. */
   readonly isOfOthers: boolean;
   readonly #folder: ResultsFolder;
   readonly #grading: Grading;
@@ -232,7 +232,8 @@ interface Replacing {
 }
 
 /**
- * The existing results, if this grading updates single rows in them. Their settings are then the defaults.
+ * Returns the existing results if this grading only updates some of their rows. Their settings then serve as the
+ * defaults.
  *
  * @param students the students that the teacher named.
  */

@@ -56,7 +56,10 @@ export async function buildApp(nameOrFile: string): Promise<BuiltApp> {
 /** The bundler's source map comment, which isn't part of a job's identity. */
 const SOURCE_MAP = /^\/\/# sourceMappingURL=.*\n?$/m;
 
-/** Bundles the application. The first line of the result is its hash, so that both are cached together. */
+/**
+ * Bundles the application. The result starts with a line that holds the bundle's hash, so that one cache entry stores
+ * both.
+ */
 async function bundleApp(file: string): Promise<Built> {
   const { build, transform } = await import('esbuild');
   const { outputFiles, metafile } = await build({

@@ -31,7 +31,7 @@ export interface RunJobOptions {
 export interface JobEvents {
   /** The output folder is ready. */
   started?(found: Found, committed: number): void;
-  /** Another version of Lockstep wrote the outputs, so the whole job runs again to check them. */
+  /** Called if another version of Lockstep wrote the outputs. The whole job then runs again to check them. */
   verifying?(): void;
   progress?(progress: JobProgress): void;
   /** A process has exited and will be restarted. */

@@ -114,7 +114,7 @@ class Hunt {
     return early.map((outcome) => final.get(outcome.mutant) ?? outcome);
   }
 
-  /** A mutant also fails a test if none of its runs reached the test's situation. */
+  /** If none of a test's runs reached its situation, count that as a failure that kills the mutant. */
   #finish(outcome: Outcome): Outcome {
     const { seeds } = this.#options;
     const [test] = Object.entries(outcome.voids).find(([, runs]) => runs === seeds.length) ?? [];

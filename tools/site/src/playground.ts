@@ -95,7 +95,8 @@ async function take(cluster: Cluster, step: Step): Promise<void> {
 }
 
 /**
- * Keeps `servers` up to date. It's written as an advisory judge, because only those can see what `inspect()` returns.
+ * Keeps `servers` up to date. We implement this as an advisory judge, because only advisory judges can see what
+ * `inspect()` returns.
  */
 function watcher(servers: Map<NodeId, Server>): Judge<RaftSeen> {
   return {

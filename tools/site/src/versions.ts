@@ -27,7 +27,7 @@ export type Safety = 'stored' | 'tab' | 'memory';
 const KEY_PREFIX = 'lockstep/1/';
 /** Edits update the same version for this long. After that, they start a new version. */
 const DRAFT_MS = 5 * 60_000;
-/** How many versions of each lab to keep, in addition to the last version that passed each part. */
+/** How many versions to keep for each lab. We also keep the last version that passed each part. */
 const KEPT = 12;
 
 /**

@@ -59,8 +59,8 @@ const COPY_MS = 3 * ELECTION_MS;
 
 /**
  * While a minority is down, clerks write once and are then forgotten. Their duplicates arrive after the minority has
- * caught up. If the servers handle these duplicates differently, they disagree about later clerks after a leader
- * change.
+ * caught up. If the servers handle these duplicates inconsistently, their sessions diverge, which shows after a
+ * leader change.
  */
 export const manyVisitors: Step = async (stage, count, faults) => {
   const { cluster, one } = stage;

@@ -22,7 +22,8 @@ export const manyKeys: Step = async (stage, count, faults) => {
     ),
   );
   await stage.crash(faults);
-  // A buggy store tends to lose the first keys, the last keys, a consecutive range, or keys at round positions.
+  // Read the keys that a buggy store is most likely to lose: the first and last ones, those at round positions, and
+  // every seventh.
   const isEdge = (i: number): boolean => i < 20 || i >= count - 20 || (i + 1) % 50 < 2 || (i + 1) % 32 < 2;
   await stage.look(keys.filter((_, i) => isEdge(i) || i % 7 === faults.variation));
   await boundLog(stage);

@@ -95,7 +95,9 @@ export class Stage {
     return this.write(machine, () => clerk.append(key, this.cluster.token()));
   }
 
-  /** Makes any write, under the same rule as {@link append}. */
+  /**
+   * Runs any write. As with {@link append}, its outcome may be unknown only if the servers remember very few clerks.
+   */
   write(machine: Client, operation: () => Promise<unknown>): Promise<void> {
     const { maxClerks = Infinity } = this.settings;
     return maxClerks < FEW_CLERKS ? forgiving(operation) : this.remembered(machine, operation);
@@ -137,7 +139,7 @@ export class Stage {
     const { cluster } = this;
     const waiting = (): NodeId[] =>
       tasks.filter((task) => !cluster.hasEnded(task)).map(({ client }) => client);
-    // Most tasks take a few round trips.
+    // Check soon, because most tasks finish within a few round trips.
     if (waiting().length > 0) await cluster.sleep(2);
     while (waiting().length > 0) {
       const [sinceMs, before] = [cluster.world.now, progress()];
@@ -210,7 +212,7 @@ export class Stage {
     if (returning.length > 0) {
       for (const server of servers)
         world.bendClock(server, { rate: server === returning[0] ? 1 + drift : 1 - drift });
-      // The new rates take effect at the next heartbeat.
+      // Wait for a heartbeat, because the new clock rates take effect only when the timers are reset.
       await cluster.sleep(QUIET_MS);
     }
     const leader = await cluster.waitForLeader();

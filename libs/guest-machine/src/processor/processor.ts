@@ -87,8 +87,8 @@ export class Processor {
 
   /**
    * Call this whenever an interrupt may have become pending or enabled. It wakes the processor and, if interrupts are
-   * enabled, takes the highest-priority one. Doing this immediately, rather than before the next instruction, makes
-   * the state depend only on the count and the inputs so far.
+   * enabled, takes the highest-priority one. We do this immediately rather than before the next instruction, so that
+   * the state depends only on the instruction count and the inputs.
    */
   settle(): void {
     const wanted = this.#bus.pending() & this.control.enabled;
@@ -246,7 +246,8 @@ export class Processor {
         this.pc = this.control.leave();
         return 'retired';
       case WFI:
-        // Don't wait if a masked device still has work. There may be no further input to wake the guest.
+        // Don't sleep if a device has a pending interrupt, even a masked one. There may be no further input to wake
+        // the guest.
         this.isWaiting = (this.#bus.pending() & (1 << INTERRUPT.external)) === 0;
         this.pc += 4;
         return 'retired';

@@ -85,7 +85,7 @@ export class LargeValues {
         written.add(value.file);
       }
     }
-    // Release last, because a later batch may still have a value in the same file.
+    // Release the files last, because a later batch may still have a value in one of them.
     for (const { file } of replaced) this.#release(file, 'names');
     for (const file of written) this.#release(file, 'users');
   }

@@ -2,7 +2,7 @@ import { readdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { FileError } from '@lockstep/api';
 
-/** The local files that a store exposes, and the names it gives them. */
+/** The local files that a store exposes, and their names in the store. */
 export interface FileTree {
   /**
    * Folders, keyed by the first part of a name: `output/part-1` is the file `part-1` in the folder for `output`. All

@@ -41,7 +41,10 @@ export class InboundPeer {
     return this.#isCutOff;
   }
 
-  /** Messages are dropped while the caller is cut off. Afterwards, it has to reconnect. */
+  /**
+   * Cuts the caller off or lets it back in. Its messages are dropped while it's cut off, and it must reconnect
+   * afterwards.
+   */
   setCutOff(isCutOff: boolean): void {
     if (isCutOff === this.#isCutOff) return;
     this.#isCutOff = isCutOff;

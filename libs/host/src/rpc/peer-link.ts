@@ -219,7 +219,7 @@ export class PeerLink {
 
   #settle(id: number, outcome: Outcome): void {
     this.#failures = 0;
-    // The peer replies to withdrawn requests too.
+    // The request may have been withdrawn, since the peer replies to those too.
     const exchange = this.#sent.get(id);
     this.#sent.delete(id);
     exchange?.settle(outcome);

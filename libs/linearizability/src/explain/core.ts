@@ -5,7 +5,7 @@ import { isContradiction } from '../search/search.ts';
 import { judge } from '../judge.ts';
 import { minimize } from './minimize.ts';
 
-/** The relaxed check succeeds more often than the exact one, so it gets more steps. */
+/** The relaxed check gets more steps than the exact check, because it's more likely to succeed. */
 const STEPS_FOR_FREE = 10;
 /** The total budget, as a multiple of the steps per check. */
 const TOTAL_STEPS_FACTOR = 200;

@@ -5,10 +5,10 @@ import type { CounterInput } from '../models/operations.ts';
 type CounterOperation = Operation<CounterInput, number>;
 
 /**
- * Checks a counter whose additions all have the same amount, which makes them interchangeable. It walks through the
- * calls and returns, and applies each addition as late as possible: at its own return, or when a returning read needs
- * a higher count. In the second case it picks the addition that returns first, which is never worse than another
- * choice.
+ * Checks a counter whose additions all have the same amount, which makes them interchangeable. It goes through the
+ * calls and returns in order, and delays each addition as long as possible. An addition takes effect when it returns,
+ * or earlier if a read needs a higher count. For a read, we pick the addition that returns first, which is never
+ * worse than another choice.
  */
 export function decideCounter(operations: readonly CounterOperation[]): Decision | undefined {
   const amount = amountOf(operations);

@@ -19,7 +19,7 @@ export function decideStore(
   steps = Infinity,
 ): Decision | undefined {
   const { made, held } = versionsOf(operations);
-  // Two writes both report creating the same version, which is impossible in any order.
+  // Two writes report creating the same version, so no order can be valid.
   if (made === undefined) return { linearizable: false, suspects: [] };
   const refined: StoreModel = {
     ...store,

@@ -61,7 +61,7 @@ class KnownVersions {
   /** For each version, the operation that reports creating it. */
   readonly #made = new Map<string, number>();
   readonly #held = new Map<string, string>();
-  /** Two operations that report creating the same version, if there are any. That is impossible in any order. */
+  /** Two operations that report creating the same version, if there are any. No order can then be valid. */
   rivals: readonly number[] = [];
 
   constructor(operations: readonly TransactionsOperation[]) {

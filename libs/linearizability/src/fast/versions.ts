@@ -39,7 +39,8 @@ export function decideVersioned(operations: readonly VersionedOperation[]): Deci
   if (chain === undefined) return { linearizable: false, suspects: [] };
   const suspects = timeForward(chain, operations) ?? placeRefused(chain, operations);
   if (suspects === undefined) return { linearizable: true, order: () => orderOf(chain, levels, operations) };
-  // A pending put may have created one more version that nobody read, which would explain the rejections.
+  // A pending put may have created one more version that nobody read. That could explain the rejected puts, so we
+  // can't decide.
   const top = chain[highest];
   const couldGrow = top !== undefined && top.pending.length > 0 && top.refused.length > 0;
   return couldGrow ? undefined : { linearizable: false, suspects };
@@ -63,7 +64,7 @@ function levelOf(levels: Map<number, Level>, version: number): Level {
   return level;
 }
 
-/** Adds one operation to the levels. */
+/** Records what one operation reveals about the versions. */
 function collect(
   levels: Map<number, Level>,
   index: number,
@@ -176,9 +177,10 @@ function tooEarly(level: Level, operations: readonly VersionedOperation[]): numb
 }
 
 /**
- * Places every rejected put, from the last version down. A put goes after the version that it expected, if the next
- * version can exist before the put returns. Otherwise it goes before, which delays that version until the put's call.
- * Later versions aren't delayed, because the next one starts only after the put has returned.
+ * Finds a position for every rejected put, starting with the highest version. A put goes after the version that it
+ * expected if the next version can exist by the time the put returns. Otherwise it goes before the expected version,
+ * which then can't exist until the put is called. That doesn't delay later versions, because they start after the put
+ * has returned.
  */
 function placeRefused(
   chain: readonly Level[],

@@ -59,7 +59,10 @@ function tokenOf({ output }: LeaseOperation): number {
   return typeof output === 'object' ? (output.token ?? 0) : 0;
 }
 
-/** Finds the acquire that got the same token or the latest one, or the operation that ended the lease. */
+/**
+ * Finds the operation that conflicts with a lease operation: an acquire that got the same token or the latest token,
+ * or whatever ended the lease.
+ */
 export function leaseConflict(
   operations: readonly LeaseOperation[],
   failing: LeaseOperation,

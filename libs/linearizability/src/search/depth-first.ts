@@ -131,7 +131,7 @@ class DepthFirst {
     const { byReturn, rank, step } = this.#problem;
     const next = step(this.#state, index);
     const isPending = (rank[index] ?? 0) >= byReturn.length;
-    // If a pending operation would change nothing, save it for later.
+    // Don't use a pending operation if it wouldn't change the state. It may be needed later.
     if (next < 0 || (isPending && next === this.#state)) return;
     this.#operations.push(index);
     this.#states.push(this.#state);

@@ -16,10 +16,10 @@ export type SearchResult =
  * One partition, converted to numbers for the search.
  *
  * In Wing & Gong's search, a configuration is a state and the set of linearized operations. Let `first` be the
- * unlinearized operation that returns earliest. Everything that returned before it is linearized, and every other
- * linearized operation is open when `first` returns. So a configuration only needs `first`, a set of *open*
- * operations, and a state. Its size depends on how many operations overlap, not on how many there are. Each operation
- * gets a bit that no other operation uses while it is open.
+ * unlinearized operation that returns earliest. Every operation that returns before `first` is linearized. Any other
+ * linearized operation must still be open when `first` returns. So a configuration only needs `first`, a set of
+ * *open* operations, and a state. Its size depends on how many operations overlap, not on how many there are. Each
+ * operation gets a bit that no other operation uses while it is open.
  */
 export interface Problem {
   /** The number of operations. Pending reads are left out, because they constrain nothing. */
@@ -37,8 +37,8 @@ export interface Problem {
   /** Pending operations in the order of their calls. */
   readonly pending: Int32Array;
   /**
-   * For each operation, the last one with the same input and output that returned before it, or -1. If both are open,
-   * they are interchangeable, so the search only has to try the earlier one.
+   * For each operation, the most recent identical operation (same input and output) that returned before it, or -1.
+   * If both are open, the search only has to try the earlier one.
    */
   readonly twin: Int32Array;
   /** Each operation's bit. Completed operations come first, and pending ones start in a new word. */

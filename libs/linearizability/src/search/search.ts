@@ -19,7 +19,7 @@ export interface SearchOptions {
 /**
  * Checks one partition by searching for a linearization. Depth-first search is fast when a linearization is close to
  * the order of the returns. If it runs out of memory or steps, breadth-first search starts over with much less
- * memory. On its own, breadth-first search takes 13 to 58 times as many steps.
+ * memory. We don't start with breadth-first search, because it takes 13 to 58 times as many steps.
  */
 export function search<State, Input, Output>(
   model: Model<State, Input, Output>,

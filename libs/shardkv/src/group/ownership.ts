@@ -65,9 +65,10 @@ export interface StoredOwnership {
  * third group can get the shard before the new owner has it. The new owner never requests or waits for shards. It
  * simply serves those that have arrived and are assigned to it.
  *
- * So configurations don't have to wait for handovers. A group applies them one by one as they arrive, and an
- * unresponsive group delays only the shards that it has or might have. If a shard is reassigned in transit, it still
- * goes to its original destination first, because the old owner can't be sure that it hasn't arrived there.
+ * So configurations don't have to wait for handovers. A group applies configurations one by one as they arrive. An
+ * unresponsive group delays only the shards that it holds or may already have received. If a shard is reassigned in
+ * transit, it still goes to its original destination first, because the old owner can't be sure that it hasn't
+ * arrived there.
  */
 export class ShardOwnership {
   readonly #self: GroupId;

@@ -6,7 +6,10 @@ export type Layers = Readonly<Record<string, Implementation>>;
 /** Enough events for a server to boot and start the layer below it. */
 const PROBE_EVENTS = 500;
 
-/** The choice of layers for one run. It has two steps because runs are asynchronous in Node but not in a browser. */
+/**
+ * The choice of layers for one run. The caller runs the probe itself, because runs are asynchronous in Node but
+ * synchronous in a browser.
+ */
 export interface LayerChoice {
   /**
    * If present, first run the test with these options and ignore the result. That run reveals which methods the
@@ -19,8 +22,8 @@ export interface LayerChoice {
 
 /**
  * Chooses the layers for one run. If the test needs optional methods that the student's own layer lacks, the
- * reference layer is used instead. That way, students don't lose points for something that the other lab didn't
- * require.
+ * reference layer is used instead. That way, students don't lose points for methods that were optional in the lower
+ * layer's lab.
  */
 export function chooseLayers(
   lab: Pick<Lab, 'parts' | 'searched'>,

@@ -93,8 +93,8 @@ export class DebuggerStop {
   }
 
   /**
-   * Waits for a debugger to attach. We don't open the port earlier, because we would miss the ready signal of an
-   * editor that attached too soon.
+   * Waits for a debugger to attach. We open the port only now, because if an editor attached any earlier we would
+   * miss its ready signal.
    */
   async ready(): Promise<void> {
     const inspector = await import('node:inspector');

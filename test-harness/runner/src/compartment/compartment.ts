@@ -30,9 +30,9 @@ export interface LoadOptions {
 type Evaluate = (globalObject: object | undefined, ...own: readonly unknown[]) => unknown;
 
 /**
- * SES puts a scope object between the code and its global object. By default that object inherits `toString` and
- * similar methods, so code could assign to them like variables, and all nodes would see the values. Passing module
- * lexicals, even an empty set, gives the scope object no prototype.
+ * SES puts a scope object between the code and its global object. By default the scope object inherits `toString` and
+ * similar methods. Code could assign to those names as if they were variables, and so share values between nodes.
+ * Passing module lexicals, even an empty set, gives the scope object no prototype.
  */
 const EVALUATION = { __rejectSomeDirectEvalExpressions__: false, __moduleShimLexicals__: {} };
 

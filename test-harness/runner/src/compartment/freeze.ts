@@ -1,8 +1,8 @@
 /*
  * After `Object.freeze` on a prototype, Node 20 uses a slow path for stores into all objects that inherit from it. A
  * store into a typed array then takes 35 ns instead of 2. Freezing the properties one by one has the same effect
- * without that cost. Arrays are the exception, because touching their prototype's `constructor` slows `map` and
- * `filter` down even more.
+ * without that cost. We don't do this for arrays, because changing `Array.prototype.constructor` would slow down
+ * `map` and `filter` even more.
  *
  * Import this module before SES, which captures `Object.freeze` when it loads.
  */

@@ -1,7 +1,7 @@
 /*
  * Computes `x ** y` with the same last bit on every engine. The language doesn't specify that bit, and V8 changed it
  * between Node 22 and 24. We compute with pairs of doubles (about 106 bits) and round once, so the result is the
- * nearest double except about once in many millions of cases.
+ * nearest double in all but about one in many millions of cases.
  */
 
 /** A number stored as the sum of two doubles. The low part is less than half an ulp of the high part. */

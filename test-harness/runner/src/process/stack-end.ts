@@ -2,8 +2,8 @@ import type { ChildEnd } from './child-process.ts';
 import { osWalls, STACK_MB } from './os-walls.ts';
 
 /*
- * The maximum call depth varies between runs. Optimized code has smaller frames, and when code gets optimized depends
- * on the machine's load and on what other nodes have called. Code that catches a stack overflow can measure the
+ * The maximum call depth varies between runs. Optimized code has smaller frames, and the timing of optimization
+ * depends on the machine's load and on what other nodes have run. Code that catches a stack overflow can measure the
  * depth. That would make runs irreproducible, and let two servers communicate without the network. So V8 is told that
  * the stack is larger than it really is. An overflow then kills the process, and there is no error to catch.
  */
@@ -12,8 +12,9 @@ import { osWalls, STACK_MB } from './os-walls.ts';
 export type StackEnd = 'thrown' | 'fatal';
 
 /**
- * The stack size that we report to V8 in `fatal` mode, in KiB. A call with a huge number of arguments can jump this
- * far past the real stack. The system leaves 128 MiB unmapped below a stack, so the jump can't land in other memory.
+ * The stack size that we report to V8 in `fatal` mode, in KiB. A call with a huge number of arguments can move the
+ * stack pointer this far past the end of the real stack. The system leaves 128 MiB unmapped below a stack, so the
+ * jump can't land in other memory.
  */
 const OVERSIZED_STACK_KB = 4 * STACK_MB * 1024;
 

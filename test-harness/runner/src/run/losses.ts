@@ -51,8 +51,7 @@ export class Losses {
   }
 
   /**
-   * True if a run ran out of memory. Other runs that seem to hang may then have the same cause, since a slow machine
-   * takes longer to fill the heap.
+   * True if a run ran out of memory. Runs that seem to hang may then be running out of memory too, just more slowly.
    */
   get fillMemory(): boolean {
     return this.#all.some(({ verdict }) => verdict.status === 'fail' && verdict.property === MEMORY_PROPERTY);

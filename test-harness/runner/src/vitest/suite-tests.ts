@@ -93,8 +93,7 @@ async function runOne(
 ): Promise<void> {
   const runs = seeds.map((seed) => ({ test: test.id, seed }));
   const outcome = await runJob({ lab, ...bundles, runs }, () => undefined, { keeper });
-  // The reference must also reach the situations that other solutions may avoid, or we wouldn't know that the test
-  // works.
+  // The reference must reach even the optional situations. Otherwise we wouldn't know that the test works.
   const complaint = judge(lab, test, outcome, isReference ? [] : test.avoidable);
   if (complaint !== undefined) throw new SuiteFailure(complaint);
 }

@@ -187,7 +187,7 @@ export function explainUnseen(
       : say('read with it', { ...values, key: copy.key, since: formatMs(copy.write.atMs) }),
   ];
   parts.push(...describeUnconfirmedReply(calls, node, arrivedMs, sentMs));
-  // Shard transfers and transactions appear as calls in the client's scope from nodes that also serve that scope.
+  // To find shard transfers and transactions, look for calls between servers in the scope that the client uses.
   const inScope = calls.exchanges.filter(({ scope }) => scope === call.scope);
   const servers = new Set(inScope.map(({ to }) => to));
   const writtenMs = inScope.find(({ request }) => request.includes(text))?.sentMs ?? Infinity;

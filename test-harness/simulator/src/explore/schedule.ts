@@ -19,8 +19,8 @@ export interface ScenarioPlan {
 }
 
 /**
- * A point at which a node crashes, identified by how many effects the node has had since boot. Points with no effect
- * between them are indistinguishable, so they get the same number.
+ * A point at which a node crashes, identified by the number of messages and writes that it has made since boot. A
+ * crash anywhere between two of them has the same result.
  */
 export interface CrashPoint {
   readonly node: NodeId;

@@ -7,7 +7,7 @@ import { aimAt, isAim } from './aim.ts';
 
 /** The number of runs in a batch. They are all chosen before any of their results are known. */
 const BATCH = 32;
-/** The maximum number of runs to keep. The oldest are dropped first. */
+/** The maximum number of runs in the corpus. The oldest are dropped first. */
 const MAX_KEPT = 1_000;
 /** The search samples this many runs from its corpus, and mutates the one with the rarest feature. */
 const SAMPLE_SIZE = 4;
@@ -22,7 +22,7 @@ export interface SearchRun {
   readonly overrides: Readonly<Record<string, number>>;
 }
 
-/** A run that showed a new feature. */
+/** A run that showed a new feature, and that the search saves for mutation. */
 export interface KeptRun extends SearchRun {
   /** The choices that made up its plan. */
   readonly drawn: readonly Choice[];

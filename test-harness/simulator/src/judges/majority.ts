@@ -27,7 +27,7 @@ export type MajorityEvent =
       readonly isDurable?: boolean;
     };
 
-/** The first event at which a server is known to be in this term or a later one. */
+/** The first event at which a server is known to have reached this term. */
 interface Entry {
   readonly term: number;
   readonly mark: Mark;
@@ -106,7 +106,7 @@ class MajorityWatch {
     const terms = this.#terms.get(node) ?? [];
     this.#terms.set(node, terms);
     if (term <= (terms.at(-1)?.term ?? -1)) return;
-    // A server may vote or start an election before its factory returns, which is before we can read its term.
+    // For the first report, count from the boot. A server may vote or start an election before we can read its term.
     terms.push({ term, mark: isFirst ? boot : this.#causality.mark(node) });
   }
 

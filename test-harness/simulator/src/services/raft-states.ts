@@ -45,7 +45,8 @@ export class RaftStates {
   /** Call this after each event of the server, while its Host rejects all calls. */
   look(raft: Raft): void {
     const inside = raft.inspect?.();
-    // The starter's inspect() returns stale values if the student keeps the term in another field.
+    // If the student stores the term in another field, the starter's inspect() returns stale values. Use status() in
+    // that case.
     if (inside === undefined || inside.currentTerm < raft.status().term) return this.#lookAtStatus(raft);
     const { role, currentTerm, votedFor, commitIndex, lastApplied, lastIncludedIndex, lastIndex } = inside;
     const lastTerm = inside.entry(lastIndex)?.term ?? inside.lastIncludedTerm;
@@ -149,7 +150,7 @@ export class RaftStates {
     this.#log = log;
   }
 
-  /** Reuses the sentence from `before` if the entry hasn't changed, which is almost always the case. */
+  /** Reuses the description in `before` if the entry hasn't changed, which is almost always the case. */
   #entryOf({ term, command }: Pick<ShownEntry, 'term' | 'command'>, before?: ShownEntry): ShownEntry {
     const isSameTerm = before?.term === term;
     const isKnown = isSameTerm && command === before.command;

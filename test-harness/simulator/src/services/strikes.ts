@@ -28,7 +28,7 @@ export type Strike = Drawn<typeof STRIKES>;
 /** A fault is skipped if its event doesn't happen within this time, which is longer than an election. */
 const WITHIN_MS = 700;
 
-/** The faults that keep a message for later delivery. */
+/** The faults that hold a message back and deliver it later. */
 const KEEPS: Partial<Record<Strike['fault'], Pick<AwaitedEvent, 'keeps'>>> = {
   hold: { keeps: 'it' },
   again: { keeps: 'a copy' },

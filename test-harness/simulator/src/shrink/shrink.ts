@@ -145,8 +145,8 @@ class Shrinking {
   }
 
   /**
-   * True if the failure is a missed deadline or an exceeded bound. Those limits are valid only for the script as
-   * written.
+   * True if the failure is a missed deadline or an exceeded bound. Those limits are valid only if the script is
+   * unchanged.
    */
   get #isTimed(): boolean {
     return ['liveness', 'budget'].includes(this.#options.violation.kind);

@@ -45,8 +45,9 @@ export interface Lab<Driver = unknown, Script = unknown, Seen extends Observatio
   readonly searched?: readonly Test<Script>[];
   /**
    * The bounds that measure cost, such as messages, bytes or time. Each entry lists the names that one bound has in
-   * different tests. If a general test exceeds one of these bounds, it keeps its points for safety and progress, and
-   * the bound is penalized only once. Exceeding a bound that isn't listed counts as a wrong answer.
+   * different tests. A general test that exceeds one of these bounds keeps its points for safety and progress. Each
+   * bound is penalized only once, even if several tests exceed it. Exceeding a bound that isn't listed counts as a
+   * wrong answer.
    */
   readonly costs?: readonly (readonly string[])[];
   /** Returns a test's machines other than its servers, such as clients. */
@@ -365,8 +366,8 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
     options: { readonly withinMs: number; readonly everyMs?: number; readonly violation: () => Violation },
   ): Promise<T>;
   /**
-   * Runs a part of the script that a judge relies on, such as a repair and the time to converge after it. Shrinking
-   * never shortens its pauses or leaves out its faults and calls.
+   * Runs a part of the script that a judge depends on, such as healing the network and then waiting for convergence.
+   * Shrinking never shortens its pauses or leaves out its faults and calls.
    */
   uncut(part: () => Promise<void>): Promise<void>;
   /** Starts another thread of the script. The run waits for it, and a violation in that thread ends the run. */

@@ -50,7 +50,7 @@ export type Lead =
       /** One of these values took effect twice. They are listed in the order they were written. */
       readonly kind: 'repeated';
       readonly texts: readonly string[];
-      /** Writes that were reported as rejected, and when. One of them may have taken effect instead. */
+      /** Writes that were reported as rejected, and when. The extra effect may have come from one of these. */
       readonly rejected?: readonly { readonly text: string; readonly atMs: number }[];
     }
   | {

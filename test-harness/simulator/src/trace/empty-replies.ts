@@ -29,7 +29,7 @@ export function emptyReplies(
 
 /**
  * Returns the events that a shortened trace must keep. Without them, {@link emptyReplies} could blame a method that
- * the full trace shows is fine.
+ * works correctly.
  */
 export function clearingEvents(trace: readonly TraceEvent[], selection: readonly TraceEvent[]): TraceEvent[] {
   const suspects = suspectsIn(selection);

@@ -233,7 +233,10 @@ class Canvas {
     this.#textColumns = Math.max(24, width - TIME_COLUMNS - this.#lane * nodes.length - 1);
   }
 
-  /** Marks a node as initially down if its first boot in these rows comes before any crash. */
+  /**
+   * If a node's first boot in these rows isn't preceded by a crash, it must have been down at the start, so mark it
+   * that way.
+   */
   beginWith(rows: readonly Row[]): void {
     for (const node of this.#nodes) {
       const first = rows.find((row) => row.node === node && (row.kind === 'boot' || row.kind === 'crash'));

@@ -12,8 +12,8 @@ interface Events {
 type Knowledge = readonly (readonly number[])[];
 
 /**
- * What a process knows at the end of an event. All messages sent in that event share it. It can change until the
- * event ends, because a judge may set a mark after a message was sent.
+ * What a process knows at the end of an event. All messages sent in that event share it. It stays mutable until the
+ * event ends, because a judge may add a mark after a message has been sent.
  */
 export interface Past {
   knowledge: Knowledge;

@@ -446,7 +446,8 @@ class Reply extends Message {
   }
 
   override duplicate(): Message {
-    // A duplicate reply arrives after its call is done, so it only costs the caller some time.
+    // A duplicate reply has no effect except to use up some of the caller's time, because the call has already
+    // finished.
     const copy = new Reply(this.call, this.content, this.size, this.hash, this.#error);
     copy.link = this.link;
     copy.number = this.number;

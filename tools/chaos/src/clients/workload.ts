@@ -12,8 +12,8 @@ const SHARED_PERCENT = 60;
 const OWN_WRITE_PERCENT = 20;
 
 /**
- * The clients' operations for one round. Each round has its own keys, so it can be checked alone. A few keys are
- * shared. The others are written only once, so no later write can hide a lost value.
+ * The clients' operations for one round. Each round has its own keys, so it can be checked alone. All clients share a
+ * few of the keys. The other keys are written only once, so that no later write can hide a lost value.
  */
 export class Workload {
   readonly #prefix: string;

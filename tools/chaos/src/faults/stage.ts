@@ -26,7 +26,7 @@ export class Stage {
   readonly #up = new Set<NodeId>();
   readonly #paused = new Set<NodeId>();
   readonly #disks = new Map<NodeId, DiskFault>();
-  /** For each process, the processes that it can't reach. A cut always applies in both directions. */
+  /** For each process, the processes that it can't reach. Links are always cut in both directions. */
   readonly #cuts = new Map<NodeId, ReadonlySet<NodeId>>();
   readonly #groups: StageParts['groups'];
   readonly #frontEnds: StageParts['frontEnds'];

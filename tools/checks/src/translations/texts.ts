@@ -25,7 +25,7 @@ const IN_SUITES = [
   /\.ended\([^;']*, '([^'\n]+)'/g,
 ];
 
-/** Collects the English texts of the sources, the contracts, the labs, the demos and the help. */
+/** Collects the English texts from the source code, the contracts, the labs, the demos and the help. */
 export async function englishTexts(root: string): Promise<Text[]> {
   const demos = DEMOS.flatMap(({ name, title, story, moral }) =>
     required(`demo ${name}`, [title, story, moral]),

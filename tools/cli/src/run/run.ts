@@ -103,7 +103,7 @@ function readMachines({ node, peers, secretFile, servers }: RunOptions): Machine
 /** Converts an implementation and its lower layers to the format that `runCluster` expects. */
 export function codeOf(id: string, { bundle, source, layers }: Loaded): Record<string, Code> {
   const own = source.kind === 'folder' ? source.path : undefined;
-  // A bare log fills the `raft` layer, whatever its algorithm.
+  // Any replicated log can serve as the `raft` layer, including Paxos and Zab.
   const code: Record<string, Code> =
     SYSTEMS[id] === 'raft'
       ? { raft: { bundle, source: own ?? (id === 'raft' ? 'reference' : `reference of ${id}`) } }

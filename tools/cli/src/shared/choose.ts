@@ -26,7 +26,7 @@ export function labFor(lab: LabInfo, { part, pattern }: TestChoice): LabInfo {
   return { ...lab, parts: [firstSteps, ...(areFirst.includes(false) ? lab.parts : [])] };
 }
 
-/** Returns the lab, after restoring any replaced tests that `--test` names. */
+/** Returns the lab, including any replaced tests that the user named with `--test`. */
 export function withNamedTests(lab: LabInfo, { pattern }: TestChoice): LabInfo {
   const named = pattern?.split(',').flatMap((one) => replacedTestsMatching(lab, (id) => matches(id, one)));
   return restoreTests(lab, named ?? []);
@@ -80,7 +80,7 @@ function matching(lab: LabInfo, tests: readonly TestInfo[], pattern: string): Te
   if (named !== undefined) return [named];
   const chosen = tests.filter(({ id }) => matches(id, pattern));
   if (chosen.length > 0) return chosen;
-  // The pattern looks like a full id but doesn't match one, so it may be a prefix.
+  // The pattern looks like a full test id but matches none, so try it as a prefix.
   const begun = tests.filter(
     ({ id }) => pattern !== '' && id.toLowerCase().startsWith(pattern.toLowerCase()),
   );

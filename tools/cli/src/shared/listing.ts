@@ -115,8 +115,8 @@ function milliseconds(ms: number): string {
 }
 
 /**
- * Returns the events in a window, plus the send event of each message that arrives in it. Those sends don't get a
- * row, but we need them to compute the delays. Times are rounded as in the timeline, so users can copy them from its
+ * Returns the events in a window, plus the send event of each message that arrives in it. We don't display those
+ * sends, but need them to compute the delays. Times are rounded as in the timeline, so users can copy them from its
  * rows.
  */
 function eventsIn(trace: readonly TraceEvent[], { fromMs, toMs }: Window): TraceEvent[] {

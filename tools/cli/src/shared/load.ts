@@ -124,7 +124,8 @@ export async function loadSuites(lab: LabInfo, suites: readonly string[]): Promi
   try {
     return await withSuites(lab, suites);
   } catch (error) {
-    // Load each file separately to find the broken one. If they all load, two of them must define the same test.
+    // Load each file separately to find the broken one. If they all load, the error must be that two of them define
+    // the same test.
     if (suites.length > 1) for (const suite of suites) await loadSuites(lab, [suite]);
     const why = error instanceof Error ? (error.message.split('\n')[0] ?? '') : '';
     throw new UsageError(`Can't use ${suites.map(shortPath).join(', ')} as a suite: ${why}`);

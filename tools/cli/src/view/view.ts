@@ -88,7 +88,7 @@ function viewOfRow(io: Io, { context, file }: Wanted, row: Row, { impl }: ViewOp
 }
 
 async function write(io: Io, { file }: Wanted, shown: RunView, { out }: ViewOptions): Promise<number> {
-  // Once the bug is fixed, don't overwrite the page that shows the failure.
+  // If the run now passes, use another file name, so that we don't overwrite the page that shows the failure.
   const beside = shown.failure === undefined ? file.replace(/(\.json)?$/, '.passes') : file;
   const path = writePage(out, beside, await renderRunPage(shown));
   if (shown.failure === undefined) io.out(said(io, 'The run passes.'));

@@ -138,8 +138,8 @@ export class Cuts {
 }
 
 /**
- * True if the same server processes replied both times. A process that died in between may have acknowledged writes
- * that the others lack.
+ * True if the same server processes replied both times. If one died in between, it may have acknowledged writes that
+ * the others don't have yet.
  */
 function areSame(before: Sightings, now: Sightings): boolean {
   return [...before].every(([id, { boot }]) => now.get(id)?.boot === boot);

@@ -9,7 +9,10 @@ export interface BackupHeader {
   /** When it was taken, in ISO 8601. */
   readonly taken: string;
   readonly kind: BackupKind;
-  /** The id of the source cluster. Only its own incremental backups can continue this one. */
+  /**
+   * The id of the source cluster. An incremental backup can extend this backup only if it comes from the same
+   * cluster.
+   */
   readonly history: string;
   /** The parts that follow, in this order. */
   readonly groups: readonly BackupPart[];

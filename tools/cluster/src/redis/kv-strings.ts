@@ -40,8 +40,8 @@ export class KvStrings implements Store<StringCommand> {
   }
 
   /**
-   * Commands on different keys are sent together. A read-modify-write takes two requests and could be overtaken, so
-   * it never shares a step with plain reads and writes.
+   * Commands on different keys are sent together. A read-modify-write takes two requests, so a later command could
+   * overtake it. It therefore never shares a step with plain reads and writes.
    */
   run(commands: readonly Sent[]): Promise<Reply>[] {
     const parts = commands.map(toParts);

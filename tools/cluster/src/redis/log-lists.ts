@@ -83,7 +83,7 @@ export class LogLists implements Store<ListCommand> {
   }
 }
 
-/** Reads an empty range, because every reply includes the length. */
+/** Every read returns the list's length, so we just read an empty range. */
 async function lengthOf(clerk: LogClerk, key: string): Promise<number> {
   return (await clerk.read({ key, first: 1, last: 0 })).length;
 }

@@ -18,7 +18,7 @@ export interface SessionParts extends Omit<ConnectionParts, 'others'> {
 /** The timeout for a backup command. The backup client waits a little longer. */
 const BACKUP_WITHIN_MS = 55_000;
 
-/** WATCH fails after this delay, so that a transaction sent right after it arrives first and is aborted. */
+/** We delay WATCH's error by this long, so that a transaction sent right after it has time to arrive and be aborted. */
 const WATCH_DELAY_MS = 50;
 
 /** The commands that are allowed before authentication. */
@@ -93,8 +93,8 @@ export class Session {
   }
 
   /**
-   * Call this when every request has been answered. If the client sends MULTI after that, it already knows that its
-   * WATCH failed.
+   * Call this when every request has been answered. A client that sends MULTI after that has already seen the error
+   * from WATCH, so we needn't abort its transaction.
    */
   caughtUp(): void {
     if (this.#queue !== undefined) return;

@@ -6,8 +6,8 @@ import { DAY_MS } from '../points/zones.ts';
 import { squeeze, tokensOf, withoutZeros, wordsOf } from './names.ts';
 
 /*
- * A student without a submission gets 0 only if there is no sign that they handed something in and they have no time
- * left to do so. The functions here look for such signs and describe each in a sentence.
+ * A student without a submission gets 0 only if their deadline has passed and there is no sign that they handed
+ * something in. The functions here look for such signs and describe each in a sentence.
  */
 
 /** Files that probably contain a student's work, but in a format that we can't read. */
@@ -62,7 +62,7 @@ export function runningExtension(
 /**
  * True if a file or folder name contains the student's id, login, group or full name.
  *
- * @param isTyped the student chose the name, so one part of their name is enough.
+ * @param isTyped true if the student chose the file name. One part of the student's name is then enough.
  */
 export function mentions(
   text: string,

@@ -7,7 +7,7 @@ import type { Person, Submission } from './submissions.ts';
 
 /*
  * Matches submissions to the roster by platform id, by group name, or by the account at the end of a repository name.
- * A student doesn't match a group just because they have the same id.
+ * A student and a group that happen to have the same id don't match.
  */
 
 /** The students of a submission, and the names that lists may use for them. */
@@ -26,7 +26,7 @@ export interface Absent {
   readonly identity: Identity;
   /** A reason to think that the student handed something in after all. */
   readonly evidence?: string;
-  /** True if the evidence is a file in a format that can't be graded. */
+  /** True if the student seems to have handed in a file that we can't read. */
   readonly isUnreadable?: true;
 }
 
@@ -177,7 +177,7 @@ function doubtOf(
     ([submission, { entries }]) =>
       known.membersOf(submission).length === 0 && isOfUnknownGroup(submission, entries),
   );
-  // A submission named after a student isn't group work. That student is flagged for review anyway.
+  // A submission that is named after a student isn't group work. That student is flagged for review separately.
   const isOfStudent = (submission: Submission): boolean => {
     const title = sortedWords(submission.students[0]?.name ?? submission.name);
     return missing.some(({ name }) => name !== undefined && sortedWords(name) === title);
@@ -355,7 +355,7 @@ function matchClones(
 ): ReadonlyMap<Submission, readonly RosterEntry[]> {
   const folders = submissions.filter(
     ({ platform, students, handin }) =>
-      // If the whole folder name matches a student, don't match its suffix to someone else.
+      // If the whole folder name already matches a student, don't also treat its suffix as an account name.
       platform === undefined && students.length === 0 && findInRoster(roster, [handin.name]) === undefined,
   );
   /** Returns the student and their teammates. */

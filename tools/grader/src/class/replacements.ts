@@ -35,7 +35,7 @@ const recordSchema = z.strictObject({
   place: z.string(),
   /** The graded labs. Other labs may later be graded into the same folder. */
   labs: z.array(z.string()),
-  /** Hashes of the code that the correction replaced, by lab. Earlier releases didn't record them. */
+  /** Hashes of the original code that the correction replaced, by lab. Earlier releases didn't record them. */
   replaces: z.record(z.string(), z.string()).exactOptional(),
 });
 
@@ -80,8 +80,8 @@ export class Replacements {
   /**
    * Replaces students' submissions with their stored corrections.
    *
-   * @param rows the names in the earlier results. A student who sent only a correction is added to the class if
-   * listed here.
+   * @param rows the names in the earlier results. If a student sent only a correction, we add them to the class only
+   * if their name is in `rows`.
    */
   applyTo(submissions: readonly Submission[], rows: ReadonlySet<string>): readonly Submission[] {
     const places = new Set(submissions.map(({ handin }) => placeOf(handin)));
@@ -213,7 +213,7 @@ export class Replacements {
       return { earlier: await this.#stored(engine, record), replaces: record.replaces };
     const handin = place === undefined ? undefined : handinAt(name, place, this.#labs);
     const own = handin && (await sourcesIn(engine, handin));
-    // Part of an earlier correction may still apply to the newer submission.
+    // The student has a newer submission, but the old correction may still apply to the labs that didn't change.
     const stored = record && (await this.#stored(engine, record));
     if (own === undefined || stored === undefined) return { earlier: own, replaces: code };
     return { earlier: this.#withUntouchedLabs(own, stored, record?.replaces), replaces: this.#hashes(own) };
@@ -248,7 +248,10 @@ export class Replacements {
     return { ...own, sources: merged, notes: [...(own.notes ?? []), note, ...hints] };
   }
 
-  /** Writes a note for each of the student's other corrections, unless the applied correction supersedes it. */
+  /**
+   * Returns a note for each of the student's other corrections that isn't being used, unless the applied correction
+   * makes it obsolete.
+   */
   #passedOver(applied: Replacement): string[] {
     const matters = (other: Replacement, id: string): boolean =>
       other.labs.includes(id) &&

@@ -23,7 +23,7 @@ export interface LabPlan {
   readonly safetyCeiling?: number;
   /** The ids of the tests that students don't have. */
   readonly hidden: ReadonlySet<string>;
-  /** The release whose tests the class is graded on. The name comes from the field in results.json. */
+  /** The release whose tests the class is graded on. It's called `edition` to match the field in results.json. */
   readonly edition: number;
   /** Tests added after the class was first graded. They count only if the teacher lists them. */
   readonly laterTests: readonly string[];
@@ -138,8 +138,8 @@ export function overrideTargets(plans: readonly LabPlan[]): string[] {
 }
 
 /**
- * Lists the tests that match a pattern only by accident, because they were added after the class was first graded. If
- * a pattern matches no older test, the teacher must have meant the new ones, so they aren't listed.
+ * Lists the tests that match a pattern but were added after the class was first graded. If a pattern matches no older
+ * test, the teacher must have meant the new ones, so they aren't listed.
  */
 function laterTests(
   all: ReadonlySet<string>,

@@ -124,7 +124,7 @@ function placesIn(file: string, { headers }: Table, columns: RosterColumns): Pla
     if (found !== undefined) return found;
     throw new BadGrading(`${file} has no column "${own}"; it has ${headers.join(', ')}.`);
   };
-  // If there is a `name` column, `student` holds the id, as in our own lists.
+  // If there is a `name` column, the `student` column holds the id, as it does in our own files.
   const student = usual.headerFor(headers, ['name']) === undefined ? undefined : find(['student']);
   const [id = student, email] = [find(usual.ID, columns.id), find(usual.EMAIL, columns.email)];
   if (id === undefined && email === undefined) {

@@ -47,7 +47,7 @@ export type ExportFormat = keyof typeof EXPORT_FORMATS;
 export function exportResults(format: ExportFormat, input: ExportInput): Exported {
   const results = input.labs === undefined ? input.results : selectLabs(input.results, input.labs);
   const exported = EXPORT_FORMATS[format].write({ ...input, results });
-  // The gradebook formats write these notes themselves, because they may export only one lab.
+  // The gradebook formats write their own notes about ungraded students, because they may export only one lab.
   if (exported.changes !== undefined) return exported;
   return { ...exported, notes: [...exported.notes, ...notesOnUngraded(results)] };
 }

@@ -89,8 +89,8 @@ class Settlement {
   }
 
   /**
-   * Returns the maximum points of a test, a lab or the total. An override is relative to this maximum, even if a
-   * broken test was dropped from the student's own total.
+   * Returns the maximum points of a test, a lab or the total. Overrides are relative to this maximum, even if a
+   * broken test doesn't count toward the student's total.
    */
   #worth(target: string): number {
     const tests = this.#grading.plans.flatMap(({ lab }) =>
@@ -102,7 +102,7 @@ class Settlement {
   #settleLab(lab: LabResult): LabResult {
     const exact = lab.tests.map((test) => this.#settleTest(test));
     const tests = exact.map(roundTest);
-    // If the code couldn't run, an overridden test has no row to hold its points.
+    // If the code couldn't run, there are no test rows, so add the points of overridden tests here.
     const given = this.#overrides.filter(
       ({ target }) => target.startsWith(`${lab.lab}/`) && !tests.some(({ id }) => id === target),
     );
@@ -205,7 +205,7 @@ export function hasScore({ status, needsReview }: LabResult): boolean {
   return status !== 'not-graded' && needsReview !== true;
 }
 
-/** An override is the teacher's decision on a lab that needed review. */
+/** If the teacher has set the points with an override, the lab no longer needs review. */
 function reviewed(lab: LabResult): LabResult {
   const { needsReview, ...rest } = lab;
   if (needsReview !== true || lab.override === undefined) return lab;

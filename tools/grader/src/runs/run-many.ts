@@ -39,8 +39,8 @@ export interface RunManyOptions {
 }
 
 /**
- * If every seed must pass, one run that crashes its process decides the test. Each further run would cost seconds, so
- * we skip them. Once that has happened in three tests, we also skip the tests that haven't passed any run.
+ * If every seed must pass, one run that crashes its process decides the test. We skip its other runs, which could
+ * take seconds each. Once that has happened in three tests, we also skip the tests that haven't passed any run.
  */
 const ALL_SEEDS_COUNT: Partial<Limits> = { lostRuns: 1, lostTests: 3 };
 

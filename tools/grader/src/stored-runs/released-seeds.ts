@@ -25,7 +25,7 @@ export function hasOtherSeeds(
   return matches.length > 0 && !matches.includes(true);
 }
 
-/** Reports, for each test that has stored runs, whether one of them used the plan's first seed. */
+/** For each test that has stored runs, reports whether one of those runs used the plan's first seed. */
 function firstSeedsFound(folder: string, { lab, hash = '', tests }: LabResult, plan: LabPlan): boolean[] {
   return RELEASES.flatMap((release) => {
     const identity = release[lab]?.runs?.identity;

@@ -92,8 +92,8 @@ class StoredRuns {
   async runMissing(job: Job, onRow: (row: Row) => void, how: RunOptions): Promise<EngineOutcome> {
     const { isReadOnly, onMade } = this.#options;
     const limits = JSON.stringify(job.limits ?? {});
-    // A run may be skipped because of another test, so that result is valid only for the same set of tests. Older
-    // releases stored just the limits.
+    // Whether a run is skipped can depend on the job's other tests, so a stored skip is valid only for the same set
+    // of tests. Older releases stored only the limits.
     const circumstances = `${limits} ${digest([...new Set(job.runs.map(({ test }) => test))].sort())}`;
     const valid = [circumstances, limits];
     const known: Row[] = [];

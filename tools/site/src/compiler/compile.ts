@@ -78,8 +78,8 @@ function compileModule(path: string, sources: ReadonlyMap<string, string>): Modu
   const error = diagnostics.find(({ file }) => file !== undefined);
   if (error !== undefined)
     refuse(error.start ?? 0, ts.flattenDiagnosticMessageText(error.messageText, ' ').replace(/\.$/, ''));
-  // The first line is "use strict" and isn't in the source map. So the worker can add a function header to that line
-  // without shifting any position.
+  // The first line is "use strict" and isn't in the source map. The worker can therefore add a function header to
+  // that line without shifting any source position.
   return { js: outputText.replace(/\/\/# sourceMappingURL=.*$/, ''), map: sourceMapText, imports };
 }
 

@@ -72,7 +72,7 @@ export function* snapshots(story: Story): Iterable<Clue> {
 export function* unapplied(story: Story): Iterable<Clue> {
   const { tokens, works, groups, trace } = story;
   const applied = appliedIn(story);
-  // If no entry shows a value, the service encodes its commands in a way that we can't read.
+  // If no applied entry contains a token, the service uses an encoding that we can't read, so give up.
   if (!tokens.areUnique || !applied.some(({ text }) => /<[^<>\s]{3,}>/.test(text))) return;
   for (const { work, server, sent } of answersIn(story)) {
     const own = applied.filter(({ node, sequence }) => node === server && sequence <= sent);

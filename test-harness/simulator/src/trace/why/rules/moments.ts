@@ -48,8 +48,8 @@ export function invariant({ trace, works, explanation }: Story): Clue[] {
 }
 
 /**
- * Finds the acknowledgment that a node needed. If there was none, it marks the point where the node went ahead
- * anyway.
+ * Finds the acknowledgment that a node needed. If there was none, it finds the point at which the node continued
+ * without one.
  */
 export function* acknowledgements({ violation, works }: Story): Iterable<Clue> {
   for (const { node, atUs, needed } of violation.contradicts ?? []) {

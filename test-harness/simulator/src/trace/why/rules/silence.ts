@@ -20,8 +20,8 @@ export function* network({ works }: Story, found: Found): Iterable<Clue> {
 }
 
 /**
- * Finds the last message that a node received before its timer fired, since most timers fire because messages have
- * stopped.
+ * Finds the last message that a node received before its timer fired. Most timers fire because messages have stopped
+ * arriving.
  */
 export function* lastReceived({ works }: Story, found: Found): Iterable<Clue> {
   for (const { node, opener } of found.keys())
