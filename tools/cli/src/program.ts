@@ -1,3 +1,4 @@
+import { displayWidth } from '@lockstep/test-harness/text';
 import { Command, Help, InvalidArgumentError, Option } from 'commander';
 import manifest from '../../../package.json' with { type: 'json' };
 import { addBackup } from './backup/command.ts';
@@ -107,12 +108,22 @@ function languageOption(): Option {
 function helpIn(say: (text: string) => string): Partial<Help> {
   const help = new Help();
   const translated = (text: string, description: string): string =>
-    text.replace(description, () => say(description));
+    say(description) + translateNotes(text.slice(description.length), say);
   return {
+    displayWidth,
     styleTitle: say,
+    styleOptionText: (text) => (text === '[options]' ? say(text) : text),
+    styleSubcommandText: (text) => (text === '[command]' ? say(text) : text),
     commandDescription: (command) => say(help.commandDescription(command)),
     subcommandDescription: (command) => say(help.subcommandDescription(command)),
     optionDescription: (option) => translated(help.optionDescription(option), option.description),
     argumentDescription: (argument) => translated(help.argumentDescription(argument), argument.description),
   };
+}
+
+/** Translates the choices and the default that Commander appends to a description. */
+function translateNotes(notes: string, say: (text: string) => string): string {
+  const [, choices, value] = /^ \((?:choices: (.*?))?(?:, )?(?:default: (.*))?\)$/.exec(notes) ?? [];
+  if (choices === undefined) return value === undefined ? notes : say(` (default: ${value})`);
+  return say(value === undefined ? ` (choices: ${choices})` : ` (choices: ${choices}, default: ${value})`);
 }

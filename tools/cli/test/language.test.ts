@@ -3,7 +3,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { languageIn, languageOf } from '../src/language/language.ts';
-import { translate } from '../src/language/translate.ts';
+import { speech, translate } from '../src/language/translate.ts';
+import { makeProgram } from '../src/program.ts';
 import { replayCommand } from '../src/shared/failure-view.ts';
 import { RAFT } from '../../../labs/raft/src/words.ts';
 import { lockstep, makeFolder, quietIo, ROOT } from './run-cli.ts';
@@ -152,6 +153,14 @@ describe('in Chinese', () => {
     expect(out).toContain('用法： lockstep test');
     expect(out).toMatch(/--[a-z]+ <\w+> +\p{Script=Han}/u);
     expect(out).toMatch(/130 +已中断/);
+  });
+
+  test("no command's help keeps Commander's English notes", () => {
+    const program = makeProgram({ ...quietIo().io, ...speech('zh-CN') }, () => undefined);
+    const all = [program, ...program.commands.flatMap((command) => [command, ...command.commands])];
+    const help = all.map((command) => command.helpInformation()).join('\n');
+    expect(help).not.toMatch(/default:|choices:|\[options\]/);
+    expect(help).toContain('（默认：1000）');
   });
 
   test('a run is shown in the chosen language, and has the same hash', async () => {
