@@ -18,7 +18,11 @@ export function joinedFaults(faults: readonly (string | Sentence)[]): string | S
   const parts = runs.flatMap((run) =>
     run instanceof Links ? run.describe().map((values) => say(run.verb, values)) : [run],
   );
-  return listOf('at once', parts);
+  // Tests often heal the network only to get a clean slate for the next faults.
+  const healed = parts.findIndex((part) => typeof part !== 'string' && part.id === 'trace/heal');
+  const rest = parts.slice(healed + 1);
+  if (healed < 0 || rest.length === 0) return listOf('at once', parts);
+  return listOf('at once', [...parts.slice(0, healed), say('heal first', { rest: listOf('at once', rest) })]);
 }
 
 /** A fault that cuts or restores one direction of a link. */

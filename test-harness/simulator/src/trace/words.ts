@@ -59,7 +59,7 @@ const ENGLISH = {
   'none survives': 'a crash loses pending writes',
   'some survive': 'pending writes survive a crash with probability {survival}',
   'in any order': '{fate}, each independently',
-  network: 'network: {model + }',
+  network: 'set the network to {model + }',
   disconnect: 'disconnect {node}',
   connect: 'connect {node}',
   partition: 'partition {groups | }',
@@ -100,6 +100,7 @@ const ENGLISH = {
   // The layout of rows and steps.
   'one by one': '{parts; }',
   'at once': '{parts, }',
+  'heal first': 'heal the network, then {rest}',
   'led to': '{parts: }',
   'with its content': '{what} ({content})',
   'by a timer': '{what} ({timer})',

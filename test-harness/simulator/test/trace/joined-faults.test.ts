@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { joinedFaults as join } from '../../src/trace/joined-faults.ts';
 import { Phrases } from '../../src/trace/phrases.ts';
+import { say } from '../../src/trace/words.ts';
 import { TraceWriter } from './sample-trace.ts';
 
 function joinedFaults(texts: readonly string[]): string {
@@ -35,9 +36,15 @@ describe('a set of simultaneous faults', () => {
   });
 
   it('keeps different faults in order', () => {
-    expect(joinedFaults(['heal the network', 'cut n1 → n2', 'mend n1 → n2', 'disconnect n3'])).toBe(
-      'heal the network, cut n1 → n2, restore n1 → n2, disconnect n3',
+    expect(joinedFaults(['connect n1', 'cut n1 → n2', 'mend n1 → n2', 'disconnect n3'])).toBe(
+      'connect n1, cut n1 → n2, restore n1 → n2, disconnect n3',
     );
+  });
+
+  it('says that the faults after a healing come second', () => {
+    const [heal, disconnect] = [say('heal', {}), say('disconnect', { node: 'n3' })];
+    expect(String(join([heal, disconnect]))).toBe('heal the network, then disconnect n3');
+    expect(String(join([disconnect, heal]))).toBe('disconnect n3, heal the network');
   });
 
   it('names each connection once, whatever is cut', () => {
