@@ -1,5 +1,6 @@
 import type { Role } from '@lockstep/simulator/trace';
 import type { Axis } from './axis.ts';
+import { MARKER_RADIUS, spreadMarkers } from './markers.ts';
 import type { Message, Run, Span } from './run.ts';
 import { say } from './words.ts';
 
@@ -163,7 +164,7 @@ export class Drawing {
       const role = this.#run.role(span.text);
       context.fillStyle = roleColour(role, this.#palette.isDark);
       context.fillRect(x, y, width, height);
-      context.fillStyle = this.#palette.soft;
+      context.fillStyle = role.leads ? this.#palette.ink : this.#palette.soft;
       if (!role.name.startsWith('follower') && role.name !== 'not leader')
         this.#label(say(span.text), x, y + 6, width);
     }
@@ -179,12 +180,15 @@ export class Drawing {
       context.fillStyle = isWhole ? this.#palette.down : this.#palette.some;
       context.fillRect(x, y, width, height);
       context.fillStyle = isWhole ? this.#palette.ink : this.#palette.some;
+      // The labels of operations need the same space.
+      if (!isWhole && this.#run.operations.some((operation) => overlap(operation, band))) continue;
       this.#label(say(band.text), x, isWhole ? this.#y(band.lane) : y - 6, width);
     }
   }
 
   #drawOperations(): void {
     const context = this.#context;
+    context.font = '9px system-ui, sans-serif';
     for (const operation of this.#run.operations) {
       if (!this.#isSeen(operation)) continue;
       const rows = Math.max(1, Math.floor((this.#lane - 8) / 9));
@@ -296,26 +300,26 @@ export class Drawing {
     const { accent, bad, page } = this.#palette;
     context.textAlign = 'center';
     context.font = 'bold 10px system-ui, sans-serif';
-    const taken: [x: number, y: number][] = [];
-    for (const [i, index] of steps.entries()) {
+    const markers = steps.flatMap((index, i) => {
       const step = this.#run.steps[index];
       // If several list items belong to one step, show the last number.
-      if (step === undefined || steps[i + 1] === index) continue;
-      let x = this.#x(step.opener.atUs);
+      if (step === undefined || steps[i + 1] === index) return [];
       const lane = this.#run.lane(step.node ?? this.#run.view.why[i]?.node);
-      const y = lane < 0 ? TOP + 9 : this.#y(lane);
-      // If labels overlap, move this one sideways so that it stays on its lane.
-      const shift = x > this.#view.width - 60 ? -4 : 4;
-      while (taken.some(([tx, ty]) => Math.abs(tx - x) < 15 && Math.abs(ty - y) < 12)) x += shift;
-      taken.push([x, y]);
+      return [{ i, x: this.#x(step.opener.atUs), y: lane < 0 ? TOP + 9 : this.#y(lane) }];
+    });
+    for (const { i, x, y } of spreadMarkers(markers, GUTTER, this.#view.width)) {
       context.fillStyle = i === steps.length - 1 ? bad : accent;
       context.beginPath();
-      context.arc(x, y, 8, 0, 7);
+      context.arc(x, y, MARKER_RADIUS, 0, 7);
       context.fill();
       context.fillStyle = page;
       context.fillText(String(i + 1), x, y + 0.5);
     }
   }
+}
+
+function overlap(a: Span, b: Span): boolean {
+  return a.lane === b.lane && a.fromUs < b.toUs && b.fromUs < a.toUs;
 }
 
 /** Formats a time in ms, with enough decimals to distinguish times `stepUs` apart. */
