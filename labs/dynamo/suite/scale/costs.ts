@@ -49,7 +49,10 @@ export async function boundReads(conditions: Conditions, workload: Workload): Pr
   await conditions.each(below(round.scale.reads), (turn) => workload.read(cluster.at(round.busy), turn));
   const atMost = 50 + Math.ceil((20 * (world.now - from)) / 1000);
   for (const [i, server] of servers.entries())
-    world.bound('disk writes during reads', world.counters(server).diskWrites - (before[i] ?? 0), { atMost });
+    world.bound('disk writes during reads', world.counters(server).diskWrites - (before[i] ?? 0), {
+      atMost,
+      of: 'writes',
+    });
 }
 
 /**
@@ -66,7 +69,7 @@ export async function boundWaiting(
   await world.sleep(ms);
   const calls = world.counters(server).calls - before;
   const rate = (calls * 1000) / ms / (requests + 1) / world.servers.length;
-  world.bound('calls per second, waiting request and server', Math.round(rate), { atMost: 200 });
+  world.bound('calls per second, waiting request and server', Math.round(rate), { atMost: 200, of: 'calls' });
 }
 
 /** The size of a difference between replicas, and the size of the whole store. */

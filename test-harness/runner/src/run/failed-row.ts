@@ -35,6 +35,7 @@ export function failedRow(
     bounds: [],
     plan: run.plan,
     wallMs: 0,
+    ...(trace === undefined && phrases.length > 0 ? { phrases } : {}),
     ...(trace === undefined || !isRecorded ? {} : { trace: [...trace, lastEvent(trace, death)], phrases }),
   };
 }

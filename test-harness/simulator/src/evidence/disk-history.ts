@@ -2,6 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Occurrence } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
+import { cut, MAX_NAME } from '../trace/bounded.ts';
 import { detailOf } from '../trace/detail.ts';
 import { say } from './words.ts';
 
@@ -170,6 +171,18 @@ export class DiskHistory {
     return boot === undefined
       ? [kept]
       : [kept, say('restarted with marker', { node, at: formatMs(boot.atMs) })];
+  }
+
+  /** Describes the last write that a node has lost in a crash since `sinceMs`. */
+  describeLostWrite(node: NodeId, sinceMs: number): Finding | undefined {
+    const [write, atMs = 0] = this.#lost.findLast(([one, ms]) => one.node === node && ms >= sinceMs) ?? [];
+    if (write === undefined) return undefined;
+    const key = write.entries[0]?.[0] ?? '';
+    const values = { node, at: formatMs(atMs), key: cut(key, MAX_NAME), count: write.entries.length };
+    return {
+      sentence: say(values.count === 1 ? 'lost a write' : 'lost a batch', values),
+      events: [{ node, atMs }],
+    };
   }
 
   /** True if the text has ever been on a disk. */

@@ -4,7 +4,7 @@ import type { Lead } from '../suite/verdict.ts';
 import { CallHistory, type CallHeader, type RecordedCall } from './call-history.ts';
 import { DiskHistory, type Finding, type Write } from './disk-history.ts';
 import { explainElection } from './election.ts';
-import { bytesOf, describeDisk, kindOfKey } from './footprint.ts';
+import { bytesOf, describeByNode, describeDisk, kindOfKey, nameOfKeys } from './footprint.ts';
 import { explainMisplaced, explainTorn, explainUnprovoked } from './recent-calls.ts';
 import {
   explainLateCopy,
@@ -13,7 +13,8 @@ import {
   explainRepeated,
   explainUnseen,
 } from './requests.ts';
-import { describeCallsTo, describeStall } from './stall.ts';
+import { describeLaggard, describeStall } from './stall.ts';
+import type { PendingTimer } from './timers.ts';
 import { Traffic, type Item } from './traffic.ts';
 import { say } from './words.ts';
 
@@ -34,6 +35,7 @@ export class Evidence {
   readonly #calls = new CallHistory();
   readonly #boots: { readonly node: NodeId; readonly atMs: number }[] = [];
   readonly #crashes: { readonly node: NodeId; readonly atMs: number }[] = [];
+  readonly #timers = new Map<object, PendingTimer>();
   readonly #disks = new Map<NodeId, Map<string, unknown>>();
   /** The disk sizes that the test has read most recently, and when. */
   #sizes = { atUs: -1, bytes: new Map<NodeId, number>() };
@@ -64,6 +66,17 @@ export class Evidence {
   /** A node crashes. */
   crashed(node: NodeId): void {
     this.#crashes.push({ node, atMs: this.#nowMs });
+    for (const [id, timer] of this.#timers) if (timer.node === node) this.#timers.delete(id);
+  }
+
+  /** A node sets a long timer. `id` identifies it in {@link timerEnded}. */
+  timerSet(id: object, node: NodeId, ms: number, stack: PendingTimer['stack']): void {
+    this.#timers.set(id, { node, ms, setMs: this.#nowMs, stack });
+  }
+
+  /** A timer fires or is cancelled. */
+  timerEnded(id: object): void {
+    this.#timers.delete(id);
   }
 
   /** A node starts to handle a message. */
@@ -81,8 +94,8 @@ export class Evidence {
   /** A node submits a batch. Pass the result to {@link kept} or {@link lost} later. */
   submitted(node: NodeId, scope: string, batch: Write['entries'], bytes: number): Write {
     const entries = batch.map(([name, value]) => [scope === '' ? name : `${scope}/${name}`, value] as const);
-    const name = [...new Set(entries.map(([key]) => kindOfKey(key)))].sort().join(' + ');
-    this.#traffic.add({ kind: 'write', node, scope, name, bytes });
+    const keys = [...new Set(entries.map(([key]) => kindOfKey(key)))];
+    this.#traffic.add({ kind: 'write', node, scope, name: nameOfKeys(keys), keys, bytes });
     const trigger = this.#trigger?.sequence === this.#world.sequence ? this.#trigger.sentence : '';
     const write: Write = { node, atMs: this.#nowMs, trigger, entries };
     this.#history.submitted(write);
@@ -105,9 +118,9 @@ export class Evidence {
     this.#history.lost(write, bytes, this.#nowMs);
   }
 
-  /** The test reads the counters. */
-  readCounters(scope: string | undefined): void {
-    this.#traffic.read(this.#nowMs, scope);
+  /** The test reads the counters of one node, or of all. */
+  readCounters(scope: string | undefined, node?: NodeId): void {
+    this.#traffic.read(this.#nowMs, scope, node);
   }
 
   /** The test reads the size of a disk. */
@@ -119,13 +132,18 @@ export class Evidence {
 
   /** Follows up a lead, and returns the explanation if there is one. `node` is where the violation was detected. */
   follow(lead: Lead, node?: NodeId): Finding | undefined {
-    const records = { calls: this.#calls, disks: this.#history, boots: this.#boots, crashes: this.#crashes };
+    const records = {
+      calls: this.#calls,
+      disks: this.#history,
+      timers: [...this.#timers.values()],
+      boots: this.#boots,
+      crashes: this.#crashes,
+    };
     switch (lead.kind) {
       case 'lost': {
         const finding = explainMissing(records, lead.text, lead.name ?? lead.text, node, this.#nowMs);
-        const calls =
-          lead.awaited === undefined ? undefined : describeCallsTo(records, lead.awaited, this.#nowMs);
-        return joined([finding, explainElection(records, lead), withoutEvents(calls)]);
+        const wait = lead.awaited === undefined ? [] : describeLaggard(records, lead.awaited, this.#nowMs);
+        return joined([finding, explainElection(records, lead), ...wait]);
       }
       case 'stale':
         return this.#history.explainStale(lead.text, lead.name ?? lead.text, this.#boots);
@@ -164,7 +182,7 @@ export class Evidence {
   }
 
   #breakDown({ unit, measured }: Lead & { readonly kind: 'amount' }): Finding | undefined {
-    if (unit === 'disk') return withoutEvents(this.#describeFullestDisk());
+    if (unit === 'disk') return this.#describeDisks(measured);
     const breakdown =
       measured === undefined
         ? this.#traffic.describeAll(unit, this.#nowMs)
@@ -179,14 +197,20 @@ export class Evidence {
     return { sentence, events: [{ atMs: fromMs }, { atMs: toMs }, ...shown] };
   }
 
-  /** If the test has just measured some disks, only those count. */
-  #describeFullestDisk(): Sentence | undefined {
+  /**
+   * Lists the keys of the fullest disk. If the amount isn't the size of that disk, it lists the sizes of all disks too.
+   * If the test has just measured some disks, only those count.
+   */
+  #describeDisks(measured: number | undefined): Finding | undefined {
     const sizes =
       this.#sizes.atUs === this.#world.nowUs
         ? [...this.#sizes.bytes]
         : [...this.#disks].map(([node, contents]) => [node, bytesOf(contents)] as const);
-    const [node] = sizes.sort(([, a], [, b]) => b - a)[0] ?? [];
-    return node === undefined ? undefined : describeDisk(node, this.#disks.get(node) ?? new Map());
+    const [node, bytes] = sizes.sort(([, a], [, b]) => b - a)[0] ?? [];
+    if (node === undefined) return undefined;
+    const all =
+      sizes.length > 1 && bytes !== measured ? say('disks', { parts: describeByNode(sizes) }) : undefined;
+    return joined([all, describeDisk(node, this.#disks.get(node) ?? new Map())].map(withoutEvents));
   }
 }
 

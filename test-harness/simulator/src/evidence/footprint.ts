@@ -8,7 +8,10 @@ import { say } from './words.ts';
 export const NAMED_PARTS = 3;
 
 /** A folder with more kinds of keys than this counts as one kind. */
-const MAX_KINDS = 6;
+export const MAX_KINDS = 6;
+
+/** How many nodes a sentence lists with their shares of an amount. */
+const NAMED_NODES = 5;
 
 /** The maximum length of a key or a field name. */
 const MAX_KEY = 60;
@@ -41,6 +44,24 @@ export function describeDisk(node: NodeId, contents: Contents): Sentence | undef
 /** A key without its numbers: `log/#`. */
 export function kindOfKey(key: string): string {
   return cut(key.replace(/\d+/g, '#'), MAX_KEY);
+}
+
+/** Names the kinds of keys in a batch: `log/# + vote`. */
+export function nameOfKeys(kinds: readonly string[]): string {
+  return [...new Set(kinds)].sort().join(' + ');
+}
+
+/** Replaces the last part of a key with a wildcard: `cart/*`. */
+export function folderOfKey(key: string): string {
+  return `${key.slice(0, key.lastIndexOf('/') + 1)}*`;
+}
+
+/** Lists the nodes with the largest shares of an amount. */
+export function describeByNode(amounts: readonly (readonly [node: NodeId, amount: number])[]): Sentence[] {
+  const sorted = amounts.toSorted(([, a], [, b]) => b - a);
+  const named = sorted.slice(0, NAMED_NODES).map(([node, amount]) => say('on a node', { node, amount }));
+  const rest = sorted.slice(NAMED_NODES).reduce((sum, [, amount]) => sum + amount, 0);
+  return rest === 0 ? named : [...named, say('on other nodes', { amount: rest })];
 }
 
 function measure(contents: Contents): Stored[] {

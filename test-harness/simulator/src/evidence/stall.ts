@@ -7,6 +7,7 @@ import type { Finding } from './disk-history.ts';
 import { groupBy, NAMED_PARTS } from './footprint.ts';
 import type { Records } from './records.ts';
 import { describeEarlyRetries, describeStartingOver } from './retries.ts';
+import { describeTimers } from './timers.ts';
 import { say } from './words.ts';
 
 /** A call that was sent less than this long ago may still be in flight. */
@@ -24,7 +25,7 @@ const EMPTY = new Set(['undefined', 'null', '[]', '{}']);
  * don't show up.
  */
 export function describeStall(
-  { calls: { exchanges: all }, boots, crashes }: Records,
+  { calls: { exchanges: all }, timers, boots, crashes }: Records,
   { sinceMs, waiting = [], text }: Lead & { readonly kind: 'stall' },
   nowMs: number,
 ): Finding | undefined {
@@ -44,10 +45,14 @@ export function describeStall(
     waiting,
     (sinceMs + nowMs) / 2,
   ).flatMap((loop) => describeLoop(loop) ?? []);
-  const isSilent = during.length === 0 && nowMs - sinceMs >= IN_FLIGHT_MS;
-  const silent = [...new Set(relevant.map(({ from }) => from))].filter((node) => isUp(node, boots, crashes));
+  const silent = nowMs - sinceMs < IN_FLIGHT_MS ? [] : silentAmong(relevant, during, waiting);
+  const nodes = silent.filter((node) => isUp(node, boots, crashes)).sort();
+  const pending = describeTimers(timers, relevant, { sinceMs: (sinceMs + nowMs) / 2, waiting });
   const parts = [
-    isSilent && silent.length > 0 ? say('no calls from', { ...span, nodes: silent.sort() }) : undefined,
+    nodes.length > 0
+      ? say(pending === undefined ? 'no calls from' : 'silent', { ...span, nodes })
+      : undefined,
+    pending?.sentence,
     blocked.length > 0 ? say('blocked', { parts: blocked.map(describeRequest) }) : undefined,
     loops.length > 0 ? say('repeated calls', { ...span, parts: loops }) : undefined,
     describeStartingOver(during),
@@ -57,7 +62,27 @@ export function describeStall(
       describeAbandoned(during, nowMs),
   ].filter((part) => part !== undefined);
   const events = blocked.map(({ to: node, arrivalsMs: [atMs = 0] }) => ({ node, atMs }));
-  return parts.length === 0 ? undefined : { sentence: say('sentences', { parts }), events };
+  if (parts.length === 0) return undefined;
+  return { sentence: say('sentences', { parts }), events: [...events, ...(pending?.events ?? [])] };
+}
+
+/**
+ * Returns the waiting nodes that sent nothing during the wait. If nobody sent anything, it returns the servers too,
+ * but not the clients that had nothing to do.
+ */
+function silentAmong(
+  all: readonly Exchange[],
+  during: readonly Exchange[],
+  waiting: readonly NodeId[],
+): NodeId[] {
+  const [active, servers] = [new Set(during.map(({ from }) => from)), new Set(all.map(({ to }) => to))];
+  // A node that is waiting for a reply has no reason to send anything.
+  const isAwaitingReply = (node: NodeId): boolean => isUnanswered(all.findLast(({ from }) => from === node));
+  return [...new Set(all.map(({ from }) => from))].filter((node) =>
+    during.length === 0
+      ? waiting.length === 0 || waiting.includes(node) || servers.has(node)
+      : waiting.includes(node) && !active.has(node) && !isAwaitingReply(node),
+  );
 }
 
 /** Describes the most frequent call to a node that is down, since the caller may never try another node. */
@@ -101,19 +126,29 @@ function describeRequest({ from, to, method, request, sentMs }: Exchange): Sente
   return say('request at', { at: formatMs(sentMs), from, to, method, request: quote(request) });
 }
 
-/** Gives an example of each kind of call that a node received while it made no progress. */
-export function describeCallsTo(
-  { calls: { exchanges } }: Records,
+/** Describes a node that made no progress: a write that it lost in a crash, its timers, and the calls that it got. */
+export function describeLaggard(
+  { calls: { exchanges }, disks, timers }: Records,
   { node, sinceMs }: { readonly node: NodeId; readonly sinceMs: number },
   nowMs: number,
-): Sentence | undefined {
+): (Finding | undefined)[] {
+  const halfwayMs = (sinceMs + nowMs) / 2;
   const received = exchanges.filter(
     ({ to, sentMs }) => to === node && sentMs >= sinceMs && sentMs <= nowMs - IN_FLIGHT_MS,
   );
-  const parts = describeKinds(received);
-  return parts.length === 0
-    ? undefined
-    : say('repeated calls', { from: formatMs(sinceMs), to: formatMs(nowMs), parts });
+  // Calls that stopped early in the wait, such as those of an election, don't explain why the node is still stuck.
+  const late = received.filter(({ sentMs }) => sentMs >= halfwayMs);
+  const parts = kindsOf(late.length > 0 ? late : received)
+    .flatMap((kind) => kind.slice(-1))
+    .sort((a, b) => a.sentMs - b.sentMs)
+    .slice(-NAMED_PARTS)
+    .map((one) => say('at a time', { at: formatMs(one.sentMs), what: describeExchange(one) }));
+  const calls = say('last calls during', { node, from: formatMs(sinceMs), to: formatMs(nowMs), parts });
+  return [
+    disks.describeLostWrite(node, sinceMs - IN_FLIGHT_MS),
+    describeTimers(timers, exchanges, { sinceMs: halfwayMs, waiting: [node] }),
+    parts.length === 0 ? undefined : { sentence: calls, events: [] },
+  ];
 }
 
 /** Groups the calls that ended the same way. The waiting nodes' calls come first. */
@@ -147,11 +182,14 @@ function outcomeOf(exchange: Exchange): string {
 
 /** Gives an example of each of the last few kinds of calls. Polls with an empty reply don't count. */
 export function describeKinds(exchanges: readonly Exchange[]): Sentence[] {
-  const kinds = groupBy(exchanges.filter(hasNews), (one) => `${one.method} ${outcomeOf(one)}`);
-  return kinds
+  return kindsOf(exchanges)
     .slice(-NAMED_PARTS)
     .flatMap((kind) => kind.slice(0, 1))
     .map(describeExchange);
+}
+
+function kindsOf(exchanges: readonly Exchange[]): Exchange[][] {
+  return groupBy(exchanges.filter(hasNews), (one) => `${one.method} ${outcomeOf(one)}`);
 }
 
 /** False for a poll that got an empty reply. */

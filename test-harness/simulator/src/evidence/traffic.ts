@@ -3,7 +3,7 @@ import type { Sentence } from '@lockstep/linearizability';
 import type { Unit } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
-import { groupBy, NAMED_PARTS } from './footprint.ts';
+import { describeByNode, folderOfKey, groupBy, MAX_KINDS, NAMED_PARTS, nameOfKeys } from './footprint.ts';
 import { say } from './words.ts';
 
 /** A message that a node has sent, or a batch that it has submitted to its disk. */
@@ -15,6 +15,8 @@ export interface Item {
   readonly scope: string;
   /** The method, or the kinds of keys. */
   readonly name: string;
+  /** The kinds of keys in a batch. */
+  readonly keys?: readonly string[];
   readonly bytes: number;
 }
 
@@ -49,16 +51,20 @@ const START: Reading = { atMs: 0, position: 0, scope: undefined };
 export class Traffic {
   readonly #items: Item[] = [];
   readonly #readings: Reading[] = [START];
+  /** Whose counters the test read at the last reading, latest first. `undefined` stands for all nodes. */
+  #readNodes: (NodeId | undefined)[] = [];
 
   add(item: Item): void {
     this.#items.push(item);
   }
 
   /** Records that the test has read the counters, which starts or ends a measurement. */
-  read(atMs: number, scope: string | undefined): void {
+  read(atMs: number, scope: string | undefined, node: NodeId | undefined): void {
     const last = this.#readings.at(-1);
     const reading = { atMs, position: this.#items.length, scope };
-    if (last?.atMs !== atMs || last.position !== reading.position) this.#readings.push(reading);
+    const isNew = last?.atMs !== atMs || last.position !== reading.position;
+    this.#readNodes = [...new Set([node, ...(isNew ? [] : this.#readNodes)])];
+    if (isNew) this.#readings.push(reading);
     else if (last.scope !== scope) this.#readings.splice(-1, 1, { ...reading, scope: undefined });
   }
 
@@ -66,18 +72,34 @@ export class Traffic {
    * Breaks down the latest measurement, which ends at the last reading of the counters. It starts at the earlier
    * reading that makes the total equal `value`. If no reading does, for example because `value` is an average, it
    * starts at the second-to-last reading.
+   * If the test measured a single node, only that node's items count.
    */
   describeMeasured(unit: Counted, value: number): Breakdown | undefined {
     const end = this.#readings.at(-1) ?? START;
-    const earlier = this.#readings.slice(0, -1);
+    const from = (start: Reading, node: NodeId | undefined): Breakdown | undefined =>
+      describe(
+        unit,
+        ofNode(this.#select(unit, start.position, end.position, end.scope), node),
+        start.atMs,
+        end.atMs,
+      );
+    const only = this.#readNodes.length === 1 ? this.#readNodes[0] : undefined;
+    for (const node of new Set([only, ...this.#readNodes])) {
+      const start = this.#startOf(unit, value, node);
+      if (start !== undefined) return from(start, node);
+    }
+    return from(this.#readings.at(-2) ?? START, only);
+  }
+
+  /** Finds the latest reading after which a node's items, or everyone's, add up to `value`. */
+  #startOf(unit: Counted, value: number, node: NodeId | undefined): Reading | undefined {
+    const end = this.#readings.at(-1) ?? START;
     let [sum, position] = [0, end.position];
-    const exact = earlier.findLast((reading) => {
-      sum += amountOf(unit, this.#select(unit, reading.position, position, end.scope));
+    return this.#readings.slice(0, -1).findLast((reading) => {
+      sum += amountOf(unit, ofNode(this.#select(unit, reading.position, position, end.scope), node));
       position = reading.position;
       return sum === value;
     });
-    const start = exact ?? earlier.at(-1) ?? START;
-    return describe(unit, this.#select(unit, start.position, end.position, end.scope), start.atMs, end.atMs);
   }
 
   /** Breaks down the whole run so far. */
@@ -90,6 +112,10 @@ export class Traffic {
       .slice(from, to)
       .filter((item) => counts(unit, item) && (scope === undefined || item.scope === scope));
   }
+}
+
+function ofNode(items: readonly Item[], node: NodeId | undefined): readonly Item[] {
+  return node === undefined ? items : items.filter((item) => item.node === node);
 }
 
 function counts(unit: Counted, { kind }: Item): boolean {
@@ -108,13 +134,27 @@ function describe(
   toMs: number,
 ): Breakdown | undefined {
   if (items.length === 0) return undefined;
-  const groups = groupBy(items, ({ kind, name }) => `${kind} ${name}`);
+  const groups = groupBy(withFewNames(items), ({ kind, name }) => `${kind} ${name}`);
   groups.sort((a, b) => amountOf(unit, b) - amountOf(unit, a));
   const named = groups.slice(0, NAMED_PARTS).map((group) => describeGroup(unit, group));
   const rest = amountOf(unit, groups.slice(NAMED_PARTS).flat());
   const parts = rest === 0 ? named : [...named, say('rest', { amount: rest })];
-  const sentence = say(unit, { from: formatMs(fromMs), to: formatMs(toMs), parts });
+  const byName = say(unit, { from: formatMs(fromMs), to: formatMs(toMs), parts });
+  const sentence = unit === 'writes' ? say('sentences', { parts: [byName, describeWriters(items)] }) : byName;
   return { sentence, fromMs, toMs, largest: groups[0]?.[0]?.name ?? '' };
+}
+
+/** If writes touch many different keys, names them by their folders instead. */
+function withFewNames(items: readonly Item[]): readonly Item[] {
+  if (new Set(items.flatMap(({ keys = [] }) => keys)).size <= MAX_KINDS) return items;
+  const nameOf = (key: string): string => (key.includes('/') ? folderOfKey(key) : key);
+  return items.map((item) => ({ ...item, name: nameOfKeys((item.keys ?? []).map(nameOf)) }));
+}
+
+function describeWriters(writes: readonly Item[]): Sentence {
+  const amounts = new Map<NodeId, number>();
+  for (const { node } of writes) amounts.set(node, (amounts.get(node) ?? 0) + 1);
+  return say('writers', { parts: describeByNode([...amounts]) });
 }
 
 function describeGroup(unit: Counted, group: readonly Item[]): Sentence {
@@ -126,6 +166,7 @@ function describeGroup(unit: Counted, group: readonly Item[]): Sentence {
     name: group[0]?.kind === 'reply' ? say('replies', { method }) : method,
     sender: main === undefined ? describeHub(unit, group) : say('mostly from', { node: main.node }),
   };
+  if (unit === 'writes') return say('written', { count: group.length, keys: method });
   return unit === 'bytes' ? say('measured', { ...values, bytes: amount }) : say('counted', values);
 }
 

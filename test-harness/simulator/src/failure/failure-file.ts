@@ -257,7 +257,9 @@ function recordingOf(
   if (verdict.status === 'fail' && verdict.kind === 'liveness')
     for (const { sequence } of clearingEvents(trace, trace.filter(isChosen))) chosen.add(sequence);
   const events = trace.filter(isChosen);
-  const held = condensedStates(states, events).map((change) => [...change] as StateRow);
+  // If no node detected the violation, the page opens at the step before it.
+  const opening = why.at(verdict.status === 'fail' && verdict.node === undefined ? -2 : -1)?.sequence;
+  const held = condensedStates(states, events, opening).map((change) => [...change] as StateRow);
   return {
     trace: { nodes: nodesOf(trace), total: trace.length, events },
     ...(held.length === 0 ? {} : { states: held }),

@@ -67,7 +67,7 @@ export interface RunPosition {
   readonly atMs: number;
   /** With `record`, the trace so far. */
   readonly trace?: readonly TraceEvent[];
-  /** The trace's texts as data. */
+  /** The trace's texts as data. Without `record`, this has only the last note of `noteScales`. */
   readonly phrases?: readonly PhraseOfText[];
 }
 

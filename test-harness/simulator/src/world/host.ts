@@ -10,6 +10,7 @@ import type {
   Random,
   Timer,
 } from '@lockstep/api';
+import { LONG_TIMER_MS } from '../evidence/timers.ts';
 import { broken } from '../suite/words.ts';
 import { preview } from '../trace/preview.ts';
 import { say } from '../trace/words.ts';
@@ -223,6 +224,10 @@ function startTimer(world: World, incarnation: Incarnation, ms: number, run: () 
   }
   world.schedule(dueUs, node.index, work);
   world.states?.set(node.id, work.stateName, String(dueUs));
+  if (world.evidence !== undefined && ms >= LONG_TIMER_MS) {
+    const where = new Error('a timer');
+    world.evidence.timerSet(work, node.id, ms, () => incarnation.implementation.describeStack(where));
+  }
   return Object.freeze({ cancel: crossing(world.crossings, () => work.cancel()) });
 }
 
@@ -259,6 +264,7 @@ class TimerWork extends NodeWork {
     if (this.#run === undefined) return;
     this.#run = undefined;
     this.#owner.pendingTimers--;
+    this.#owner.world.evidence?.timerEnded(this);
     if (this.#owner.alive) this.#owner.world.states?.set(this.node.id, this.stateName, undefined);
   }
 

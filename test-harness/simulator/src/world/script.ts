@@ -4,6 +4,7 @@ import type { Device, NetworkControl, ScriptWorld } from '../suite/types.ts';
 import { Interrupted, ViolationError } from '../suite/verdict.ts';
 import { broken, textOf, WORLD } from '../suite/words.ts';
 import type { BoundResult } from '../suite/run.ts';
+import { isScalesNote } from '../trace/hints.ts';
 import { say } from '../trace/words.ts';
 import { Account } from './accounts.ts';
 import { SITE } from './chooser.ts';
@@ -174,6 +175,7 @@ export function makeScriptWorld(
     reached: (situation) => reach(world, options.situations, situation),
     note: (text) => {
       world.trace('note', undefined, text);
+      if (typeof text !== 'string' && isScalesNote(text)) world.scales = text;
       // A long trace drops its oldest events, but keeps their phrases.
       world.recorder?.phrases.add(text);
     },
@@ -294,7 +296,7 @@ function countersOf(
   scope: string | undefined,
 ): ReturnType<ScriptWorld['counters']> {
   const nodes = id === undefined ? world.nodes : [world.node(id)];
-  world.evidence?.readCounters(scope);
+  world.evidence?.readCounters(scope, id);
   return Account.sum(nodes.map((node) => (scope === undefined ? node.account : node.scopeAccount(scope))));
 }
 

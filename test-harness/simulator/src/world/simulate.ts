@@ -16,6 +16,7 @@ import type {
 } from '../suite/run.ts';
 import { labrpc } from '../faults/labrpc.ts';
 import { promptDisk } from '../faults/disk.ts';
+import { cutPhrase } from '../trace/bounded.ts';
 import { TraceHash } from '../trace/hash.ts';
 import { Recorder } from '../trace/recorder.ts';
 import { say } from '../trace/words.ts';
@@ -147,6 +148,7 @@ class Simulation {
     return {
       atMs: (world?.nowUs ?? 0) / 1000,
       ...(world?.running === undefined ? {} : { node: world.running.node.id }),
+      ...(world?.scales === undefined ? {} : { phrases: [[String(world.scales), cutPhrase(world.scales)]] }),
       ...(world?.recorder === undefined
         ? {}
         : { trace: world.recorder.events, phrases: world.recorder.phrases.entries() }),

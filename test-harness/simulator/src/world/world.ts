@@ -117,6 +117,8 @@ export class World {
   readonly reached = new Set<string>();
   readonly faults = new Map<string, number>();
   readonly hash = new TraceHash();
+  /** The last note of `noteScales`. A run that hangs reports it, even if the run isn't recorded. */
+  scales: Sentence | undefined = undefined;
   /** The user's changes to the run, if any. */
   whatIf: WhatIf | undefined = undefined;
   /** Set once a judge asks for it. */

@@ -140,6 +140,33 @@ describe('an exceeded bound', () => {
     expect(said[1]).toBe('Calls between T and T: 7 × ping, mostly from n1; 1 × store, mostly from n3.');
   });
 
+  it('lists the keys that the measured server wrote, by folder if they are many', async () => {
+    const said = await explain(async (world) => {
+      const before = world.servers.map((node) => world.counters(node).diskWrites);
+      await write(world, 'n1', { other: 1 });
+      for (const key of 'abcdefg') await write(world, 'n2', { [`cart/${key}`]: 1 });
+      for (const [i, node] of world.servers.entries())
+        world.bound('writes', world.counters(node).diskWrites - (before[i] ?? 0), {
+          atMost: 5,
+          of: 'writes',
+        });
+    });
+    expect(said[1]).toBe('Disk writes between T and T: 7 to "cart/*". Writes by server: 7 on n2.');
+  });
+
+  it("lists each server's share of a total", async () => {
+    const totalOf = (of: 'writes' | 'disk'): Promise<string[]> =>
+      explain(async (world) => {
+        for (const [i, node] of ['n1', 'n2', 'n2'].entries()) await write(world, node, { [`log/${i}`]: 1 });
+        const bytes = world.diskBytes('n1') + world.diskBytes('n2');
+        world.bound('total', of === 'disk' ? bytes : world.counters().diskWrites, { atMost: 1, of });
+      });
+    expect((await totalOf('writes'))[1]).toMatch(/: 3 to "log\/#"\. Writes by server: 2 on n2, 1 on n1\.$/);
+    expect((await totalOf('disk'))[1]).toMatch(
+      /^Bytes on each disk now: \d+ on n2, \d+ on n1\. On the disk of n2/,
+    );
+  });
+
   it('lists the keys of the disk that was measured, and the field that fills a key', async () => {
     const said = await explain(async (world) => {
       await write(world, 'n1', { huge: 'x'.repeat(9_000) });
@@ -229,6 +256,27 @@ describe('values for the page', () => {
     const changes = Array.from({ length: 5_000 }, (_, i): StateChange => [i, i, 'n1', 'disk/k', `${i}`]);
     const events = changes.map(([sequence, atUs]) => ({ sequence, atUs }));
     expect(condensedStates(changes, events)).toEqual([[4_999, 4_999, 'n1', 'disk/k', '4999']]);
+  });
+
+  it("include every node's role, term and vote where the page opens, however long the logs are", () => {
+    const changes = ['n1', 'n2', 'n3'].flatMap((node): StateChange[] => [
+      ...['raft/role', 'raft/term', 'disk/vote', 'timers/1'].map((name): StateChange => [
+        1,
+        1,
+        node,
+        name,
+        'x',
+      ]),
+      ...['log', 'disk/log'].flatMap((group) =>
+        Array.from({ length: 1_400 }, (_, i): StateChange => [1, 1, node, `${group}/${i}`, 'x']),
+      ),
+    ]);
+    const events = [1, 2, 3, 4].map((sequence) => ({ sequence, atUs: sequence }));
+    const kept = condensedStates(changes, events, 3);
+    const early = kept.filter(([sequence]) => sequence < 3).map(([, , node, name]) => `${node} ${name}`);
+    for (const name of ['raft/role', 'raft/term', 'disk/vote', 'timers/1', 'log/1999', 'disk/log/1999'])
+      expect(early).toEqual(expect.arrayContaining([`n1 ${name}`, `n2 ${name}`, `n3 ${name}`]));
+    expect(kept.length).toBeLessThan(1_100);
   });
 
   it('follow inspect(), and show its error if it throws', () => {

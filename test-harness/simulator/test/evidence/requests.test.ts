@@ -63,6 +63,13 @@ class Run {
     return { keep: () => this.#evidence.kept(write, 1), lose: () => this.#evidence.lost(write, 1) };
   }
 
+  /** Sets a timer of a minute. Returns a function that cancels it. */
+  sleep(node: string, stack = 'at retry (clerk.ts:7:3)\nat get (clerk.ts:2:1)'): () => void {
+    const id = {};
+    this.wait().#evidence.timerSet(id, node, 60_000, () => stack);
+    return () => this.#evidence.timerEnded(id);
+  }
+
   explain(lead: Lead, node?: string): string | undefined {
     return this.#evidence.follow(lead, node)?.sentence.toString();
   }
@@ -357,8 +364,60 @@ it('says what a node was sent while it waited for a value', () => {
   const run = new Run().write('n1', 'log', V).call('n1 n3 raft.append', { after: 1 }, { reply: true });
   run.call('n1 n2 raft.append', { after: 9 }, { reply: false }).wait(600);
   expect(run.explain({ kind: 'lost', text: V, awaited: { node: 'n2', sinceMs: 0 } })).toMatch(
-    /another disk\. While the test waited [^:]*: n1 sent raft.append \{after: 9\} to n2, and the reply was false\.$/,
+    /The last calls to n2 [^:]*: at 3.0 ms, n1 sent raft.append \{after: 9\} to n2, and the reply was false\.$/,
   );
+});
+
+describe('a node that is stuck behind the others', () => {
+  const STUCK = { kind: 'lost', text: V, awaited: { node: 'n2', sinceMs: 0 } } as const;
+
+  it('is shown with its latest calls, and without those that stopped early', () => {
+    const run = new Run().write('n1', 'log', V).call('n1 n2 raft.vote', 1, { reply: true });
+    for (const after of [1, 2, 3, 4]) run.call('n1 n2 raft.append', { after }, { reply: false }).wait(600);
+    expect(run.explain(STUCK)).toMatch(/\): at 1806.0 ms, n1 sent raft.append \{after: 4\} to n2[^;]*$/);
+  });
+
+  it('is shown with the write that it lost in a crash', () => {
+    const run = new Run().write('n1', 'log', V);
+    run.submit('n2', 'log/9', 'x').lose();
+    expect(run.explain(STUCK)).toContain('n2 crashed at 2.0 ms and lost its unfinished write of "log/9".');
+    expect(run.wait(900).explain({ ...STUCK, awaited: { node: 'n2', sinceMs: 800 } })).not.toContain(
+      'crashed',
+    );
+  });
+});
+
+describe('a long timer during a wait that timed out', () => {
+  const STALL = { kind: 'stall', sinceMs: 100, waiting: ['c1'] } as const;
+  const TIMER = 'still has a 60000 ms timer pending, which it set at 2.0 ms in retry (clerk.ts:7:3).';
+
+  it('is named with its place if its node has stopped, even if other clients carry on', () => {
+    const run = new Run().call('c1 n1 kv.put', V, { isLost: true });
+    run.sleep('c1');
+    run.wait(900).call('c2 n1 kv.get', 0, { reply: 1 });
+    expect(run.explain(STALL)).toBe(`c1 sent no request between 100.0 ms and 903.0 ms. c1 ${TIMER}`);
+  });
+
+  it.each([
+    [{ isLost: true }, true],
+    [{ reply: 1 }, false],
+  ])('is named on a busy server only if it follows a failed call: %o', (fate, isNamed) => {
+    const run = new Run().call('n1 n2 kv.move', 0, fate);
+    run.sleep('n1');
+    run.wait(900).call('n1 n2 kv.ping', 0, { reply: 1 }).call('c1 n1 kv.put', V, { reply: 1 });
+    expect(run.explain(STALL)?.includes(`n1 ${TIMER}`) ?? false).toBe(isNamed);
+  });
+
+  it.each<[string, (run: Run) => unknown]>([
+    ['it was cancelled', (run) => run.sleep('c1')()],
+    ['its node has restarted', (run) => [run.sleep('c1'), run.crash('c1').boot('c1')]],
+    ['the test set it', (run) => run.sleep('c1', '')],
+    ['an idle client set it', (run) => run.sleep('c2')],
+  ])("isn't named if %s", (_, act) => {
+    const run = new Run().call('c1 n1 kv.put', V, { reply: 1 }).call('c2 n1 kv.put', V, { reply: 1 });
+    act(run);
+    expect(run.wait(900).explain(STALL)).toMatch(/^c1 sent no request .* never settled\.$/);
+  });
 });
 
 describe('a value that was dropped', () => {

@@ -1,8 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { circumstancesOf } from '../../src/failure/circumstances.ts';
+import { runSimulation } from '../../src/node/index.ts';
 import { noteScales } from '../../src/services/index.ts';
+import type { RunOptions, RunPosition } from '../../src/suite/index.ts';
 import { Recorder } from '../../src/trace/recorder.ts';
 import { say } from '../../src/trace/words.ts';
+import { toyRun } from '../world/toy.ts';
 
 const THREW = { status: 'fail', kind: 'crash', property: 'no crash', message: '', node: 'n1' } as const;
 
@@ -78,4 +81,21 @@ test('a violation found at the end of the run gets the numbers of the round in w
   });
   const [scales] = circumstancesOf({ verdict: { ...THREW, atMs: 9 }, trace: recorder.events });
   expect(scales?.message).toMatch(/: bytes = 999\.$/);
+});
+
+test("the watchdog can report the drawn numbers of a run that isn't recorded", async () => {
+  let last: RunPosition = { atMs: 0 };
+  const guard: RunOptions['guard'] = (slice, position) => {
+    slice();
+    last = position();
+  };
+  await runSimulation(
+    toyRun(
+      () => ({}),
+      async (world) => noteScales(world, { keys: 7 }),
+      { options: { guard, record: false } },
+    ),
+  );
+  const [scales] = circumstancesOf({ verdict: { ...THREW, atMs: 0 }, phrases: last.phrases ?? [] });
+  expect([last.trace, scales?.message]).toEqual([undefined, expect.stringMatching(/: keys = 7\.$/)]);
 });

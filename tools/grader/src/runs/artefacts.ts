@@ -150,11 +150,11 @@ function retrace(
 }
 
 /** Adds the recording to a run that crashed its process: the events, and the loop in which it hung. */
-function withRecording(row: Row, { trace, verdict }: Row): Row {
+function withRecording(row: Row, { trace, phrases = [], verdict }: Row): Row {
   const stack = verdict.status === 'fail' ? verdict.stack : undefined;
   return {
     ...row,
-    ...(trace === undefined ? {} : { trace }),
+    ...(trace === undefined ? {} : { trace, phrases }),
     ...(stack === undefined || row.verdict.status === 'pass' ? {} : { verdict: { ...row.verdict, stack } }),
   };
 }
