@@ -274,7 +274,7 @@ describe('values for the page', () => {
     const events = [1, 2, 3, 4].map((sequence) => ({ sequence, atUs: sequence }));
     const kept = condensedStates(changes, events, 3);
     const early = kept.filter(([sequence]) => sequence < 3).map(([, , node, name]) => `${node} ${name}`);
-    for (const name of ['raft/role', 'raft/term', 'disk/vote', 'timers/1', 'log/1999', 'disk/log/1999'])
+    for (const name of ['raft/role', 'raft/term', 'disk/vote', 'timers/1', 'log/1399', 'disk/log/1399'])
       expect(early).toEqual(expect.arrayContaining([`n1 ${name}`, `n2 ${name}`, `n3 ${name}`]));
     expect(kept.length).toBeLessThan(1_100);
   });
