@@ -12,16 +12,16 @@ export const agreement: SharedPart = {
       from: 'raft/B/basic-agree',
       title: 'Three commands',
       about:
-        'All three servers must apply three commands, in order, at indexes 1, 2 and 3. Indexes count only ' +
-        'commands, whatever else the log holds.',
+        'All three servers must apply three commands, in order, at indexes 1, 2 and 3. Only commands get an ' +
+        'index, even if the log also holds other entries.',
       points: 2,
     },
     {
       from: 'raft/B/follower-failure',
       title: 'Followers are disconnected one by one',
       about:
-        'The leader must still commit when one of its two followers is disconnected. When both are ' +
-        'disconnected, it accepts a command but must not commit it, because no majority has stored it.',
+        'The leader must still commit when one of its two followers is disconnected. When both followers are ' +
+        'disconnected, the leader accepts a command but must not commit it, because it has no majority.',
       points: 2,
     },
     {
@@ -29,7 +29,7 @@ export const agreement: SharedPart = {
       title: 'Leaders are disconnected one by one',
       about:
         'The leader is disconnected, and the other two servers continue. Then the second leader is ' +
-        'disconnected too. From then on nothing may be committed, whatever start() returns.',
+        'disconnected too. From then on, nothing may be committed, even if start() accepts a command.',
       points: 2,
     },
     {
@@ -45,16 +45,16 @@ export const agreement: SharedPart = {
       title: 'No agreement without a majority',
       about:
         'Three of four followers are disconnected, so the leader must not commit the command that it ' +
-        'accepts. After they reconnect, the next command either follows that one or replaces it. All five ' +
-        'servers must then agree again.',
+        'accepts. After the followers reconnect, the next command either follows the uncommitted command or ' +
+        'replaces it. All five servers must then agree again.',
       points: 3,
     },
     {
       from: 'raft/B/concurrent-starts',
       title: 'Concurrent commands',
       about:
-        'The leader receives five commands at the same time. Unless it loses its leadership, all three ' +
-        'servers must apply each command at the index that start() returned.',
+        'The leader receives five commands at the same time. Unless the leader changes, all three servers ' +
+        'must apply each command at the index that start() returned.',
       points: 2,
     },
     {
@@ -73,8 +73,8 @@ export const agreement: SharedPart = {
       title: 'Two out of four is not a majority',
       about:
         'Four servers are split into two halves. The half with the leader may accept commands but must not ' +
-        'commit them. The other half must not get a leader. Then one server changes sides, and the three ' +
-        'must commit a command.',
+        'commit them. The other half must not choose a leader. Then one server changes sides, and the group ' +
+        'of three must commit a command.',
       points: 2,
     },
     {
@@ -82,17 +82,17 @@ export const agreement: SharedPart = {
       title: 'Repeated replies from one server count once',
       about:
         'In a cluster of five, a candidate reaches only one other server. The replies are slow, so the ' +
-        'candidate retries and receives the same reply several times. That still counts as one server. Then ' +
-        "a leader reaches only one follower, which acknowledges the same entry several times. That isn't a " +
-        'majority either.',
+        'candidate retries and receives the same reply several times. The duplicate replies must count as ' +
+        'only one server. Then a leader reaches only one follower, which acknowledges the same entry several ' +
+        "times. That isn't a majority either.",
       points: 2,
     },
     {
       from: 'raft/E/first-entry',
       title: "A command on disk isn't necessarily committed",
       about:
-        'A disconnected leader accepts the very first command and restarts, still disconnected. The command ' +
-        'is on its disk but on no other, so it must not be applied. The other servers commit a different ' +
+        'A disconnected leader accepts the very first command and restarts, still disconnected. No other ' +
+        'server has the command on disk, so it must not be applied. The other servers commit a different ' +
         'command at the same index.',
       points: 2,
     },

@@ -11,7 +11,7 @@ const LOOK_MS = 0.1;
 /** Measures the three things that every algorithm has to do. `lockstep compare` prints the results. */
 export const costs = defineTest<Cluster>({
   id: 'costs',
-  title: 'The cost of a command, a failover and catching up',
+  title: "The cost of a command, a failover and a follower's catch-up",
   about:
     'Three servers commit fifty commands, one at a time. Then the leader crashes, and a new one commits ' +
     'a command. Finally, a follower restarts after missing a hundred commands. The limits on calls, ' +

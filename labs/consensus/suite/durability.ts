@@ -18,53 +18,54 @@ export const durability: SharedPart = {
       title: 'Two majorities share only one server',
       about:
         'In each of five rounds, two of five servers crash. The other three commit a command and crash too. ' +
-        'Then the first two restart, along with one of the three. Only that server has the committed ' +
-        'command, and the new majority must keep it.',
+        'Then the two servers that crashed first restart, along with one of the other three. Only that ' +
+        'server has the committed command, and the new majority must keep it.',
       points: 3,
     },
     {
       from: 'raft/C/persist-3',
       title: 'Only one disk has the command',
       about:
-        'The leader and one follower commit a command while the third server is disconnected. Both crash, ' +
-        "and the leader restarts and joins the third server. The command is now only on the leader's disk, " +
-        'and it must survive.',
+        'The leader and one follower commit a command while the third server is disconnected. Both crash. ' +
+        'The leader then restarts and is connected to the third server. The command is now only on the ' +
+        "leader's disk, and it must survive.",
       points: 2,
     },
     {
       from: 'raft/C/persist-vote',
       title: 'A promise survives a crash',
       about:
-        "Two of three servers can't reach each other. The third supports one of them as leader, then crashes " +
-        'and restarts. The other now asks for its support, possibly for the same term. If it agrees, that ' +
-        'term has two leaders.',
+        "Two of three servers can't reach each other. The third server backs one of them as leader, then " +
+        'crashes and restarts. The other candidate now asks for its support, possibly in the same term. If ' +
+        'the restarted server agrees, that term has two leaders.',
       points: 2,
     },
     {
       from: 'raft/E/follower-ack',
       title: 'A follower persists entries before it acknowledges them',
       about:
-        'The leader and one follower commit a command, and the follower, whose disk is slow, crashes at that ' +
-        'moment. It then forms a majority with a server that never saw the command. The command survives ' +
-        'only if the follower persisted it before replying.',
+        'The leader commits a command with the help of one follower, which has a slow disk. That follower ' +
+        'crashes as soon as the command commits. It then forms a majority with a server that never saw the ' +
+        'command. The command survives only if the follower persisted it before replying.',
       points: 3,
     },
     {
       from: 'raft/E/own-entry',
       title: 'The leader counts its own copy only once it is durable',
       about:
-        'A leader with a slow disk commits a command with one follower, and crashes at that moment. It then ' +
-        'forms a majority with a server that never saw the command. So the leader may count itself only ' +
-        'after the command is on its own disk.',
+        'A leader with a slow disk commits a command with the help of one follower, and crashes immediately. ' +
+        'It then forms a majority with a server that never saw the command. So the leader may count itself ' +
+        'toward the majority only after the command is on its own disk.',
       points: 3,
     },
     {
       from: 'raft/E/truncation',
       title: 'Replaced commands stay replaced',
       about:
-        'A leader and one follower are cut off while they hold three uncommitted commands. The leader rejoins, ' +
-        "replaces them with a new leader's command, helps to commit it, and crashes. If the old commands " +
-        'reappear from its disk, the committed one is lost.',
+        'A leader and one follower are cut off while they hold three uncommitted commands. The old leader ' +
+        'rejoins, and a new leader overwrites those commands with one of its own. The old leader helps to ' +
+        'commit that command and then crashes. If it reloads the old commands from disk, the committed ' +
+        'command is lost.',
       points: 2,
     },
     {
@@ -72,8 +73,8 @@ export const durability: SharedPart = {
       title: 'A crash loses some unconfirmed writes',
       about:
         'Commands and snapshots arrive faster than the disks can write, and then some or all servers lose ' +
-        'power. Each unconfirmed write may or may not survive, even a later one without an earlier one. The ' +
-        'state on disk must still be consistent.',
+        'power. Each unconfirmed write may or may not survive. A later write can survive even if an earlier ' +
+        'one is lost. The state on disk must still be consistent.',
       points: 2,
     },
     {
@@ -81,25 +82,25 @@ export const durability: SharedPart = {
       title: 'Empty and falsy commands',
       about:
         'The cluster commits an empty string, 0, false, null, an empty array and an empty object. The log ' +
-        'must deliver each of them unchanged. All servers then restart, first with these commands in the ' +
-        'log, and later with only a snapshot.',
+        'must deliver each of them unchanged. All servers then restart twice: once with these commands in ' +
+        'the log, and once with only a snapshot.',
       points: 1,
     },
     {
       from: 'raft/E/cut-broadcast',
       title: 'The leader crashes in the middle of a broadcast',
       about:
-        'The leader accepts a command and crashes after its first message or write. In the next round it ' +
-        'crashes after the second, and so on. Only some followers have the command at that point. Whether or ' +
-        'not it survives, the logs must not diverge.',
+        'The leader accepts a command and crashes after its first message or write. In the next round, the ' +
+        'leader crashes after its second message or write, and so on. Only some followers have the command ' +
+        'at that point. Whether or not the command survives, the logs must not diverge.',
       points: 2,
     },
     {
       from: 'raft/E/paused-leader',
       title: 'A paused leader wakes up',
       about:
-        'The leader pauses for two seconds with commands in flight, and another server takes over. When it ' +
-        'wakes up, it still thinks that it is the leader, but it must do no harm.',
+        'The leader pauses for two seconds with commands in flight, and another server takes over. The old ' +
+        'leader wakes up thinking that it is still in charge, and must not cause any damage.',
       points: 2,
     },
   ],

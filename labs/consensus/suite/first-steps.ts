@@ -9,16 +9,16 @@ export const firstSteps: SharedPart = {
       from: 'raft/0/one-server',
       title: 'A single server becomes the leader',
       about:
-        'A single server is a majority by itself. After a while without a leader, it must become the leader, ' +
-        'call onLeader, and report this in status().',
+        'A single server is a majority by itself. After a timeout, the server must become the leader, call ' +
+        'onLeader, and report its new role in status().',
       points: 0,
     },
     {
       from: 'raft/0/three-servers',
       title: 'Three servers agree on a leader',
       about:
-        'After a while without a leader, a server asks the other two for support. It becomes the leader once ' +
-        "one of them agrees. It doesn't have to stay the leader yet.",
+        'After a while without a leader, a server asks the other two for support. The server becomes the ' +
+        "leader as soon as one of the others agrees. In this test, it doesn't have to remain the leader.",
       points: 0,
     },
   ],

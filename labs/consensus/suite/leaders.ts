@@ -11,8 +11,7 @@ export const leaders: SharedPart = {
       title: 'A first leader',
       about:
         'Three servers start, and one becomes the leader. It must call onLeader, and all servers must agree ' +
-        'on the term. Nothing fails, so its heartbeats must keep it the leader of that term for the next two ' +
-        'seconds.',
+        'on the term. Nothing fails, so the same server must still lead the same term two seconds later.',
       points: 4,
     },
     {
@@ -20,8 +19,8 @@ export const leaders: SharedPart = {
       title: 'A new leader takes over after a disconnect',
       about:
         'The leader is disconnected and another server takes over. When the old leader returns, it must step ' +
-        'down. No server may take over while two of the three are disconnected, but one must once a majority ' +
-        'is back.',
+        'down. While two of the three servers are disconnected, there must be no new leader. Once a majority ' +
+        'is connected again, one server must take over.',
       points: 4,
     },
     {
@@ -45,9 +44,9 @@ export const leaders: SharedPart = {
       from: 'raft/E/stale-leader',
       title: 'A deposed leader keeps sending heartbeats',
       about:
-        "The leader is disconnected and replaced. Then it can send again, but still can't receive. Its " +
-        'messages carry an old term, so they must not stop the others from choosing a new leader when theirs ' +
-        'crashes.',
+        'The leader is disconnected and replaced. Then the old leader can send messages again, but still ' +
+        "can't receive any. Later the new leader crashes. The old leader's messages carry an outdated term, " +
+        'so they must not stop the others from choosing another leader.',
       points: 2,
     },
     {

@@ -20,8 +20,8 @@ export const mixture: SharedPart = {
       title: 'Churn',
       about:
         'Three clients keep submitting commands over an unreliable network, while servers are disconnected, ' +
-        'crashed and restarted at random. At the end, every server must have every command that a client saw ' +
-        'applied.',
+        'crashed and restarted at random. At the end, every server must have all the commands that clients ' +
+        'saw being applied.',
       points: 2,
       replacedBy: 'E/cluster-worlds',
     },
@@ -39,8 +39,8 @@ export const mixture: SharedPart = {
       title: 'All faults at once, then a healthy majority',
       about:
         'The seed picks forty faults: crashes in the middle of an event, partitions, one-way links, pauses ' +
-        'and slow disks. Then a majority is healed. It must choose a leader, commit new commands and lose ' +
-        'nothing.',
+        'and slow disks. Then a majority of the servers recovers. That majority must choose a leader, commit ' +
+        'new commands and lose nothing.',
       points: 2,
       replacedBy: 'E/disk-worlds',
     },
@@ -58,9 +58,9 @@ export const mixture: SharedPart = {
       title: 'Random faults',
       about:
         'The seed picks the number of servers and the behavior of disks and links. In each round, a bare ' +
-        'majority commits commands, and one of its servers crashes, pauses or is disconnected in the middle ' +
-        'of a step. That server then forms a majority with the ones that were away, so it must remember ' +
-        'everything that was committed.',
+        'majority commits some commands. One of these servers then crashes, pauses or is disconnected in the ' +
+        'middle of its work. It later forms a majority with the servers that missed those commands, so it ' +
+        'must remember everything that was committed.',
       points: 2,
     },
     {
@@ -81,38 +81,38 @@ export const mixture: SharedPart = {
       from: 'raft/E/scale-worlds',
       title: 'Long logs and large commands',
       about:
-        'The seed picks how many commands a minority misses, how many a leader leaves uncommitted, and how ' +
-        'large they are. There can be up to 13,400 commands, and one command can take up to 1.4 MB. When the ' +
-        'minority returns, the cluster may be idle or under load, or one of the returning servers may start ' +
-        'an election. Every server must apply every command unchanged.',
+        'A minority of the servers misses some commands, and a leader leaves others uncommitted. The seed ' +
+        'picks the number and size of these commands. There can be up to 13,400 commands, and one command ' +
+        'can take up to 1.4 MB. The cluster may be idle or under load when the minority returns. One of the ' +
+        'returning servers may also start an election. Every server must apply every command unchanged.',
       points: 2,
     },
     {
       from: 'raft/E/large-snapshot-worlds',
       title: 'Large snapshots',
       about:
-        'The seed picks the size of each snapshot, up to 1.4 MB, and how many commands it replaces. A minority ' +
-        'needs the snapshot, and must catch up even while the leader keeps taking new ones. At the end, only ' +
-        'the last snapshot may be left on disk.',
+        'The seed picks the size of each snapshot, up to 1.4 MB, and how many commands it replaces. A ' +
+        'minority of the servers needs the snapshot, and must catch up even while the leader keeps taking ' +
+        'new ones. At the end, only the last snapshot may be left on disk.',
       points: 1,
     },
     {
       from: 'raft/E/outage-worlds',
       title: 'Long outages and many restarts',
       about:
-        'A follower or a majority is unreachable, the cluster is idle, or a disk or the service stalls. The ' +
-        'seed picks how long this lasts, and it can be minutes. Leaders and followers fail up to 140 times. ' +
-        'After each fault, the cluster must commit a command within ten seconds and stay within the usual ' +
-        'cost limits.',
+        'At various times, a follower or a majority of the servers is unreachable. At other times, the ' +
+        'cluster is idle, or a disk or the service stalls. The seed picks the length of each period, which ' +
+        'can be several minutes. Leaders and followers fail up to 140 times. After each fault, the cluster ' +
+        'must commit a command within ten seconds and stay within the usual cost limits.',
       points: 1,
     },
     {
       from: 'raft/E/cluster-worlds',
       title: 'Slow and partly connected clusters',
       about:
-        'The seed picks up to twelve servers, and how slow their links, disks and services are. At times ' +
-        'only a bare majority is fully connected, and the old leader can reach just a few servers in that ' +
-        'majority. The cluster must keep committing commands. If you implement reads, they must be ' +
+        'The seed picks up to twelve servers, and how slow their links, disks and services are. Sometimes ' +
+        'only a bare majority of the servers can all reach each other, and the old leader can reach only a ' +
+        'few of them. The cluster must keep committing commands. If you implement reads, they must be ' +
         'linearizable.',
       points: 2,
     },
@@ -129,15 +129,16 @@ export const mixture: SharedPart = {
       from: 'raft/E/idle-costs',
       title: 'Former leaders stay quiet',
       about:
-        'On slow disks, the leader is disconnected and replaced fifteen times, so some servers lead more ' +
-        'than once. Then the cluster is idle for a second. It may make 120 calls, at most ten more than at ' +
-        'the start, and hardly any disk writes.',
+        'All disks are slow. The leader is disconnected and replaced fifteen times, so some servers lead ' +
+        'more than once. Then the cluster is idle for a second. In that second, the cluster may make up to ' +
+        '120 calls and hardly any disk writes. It may also make at most ten more calls than in an idle ' +
+        'second at the start.',
       points: 1,
       replacedBy: 'E/outage-worlds',
     },
     {
       from: 'raft/B/count',
-      title: 'Call counts for choosing a leader, commands and idle time',
+      title: 'The number of calls to choose a leader, to commit and while idle',
       about:
         'Three servers may make at most 30 calls to choose the first leader, 42 to commit twelve commands, ' +
         'and 60 in an idle second. Send pending commands together.',
@@ -175,8 +176,8 @@ export const mixture: SharedPart = {
       from: 'raft/E/busy-costs',
       title: 'Concurrent commands are batched',
       about:
-        'The test starts five bursts of 64 commands, each within a fraction of a millisecond. The cluster ' +
-        'may make at most one call per command.',
+        'The test submits five bursts of 64 commands. Each burst takes a fraction of a millisecond. The ' +
+        'cluster may make at most one call per command.',
       points: 1,
     },
   ],

@@ -41,10 +41,10 @@ export const order = defineTest<Cluster>({
   id: 'order',
   title: 'The second command arrives without the first',
   about:
-    'The leader accepts two commands. The first is lost on the network, the second arrives, and the ' +
-    'leader crashes. The next leader finds only the second command. It must not apply that command ' +
-    'without the first, or at a different index than start() returned. The log must still continue past ' +
-    'the gap.',
+    'The leader accepts two commands. The first command is lost in the network, but the second arrives. ' +
+    'Then the leader crashes. The next leader finds only the second command. It must not apply the ' +
+    'second command without the first, and no command may be applied at a different index than start() ' +
+    'returned. The log must still continue past the gap.',
   points: 3,
   servers: 3,
   network: prompt,

@@ -29,9 +29,9 @@ export const repeated = defineTest<Cluster>({
   id: 'repeated',
   title: "A new leader's first message arrives twice",
   about:
-    'A new leader commits a command with its only follower. Then the follower receives a duplicate of ' +
-    "the leader's first message, and the leader crashes. The follower now has the only copy of the " +
-    'command, and must not have dropped it.',
+    'A new leader commits a command with the help of its only follower. Then the follower receives a ' +
+    "duplicate of the leader's first message, and the leader crashes. The follower now has the only copy " +
+    'of the command, and must not have dropped it.',
   points: 1,
   servers: 3,
   network: prompt,

@@ -9,9 +9,9 @@ export const snapshots: SharedPart = {
       from: 'raft/D/snapshot-basic',
       title: 'Snapshots keep the log short',
       about:
-        'Each service hands over a snapshot every ten commands. The server must discard the commands that ' +
-        'the snapshot covers. Apart from the snapshot, it must use under 2000 bytes of disk while the ' +
-        'cluster commits about 300 commands.',
+        'The service on each server takes a snapshot every ten commands. The server must discard the ' +
+        'commands that the snapshot covers. The cluster commits about 300 commands, and each server must use ' +
+        'less than 2000 bytes of disk space, not counting the snapshot.',
       points: 2,
     },
     {
@@ -19,16 +19,17 @@ export const snapshots: SharedPart = {
       title: 'Install snapshots after a disconnect',
       about:
         'In each round, a follower or the leader is disconnected while the others commit commands and ' +
-        'compact their logs. When it returns, it must receive a snapshot, because the commands are gone. All ' +
-        'three servers must then agree again.',
+        'compact their logs. When that server returns, it must receive a snapshot, because the others have ' +
+        'discarded the commands that it missed. All three servers must then agree again.',
       points: 3,
     },
     {
       from: 'raft/D/snapshot-install-unreliable',
-      title: 'Install snapshots after a disconnect, unreliable',
+      title: 'Install snapshots after a disconnect (unreliable network)',
       about:
         'Like D/snapshot-install, but the network drops 10% of requests and replies and delays the rest. ' +
-        'Snapshots may arrive late, twice, or after newer commands. They must never roll a server back.',
+        'Snapshots may arrive late, twice, or after newer commands. A snapshot must never roll back a ' +
+        "server's state.",
       points: 2,
     },
     {
@@ -61,9 +62,9 @@ export const snapshots: SharedPart = {
       from: 'raft/E/snapshot-in-pieces',
       title: 'A snapshot replaces the log atomically',
       about:
-        'A follower crashes after each step of taking a snapshot in turn, and then after each step of ' +
-        'installing one. After every crash, its disk must hold either the old log or the new snapshot, not a ' +
-        'mix of both.',
+        'A follower crashes while it takes a snapshot, at a different step each time. The test then does the ' +
+        'same while the follower installs a snapshot. After every crash, its disk must hold either the old ' +
+        'log or the new snapshot, not a mix of both.',
       points: 1,
     },
   ],

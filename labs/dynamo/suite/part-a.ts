@@ -11,9 +11,9 @@ const alone = defineTest<Cluster>({
   id: 'dynamo/A/alone',
   title: 'Every server answers on its own',
   about:
-    'Three servers are isolated from each other. Each must accept writes to the same key and return them ' +
-    'within half a second (§2.3: always writable). After the partition heals, no confirmed write may be ' +
-    'lost.',
+    'Three servers are isolated from each other. Each server must accept writes to the same key, and ' +
+    'return the written values, within half a second (§2.3: always writable). After the partition heals, ' +
+    'no confirmed write may be lost.',
   points: 4,
   servers: 3,
   network: () => labrpc({ longDelays: true }),
@@ -32,9 +32,9 @@ const merged = defineTest<Cluster>({
   id: 'dynamo/A/merged-by-a-client',
   title: 'A client merges concurrent versions',
   about:
-    'This is Figure 3 of the paper: two partitioned servers each replace a version that both know. The ' +
-    'store must keep both new versions and drop the old one. A client that has read both then replaces ' +
-    'them with one.',
+    'This is Figure 3 of the paper: two servers share a version, are partitioned, and then each replace ' +
+    'that version. The store must keep both new versions and drop the old one. A client then reads both ' +
+    'versions and replaces them with a single one.',
   points: 5,
   servers: 3,
   situations: { [BOTH]: 'always' },
@@ -58,8 +58,9 @@ const unseen = defineTest<Cluster>({
   title: 'A write replaces only what its client has seen',
   about:
     'Two clients read the same version and then write to the same server, one after the other. A third ' +
-    "writes without reading. None has seen the others' writes, so all three versions must survive. One " +
-    "counter per server can't tell them apart (Preguiça et al., §3).",
+    "writes without reading. None of the clients has seen the others' writes, so all three versions must " +
+    "survive. A single counter per server isn't enough to tell these versions apart (Preguiça et al., " +
+    '§3).',
   points: 4,
   servers: 2,
   async run(cluster) {
@@ -126,7 +127,7 @@ const shown = defineTest<Cluster>({
 const clients = defineTest<Cluster>({
   id: 'dynamo/A/many-clients',
   replacedBy: 'dynamo/A/scale-worlds',
-  title: 'A hundred clients leave no trace',
+  title: 'Metadata stays small with a hundred clients',
   about:
     "A hundred clients replace each other's versions on three servers. The metadata on disk and the " +
     'context may grow with the number of servers, but not with the number of clients or writes.',

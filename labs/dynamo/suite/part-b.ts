@@ -10,11 +10,11 @@ const FILLING = { keys: keyNames(400), valueBytes: 300 };
 
 const difference = defineTest<Cluster>({
   id: 'dynamo/B/cost-of-a-difference',
-  title: 'Repair costs depend on the difference',
+  title: 'The cost of a repair depends on how much differs',
   about:
-    'Three servers hold 400 keys. One is partitioned while five keys change on each side. The replicas ' +
-    'must converge for a fraction of the cost of sending every key, and identical replicas must exchange ' +
-    'almost nothing (§4.7: Merkle trees).',
+    'Three servers hold 400 keys. One server is partitioned from the others while five keys change on ' +
+    'each side. The replicas must converge with far less traffic than it would take to send every key. ' +
+    'Replicas that are already identical must exchange almost no data (§4.7: Merkle trees).',
   points: 6,
   servers: 3,
   settings: { valueBytes: FILLING.valueBytes },
@@ -57,9 +57,9 @@ const twice = defineTest<Cluster>({
   id: 'dynamo/B/removed-twice',
   title: 'Removed, written and removed again',
   about:
-    'All servers know that a key was removed. The key is then written on two servers and removed again, ' +
-    'while one server with the new version is down. Acknowledgements of the first removal must not count ' +
-    'for the second.',
+    'All servers know that a key was removed. The key is then written again on two servers. One of them ' +
+    'goes down, and the key is removed a second time. Acknowledgements of the first removal must not ' +
+    'count toward the second removal.',
   points: 3,
   servers: 3,
   async run(cluster) {
@@ -84,7 +84,7 @@ const forgotten = defineTest<Cluster>({
   title: 'Nothing is left of removed keys',
   about:
     'Clients write 200 keys and remove them. Once all servers know about the removals, the tombstones ' +
-    'must disappear from their disks. This must also work if one server was away at the time.',
+    'must disappear from their disks. This must also work if one server missed the removals.',
   points: 4,
   servers: 3,
   async run(cluster) {
@@ -105,8 +105,9 @@ const anew = defineTest<Cluster>({
   id: 'dynamo/B/written-anew',
   title: 'A removed key is written again',
   about:
-    'A key is removed, forgotten, and then written again. Another client writes it too, with a context ' +
-    "from long before. That client hasn't seen the new version, so both versions must survive.",
+    'A key is removed, the servers delete its tombstone, and a client writes the key again. Another ' +
+    "client also writes the key, using a very old context. That client hasn't seen the new version, so " +
+    'both versions must survive.',
   points: 3,
   servers: 2,
   async run(cluster) {
@@ -130,9 +131,9 @@ const late = defineTest<Cluster>({
   id: 'dynamo/B/late-copies',
   title: 'A message from before the removal arrives late',
   about:
-    'Messages about new keys are delivered again four seconds later, after every server has learned that ' +
-    'the keys were removed. Servers must keep their tombstones until no old message can still be in ' +
-    'flight.',
+    'The messages that replicate some new keys are delivered again four seconds later. By then, every ' +
+    'server knows that those keys were removed. Servers must keep their tombstones until no old message ' +
+    'can still be in flight.',
   points: 2,
   servers: 2,
   network: () => compose(labrpc(), repetition(4000)),

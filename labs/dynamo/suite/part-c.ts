@@ -40,7 +40,8 @@ const overlap = defineTest<Cluster>({
   title: 'Read and write quorums overlap',
   about:
     'Nothing fails in this test. A write is confirmed once two of three replicas have it, and a read ' +
-    'asks two of three. So the next read must return that write, whichever server the client asks (§4.5).',
+    'queries two of the three. So the next read must return that write, whichever server the client asks ' +
+    '(§4.5).',
   points: 3,
   servers: 6,
   settings: SOME,
@@ -61,8 +62,8 @@ const passing = defineTest<Cluster>({
   title: "A server that isn't a replica writes twice",
   about:
     'Clients write one key twice through every server, without reading it first. Most of these servers ' +
-    "aren't replicas for the key. No version may replace another, not even two consecutive writes " +
-    'through the same server.',
+    "aren't replicas for the key. No write may replace another, even if both went through the same " +
+    'server.',
   points: 3,
   servers: 6,
   settings: SOME,
@@ -81,8 +82,8 @@ const whichever = defineTest<Cluster>({
   title: 'Any two servers are enough',
   about:
     'Six servers are partitioned into pairs. Each pair must accept writes to every key, even keys that ' +
-    "it doesn't own (§4.6: sloppy quorum). After the partition heals, it must hand those keys to their " +
-    'owners.',
+    "it doesn't own (§4.6: sloppy quorum). After the partition heals, each pair must hand those keys off " +
+    'to their owners.',
   points: 4,
   servers: 6,
   settings: SOME,
@@ -108,10 +109,10 @@ const whichever = defineTest<Cluster>({
 const handoff = defineTest<Cluster>({
   id: 'dynamo/C/handoff',
   replacedBy: 'dynamo/C/scale-worlds',
-  title: 'Stand-ins hand keys back to their owners',
+  title: 'Stand-in servers hand keys back to their owners',
   about:
     'Three of six servers are down while clients write 200 keys. The others store the keys and hand them ' +
-    'off later. Each key must end up on its own three servers and on no others.',
+    'off later. Each key must end up on its three owners and on no other server.',
   points: 3,
   servers: 6,
   settings: { ...SOME, valueBytes: VALUE_BYTES },
@@ -127,11 +128,11 @@ const handoff = defineTest<Cluster>({
 
 const removed = defineTest<Cluster>({
   id: 'dynamo/C/removed-meanwhile',
-  title: 'A stand-in returns after the removal',
+  title: 'A stand-in server returns after its keys were removed',
   about:
-    'Two servers accept writes as stand-ins. One hands the keys off and clients remove them, while the ' +
-    'other stays partitioned for a long time. When it returns with its old copies, the keys must stay ' +
-    'removed.',
+    "Two servers accept writes as stand-ins for the keys' owners. One stand-in hands the keys off, and " +
+    'clients then remove them. The other stand-in stays partitioned for a long time. When it returns ' +
+    'with its old copies, the keys must stay removed.',
   points: 3,
   servers: 6,
   settings: SOME,

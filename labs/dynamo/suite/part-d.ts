@@ -34,7 +34,7 @@ const counter = defineTest<Cluster>({
 
 const set = defineTest<Cluster>({
   id: 'dynamo/D/set',
-  title: 'A cart where erased items stay erased',
+  title: 'Items that are erased from a cart stay erased',
   about:
     'Two partitioned servers change the same set. An erased member must stay gone, unless the other ' +
     'server inserted it concurrently. It must also be possible to insert an erased member again.',
@@ -69,7 +69,7 @@ const register = defineTest<Cluster>({
   title: 'A register converges to one value',
   about:
     'Partitioned servers assign different values to one register. After the partition heals, all of them ' +
-    'must return the same one. A later assignment on any server must replace it.',
+    'must return the same one. A later assignment on any server must replace that value.',
   points: 4,
   servers: 3,
   async run(cluster) {

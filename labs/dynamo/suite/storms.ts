@@ -164,8 +164,8 @@ export function stormTest(storm: Storm): Test<Cluster> {
     title,
     about:
       'The seed picks the servers, links and faults, and what clients read and write on each server. Every ' +
-      'request must be answered. After the repair, the replicas must converge. No confirmed write may be ' +
-      'lost, and no removed or replaced version may come back.',
+      'request must be answered. After the faults end, the replicas must converge. No confirmed write may ' +
+      'be lost, and no removed or replaced version may come back.',
     points,
     general: true,
     servers: Math.max(...servers),

@@ -112,10 +112,10 @@ export const manyKeys = defineTest<Cluster, World>({
   id: 'dynamo/C/worlds',
   title: 'Many keys under random faults',
   about:
-    'The seed picks the number of servers and replicas, the network, and which servers are away while ' +
-    'clients write or remove hundreds of keys. After the repair, disks must hold no extra copies, and ' +
-    'identical replicas must exchange little data. Servers must be able to join and leave, and removed ' +
-    'keys must leave nothing behind.',
+    'The seed picks the number of servers and replicas, and the network. It also picks which servers are ' +
+    'unreachable while clients write or remove hundreds of keys. After the faults end, disks must hold ' +
+    'no extra copies, and identical replicas must exchange little data. Servers must be able to join and ' +
+    'leave, and removed keys must leave nothing behind.',
   points: 0,
   general: true,
   servers: SERVERS.length,

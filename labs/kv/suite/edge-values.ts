@@ -46,10 +46,11 @@ export const savedValues = defineTest<Cluster>({
   id: 'kv/A/saved-values',
   title: 'Empty values survive a planned restart',
   about:
-    'The server restarts with edge cases in its state: empty strings, a key that was only read, a ' +
-    'rejected put, and a clerk that has written once. Then every request arrives again. Each key must ' +
-    'keep its version, including version 0, and the single write must not be repeated. The put must stay ' +
-    'rejected, even though the key now has the version that it asked for.',
+    'The server restarts with several edge cases in its state. There are empty strings, a key that was ' +
+    'read but never written, a rejected put, and a clerk that has made just one write. Then every ' +
+    "request arrives again. Each key must keep its version, including version 0, and that clerk's write " +
+    'must not be applied again. The rejected put must stay rejected, even though the key has since ' +
+    'reached the expected version.',
   points: 1,
   servers: 1,
   network: () => compose(labrpc(), repetition(AGAIN_MS)),
@@ -90,9 +91,10 @@ export const snapshotValues = defineTest<Cluster>({
   id: 'kv/C/snapshot-values',
   title: 'Empty values and long-lived clients survive in a snapshot',
   about:
-    "Some keys hold the empty string, and one was only read. One client appends but doesn't receive the " +
-    'replies, while another writes enough to trigger new snapshots. Then all servers restart from their ' +
-    'snapshots. Each key must keep its version, and the retried appends must not be applied twice.',
+    'Some keys hold the empty string, and one key was read but never written. One client appends but ' +
+    "doesn't receive the replies, while another writes enough to trigger new snapshots. Then all servers " +
+    'restart from their snapshots. Each key must keep its version, and the retried appends must not be ' +
+    'applied twice.',
   points: 1,
   servers: 3,
   network: reliable,

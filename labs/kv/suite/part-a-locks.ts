@@ -136,11 +136,11 @@ export const locks = [
   }),
   contention({
     id: 'kv/A/lock-in-doubt',
-    title: 'A lock on top of writes with unknown outcomes',
+    title: "The lock works even if a write's outcome is unknown",
     about:
       'Half of the writes fail with OutcomeUnknown. Such a write may have been applied, may never be ' +
-      'applied, or may be applied up to 300 ms later. Clients hold the lock for up to 150 ms. It must ' +
-      'never have two holders, and it must not stay stuck.',
+      'applied, or may be applied up to 300 ms later. Clients hold the lock for up to 150 ms. The lock ' +
+      'must never have two holders, and must never get stuck.',
     points: 2,
     isDoubtful: true,
   }),

@@ -29,8 +29,9 @@ const basic = defineTest<Cluster>({
   id: 'kv/A/basic',
   title: 'Every operation once',
   about:
-    'One client talks to one server over a reliable network. It reads missing keys, puts, appends, and ' +
-    'makes conditional puts that succeed or fail. Values may be empty, long or non-ASCII.',
+    "One client talks to one server over a reliable network. The client reads keys that don't exist, and " +
+    'makes puts, appends and conditional puts. Some of the conditional puts fail. Values may be empty, ' +
+    'long or non-ASCII.',
   points: 1,
   servers: 1,
   course: ['TestReliablePut', 'TestBasic2'],
@@ -75,8 +76,9 @@ const lossy = defineTest<Cluster, number[]>({
   id: 'kv/A/unreliable',
   title: 'Messages are lost',
   about:
-    "The network drops 10% of requests and replies. A clerk can't tell which of the two was lost, so it " +
-    'retries. Each operation must take effect once, and a retry must return the original result.',
+    "The network drops 10% of requests and replies. A clerk can't tell whether its request or the reply " +
+    'was lost, so it retries. Each operation must take effect once, and a retry must return the original ' +
+    'result.',
   points: 2,
   servers: 1,
   course: ['TestUnreliableNet', 'TestUnreliable2'],

@@ -14,8 +14,9 @@ export function speed(part: 'B' | 'C'): Test<Cluster> {
     id: `kv/${part}/speed`,
     title: isCompacted ? 'Three hundred puts, with snapshots' : 'Three hundred puts',
     about:
-      'One client makes three hundred puts in a row, and each may take a third of a heartbeat interval on ' +
-      'average. A server is too slow if it waits for a heartbeat to replicate, or for a timer to reply.',
+      'One client makes three hundred puts in a row. On average, each put may take a third of a heartbeat ' +
+      'interval. A server will be too slow if it waits for the next heartbeat before it replicates, or for ' +
+      'a timer before it replies.',
     points: 1,
     servers: 3,
     course: isCompacted ? ['TestSpeed4C', 'TestSpeed3B'] : ['TestSpeed4B', 'TestSpeed3A'],

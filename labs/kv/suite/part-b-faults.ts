@@ -108,8 +108,8 @@ const oneWay = defineTest<Cluster, FaultPlan>({
   id: 'kv/B/one-way-cuts',
   title: 'One-way partitions between servers',
   about:
-    'One server, usually the leader, can receive from the other servers but not send to them, or the ' +
-    'other way around. Clients can reach every server.',
+    "One server, usually the leader, can receive messages from the other servers but can't send any, or " +
+    'vice versa. Clients can reach every server.',
   points: 2,
   replacedBy: 'kv/B/worlds',
   servers: 5,
@@ -156,7 +156,7 @@ const clientCrashes = defineTest<Cluster, FaultPlan>({
   title: 'Clients crash with operations in flight',
   about:
     'A client machine crashes with operations in flight, and comes back as a new client. Each of those ' +
-    'operations may take effect at most once, now or later. Other clients must not be blocked.',
+    'operations may still take effect later, but never more than once. Other clients must not be blocked.',
   points: 2,
   replacedBy: 'kv/B/scale-worlds',
   servers: 3,

@@ -53,9 +53,9 @@ const minority = defineTest<Cluster>({
   id: 'kv/B/minority',
   title: 'A minority never answers',
   about:
-    'The leader is partitioned with one other server, and a client sends them many requests at once. For ' +
-    'two seconds they must not answer any, not even a read, while the majority keeps serving. After the ' +
-    'partition heals, every request must be applied exactly once.',
+    'The leader and one other server are cut off from the rest, and a client sends them many requests at ' +
+    'once. For two seconds, these two servers must not answer any request, not even a read. Meanwhile ' +
+    'the majority keeps serving. After the partition heals, every request must be applied exactly once.',
   points: 3,
   servers: 5,
   course: ['TestOnePartition4B', 'TestOnePartition3A', 'TestLeaderPartition4A'],
@@ -97,8 +97,8 @@ const abandoned = defineTest<Cluster, number[]>({
   title: 'The leader is deposed while clients wait',
   about:
     'Many operations are in flight when the leader loses contact with the other servers. Clients can ' +
-    'still reach it, but it can never answer them. Every operation must complete at the new leader ' +
-    'before the partition heals.',
+    'still reach the old leader, but it will never be able to answer them. Every operation must complete ' +
+    'at the new leader before the partition heals.',
   points: 2,
   servers: 3,
   course: ['TestLeaderPartition4A', 'TestShutdown4A'],
@@ -169,9 +169,9 @@ const again = defineTest<Cluster>({
   id: 'kv/B/leads-again',
   title: 'A deposed leader is re-elected',
   about:
-    'A client can reach only the leader. The leader is partitioned and accepts many operations, which a ' +
-    'new leader overwrites. Then the first server is re-elected. The client retries its operations, and ' +
-    'this time they must be applied.',
+    'A client can reach only the leader. The leader is cut off from the other servers and accepts many ' +
+    'operations, which a new leader later overwrites. Then the first server is re-elected. The client ' +
+    'retries its operations, and this time they must be applied.',
   points: 2,
   servers: 3,
   network: reliable,

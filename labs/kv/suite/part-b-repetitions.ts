@@ -20,8 +20,8 @@ const copies = defineTest<Cluster>({
   title: 'A duplicate arrives before the original is applied',
   about:
     'Every message is delivered again within 25 ms, and disk writes take longer than that. So a ' +
-    'duplicate arrives while the original is in the log but not yet applied. The applied state alone ' +
-    "can't identify it as a duplicate at that point.",
+    'duplicate arrives while the original is in the log but not yet applied. At that point, the server ' +
+    "can't detect the duplicate just by looking at the state that it has applied.",
   points: 1,
   servers: 3,
   network: () => compose(labrpc(), duplication(1, COPY_MS)),
@@ -104,9 +104,9 @@ const inherited = defineTest<Cluster, number[]>({
   id: 'kv/B/inherited-requests',
   title: 'A retry reaches a new leader whose log already has the request',
   about:
-    'The leader replicates some appends and is disconnected. The new leader has them in its log but ' +
-    "can't commit yet, and the client retries them there. Both copies end up committed, so applying the " +
-    'second one must change nothing (Raft §8).',
+    'The leader replicates some appends and is disconnected. The new leader has the appends in its log ' +
+    "but can't commit them yet. The client then resends them to the new leader. Both copies end up " +
+    'committed, so applying the second one must change nothing (Raft §8).',
   points: 2,
   servers: 3,
   network: reliable,

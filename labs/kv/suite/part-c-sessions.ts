@@ -90,9 +90,9 @@ export const forgotten = defineTest<Cluster>({
   title: 'Retries from a forgotten client',
   about:
     "Servers have to remember only four clients. One client's appends are applied but the replies are " +
-    'lost, and many other clients write before it retries. It may get OutcomeUnknown, but its appends ' +
-    'must not be applied twice. Its next request must succeed, and the remembered clients must be ' +
-    'unaffected.',
+    'lost, and many other clients write before it retries. The client may get OutcomeUnknown, but its ' +
+    'appends must not be applied twice. Its next request must succeed, and clients that the servers ' +
+    'still remember must not be affected.',
   points: 2,
   servers: 3,
   network: reliable,
@@ -167,9 +167,9 @@ export const regulars = defineTest<Cluster>({
   id: 'kv/C/remembered-clients',
   title: 'Regular clients are never forgotten',
   about:
-    'Servers have to remember only four clients. Three regular clients alternate with many one-time ' +
-    'clients, so they are always among the last four. No server may forget one of the three, even after ' +
-    'a leader change. Use only the log to decide which client to forget.',
+    'Servers have to remember only four clients. Three regular clients take turns with many one-time ' +
+    'clients, so the regulars are always among the four most recent writers. No server may forget any of ' +
+    'the regular clients, even after a leader change. Use only the log to decide which client to forget.',
   points: 1,
   servers: 3,
   network: reliable,

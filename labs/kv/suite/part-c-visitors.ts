@@ -57,10 +57,10 @@ export const visiting = defineTest<Cluster, Plan>({
   id: 'kv/C/visitors',
   title: 'Short-lived clients and their late duplicates',
   about:
-    'Servers have to remember only four clients. Each client writes a few times and leaves, and its ' +
-    'duplicates arrive after it has been forgotten. Servers take turns falling behind and receiving a ' +
-    'snapshot, which must replace their whole session table. If the tables differ, a server will ' +
-    "eventually return another client's result.",
+    'Servers have to remember only four clients. Each client writes a few times and leaves. Duplicates ' +
+    'of its requests arrive after the servers have forgotten it. Each server in turn falls behind and ' +
+    "receives a snapshot. The snapshot must replace that server's whole session table. If the tables " +
+    "differ, a server will eventually return another client's result.",
   points: 1,
   replacedBy: 'kv/C/scale-worlds',
   servers: 3,

@@ -27,9 +27,9 @@ const lagging = defineTest<Cluster>({
   id: 'kv/C/lagging-server',
   title: 'A server that missed everything',
   about:
-    'One server is disconnected while the others write fifty keys and compact their logs. Then it ' +
-    'becomes one of only two connected servers, and must know every key. It can learn them only from a ' +
-    'snapshot (Raft §7).',
+    'One server is disconnected while the others write fifty keys and compact their logs. Then that ' +
+    'server rejoins with only one other server connected, so it must have every key. It can get the keys ' +
+    'only from a snapshot (Raft §7).',
   points: 2,
   servers: 3,
   course: ['TestSnapshotRPC4C', 'TestSnapshotRPC3B', 'TestSnapshot4C'],
@@ -76,8 +76,8 @@ const size = defineTest<Cluster>({
   id: 'kv/C/snapshot-size',
   title: 'A small state has a small snapshot',
   about:
-    'One client makes three hundred operations on one key, whose value stays short. The snapshot and the ' +
-    'log must stay small too.',
+    'One client performs three hundred operations on one key, whose value stays short. The snapshot and ' +
+    'the log must stay small too.',
   points: 1,
   servers: 3,
   course: ['TestSnapshotSize4C', 'TestSnapshotSize3B'],

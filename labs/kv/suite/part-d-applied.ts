@@ -31,8 +31,8 @@ export function appliedLate(
     id,
     title,
     about:
-      "Committed entries reach the followers' services with a long delay. The leader answers a put and " +
-      'crashes, and a new leader takes over before its service has applied that put. A read must wait ' +
+      'On the followers, committed entries are applied only after a long delay. The leader answers a put ' +
+      'and crashes, and a new leader takes over before its service has applied that put. A read must wait ' +
       'until everything up to the read index has been applied (Raft dissertation §6.4, step 4).',
     points: 1,
     servers: 3,

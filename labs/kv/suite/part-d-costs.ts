@@ -52,8 +52,8 @@ const index = defineTest<Cluster>({
   id: 'kv/D/index-costs',
   title: 'The cost of a read with readIndex',
   about:
-    'A read must not write to any disk. It takes one round of messages between the servers, and 64 ' +
-    'concurrent reads must share their rounds (Raft dissertation §6.4).',
+    'A read must not write to any disk. Each read needs one round of messages between the servers, and ' +
+    '64 concurrent reads must share those rounds (Raft dissertation §6.4).',
   points: 2,
   servers: 3,
   network: reliable,

@@ -131,9 +131,9 @@ const secondTerm = defineTest<Cluster, number>({
   about:
     'A server commits entries as leader and is replaced. Its successor answers a put and is disconnected ' +
     'before it can announce the commit. The first server is re-elected, and must not serve reads until ' +
-    'it has committed an entry from its new term (Raft dissertation §6.4). Finally, it is partitioned ' +
-    'while it is the leader. Clients must move on to the next leader, and confirmations from an earlier ' +
-    'term must not count for new reads.',
+    'it has committed an entry from its new term (Raft dissertation §6.4). Finally, that server is cut ' +
+    'off from the others while it is still the leader. Clients must move on to the next leader, and ' +
+    'confirmations from an earlier term must not count for new reads.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -193,10 +193,11 @@ const asleep = defineTest<Cluster, number[]>({
   id: 'kv/D/sleeping-leader',
   title: 'A leader is paused while it confirms its leadership',
   about:
-    'The leader of five servers asks for confirmation, gets one reply, and is paused. Three other ' +
-    'servers elect a new leader, which commits a put. The old leader wakes up to new reads, and the ' +
-    'fifth server, which missed the election, now replies too. The first reply must not count for the ' +
-    'new reads: only confirmations requested after a read began are valid (Raft dissertation §6.4).',
+    'In a cluster of five, the leader asks its followers to confirm its leadership. It gets one reply ' +
+    'and is then paused. Three other servers elect a new leader, which commits a put. The old leader ' +
+    'wakes up and receives new reads. The fifth server missed the election, so it now confirms the old ' +
+    'leader too. The first reply must not count for the new reads. A confirmation is valid only if the ' +
+    'leader requested it after the read began (Raft dissertation §6.4).',
   points: 2,
   servers: 5,
   network: reliable,

@@ -88,8 +88,8 @@ const refused = defineTest<Cluster, number[]>({
   title: 'An election starts during a lease',
   about:
     'One of three servers loses contact with the leader and starts an election. The third server can ' +
-    'reach both. It must not vote while the leader may still hold a lease based on its reply (Raft ' +
-    'dissertation §4.2.3, §6.4.1).',
+    "reach both the leader and the candidate. It has acknowledged the leader's heartbeats, so it must " +
+    "not vote until the leader's lease has expired (Raft dissertation §4.2.3, §6.4.1).",
   points: 2,
   replacedBy: 'kv/D/index-scale-worlds',
   servers: 3,
@@ -116,9 +116,9 @@ const restarted = defineTest<Cluster, { place: number; ms: number }[]>({
   id: 'kv/D/restart-in-a-lease',
   title: 'A voter restarts during a lease',
   about:
-    'Like kv/D/vote-in-a-lease, but the server that reaches both crashes and restarts immediately. It no ' +
-    'longer remembers the lease that it supported. So it must wait a full lease period before it votes ' +
-    '(Raft dissertation §6.4.1).',
+    'Like kv/D/vote-in-a-lease, but the third server crashes and restarts immediately. After the ' +
+    "restart, it doesn't remember that it helped the leader renew its lease. So it must wait a full " +
+    'lease period before it votes (Raft dissertation §6.4.1).',
   points: 2,
   replacedBy: 'kv/D/lease-scale-worlds',
   servers: 3,
@@ -190,9 +190,9 @@ const slowAnswers = defineTest<Cluster, number[]>({
   title: "Slow replies don't extend a lease",
   about:
     "The followers' messages reach the leader 200 ms late. Then the leader's own messages are dropped, " +
-    "while older replies still arrive. A follower's promise starts when it receives the request. So the " +
-    'lease must start when the leader sends the request, not when the reply arrives (Raft dissertation ' +
-    '§6.4.1).',
+    "while older replies still arrive. A follower's promise not to vote starts when it receives the " +
+    "leader's request. So the lease must start when the leader sends the request, not when the reply " +
+    'arrives (Raft dissertation §6.4.1).',
   points: 1,
   replacedBy: 'kv/D/lease-scale-worlds',
   servers: 3,
@@ -219,8 +219,9 @@ const minority = defineTest<Cluster, number[]>({
   id: 'kv/D/lease-minority',
   title: "A minority can't renew a lease",
   about:
-    'The leader is partitioned with one of its four followers, which keeps replying. A lease needs a ' +
-    'majority, so it must expire before the other three elect a new leader (Raft dissertation §6.4.1).',
+    'The leader can reach only one of its four followers, and that follower keeps replying. A lease ' +
+    'needs a majority, so it must expire before the other three elect a new leader (Raft dissertation ' +
+    '§6.4.1).',
   points: 1,
   replacedBy: 'kv/D/lease-scale-worlds',
   servers: 5,

@@ -16,7 +16,7 @@ import { readWorlds } from './worlds.ts';
 
 const storm = stormTest({
   id: 'kv/D/index',
-  title: 'Reads with readIndex, power failures, partitions, message loss',
+  title: 'Reads with readIndex during power failures, partitions and message loss',
   points: 1,
   replacedBy: 'kv/D/index-worlds',
   isCrashing: true,
@@ -29,8 +29,8 @@ const minority = defineTest<Cluster>({
   id: 'kv/D/index-minority',
   title: "A leader in a minority can't confirm reads",
   about:
-    "The leader is partitioned with one of its four followers. It can't confirm its leadership with a " +
-    'majority, so it must not answer any reads. The other servers have a new leader by then.',
+    "The leader and one of its four followers are cut off from the rest. It can't confirm its leadership " +
+    'with a majority, so it must not answer any reads. The other servers have a new leader by then.',
   points: 1,
   servers: 5,
   network: unreliable,
@@ -50,8 +50,8 @@ const faults = defineTest<Cluster, FaultPlan>({
   id: 'kv/D/lease-faults',
   title: 'Leases while leaders pause, crash or are partitioned',
   about:
-    'All clocks drift within the bound. Leaders crash, are partitioned from the other servers, or are ' +
-    'paused and wake up thinking that they still hold a lease. No read may be stale.',
+    'All clocks drift within the bound. Leaders crash, are cut off from the other servers, or are ' +
+    'paused. A paused leader wakes up thinking that it still holds a lease. No read may be stale.',
   points: 2,
   replacedBy: 'kv/D/lease-worlds',
   servers: 5,

@@ -165,10 +165,11 @@ function worldsTest(id: string, title: string, options: Length & Ask): Test<Clus
     title,
     about:
       'The seed picks the number of servers and clients, the workload, and the behavior of clocks, disks ' +
-      'and links. First, leaders are partitioned along with some clients, and are later re-elected. Then a ' +
-      'bare majority serves until one of its servers fails in the middle of a step and joins the servers ' +
-      'that were away. The history must be linearizable, and each append must appear once. After the ' +
-      'repair, every operation must complete within the usual cost limits.',
+      'and links. First, the leader and some clients are repeatedly cut off from the rest, and deposed ' +
+      'leaders are later re-elected. Then only a bare majority serves clients. One of these servers fails ' +
+      'in the middle of its work, and then forms a new majority with the servers that were unreachable. ' +
+      'The history must be linearizable, and each append must appear once. After the faults end, every ' +
+      'operation must complete within the usual cost limits.',
     points,
     course,
     general: true,

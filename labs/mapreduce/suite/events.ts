@@ -24,7 +24,7 @@ export const events = defineTest<Cluster, Plan>({
   id: 'mapreduce/search/events',
   title: 'Faults at single events',
   about:
-    'While a job runs, single messages are delayed, lost or duplicated. Machines crash, pause or are ' +
+    'While a job runs, individual messages are delayed, lost or duplicated. Machines crash, pause or are ' +
     'disconnected right after an event. The output must still match a sequential run (paper §3.3).',
   points: 0,
   general: true,

@@ -14,8 +14,9 @@ const allCrash = defineTest<Cluster, Input[]>({
   title: 'All machines crash, including the coordinator',
   about:
     'While an output is half written, the coordinator and all workers crash and restart with their disks ' +
-    'intact. The new coordinator numbers its attempts from the start. Its tasks must not pick up files ' +
-    'left over from before the crash (paper §3.3: each task writes to private temporary files).',
+    "intact. The restarted coordinator doesn't remember which attempt numbers it has already used. Its " +
+    'tasks must not pick up files left over from before the crash (paper §3.3: each task writes to ' +
+    'private temporary files).',
   points: 1,
   servers: 3,
   network: reliable,
@@ -47,8 +48,8 @@ const slowStart = defineTest<Cluster, Input[]>({
   title: 'Workers ask before the coordinator is ready',
   about:
     'The shared file system is slow for the coordinator, both at the start and after a restart. Workers ' +
-    'ask for tasks before it has listed the inputs and the committed outputs. It must not assign any ' +
-    'tasks until it has.',
+    'ask for tasks before the coordinator has listed the inputs and the committed outputs. The ' +
+    'coordinator must not assign any tasks until it has finished listing them.',
   points: 1,
   servers: 3,
   network: () => labrpc(),
@@ -87,9 +88,10 @@ const redone = defineTest<Cluster, Input[]>({
   id: 'mapreduce/B/redone-while-read',
   title: 'Map output is recomputed while it is being read',
   about:
-    'A worker is reading map output over a slow link when the coordinator restarts and loses contact ' +
-    'with it. The other worker reruns all map tasks, and map is not deterministic. The reader must use a ' +
-    'single attempt of each map task, not parts of two (paper §3.3).',
+    'A worker is reading map output over a slow link. Meanwhile the coordinator restarts and loses ' +
+    'contact with that worker. The other worker reruns all map tasks, which produce different output ' +
+    'because map is not deterministic. The first worker must not mix the output of two attempts at the ' +
+    'same map task (paper §3.3).',
   points: 1,
   servers: 2,
   network: () => labrpc(),
@@ -131,8 +133,8 @@ const oldQuestions = defineTest<Cluster, Input[]>({
   title: 'Old requests for work arrive again',
   about:
     'Every message is delivered again 400 ms later, when its sender is already on the next task. No ' +
-    'worker is waiting for the reply to such a duplicate. It must not be assigned a task or interrupt ' +
-    'the current one.',
+    'worker is waiting for the reply to such a duplicate. The coordinator must not assign a task in ' +
+    "response to it, or take away the worker's current task.",
   points: 1,
   servers: 3,
   network: () => comingAgain(AGAIN_MS),

@@ -63,8 +63,8 @@ const lostOneByOne = defineTest<Cluster, Input[]>({
   id: 'mapreduce/B/one-left',
   title: 'All workers but one are lost',
   about:
-    'Three of four machines are lost with their disks, one by one, from the end of the map phase on. The ' +
-    'last worker must redo everything that was lost (paper §3.3).',
+    'Starting at the end of the map phase, three of the four machines are lost one by one, along with ' +
+    'their disks. The last worker must redo everything that was lost (paper §3.3).',
   points: 2,
   replacedBy: 'mapreduce/B/scale-worlds',
   servers: 4,
@@ -116,9 +116,9 @@ const crashAnywhere = defineTest<Cluster, AnyPoint>({
   id: 'mapreduce/B/crash-anywhere',
   title: 'Crashes at any point',
   about:
-    'Workers crash right after a random message or write, in the middle of an intermediate file, an ' +
-    'output or a commit. Partial results must never be visible, and nothing may be counted twice (paper ' +
-    '§3.3, §4.9).',
+    'Workers crash right after a random message or write. They may be in the middle of writing an ' +
+    'intermediate file, or of writing or committing an output. Partial results must never be visible, ' +
+    'and nothing may be counted twice (paper §3.3, §4.9).',
   points: 3,
   replacedBy: 'mapreduce/B/worlds',
   general: true,
@@ -162,9 +162,9 @@ const hung = defineTest<Cluster, Victim>({
   title: 'Workers hang and wake up',
   about:
     'One worker hangs during a map task and another during a reduce task, long enough to count as ' +
-    'failed. The job must continue without them. When they wake up, their old work must not change any ' +
-    'output or be counted twice, but they can take new tasks (paper §3.3: completion messages for ' +
-    'finished tasks are ignored).',
+    'failed. The job must continue without them. When these workers wake up, they can take new tasks. ' +
+    'But their old work must not change any output or be counted twice (paper §3.3: completion messages ' +
+    'for finished tasks are ignored).',
   points: 3,
   replacedBy: 'mapreduce/B/scale-worlds',
   servers: 4,
@@ -234,7 +234,7 @@ const halfWritten = defineTest<Cluster, Input[]>({
   id: 'mapreduce/B/half-written',
   title: 'All workers crash while an output is half written',
   about:
-    'All workers crash and restart while an output is only partly in its temporary file. That partial ' +
+    'All workers crash and restart while a temporary output file is only partly written. That partial ' +
     'data must never be committed or end up in a later output (paper §3.3: an in-progress task writes to ' +
     'a private temporary file).',
   points: 2,

@@ -13,7 +13,8 @@ const lossy = defineTest<Cluster, Input[]>({
   title: 'Lost messages',
   about:
     'The network drops 10% of requests and replies. Lost task assignments must not be forgotten, and ' +
-    'reports and fetches must be retried. One lost message must not mark a worker as dead.',
+    'reports and fetches must be retried. The coordinator must not declare a worker dead because of one ' +
+    'lost message.',
   points: 3,
   servers: 3,
   network: unreliable,
@@ -32,8 +33,8 @@ const duplicates = defineTest<Cluster, Input[]>({
   title: 'Duplicated and late calls',
   about:
     'Half of the messages are delivered again up to a second later. A duplicate request for work must ' +
-    'not take a second task, and a duplicate report must not complete one. Neither may reopen a finished ' +
-    'task.',
+    'not get a second task, and a duplicate report must not mark another task as done. Neither kind of ' +
+    'duplicate may reopen a finished task.',
   points: 3,
   servers: 3,
   network: duplicating,
@@ -60,7 +61,8 @@ const twice = defineTest<Cluster, Input[]>({
   title: 'Every message arrives twice',
   about:
     'Every message is delivered again within 30 ms, when the worker has already sent its next request or ' +
-    'started a task. Each request must take at most one task, and each report must complete one.',
+    'started a task. The coordinator must assign at most one task per request, and mark only one task as ' +
+    'done per report.',
   points: 1,
   servers: 3,
   network: () => compose(labrpc({ longDelays: true }), duplication(1, COPY_MS)),
@@ -96,10 +98,10 @@ const returning = defineTest<Cluster, Cut>({
   id: 'mapreduce/B/returning',
   title: 'A worker returns with stale work',
   about:
-    'One worker is disconnected during the map phase and another during the reduce phase, long enough to ' +
-    'lose their tasks. Both keep working and report their results when they return. The coordinator may ' +
-    'use or ignore these results, but must not count them twice or bring back replaced map output (paper ' +
-    '§3.3).',
+    'One worker is disconnected during the map phase and another during the reduce phase, long enough ' +
+    'for their tasks to be reassigned. Both keep working and report their results when they return. The ' +
+    'coordinator may use or ignore these results, but must not count them twice. It also must not go ' +
+    'back to map output that has been replaced (paper §3.3).',
   points: 3,
   servers: 4,
   network: reliable,
@@ -128,9 +130,9 @@ const deafToEachOther = defineTest<Cluster, Cut>({
   id: 'mapreduce/B/workers-apart',
   title: 'A worker reaches the coordinator but not the other workers',
   about:
-    'After the map phase, one worker becomes unreachable for the other workers, but not for the ' +
-    "coordinator. Reduce workers must report that they can't fetch its output, and its map tasks must " +
-    'run again elsewhere (paper §3.3: reduce workers are notified of re-execution).',
+    'After the map phase, the other workers can no longer reach one worker, although the coordinator ' +
+    "still can. Reduce workers must report that they can't fetch its output, and its map tasks must run " +
+    'again elsewhere (paper §3.3: reduce workers are notified of re-execution).',
   points: 3,
   servers: 3,
   network: reliable,
@@ -164,8 +166,8 @@ const coordinatorRestart = defineTest<Cluster, Cut>({
   title: 'The coordinator restarts',
   about:
     'The coordinator crashes and restarts, once in the map phase and once in the reduce phase. Workers ' +
-    'must wait for it, and the job must finish. Committed outputs must not be computed again (paper ' +
-    '§3.3, master failure, where the client would restart the job).',
+    'must wait for it, and the job must finish. Committed outputs must not be computed again (compare ' +
+    '"master failure" in §3.3 of the paper, where the client restarts the job).',
   points: 3,
   servers: 3,
   network: reliable,

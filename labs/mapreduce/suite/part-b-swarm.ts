@@ -116,9 +116,10 @@ const oneExecution = defineTest<Cluster, Swarm>({
   id: 'mapreduce/B/one-execution',
   title: 'Nondeterministic programs',
   about:
-    'Each attempt of a map task produces different output, and failures and backup tasks cause several ' +
-    'attempts. Each output file must match some sequential run. It must use exactly one complete attempt ' +
-    'of each map task, and be committed once (paper §3.3, semantics in the presence of failures).',
+    'Each attempt at a map task produces different output. Because of failures and backup tasks, a task ' +
+    'may have several attempts. Each output file must match some sequential run. The file must be based ' +
+    'on exactly one complete attempt at each map task, and must be committed only once (paper §3.3, ' +
+    'semantics in the presence of failures).',
   points: 3,
   general: true,
   servers: 4,

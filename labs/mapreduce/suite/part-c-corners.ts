@@ -15,10 +15,10 @@ const emptyValues = defineTest<Cluster, Input[]>({
   id: 'mapreduce/C/empty-values',
   title: 'Empty records, keys and values',
   about:
-    'Map emits the empty string as a key, and the empty string, 0, false, null and an empty list as ' +
-    'values. Some records are empty too. All of them must be treated like any other data, even after a ' +
-    'trip to disk (paper §2.2). A second job does the same with a combiner, a partition function and a ' +
-    'custom order.',
+    'Map emits the empty string as a key. Its values include the empty string, 0, false, null and an ' +
+    'empty list. Some records are empty too. All of them must be treated like any other data, even after ' +
+    'they are written to disk and read back (paper §2.2). A second job does the same with a combiner, a ' +
+    'partition function and a custom order.',
   points: 1,
   replacedBy: 'mapreduce/C/jobs',
   servers: 2,
@@ -44,9 +44,9 @@ const failedAttempts = defineTest<Cluster, Input[]>({
   id: 'mapreduce/C/failed-attempts',
   title: 'A failed call leaves nothing behind',
   about:
-    'Map throws on the first record of each split, and reduce throws on the empty key, after emitting ' +
-    'output and updating counters. Each must be skipped after two failures. Nothing from a failed ' +
-    'attempt may appear in the output or the counters (paper §4.6, §4.9).',
+    'Map throws on the first record of each split, and reduce throws on the empty key. Both emit output ' +
+    'and update counters before they throw. Each bad record or key must be skipped after two failures. ' +
+    'Nothing from a failed attempt may appear in the output or the counters (paper §4.6, §4.9).',
   points: 1,
   servers: 2,
   network: reliable,

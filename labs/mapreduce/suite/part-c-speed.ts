@@ -41,7 +41,7 @@ const backups = defineTest<Cluster, Straggler>({
   about:
     'One of four machines is ten times slower than the others. The same job runs first without backup ' +
     'tasks and then with them. The second run may take at most two thirds as long, and may repeat only a ' +
-    'few tasks (paper §3.6; §5.4 measures 44% more time without them).',
+    'few tasks (paper §3.6; in §5.4, a job takes 44% longer without backup tasks).',
   points: 4,
   servers: 4,
   network: reliable,
@@ -120,9 +120,9 @@ const spills = defineTest<Cluster, Input[]>({
   id: 'mapreduce/C/small-memory',
   title: 'More intermediate data than memory',
   about:
-    'A worker may hold one kilobyte of intermediate data, but one split produces much more. The worker ' +
-    'must spill sorted runs to disk before it holds several times the limit. Reduce must merge the runs ' +
-    'block by block, and a key may span several runs and blocks.',
+    'A worker may keep one kilobyte of intermediate data in memory, but one split produces much more. ' +
+    'The worker must spill sorted runs to disk before its buffer grows to several times that limit. ' +
+    'Reduce must merge the runs block by block, and a key may span several runs and blocks.',
   points: 2,
   replacedBy: 'mapreduce/C/scale-jobs',
   servers: 2,

@@ -16,7 +16,8 @@ const order = defineTest<Cluster, Input[]>({
   title: 'Custom partitions and key order',
   about:
     'The application partitions keys by their first letter and sorts the longest words first. Workers ' +
-    'must follow both rules, within each run and when they merge runs (paper §4.1, §4.2).',
+    'must follow both rules, not only when they write a sorted run but also when they merge runs (paper ' +
+    '§4.1, §4.2).',
   points: 3,
   servers: 3,
   network: reliable,
@@ -55,9 +56,9 @@ const badRecords = defineTest<Cluster, Poison>({
   id: 'mapreduce/C/bad-records',
   title: 'Skipping bad records',
   about:
-    'Map always throws on some records, and reduce always throws on one key. Each of these must be ' +
-    'skipped after two failures, and nothing else may be skipped. The job must finish and report how ' +
-    'many it skipped (paper §4.6).',
+    'Map always throws on some records, and reduce always throws on one key. Each bad record or key must ' +
+    'be skipped after two failures, and nothing else may be skipped. The job must finish and report the ' +
+    'number of skipped items (paper §4.6).',
   points: 3,
   servers: 3,
   network: reliable,

@@ -241,7 +241,7 @@ function worldsTest(id: string, blows: number, points = 0): Test<Cluster> {
     title: 'A random job under random faults',
     about:
       'The seed picks the job, its inputs, the number of workers and the network. Machines crash, hang, ' +
-      'lose their disks or are partitioned in the middle of their work. After the repair, the job must ' +
+      'lose their disks or are partitioned in the middle of their work. After the faults end, the job must ' +
       'finish soon, with the same output as a sequential run (paper §3.3). A power failure must not undo ' +
       'committed outputs.',
     points,

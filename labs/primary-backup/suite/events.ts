@@ -33,9 +33,9 @@ export const events = defineTest<Cluster, Plan>({
   id: 'primary-backup/search/events',
   title: 'Faults at single events',
   about:
-    'While clients send requests, single messages are delayed, lost or duplicated. Servers crash, pause ' +
-    'or are disconnected right after an event. Clients must still see a single machine (§2.2), and it ' +
-    'must soon have a backup again.',
+    'While clients send requests, individual messages are delayed, lost or duplicated. Servers crash, ' +
+    'pause or are disconnected right after an event. To clients, the service must still look like a ' +
+    'single machine (§2.2). It must also get a new backup soon.',
   points: 0,
   general: true,
   servers: 3,

@@ -30,8 +30,9 @@ const disk = defineTest<Cluster>({
   id: 'primary-backup/A/disk',
   title: 'Replay of disk completions',
   about:
-    'The disk guest writes and reads its disk. Completions arrive at unpredictable times and carry data. ' +
-    'The backup must take them from the log, without accessing the storage itself (§2.1, §4.1).',
+    'The guest program in this test writes to its disk and reads from it. Disk requests complete at ' +
+    'unpredictable times, and the completions carry data. The backup must take these completions from ' +
+    'the log, without accessing the storage itself (§2.1, §4.1).',
   points: 3,
   servers: 2,
   network: () => labrpc(),
@@ -99,8 +100,9 @@ const reordered = defineTest<Cluster>({
   id: 'primary-backup/A/reordered',
   title: 'The channel reorders messages',
   about:
-    'No messages are lost, but most arrive out of order. The progress that a message reports is valid ' +
-    'only once all earlier entries have arrived. The backup must not run past a gap in its log.',
+    'No messages are lost, but most arrive out of order. Each message reports how far the primary has ' +
+    'run. The backup can rely on that only after all earlier log entries have arrived. The backup must ' +
+    'not run past a gap in its log.',
   points: 1,
   servers: 2,
   network: () => reordering(0.6, 20),

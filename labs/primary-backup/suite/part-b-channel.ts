@@ -12,7 +12,8 @@ const slowAnswers = defineTest<Cluster>({
   about:
     "The backup's acknowledgements take 70 ms, so the primary may resend entries and get duplicate " +
     "replies. Then the primary's messages are dropped, its guest answers a client, and it crashes. The " +
-    'late acknowledgements cover only earlier entries, so they must not release that answer (§2.2).',
+    'late acknowledgements cover only earlier entries, so the primary must not send that answer when ' +
+    'they arrive (§2.2).',
   points: 1,
   servers: 2,
   network: () => compose(labrpc(), slowDirection('n2', 'n1', ANSWER_MS)),
@@ -52,8 +53,8 @@ const burst = defineTest<Cluster>({
   title: 'The log has to be resent',
   about:
     "For 50 ms, all of the primary's messages are lost while its guest computes and receives many " +
-    'packets. The primary then has to resend the log in several messages. Each message may report ' +
-    'progress only up to its own entries, not past entries that are still to come (§2.1).',
+    'packets. The primary then has to resend the log in several messages. No message may allow the ' +
+    'backup to run past a log entry that comes in a later message (§2.1).',
   points: 1,
   servers: 2,
   network: () => labrpc(),

@@ -10,8 +10,9 @@ const outputRule = defineTest<Cluster>({
   id: 'primary-backup/B/output-rule',
   title: 'The Output Rule',
   about:
-    'While clients are working, the primary loses contact with its backup and crashes at a random ' +
-    'moment. When the backup goes live, its state must include everything that clients have seen (§2.2).',
+    'While clients are sending requests, the primary loses contact with its backup and crashes at a ' +
+    'random moment. When the backup goes live, its state must include everything that clients have seen ' +
+    '(§2.2).',
   points: 3,
   servers: 2,
   network: () => labrpc({ unreliable: true }),
@@ -37,8 +38,8 @@ const unheard = defineTest<Cluster>({
   title: "An answer that the backup doesn't know about",
   about:
     'The primary can reach neither its backup nor the storage. Its guest answers a client, and then the ' +
-    'primary crashes. If that answer was sent, the client has seen something that the backup never did. ' +
-    'Hold every packet until the backup has acknowledged the inputs that led to it (§2.2).',
+    'primary crashes. If that answer was sent, the client has seen a state that the backup never ' +
+    'reached. Hold every packet until the backup has acknowledged the inputs that led to it (§2.2).',
   points: 3,
   servers: 2,
   network: () => labrpc(),
@@ -69,7 +70,7 @@ const writes = defineTest<Cluster>({
   title: 'Writes are outputs',
   about:
     'Like primary-backup/B/unheard, but the guest writes to the shared disk. A write must not reach the ' +
-    "disk unless the backup's machine will make it too (§4.1).",
+    "disk unless the backup's machine is certain to issue the same write (§4.1).",
   points: 3,
   servers: 2,
   network: () => labrpc(),
@@ -105,9 +106,9 @@ const ownEntry = defineTest<Cluster>({
   title: 'Outputs need their own log entry',
   about:
     'The guest computes for 50 ms and then answers, long after all its inputs were acknowledged. The ' +
-    'backup is slower, and the primary crashes once the answer is out. The log must record how far the ' +
-    'backup has to run before it goes live. Otherwise the next packet interrupts its guest too early, ' +
-    'and it never produces the answer that the client saw (§2.2).',
+    'backup is slower, and the primary crashes once the answer has been sent. The log must record how ' +
+    'far the backup has to run before it goes live. Otherwise the next packet will interrupt the ' +
+    "backup's guest too early, and that guest will never produce the answer that the client saw (§2.2).",
   points: 3,
   servers: 2,
   network: () => labrpc(),
@@ -144,9 +145,9 @@ const delay = defineTest<Cluster>({
   id: 'primary-backup/B/delay',
   title: 'Output delay and channel traffic',
   about:
-    'The two servers are one millisecond apart. An answer should wait for one round trip and little ' +
-    'more, so send entries and acknowledgements immediately (§2.2). The channel must carry the log, not ' +
-    "the machine's state.",
+    'Messages between the two servers take one millisecond. An answer should be delayed by little more ' +
+    'than one round trip, so send entries and acknowledgements immediately (§2.2). The channel must ' +
+    "carry the log, not the machine's state.",
   points: 3,
   servers: 2,
   network: () => compose(labrpc(), uniformDelay(WIRE_MS, WIRE_MS)),

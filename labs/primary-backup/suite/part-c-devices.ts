@@ -79,8 +79,8 @@ export const timer = defineTest<Cluster>({
   id: 'primary-backup/C/timer',
   title: 'A timer survives a failover',
   about:
-    "The primary crashes after the guest has set its timer for an expiring key. The guest won't set it " +
-    'again, so the new primary must make it fire (§3.4).',
+    "The primary crashes after the guest has set its timer for an expiring key. The guest won't set the " +
+    'timer again, so the new primary must make sure that it fires (§3.4).',
   points: 1,
   servers: 2,
   network: () => labrpc(),
@@ -104,8 +104,8 @@ export const pause = defineTest<Cluster>({
   id: 'primary-backup/C/pause',
   title: 'A paused primary wakes up',
   about:
-    'The primary pauses for so long that its backup goes live. When it wakes up, it must not send or ' +
-    "write anything that the new primary doesn't (§2.3).",
+    'The primary pauses for so long that its backup goes live. When the old primary wakes up, it must ' +
+    "not produce any packet or disk write that the new primary doesn't also produce (§2.3).",
   points: 2,
   servers: 2,
   network: () => labrpc(),
@@ -131,9 +131,9 @@ export const unreachable = defineTest<Cluster>({
   id: 'primary-backup/C/unreachable',
   title: "The backup can't reach the storage at first",
   about:
-    "The primary crashes while its backup can reach neither the storage nor the clients' switch. No " +
-    'server may go live until that changes. Once the connections are back, the backup must take over ' +
-    '(§2.3).',
+    'The primary crashes while its backup can reach neither the storage nor the network switch. No ' +
+    'server may go live while those connections are down. Once the connections are back, the backup must ' +
+    'take over (§2.3).',
   points: 3,
   servers: 2,
   network: () => labrpc(),

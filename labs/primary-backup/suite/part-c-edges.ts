@@ -49,9 +49,9 @@ export const zeros = defineTest<Cluster>({
   id: 'primary-backup/C/zeros',
   title: 'Zeros and empty strings are valid inputs',
   about:
-    'The random number generator returns 0, one packet is a single zero byte, and clients use the empty ' +
-    'string as a key and a value. The primary, the log and the backup must treat these like any other ' +
-    'input (§2.1).',
+    'The random number generator returns 0, and one packet is a single zero byte. Clients use the empty ' +
+    'string as both a key and a value. The primary, the log and the backup must treat these like any ' +
+    'other input (§2.1).',
   points: 0.5,
   servers: 2,
   network: () => labrpc(),
@@ -77,8 +77,8 @@ export const firstPacket = defineTest<Cluster>({
   title: 'Failover before the first packet is sent',
   about:
     'The primary loses its connection to the clients right after the first request arrives. The guest ' +
-    "answers, the answer can't be sent, and the primary crashes. The backup must know that no packet has " +
-    "been sent yet, and start with the guest's first one (§2.2).",
+    "produces an answer, but the primary can't send it and then crashes. The backup must know that no " +
+    "packet has been sent yet, and start by sending the guest's first packet (§2.2).",
   points: 0.5,
   servers: 2,
   network: () => labrpc(),

@@ -11,7 +11,7 @@ const failover = defineTest<Cluster>({
   title: 'One of the two servers crashes',
   about:
     'Either server crashes at a random moment while clients are working. The other must win the ' +
-    'test-and-set and continue. Clients must see a single machine (§2.3).',
+    'test-and-set and continue. To clients, the service must look like a single machine (§2.3).',
   points: 3,
   general: true,
   servers: 2,
@@ -39,8 +39,8 @@ const inDoubt = defineTest<Cluster>({
   title: 'Packets in doubt',
   about:
     'The backup receives the inputs that led to an answer, but its acknowledgement is lost. The primary ' +
-    "crashes while it holds that answer. The backup can't know whether the answer was sent, so it must " +
-    'send it (§2.2, end). It must not resend packets that left long ago.',
+    "crashes while it is holding back that answer. The backup can't know whether the answer was sent, so " +
+    'it must send it (§2.2, end). However, it must not resend packets that were sent long ago.',
   points: 4,
   servers: 2,
   network: () => labrpc(),
@@ -72,9 +72,9 @@ const lagging = defineTest<Cluster>({
   id: 'primary-backup/C/lagging',
   title: 'The backup lags behind',
   about:
-    'The backup is slow, so it has acknowledged much more than it has replayed when the primary crashes. ' +
-    'It must replay the whole log before it goes live, because clients have already seen the results ' +
-    '(§2.3).',
+    'The backup is slow. When the primary crashes, the backup has acknowledged far more of the log than ' +
+    'it has replayed. It must replay the whole log before it goes live, because clients have already ' +
+    'seen the results (§2.3).',
   points: 3,
   servers: 2,
   network: () => labrpc(),
@@ -99,8 +99,8 @@ const split = defineTest<Cluster>({
   title: 'The servers lose contact',
   about:
     'The logging channel breaks in one or both directions while both servers are running. Only the ' +
-    'winner of the test-and-set may continue, and neither may while the storage is unreachable (§2.3). ' +
-    "One server may also lose its connection to the clients' switch.",
+    'winner of the test-and-set may continue. While the storage is unreachable, both servers must wait ' +
+    '(§2.3). One server may also lose its connection to the switch that links it to the clients.',
   points: 3,
   general: true,
   servers: 2,
@@ -136,8 +136,8 @@ const stormy = defineTest<Cluster>({
   id: 'primary-backup/C/storm',
   title: 'A crash while the channel is unreliable',
   about:
-    'Clients share keys while messages between the servers are lost, duplicated and reordered. The ' +
-    'primary crashes in the middle of this. The history must be linearizable.',
+    'Several clients use the same keys while messages between the servers are lost, duplicated and ' +
+    'reordered. The primary crashes in the middle of this. The history must be linearizable.',
   points: 3,
   replacedBy: 'primary-backup/C/scale-worlds',
   general: true,

@@ -9,8 +9,9 @@ const justCopied = defineTest<Cluster>({
   title: "A copy isn't a backup yet",
   about:
     'The spare receives a copy of the machine and then loses contact with the primary. The primary keeps ' +
-    "serving clients and crashes. The spare's state may now contradict what clients have seen. So it may " +
-    'go live only if the primary was holding outputs for it.',
+    "serving clients for a while, and then crashes. The spare's state may now contradict what clients " +
+    'have seen. So the spare may go live only if the primary was already waiting for its ' +
+    'acknowledgements before sending outputs.',
   points: 3,
   servers: 3,
   network: () => labrpc(),
@@ -41,8 +42,8 @@ const wholeState = defineTest<Cluster>({
   id: 'primary-backup/D/whole-state',
   title: 'A copy includes more than the machine',
   about:
-    "A primary without a backup has a fast clock, and holds a packet that it can't send because the " +
-    'switch is unreachable. A spare boots, receives a copy and goes live. The spare must send the ' +
+    "A primary has no backup, and its clock is ahead. It also has a packet that it can't send, because " +
+    'the switch is unreachable. A spare boots, receives a copy and goes live. The spare must send the ' +
     "pending packet, and the guest's time must not go backwards.",
   points: 3,
   servers: 3,
@@ -81,11 +82,11 @@ const wholeState = defineTest<Cluster>({
 
 const last = defineTest<Cluster>({
   id: 'primary-backup/D/last',
-  title: 'No server has the machine any more',
+  title: "No server has the virtual machine's state any more",
   about:
     'The backup crashes, and then the primary crashes before it has made a new copy. A restarted server ' +
-    'has only an empty machine, so it must not go live. This is like a view service, which must not ' +
-    'promote an uninitialized server.',
+    'has only an empty machine, so it must not go live. For the same reason, a view service must not ' +
+    'promote an uninitialized server to primary.',
   points: 1,
   servers: 2,
   network: () => labrpc(),
@@ -116,7 +117,7 @@ const unheard = defineTest<Cluster>({
   title: "An answer that the new backup doesn't know about",
   about:
     "The Output Rule also applies to a spare that has become the backup (§2.2). The primary's messages " +
-    'to it are lost, the guest answers a client, and the primary crashes.',
+    'to the new backup are lost. The guest then answers a client, and the primary crashes.',
   points: 2,
   servers: 3,
   network: () => labrpc(),
@@ -151,8 +152,9 @@ const oldLog = defineTest<Cluster>({
   id: 'primary-backup/D/old-log',
   title: 'An old log arrives late',
   about:
-    "A primary's last messages are delayed for a long time. When they arrive, two epochs have passed, " +
-    "and the receiver is another primary's backup with a new copy. It must ignore them.",
+    "A primary's last messages are delayed for a long time. By the time they arrive, two epochs have " +
+    'passed. The receiver now has a new copy of the machine and backs up a different primary. It must ' +
+    'ignore the old messages.',
   points: 2,
   servers: 3,
   network: () => labrpc(),

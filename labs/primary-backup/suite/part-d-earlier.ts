@@ -29,8 +29,8 @@ const repeating = defineTest<Cluster>({
   title: 'Copying over a channel that duplicates messages',
   about:
     'Every message between the servers arrives three times, with one duplicate soon and one much later. ' +
-    'There are two failovers, each to a freshly copied backup. Duplicate pieces of a machine must change ' +
-    'nothing, and neither may log entries from a finished copy (§3.1).',
+    "There are two failovers, each to a freshly copied backup. Duplicate chunks of a machine's snapshot " +
+    'must have no effect. The same goes for log entries that belong to an earlier copy (§3.1).',
   points: 1,
   replacedBy: 'primary-backup/D/disk-worlds',
   servers: 3,
@@ -74,8 +74,9 @@ const lateAnswers = defineTest<Cluster>({
   title: 'Acknowledgements from a former backup',
   about:
     "The first backup's last acknowledgements are delayed until another server is the backup. The " +
-    'primary loses contact with the new backup, its guest answers a client, and it crashes. The old ' +
-    'acknowledgements belong to another log, so they must not release any packet (§2.2).',
+    'primary loses contact with the new backup. Its guest then answers a client, and the primary ' +
+    'crashes. The old acknowledgements belong to a different log, so they must not cause any packet to ' +
+    'be sent (§2.2).',
   points: 1,
   servers: 3,
   network: () => labrpc(),
@@ -115,8 +116,8 @@ const liveAgain = defineTest<Cluster>({
   title: 'A server goes live for the second time',
   about:
     'The primary loses contact with its backup, so its guest stalls and its packet queue fills up. Then ' +
-    'the backup takes over. Later the first server becomes the backup and goes live again. Leftovers ' +
-    'from its first turn must not keep packets from reaching the guest (§3.2).',
+    'the backup takes over. Later the first server becomes the backup and goes live again. State left ' +
+    'over from its first time as primary must not keep packets from reaching the guest (§3.2).',
   points: 1,
   servers: 2,
   network: () => labrpc(),
@@ -164,8 +165,8 @@ const sentMeanwhile = defineTest<Cluster>({
   title: 'The guest answers during a copy',
   about:
     "The guest answers a client while its machine is half copied, and the answer can't be sent. The copy " +
-    'and its metadata describe the machine before the answer, and the log covers the rest. The new ' +
-    'backup goes live and must send the answer once (§3.1).',
+    'and its metadata describe the machine as it was before the answer. The log covers everything after ' +
+    'that. The new backup goes live and must send the answer once (§3.1).',
   points: 1,
   servers: 3,
   network: () => compose(labrpc(), limitedBandwidth(LINK_BYTES_PER_MS)),

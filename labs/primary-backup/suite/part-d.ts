@@ -84,9 +84,9 @@ const repeated = defineTest<Cluster>({
   id: 'primary-backup/D/repeated',
   title: 'Failover after failover',
   about:
-    'In each of five rounds, a server crashes and later restarts with no state. It is usually the live ' +
-    'one. There is time to make a new backup between crashes, so the service must keep running and lose ' +
-    'nothing.',
+    'In each of five rounds, a server crashes and later restarts with no state. Usually it is the live ' +
+    'server that crashes. There is time to make a new backup between crashes, so the service must keep ' +
+    'running and lose nothing.',
   points: 4,
   replacedBy: 'primary-backup/D/worlds',
   general: true,
@@ -120,8 +120,8 @@ const ghost = defineTest<Cluster>({
   title: 'A primary from two epochs ago returns',
   about:
     'The primary is disconnected or paused while the service goes through two failovers. When it ' +
-    'returns, it must not send or write anything, and no server may follow it. It must then work as a ' +
-    'spare, and in the end it takes over again.',
+    'returns, it must not send or write anything, and no server may accept it as the primary. The old ' +
+    'primary must then act as a spare, and eventually it takes over again.',
   points: 2,
   servers: 3,
   network: () => labrpc(),
@@ -163,7 +163,7 @@ const half = defineTest<Cluster>({
   title: 'A crash in the middle of a copy',
   about:
     'The primary or the new backup crashes in the middle of a copy. If the backup crashes, the primary ' +
-    'must make another one. If the primary crashes, the service is lost, and the server with an ' +
+    'must create another backup. If the primary crashes, the service is lost, and the server with an ' +
     'incomplete copy must not go live.',
   points: 3,
   replacedBy: 'primary-backup/D/scale-worlds',

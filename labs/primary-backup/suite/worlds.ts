@@ -397,9 +397,9 @@ function worldsTest(id: string, rounds: number, isMeasured: boolean, points = 0)
     title: 'One machine under random faults',
     about:
       'The seed picks the servers, guest, clients, clocks, disks and links. In each round, a server loses ' +
-      'some connections in the middle of its work and may then fail, sometimes followed by its successor. ' +
-      'Clients and the disk must see a single machine (§2.2). It must keep running as long as any server ' +
-      'has a copy.',
+      'some of its connections in the middle of its work, and may then fail. Sometimes the server that ' +
+      'takes over fails too. To the clients and the disk, the service must look like a single machine ' +
+      '(§2.2). The service must keep running as long as any server has a copy.',
     points,
     general: true,
     servers: 4,

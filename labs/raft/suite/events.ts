@@ -37,8 +37,8 @@ export const events = defineTest<Cluster, Plan>({
   id: 'raft/search/events',
   title: 'Faults at single events',
   about:
-    'Leaders accept commands while single messages are delayed, lost or duplicated. Servers crash, pause ' +
-    'or are disconnected right after an event. The logs must never diverge (Raft §5).',
+    'Leaders accept commands while individual messages are delayed, lost or duplicated. Servers crash, ' +
+    'pause or are disconnected right after an event. The logs must never diverge (Raft §5).',
   points: 0,
   general: true,
   servers: 3,

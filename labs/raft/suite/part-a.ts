@@ -44,8 +44,8 @@ const reElection = defineTest<Cluster>({
   title: 'Election after network failure',
   about:
     'The leader is disconnected and the others elect a new one. When the old leader returns, it must ' +
-    'step down. No server may be elected while two of the three are disconnected, but one must be ' +
-    'elected once a majority is back (Raft §5.2).',
+    'step down. While two of the three servers are disconnected, no leader may be elected. Once a ' +
+    'majority is connected again, it must elect a leader (Raft §5.2).',
   points: 5,
   servers: 3,
   course: ['TestReElection2A', 'TestReElection3A'],
@@ -91,9 +91,9 @@ const manyElections = defineTest<Cluster, Rounds>({
   id: 'raft/A/many-elections',
   title: 'Many elections',
   about:
-    'In each of nine rounds, up to three of seven servers are disconnected and later reconnected. The ' +
-    'first round includes the leader. The remaining servers are a majority and must have a leader every ' +
-    'time (Raft §5.2; randomized timeouts keep split votes rare).',
+    'In each of nine rounds, up to three of seven servers are disconnected and later reconnected. In the ' +
+    'first round, the leader is one of the disconnected servers. The remaining servers are a majority ' +
+    'and must have a leader every time (Raft §5.2; randomized timeouts keep split votes rare).',
   points: 5,
   servers: 7,
   course: ['TestManyElections2A', 'TestManyElections3A'],

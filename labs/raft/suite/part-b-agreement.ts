@@ -67,8 +67,8 @@ const concurrentStarts = defineTest<Cluster>({
   id: 'raft/B/concurrent-starts',
   title: 'Concurrent starts',
   about:
-    'The leader receives five commands at the same time. Unless it loses its leadership, all three ' +
-    'servers must apply each command at the index that start() returned (Raft §5.3).',
+    'The leader receives five commands at the same time. Unless the leader changes, all three servers ' +
+    'must apply each command at the index that start() returned (Raft §5.3).',
   points: 2,
   servers: 3,
   course: ['TestConcurrentStarts2B', 'TestConcurrentStarts3B'],
@@ -115,9 +115,9 @@ const backup = defineTest<Cluster>({
   id: 'raft/B/backup',
   title: 'The leader backs up quickly over incorrect logs',
   about:
-    'Twice, a leader that reaches only one of its four followers accepts fifty commands that can never ' +
-    'commit. The final leader has ten seconds per command, so it must find quickly where the logs ' +
-    'diverge. Backing up one entry per heartbeat is too slow (Raft §5.3, end).',
+    'A leader that can reach only one of its four followers accepts fifty commands, which can never ' +
+    'commit. This happens twice. The final leader has ten seconds per command, so it must quickly find ' +
+    'where the logs diverge. Backing up one entry per heartbeat is too slow (Raft §5.3, end).',
   points: 3,
   servers: 5,
   course: ['TestBackup2B', 'TestBackup3B'],

@@ -8,8 +8,8 @@ const followerFailure = defineTest<Cluster>({
   id: 'raft/B/follower-failure',
   title: 'Progressive failure of followers',
   about:
-    'The leader must still commit when one of its two followers is disconnected. When both are ' +
-    'disconnected, it accepts a command but must not commit it, because no majority has stored it (Raft ' +
+    'The leader must still commit when one of its two followers is disconnected. When both followers are ' +
+    'disconnected, the leader accepts a command but must not commit it, because it has no majority (Raft ' +
     '§5.3).',
   points: 2,
   servers: 3,
@@ -46,7 +46,8 @@ const leaderFailure = defineTest<Cluster>({
   title: 'Failure of leaders',
   about:
     'The leader is disconnected, and the other two servers continue. Then the second leader is ' +
-    'disconnected too. From then on nothing may be committed, whatever start() returns (Raft §5.3, §5.4).',
+    'disconnected too. From then on, nothing may be committed, even if start() accepts a command (Raft ' +
+    '§5.3, §5.4).',
   points: 2,
   servers: 3,
   course: ['TestLeaderFailure2B', 'TestLeaderFailure3B'],
@@ -73,8 +74,8 @@ const failNoAgree = defineTest<Cluster>({
   title: 'No agreement without a majority',
   about:
     'Three of four followers are disconnected, so the leader must not commit the command that it ' +
-    'accepts. After they reconnect, the next command either follows that entry or replaces it. All five ' +
-    'servers must then agree again (Raft §5.3).',
+    'accepts. After the followers reconnect, the next command either follows the uncommitted entry or ' +
+    'replaces it. All five servers must then agree again (Raft §5.3).',
   points: 2,
   servers: 5,
   course: ['TestFailNoAgree2B', 'TestFailNoAgree3B'],
@@ -150,9 +151,9 @@ const outdatedCandidate = defineTest<Cluster>({
   title: 'An outdated candidate must not block elections',
   about:
     'A server with an outdated log can send but not receive, and it times out four times as often as the ' +
-    'others. Its higher terms keep deposing the leader, but the others must keep electing new ones. ' +
-    'Reset the election timer when you grant a vote, not when you reject one (Raft §5.2, §5.4.1; Figure ' +
-    '2, followers).',
+    "others. That server's ever higher terms keep forcing the leader to step down, and the others must " +
+    'elect a new leader each time. Reset the election timer when you grant a vote, not when you reject ' +
+    'one (Raft §5.2, §5.4.1; Figure 2, followers).',
   points: 1,
   servers: 5,
   network: reliable,

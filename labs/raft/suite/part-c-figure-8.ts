@@ -61,9 +61,9 @@ const figure8Crashes = defineTest<Cluster, Crash[]>({
   title: 'Figure 8',
   about:
     'In each of a thousand rounds, the leader receives a command and crashes soon after, often before it ' +
-    'can commit. Restarted servers carry these entries into later terms. A leader must not commit an ' +
-    'entry from an earlier term just because a majority stores it (Raft §5.4.2, Figure 8). At the end, ' +
-    'all five servers must agree.',
+    'can commit. Servers restart in later terms with these entries still in their logs. A leader must ' +
+    'not commit an entry from an earlier term just because a majority stores it (Raft §5.4.2, Figure 8). ' +
+    'At the end, all five servers must agree.',
   points: 3,
   servers: 5,
   course: ['TestFigure82C', 'TestFigure83C'],
@@ -102,8 +102,8 @@ const figure8Unreliable = defineTest<Cluster, Fall[]>({
   about:
     'Like raft/C/figure-8, but leaders are disconnected instead of crashed, and messages are lost. From ' +
     "round 200 on, two out of three replies are up to two seconds late. Don't mistake an old reply for " +
-    'the reply to your latest request (Raft §5.3, §5.4). At the end, all five servers must agree on this ' +
-    'same network.',
+    'the reply to your latest request (Raft §5.3, §5.4). At the end, all five servers must reach ' +
+    'agreement while the network is still unreliable.',
   points: 2,
   servers: 5,
   course: ['TestFigure8Unreliable2C', 'TestFigure8Unreliable3C'],

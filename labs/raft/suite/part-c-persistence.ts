@@ -49,8 +49,8 @@ const persist2 = defineTest<Cluster>({
   title: 'More persistence',
   about:
     'In each of five rounds, two of five servers crash. The other three commit a command and crash too. ' +
-    'Then the first two restart, along with one of the three. Only that server has the committed entry, ' +
-    'so only it may win the election (Raft §5.4.1).',
+    'Then the two servers that crashed first restart, along with one of the other three. Only that ' +
+    'server has the committed entry, so only it may win the election (Raft §5.4.1).',
   points: 2,
   servers: 5,
   course: ['TestPersist22C', 'TestPersist23C'],
@@ -84,9 +84,9 @@ const persist3 = defineTest<Cluster>({
   id: 'raft/C/persist-3',
   title: 'The leader and a follower crash while the third server is disconnected',
   about:
-    'The leader and one follower commit a command while the third server is disconnected. Both crash, ' +
-    "and the leader restarts and joins the third server. The command is now only on the leader's disk, " +
-    'and it must survive (Raft §5.4).',
+    'The leader and one follower commit a command while the third server is disconnected. Both crash. ' +
+    'The leader then restarts and is connected to the third server. The command is now only on the ' +
+    "leader's disk, and it must survive (Raft §5.4).",
   points: 2,
   servers: 3,
   course: ['TestPersist32C', 'TestPersist33C'],
@@ -116,9 +116,10 @@ const persistVote = defineTest<Cluster, number[]>({
   id: 'raft/C/persist-vote',
   title: 'A vote survives a crash',
   about:
-    "All three servers restart, and two of them can't reach each other. The third votes for one of the " +
-    'two, then crashes and restarts. The other candidate now asks for its vote in the same term. If it ' +
-    'votes again, the term has two leaders (Raft §5.2; Figure 2: votedFor is persistent state).',
+    "All three servers restart, and two of them can't reach each other. The third server votes for one " +
+    'of the two, then crashes and restarts. The other candidate now asks for its vote in the same term. ' +
+    'If the restarted server votes again, the term has two leaders (Raft §5.2; Figure 2: votedFor is ' +
+    'persistent state).',
   points: 3,
   servers: 3,
   network: reliable,
@@ -138,7 +139,7 @@ const unreliableAgree = defineTest<Cluster>({
   about:
     'The network drops 10% of requests and replies, and delays and reorders the rest. The cluster must ' +
     'still commit nearly 250 commands, up to five at a time. At the end, all five servers must apply the ' +
-    'last one (Raft §5.3; §5.5: RPCs are retried and must be idempotent).',
+    'last command (Raft §5.3; §5.5: RPCs are retried and must be idempotent).',
   points: 2,
   servers: 5,
   course: ['TestUnreliableAgree2C', 'TestUnreliableAgree3C'],

@@ -60,8 +60,8 @@ const snapshotInstall = installTest({
   title: 'Install snapshots after a disconnect',
   about:
     'In each round, a follower or the leader is disconnected while the others commit entries and compact ' +
-    'their logs. When it returns, the leader must send it a snapshot, because the entries are gone. All ' +
-    'three servers must then agree again (Raft §7, InstallSnapshot).',
+    'their logs. When that server returns, the leader must send it a snapshot, because the entries that ' +
+    'it missed have been discarded. All three servers must then agree again (Raft §7, InstallSnapshot).',
   points: 3,
   course: 'Install',
   network: reliable,
@@ -70,11 +70,11 @@ const snapshotInstall = installTest({
 
 const snapshotInstallUnreliable = installTest({
   name: 'snapshot-install-unreliable',
-  title: 'Install snapshots after a disconnect, unreliable',
+  title: 'Install snapshots after a disconnect (unreliable network)',
   about:
     'Like raft/D/snapshot-install, but the network drops 10% of requests and replies and delays the ' +
-    'rest. Snapshots may arrive late, twice, or after newer entries. They must never roll a server back ' +
-    '(Raft §7).',
+    'rest. Snapshots may arrive late, twice, or after newer entries. A snapshot must never roll back a ' +
+    "server's state (Raft §7).",
   points: 2,
   course: 'InstallUnreliable',
   network: unreliable,
@@ -96,7 +96,7 @@ const snapshotInstallCrash = installTest({
 
 const snapshotInstallUnCrash = installTest({
   name: 'snapshot-install-unreliable-crash',
-  title: 'Install snapshots after a crash, unreliable',
+  title: 'Install snapshots after a crash (unreliable network)',
   about:
     'Like raft/D/snapshot-install-crash, but the network drops 10% of requests and replies and delays ' +
     'the rest (Raft §7).',
@@ -143,8 +143,8 @@ const snapshotInit = defineTest<Cluster>({
   title: "The next write doesn't erase the snapshot",
   about:
     'All servers restart from a snapshot, commit one entry, and restart again. Committing the entry ' +
-    'makes Raft write to disk. The snapshot is lost if Raft restored only part of it, or saved its state ' +
-    'without it (Raft §7).',
+    'makes Raft write to disk. That write loses the snapshot if Raft restored the snapshot only partly, ' +
+    'or leaves it out when saving its state (Raft §7).',
   points: 2,
   servers: 3,
   course: ['TestSnapshotInit2D', 'TestSnapshotInit3D'],

@@ -22,9 +22,9 @@ const oneVoter = defineTest<Cluster>({
   title: 'Repeated replies from one server count once',
   about:
     'In a cluster of five, a candidate reaches only one voter. The replies are slow, so the candidate ' +
-    'retries and receives the same vote several times. That is still one vote, and a vote from another ' +
-    "term doesn't add to it (Raft §5.2). Then a leader reaches only one follower, which acknowledges the " +
-    "same entry several times. That isn't a majority either (§5.3).",
+    'retries and receives the same vote several times. The duplicates count as only one vote, and a vote ' +
+    "from another term doesn't count at all (Raft §5.2). Then a leader reaches only one follower, which " +
+    "acknowledges the same entry several times. That isn't a majority either (§5.3).",
   points: 0.5,
   servers: 5,
   network: reliable,

@@ -16,10 +16,11 @@ const slowBoot = defineTest<Cluster, number[]>({
   id: 'raft/E/slow-boot',
   title: 'Requests arrive before the state is loaded',
   about:
-    "Two of three servers can't reach each other. The third votes for one, crashes, and reads its disk " +
-    'slowly while the other asks for its vote in the same term. Later, a follower receives an entry ' +
-    'during a slow restart, and the leader fails after committing it. A server must not vote or ' +
-    'acknowledge entries until it has loaded its state (Raft §5.2, §5.3; Figure 2: persistent state).',
+    "Two of three servers can't reach each other. The third server votes for one of them, crashes and " +
+    'restarts. While it is slowly reading its disk, the other candidate asks for its vote in the same ' +
+    'term. Later, a follower receives an entry during a slow restart. The leader commits that entry and ' +
+    'then fails. A server must not vote or acknowledge entries until it has loaded its state (Raft §5.2, ' +
+    '§5.3; Figure 2: persistent state).',
   points: 0.5,
   servers: 3,
   network: reliable,
@@ -64,8 +65,8 @@ const plainCommands = defineTest<Cluster>({
   title: 'Empty and falsy commands',
   about:
     'The cluster commits an empty string, 0, false, null, an empty array and an empty object. Raft must ' +
-    'deliver each of them unchanged. All servers then restart, first with these commands in the log, and ' +
-    'later with a snapshot and an empty log. Even an empty log has a last index and a last term (Raft ' +
+    'deliver each of them unchanged. All servers then restart with these commands in the log. Later they ' +
+    'restart with a snapshot and an empty log. Even an empty log has a last index and a last term (Raft ' +
     '§5.3, §7).',
   points: 0.5,
   servers: 3,

@@ -25,10 +25,10 @@ const idleCosts = defineTest<Cluster>({
   title: 'Former leaders stay quiet',
   about:
     'The leader is disconnected and replaced fifteen times, so some servers lead more than once. All ' +
-    'five disks are slow, and one takes longer to write than an election lasts. Then the cluster is ' +
-    'idle for a second. It may make 120 RPCs (30 per follower, as in part B), at most ten more than at ' +
-    'the start, and hardly any disk writes. Cancel your timers when a leader or candidate steps down ' +
-    '(Raft §5.2).',
+    'five disks are slow, and on one of them a write takes longer than an election. Then the cluster is ' +
+    'idle for a second. In that second, the cluster may make up to 120 RPCs (30 per follower, as in part ' +
+    'B) and hardly any disk writes. It may also make at most ten more RPCs than in an idle second at the ' +
+    'start. Cancel your timers when a leader or candidate steps down (Raft §5.2).',
   points: 0.5,
   replacedBy: 'raft/E/outage-worlds',
   servers: 5,
@@ -69,9 +69,9 @@ const prompt = defineTest<Cluster>({
   id: 'raft/E/prompt',
   title: "Commands don't wait for a heartbeat",
   about:
-    'The test starts fifty commands, each as soon as the leader has applied the previous one. They may ' +
-    'take 33 ms each on average. Send new entries right away: waiting for the next heartbeat takes 100 ' +
-    'ms or more (Raft §5.3).',
+    'The test submits fifty commands, each as soon as the leader has applied the previous one. On ' +
+    'average, a command may take up to 33 ms. Send new entries right away: waiting for the next ' +
+    'heartbeat takes 100 ms or more (Raft §5.3).',
   points: 0.5,
   servers: 3,
   network: reliable,
@@ -176,9 +176,9 @@ const busyCosts = defineTest<Cluster>({
   id: 'raft/E/busy-costs',
   title: 'Concurrent commands are batched',
   about:
-    'The test starts five bursts of 64 commands, each within a fraction of a millisecond. Sending every ' +
-    'command separately takes two RPCs per command, but the limit is one, as in the key/value lab. While ' +
-    'an RPC is in flight, collect new commands and send them together after the reply (Raft §5.3; ' +
+    'The test submits five bursts of 64 commands. Each burst takes a fraction of a millisecond. Sending ' +
+    'every command separately takes two RPCs per command, but the limit is one, as in the key/value lab. ' +
+    'While an RPC is in flight, collect new commands and send them together after the reply (Raft §5.3; ' +
     'dissertation §10.2.2, batching).',
   points: 0.5,
   servers: 3,

@@ -72,10 +72,10 @@ const followerAck = defineTest<Cluster>({
   id: 'raft/E/follower-ack',
   title: 'A follower persists entries before it acknowledges them',
   about:
-    'The leader and one follower commit a command, and the follower, whose disk is slow, crashes at that ' +
-    'moment. It then forms a majority with a server that never saw the command. The command survives ' +
-    'only if the follower persisted it before replying (Raft §5.5; Figure 2: updated on stable storage ' +
-    'before responding to RPCs).',
+    'The leader commits a command with the help of one follower, which has a slow disk. That follower ' +
+    'crashes as soon as the command commits. It then forms a majority with a server that never saw the ' +
+    'command. The command survives only if the follower persisted it before replying (Raft §5.5; Figure ' +
+    '2: updated on stable storage before responding to RPCs).',
   points: 1,
   servers: 3,
   network: reliable,
@@ -97,10 +97,11 @@ const ownEntry = defineTest<Cluster>({
   id: 'raft/E/own-entry',
   title: 'The leader counts its own copy only once it is durable',
   about:
-    'A leader with a slow disk commits a command with one follower, and crashes at that moment. It then ' +
-    'forms a majority with a server that never saw the command. So the leader may count itself only ' +
-    'after the entry is on its own disk (Raft §5.3; dissertation §10.2.1). Two more rounds repeat this ' +
-    'with a second command whose write overlaps the first, and one of them takes a snapshot.',
+    'A leader with a slow disk commits a command with the help of one follower, and crashes immediately. ' +
+    'It then forms a majority with a server that never saw the command. So the leader may count itself ' +
+    'toward the majority only after the entry is on its own disk (Raft §5.3; dissertation §10.2.1). Two ' +
+    'more rounds add a second command, so that two disk writes overlap. One of those rounds also takes a ' +
+    'snapshot.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -160,9 +161,10 @@ const voteReply = defineTest<Cluster, number[]>({
   id: 'raft/E/vote-reply',
   title: 'A voter persists its vote before it replies',
   about:
-    "Two of three servers can't reach each other. The third, whose disk is slow, votes for one of them " +
-    'and crashes as soon as that server wins. After the restart, the other candidate asks for its vote ' +
-    "in the same term. If the first vote wasn't on disk, the term gets two leaders (Raft §5.2, §5.5).",
+    "Two of three servers can't reach each other. The third server has a slow disk. It votes for one of " +
+    'the other two, and crashes as soon as that candidate wins. After the restart, the other candidate ' +
+    "asks for its vote in the same term. If the first vote wasn't on disk, the term gets two leaders " +
+    '(Raft §5.2, §5.5).',
   points: 1,
   servers: 3,
   network: reliable,
@@ -183,10 +185,10 @@ const truncation = defineTest<Cluster>({
   id: 'raft/E/truncation',
   title: 'Truncated entries stay truncated',
   about:
-    'A leader and one follower are cut off while they hold three uncommitted entries. The leader rejoins, ' +
-    "replaces them with a new leader's entry, helps to commit it, and crashes. If the old entries " +
-    'reappear from its disk, it votes for the outdated follower, and the committed entry is lost (Raft ' +
-    '§5.3, §5.4.1).',
+    'A leader and one follower are cut off while they hold three uncommitted entries. The old leader ' +
+    'rejoins, and a new leader overwrites those entries with one of its own. The old leader helps to ' +
+    'commit that entry and then crashes. If it reloads the old entries from disk, it will vote for the ' +
+    'outdated follower, and the committed entry will be lost (Raft §5.3, §5.4.1).',
   points: 1,
   servers: 5,
   network: reliable,
@@ -250,8 +252,9 @@ const lostWrites = defineTest<Cluster, Outage[]>({
   title: 'A crash loses some unconfirmed writes',
   about:
     'Commands and snapshots arrive faster than the disks can write, and then some or all servers lose ' +
-    'power. Each unconfirmed write may or may not survive, even a later one without an earlier one. ' +
-    'After the restart, the log must have no gaps and must match the snapshot (Raft §5.5, §7).',
+    'power. Each unconfirmed write may or may not survive. A later write can survive even if an earlier ' +
+    'one is lost. After the restart, the log must have no gaps and must match the snapshot (Raft §5.5, ' +
+    '§7).',
   points: 0.5,
   servers: 3,
   network: reliable,

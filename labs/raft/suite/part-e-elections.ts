@@ -15,8 +15,8 @@ const figure8 = defineTest<Cluster>({
     'This test builds the exact scenario from the paper. A leader replicates an entry to one follower, ' +
     'and the next leader accepts a different entry and crashes. The first leader is re-elected and ' +
     'copies its old entry to a majority, without adding one from its new term. Then the second leader ' +
-    'returns and overwrites it. Counting replicas must not have committed the old entry (Raft §5.4.2, ' +
-    'Figure 8).',
+    'returns and overwrites the old entry. So the first leader must not have committed that entry just ' +
+    'because a majority had it (Raft §5.4.2, Figure 8).',
   points: 1,
   servers: 5,
   network: reliable,
@@ -71,9 +71,9 @@ const cutBroadcast = defineTest<Cluster>({
   id: 'raft/E/cut-broadcast',
   title: 'The leader crashes in the middle of a broadcast',
   about:
-    'The leader accepts a command and crashes after its first message or write. In the next round it ' +
-    'crashes after the second, and so on. Only some servers have the entry at that point. Whether or not ' +
-    'the entry survives, the logs must not diverge (Raft §5.3, §5.4).',
+    'The leader accepts a command and crashes after its first message or write. In the next round, the ' +
+    'leader crashes after its second message or write, and so on. Only some servers have the entry at ' +
+    'that point. Whether or not the entry survives, the logs must not diverge (Raft §5.3, §5.4).',
   points: 0.5,
   servers: 5,
   network: reliable,
@@ -99,8 +99,8 @@ const pausedLeader = defineTest<Cluster>({
   title: 'A paused leader wakes up',
   about:
     'The leader pauses for two seconds with commands in flight, like a machine that is swapping or being ' +
-    'migrated. It wakes up to a backlog of messages, after the others have elected a new leader. It ' +
-    'still thinks that it is the leader, but it must do no harm (Raft §5.1, §5.4).',
+    'migrated. It wakes up to a backlog of messages, after the others have elected a new leader. The old ' +
+    'leader still thinks that it is in charge, and must not cause any damage (Raft §5.1, §5.4).',
   points: 1,
   servers: 5,
   network: reliable,

@@ -121,9 +121,9 @@ function swarmTest({ name, title, twist, points, network, settings, ...rest }: S
     title,
     about:
       'The seed picks forty faults: crashes in the middle of an event, partitions, one-way links, pauses ' +
-      `and slow disks${twist}. Then a majority is healed, while the other servers stay down, can't send, ` +
-      'or come and go. The majority must elect a leader, commit new commands and lose nothing (Raft §5.4; ' +
-      '§5.6: availability needs a majority).',
+      `and slow disks${twist}. Then a majority of the servers recovers. The other servers stay down, can't send ` +
+      'messages, or keep disconnecting. The majority must elect a leader, commit new commands and lose ' +
+      'nothing (Raft §5.4; §5.6: availability needs a majority).',
     points,
     ...rest,
     general: true,

@@ -20,9 +20,9 @@ const conflictingSnapshot = defineTest<Cluster>({
   title: 'A snapshot ends at a conflicting entry',
   about:
     'A disconnected leader accepts commands while the others commit forty different ones and take a ' +
-    "snapshot. At the snapshot's last index, the old leader has an entry from another term. It must use " +
-    "the snapshot's term from then on, or it will reject every later AppendEntries (Raft §7; Figure 13, " +
-    'receiver rules 6 and 7).',
+    "snapshot. At the snapshot's last index, the old leader has an entry from another term. From then " +
+    "on, the old leader must use the snapshot's term for that index, or it will reject every later " +
+    'AppendEntries (Raft §7; Figure 13, receiver rules 6 and 7).',
   points: 0.5,
   servers: 3,
   network: reliable,
@@ -81,11 +81,11 @@ const replacedEnd = defineTest<Cluster>({
   id: 'raft/E/replaced-end',
   title: 'A truncated log leaves no stale state',
   about:
-    'A disconnected leader accepts ten commands, which are later replaced by two. It then misses three ' +
-    'more and asks for votes. It must report the current length of its log, not the old one (Raft ' +
-    '§5.4.1). In a second round it is elected, commits a command on a slow disk with one follower, and ' +
-    'crashes. It may count its own copy only once the new entry is on disk, even though it once stored ' +
-    'another entry at that index (§5.3).',
+    'A disconnected leader accepts ten commands, which are later replaced by two. The same server then ' +
+    'misses three more commands and starts an election. It must report the current length of its log, ' +
+    'not the old one (Raft §5.4.1). In a second round, the server is elected and its disk is slow. It ' +
+    'commits a command with the help of one follower, and crashes. It must not count its own copy until ' +
+    'the new entry is on disk, even though it stored an older entry at that index (§5.3).',
   points: 0.5,
   servers: 3,
   network: reliable,

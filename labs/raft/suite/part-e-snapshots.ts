@@ -48,9 +48,9 @@ const oldSnapshot = defineTest<Cluster>({
   title: 'An old snapshot arrives again',
   about:
     'A server misses forty entries and receives a snapshot. The cluster then commits more entries, ' +
-    'sometimes enough for new snapshots. Two seconds later, the same InstallSnapshot arrives again. It ' +
-    'must change nothing, and above all it must not erase entries that only this server and the leader ' +
-    'have (Raft §7; Figure 13, receiver rules 5 to 8).',
+    'sometimes enough for new snapshots. Two seconds later, the same InstallSnapshot arrives again. The ' +
+    'duplicate must have no effect. In particular, it must not erase entries that only this server and ' +
+    'the leader have (Raft §7; Figure 13, receiver rules 5 to 8).',
   points: 1,
   servers: 3,
   network: reliable,
@@ -123,10 +123,10 @@ const undisturbed = defineTest<Cluster>({
   id: 'raft/E/snapshot-and-leader',
   title: "Snapshots don't disrupt the leader",
   about:
-    'A server misses forty entries and receives a snapshot, which must not make it start an election. ' +
-    'Then the leader crashes, a new one is elected, and the old InstallSnapshot arrives again. Its term ' +
-    'is out of date, so the receiver must reject it, even if the receiver is now the leader (Raft §7; ' +
-    'Figure 13, receiver rule 1).',
+    'A server misses forty entries and receives a snapshot. Receiving it must not cause the server to ' +
+    'start an election. Then the leader crashes, a new one is elected, and the old InstallSnapshot ' +
+    "arrives again. The message's term is out of date, so the receiver must reject it, even if the " +
+    'receiver is now the leader (Raft §7; Figure 13, receiver rule 1).',
   points: 1,
   replacedBy: 'raft/E/large-snapshot-worlds',
   servers: 3,

@@ -27,8 +27,8 @@ const deafCandidate = defineTest<Cluster>({
   title: 'A candidate that can never win',
   about:
     'A server with an outdated log can send but not receive, so it keeps asking for votes. No server may ' +
-    'vote for it. Only a granted vote resets the election timer, so the other four must still replace a ' +
-    'failed leader and commit commands (Raft §5.2, §5.4.1).',
+    'vote for it. Rejecting a vote request must not reset the election timer. The other four servers ' +
+    'must still replace a failed leader and commit commands (Raft §5.2, §5.4.1).',
   points: 1,
   servers: 5,
   network: reliable,
@@ -64,9 +64,9 @@ const staleLeader = defineTest<Cluster>({
   id: 'raft/E/stale-leader',
   title: 'A deposed leader keeps sending heartbeats',
   about:
-    "The leader is disconnected and replaced. Then it can send again, but still can't receive. Its " +
-    'heartbeats carry an old term, so they must not stop the others from electing a new leader when ' +
-    'theirs crashes (Raft §5.1, §5.2).',
+    'The leader is disconnected and replaced. Then the old leader can send messages again, but still ' +
+    "can't receive any. Later the new leader crashes. The old leader's heartbeats carry an outdated " +
+    'term, so they must not stop the others from electing another leader (Raft §5.1, §5.2).',
   points: 1,
   servers: 5,
   network: reliable,
@@ -145,10 +145,10 @@ const lateAnswers = defineTest<Cluster>({
   id: 'raft/E/late-answers',
   title: 'Replies arrive out of order',
   about:
-    'A follower is missing thirty commands. Its first rejections reach the new leader 600 ms late, after ' +
-    'later replies have already brought it up to date. The test then does the same with ' +
-    'acknowledgements. A leader that trusts these stale replies sends everything again (Raft §5.3; ' +
-    'Figure 2: matchIndex increases monotonically).',
+    "A follower is missing thirty commands. The follower's first rejections reach the new leader 600 ms " +
+    'late, when the follower has already caught up. The test then delays acknowledgements in the same ' +
+    'way. A leader that trusts these stale replies sends everything again (Raft §5.3; Figure 2: ' +
+    'matchIndex increases monotonically).',
   points: 1,
   servers: 3,
   network: reliable,

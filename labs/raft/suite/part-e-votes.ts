@@ -76,9 +76,10 @@ const lateVotes = defineTest<Cluster, number[]>({
   id: 'raft/E/late-votes',
   title: "Votes from an earlier term don't count",
   about:
-    'Both other servers vote for a candidate, but their replies arrive late, often in its next term. ' +
-    'Meanwhile its own messages are blocked, and the others elect a leader, often in that same term. ' +
-    'Counting the old votes now produces two leaders (Raft §5.2).',
+    "A candidate gets both of the other servers' votes, but the replies are delayed, often until its " +
+    "next term. Meanwhile the candidate's outgoing messages are blocked, and the others elect a leader, " +
+    'often in that same term. If the candidate counts the old votes, there will be two leaders (Raft ' +
+    '§5.2).',
   points: 1,
   replacedBy: 'raft/E/cluster-worlds',
   servers: 3,
@@ -164,10 +165,10 @@ const copiedRequests = defineTest<Cluster>({
   id: 'raft/E/copied-requests',
   title: 'A vote request arrives twice, and the first reply is lost',
   about:
-    'One of three servers is down. The second asks the third for its vote, the reply is lost, and a ' +
-    'duplicate of the request arrives. The voter must grant the same candidate its vote again (Raft ' +
-    '§5.2, Figure 2: votedFor is null or candidateId). The test passes if this works in one of five ' +
-    'rounds.',
+    'One of three servers is down. One of the remaining servers asks the other for its vote. The reply ' +
+    'is lost, and then a duplicate of the request arrives. The voter must vote for the same candidate ' +
+    'again (Raft §5.2, Figure 2: votedFor is null or candidateId). The test passes if this works in at ' +
+    'least one of five rounds.',
   points: 1,
   servers: 3,
   network: reliable,

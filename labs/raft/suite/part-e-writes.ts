@@ -32,10 +32,10 @@ const voteAndTerm = defineTest<Cluster>({
   id: 'raft/E/vote-and-term',
   title: 'Term and vote are written atomically',
   about:
-    'Two of five servers vote for a leader and then move on to a higher term. They crash partway through ' +
-    'that change. A delayed vote request from the old term then arrives from a rival. If a voter has ' +
-    'cleared its vote on disk but not yet saved the new term, it votes twice and the old term gets two ' +
-    'leaders (Raft §5.2, Figure 2: persistent state).',
+    'Two of five servers vote for a leader and then move on to a higher term. Both crash while they are ' +
+    "saving the new term. Then a rival candidate's delayed vote request from the old term arrives. A " +
+    'voter may have cleared its vote on disk without saving the new term. If so, it votes twice, and the ' +
+    'old term gets two leaders (Raft §5.2, Figure 2: persistent state).',
   points: 0.5,
   servers: 5,
   network: reliable,
@@ -122,10 +122,11 @@ const logInPieces = defineTest<Cluster>({
   id: 'raft/E/log-in-pieces',
   title: 'Conflicting entries are replaced atomically',
   about:
-    'A leader and one follower are cut off while they hold three uncommitted entries. A new leader replaces ' +
-    'them with one entry, and needs the old leader to commit it. The old leader crashes after each step ' +
-    'of that update in turn. If old entries remain on its disk after the new one, it votes for the ' +
-    'outdated follower, and the committed entry is lost (Raft §5.3, §5.4.1).',
+    'A leader and one follower are cut off while they hold three uncommitted entries. A new leader ' +
+    "overwrites those entries with a single entry, which it can't commit without the old leader's " +
+    'acknowledgement. The old leader crashes while it updates its log, at a different step each time. ' +
+    'Its log on disk must not keep old entries after the new one. Otherwise it will vote for the ' +
+    'outdated follower, and the committed entry will be lost (Raft §5.3, §5.4.1).',
   points: 0.5,
   servers: 5,
   network: reliable,
@@ -189,9 +190,9 @@ const snapshotInPieces = defineTest<Cluster>({
   id: 'raft/E/snapshot-in-pieces',
   title: 'A snapshot replaces the log atomically',
   about:
-    'A follower crashes after each step of taking a snapshot in turn. Then it misses forty entries, and ' +
-    "crashes after each step of installing the leader's snapshot. After every crash, its disk must hold " +
-    'either the old log or the new snapshot, not a mix of both (Raft §7).',
+    'A follower crashes while it takes a snapshot, at a different step each time. Then it misses forty ' +
+    "entries, and the test crashes it in the same way while it installs the leader's snapshot. After " +
+    'every crash, its disk must hold either the old log or the new snapshot, not a mix of both (Raft §7).',
   points: 0.5,
   servers: 3,
   network: reliable,

@@ -239,11 +239,11 @@ function aboutOf({ slowDisks, snapshots, successions }: WorldsTest): string {
       ? 'Leaders fail one after another with entries that few followers have, and return later. '
       : '';
   return (
-    `The seed picks the number of servers and the behavior of disks and links. ${slow}${falls}In each ` +
-    'round, a bare majority commits commands, and one of its servers crashes, pauses or is disconnected ' +
-    'in the middle of a step. That server then forms a majority with the ones that were away, so it must ' +
-    'have persisted its votes and entries. After the repair, the usual cost limits apply (Raft ' +
-    `§5.4${snapshots === true ? ', §7' : ''}).`
+    `The seed picks the number of servers and the behavior of disks and links. ${slow}${falls}In each round, a ` +
+    'bare majority commits some commands. One of these servers then crashes, pauses or is disconnected ' +
+    'in the middle of its work. It later forms a majority with the servers that missed those commands, ' +
+    'so it must have persisted its votes and entries. After the faults end, the usual cost limits apply ' +
+    `(Raft §5.4${snapshots === true ? ', §7' : ''}).`
   );
 }
 

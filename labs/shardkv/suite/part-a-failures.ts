@@ -46,9 +46,9 @@ const partitioned = defineTest<Cluster>({
   replacedBy: 'shardkv/A/scale-worlds',
   title: "The controller's leader is partitioned",
   about:
-    "The leader is partitioned with one administrator and accepts a change that it can't commit, while " +
-    'the other servers continue. It must not answer queries for the latest configuration. After the ' +
-    'partition heals, its change must be applied exactly once.',
+    "The controller's leader and one administrator are cut off from the other servers, which carry on " +
+    "without them. The old leader accepts a change that it can't commit. It must not answer queries for " +
+    'the latest configuration. After the partition heals, its change must be applied exactly once.',
   points: 2,
   servers: 3,
   network: reliable,
@@ -132,11 +132,11 @@ const ROUNDS = 8;
 
 const lookAhead = defineTest<Cluster>({
   id: 'shardkv/A/look-ahead',
-  title: 'Queries race with the changes that they ask for',
+  title: 'Queries race with the changes that create their configurations',
   about:
     'Many groups join at the same time, while other administrators query the resulting configurations by ' +
-    "number. A query must return the requested configuration, or the latest one if it doesn't exist yet. " +
-    'It must never return a later one.',
+    'number. A query must return the requested configuration, or the latest one if the requested one ' +
+    "doesn't exist yet. It must never return a later configuration than requested.",
   points: 1,
   servers: 3,
   network: unreliable,

@@ -40,8 +40,8 @@ const historical = defineTest<Cluster>({
   title: 'Old configurations never change',
   about:
     'An administrator makes changes and queries old configurations by number, while the servers take ' +
-    "turns being down. A configuration must never change. A number that doesn't exist yet means the " +
-    'latest one.',
+    "turns being down. A configuration must never change. A query for a number that doesn't exist yet " +
+    'must return the latest configuration.',
   points: 2,
   servers: 3,
   course: ['TestBasic'],
@@ -94,8 +94,9 @@ const transfers = defineTest<Cluster>({
   id: 'shardkv/A/minimal-transfers',
   title: 'No shard moves needlessly',
   about:
-    'More groups join than there are shards, and leave again, one or several per call. No shard may move ' +
-    'between two groups that are members both before and after a change.',
+    'Groups join until there are more groups than shards, and then leave again. A single call may add or ' +
+    'remove several groups. No shard may move between two groups that are members both before and after ' +
+    'a change.',
   points: 2,
   servers: 3,
   course: ['TestMulti', 'TestMinimalAgain'],

@@ -18,11 +18,11 @@ export const lateCopies = defineTest<Cluster>({
   id: 'shardkv/B/late-copies',
   title: 'Duplicates arrive after a shard has left and returned',
   about:
-    'A client makes appends and a rejected conditional put, and receives every reply. Then the shards ' +
-    'leave and return, or the group restarts from its snapshots, or the shards are reassigned while ' +
-    'their owner is down. Duplicates of every message arrive up to three seconds late. The record of ' +
-    'finished requests must move with each shard, and an old transfer must not be mistaken for the ' +
-    'current one.',
+    'A client makes several appends and one conditional put, which is rejected. It receives every reply. ' +
+    'Then one of three things happens: the shards move away and back, the group restarts from its ' +
+    'snapshots, or the shards are reassigned while their owner is down. Duplicates of every message ' +
+    'arrive up to three seconds late. The record of finished requests must move with each shard, and an ' +
+    'old transfer must not be mistaken for the current one.',
   points: 1,
   servers: 3,
   network: () => compose(labrpc(), duplication(1, COPY_MS)),

@@ -11,9 +11,9 @@ export const emptyValues = defineTest<Cluster>({
   id: 'shardkv/B/empty-values',
   title: 'Empty values move with their shard',
   about:
-    'One shard holds only an empty string, and in another a key was only read. Both move to another ' +
-    'group, which then restarts from its snapshots. Each key must keep its version, and a conditional ' +
-    'put on version 0 must work like any other.',
+    'One shard holds only an empty string. Another has a key that was read but never written. Both ' +
+    'shards move to another group, which then restarts from its snapshots. Each key must keep its ' +
+    'version, and a conditional put on version 0 must work like any other.',
   points: 1,
   servers: 3,
   network: reliable,

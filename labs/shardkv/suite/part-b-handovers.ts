@@ -56,9 +56,9 @@ const deposedOwner = defineTest<Cluster>({
   id: 'shardkv/B/deposed-owner',
   title: "The old owner's leader is partitioned during a handover",
   about:
-    "A group's leader is partitioned with one client. The rest of the group hands its shards over, and " +
-    'other clients write to the new owner. The old leader still thinks that it owns the shards, but it ' +
-    'must not serve reads from them.',
+    "A group's leader and one client are cut off from the other servers. The rest of the group hands its " +
+    'shards over, and other clients write to the new owner. The old leader still thinks that it owns the ' +
+    'shards, but it must not serve reads from them.',
   points: 2,
   servers: 3,
   network: reliable,
@@ -125,7 +125,7 @@ const quickReturn = defineTest<Cluster, number[]>({
   title: 'A shard is moved back before it has left',
   about:
     'Shards are moved to another group and back so quickly that the groups learn of both changes at ' +
-    'once. Clients keep appending, while single servers crash and restart.',
+    'once. Clients keep appending, while individual servers crash and restart.',
   points: 2,
   servers: 3,
   network: reliable,

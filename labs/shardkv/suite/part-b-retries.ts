@@ -83,11 +83,11 @@ const retried = defineTest<Cluster>({
 
 const bothGroups = defineTest<Cluster>({
   id: 'shardkv/B/retries-in-both-groups',
-  title: 'Retries from a client that both groups know',
+  title: 'A client retries after writing to both groups',
   about:
     'Two groups have applied writes from the same client, and their last replies are lost. Then shards ' +
-    'move from one group to the other, whose record of the client may be newer or older. The merged ' +
-    'record must keep what both groups knew.',
+    "move from one group to the other. The new owner's record of the client may be newer or older than " +
+    "the old owner's. The new owner must keep the information from both records.",
   points: 1,
   servers: 3,
   network: reliable,

@@ -17,8 +17,8 @@ const still = defineTest<Cluster>({
   id: 'shardkv/B/static',
   title: 'Two groups with a fixed configuration',
   about:
-    'Each of two groups serves half of the shards. If a whole group is down, only its half may be ' +
-    'unavailable. If only its leader is down, all shards must be served.',
+    "Each of two groups serves half of the shards. If a whole group is down, only that group's shards " +
+    'may be unavailable. If only its leader is down, all shards must be served.',
   points: 1,
   servers: 3,
   course: ['TestStaticShards', 'TestStaticOneShardGroup5A', 'TestJoinBasic5A'],
@@ -45,8 +45,8 @@ const joinLeave = defineTest<Cluster>({
   id: 'shardkv/B/join-leave',
   title: 'Two groups take over from each other',
   about:
-    'A second group joins, and the first leaves and is shut down. The second must now have every shard ' +
-    'with all its data. Then the first group rejoins and takes them all back.',
+    'A second group joins, and the first leaves and is shut down. The second group must now have every ' +
+    'shard with all its data. Then the first group rejoins and takes them all back.',
   points: 2,
   servers: 3,
   course: ['TestJoinLeave', 'TestJoinLeaveBasic5A', 'TestDeleteBasic5A'],
@@ -116,8 +116,8 @@ const missed = defineTest<Cluster>({
   id: 'shardkv/B/missed-changes',
   title: 'Servers miss changes',
   about:
-    'One server in each group is down while shards move several times and logs are compacted. It ' +
-    'restarts just as another server crashes, so its group needs it immediately.',
+    'One server in each group is down while shards move several times and logs are compacted. That ' +
+    'server restarts just as another one crashes, so the group immediately needs it for a majority.',
   points: 2,
   servers: 3,
   course: ['TestMissChange'],
@@ -154,8 +154,8 @@ const missedByAll = defineTest<Cluster>({
   replacedBy: 'shardkv/B/scale-worlds',
   title: 'A whole group misses changes',
   about:
-    'A shard is assigned to a group that is down, and reassigned before that group comes back. It must ' +
-    'end up at its final owner with all its data, even though one group along the way missed the change.',
+    'A shard is assigned to a group that is down, and reassigned before that group comes back. The shard ' +
+    'must reach its final owner with all its data, even though one group along the way missed the change.',
   points: 2,
   servers: 3,
   network: reliable,

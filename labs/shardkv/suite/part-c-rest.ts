@@ -15,9 +15,9 @@ export const atRest = defineTest<Cluster>({
   replacedBy: 'shardkv/C/scale-worlds',
   title: 'Idle servers make few calls',
   about:
-    'No clients are active, so groups only have to poll the controller. Apart from Raft, no server may ' +
-    `make more than ${CALLS_AT_REST} calls a second. This also applies while a group that should send ` +
-    'and receive shards is down.',
+    "No clients are active, so groups only have to poll the controller. Not counting Raft's traffic, no " +
+    `server may make more than ${CALLS_AT_REST} calls a second. The same limit applies while handovers are stalled ` +
+    'because a group is down.',
   points: 1,
   servers: 3,
   network: reliable,

@@ -62,8 +62,9 @@ const nothingLeft = defineTest<Cluster>({
   replacedBy: 'shardkv/C/scale-worlds',
   title: 'A group without shards keeps nothing',
   about:
-    'A group that owns all shards leaves while one of its servers is down and the next owner restarts. ' +
-    'Afterwards, its disk usage must not depend on what the shards held or on how many clients it had.',
+    'A group that owns all shards leaves. Meanwhile one of its servers is down, and the next owner ' +
+    "restarts. Afterwards, the old owner's disk usage must not depend on what the shards held or on how " +
+    'many clients it had.',
   points: 2,
   servers: 3,
   network: unreliable,
@@ -138,8 +139,9 @@ const partial = defineTest<Cluster>({
   id: 'shardkv/C/partial',
   title: 'Shards are served as soon as they arrive',
   about:
-    "Two groups leave at once, and one of them is down. The other's shards must be readable and writable " +
-    "at their new owner, even though the rest can't arrive. This must still hold after a restart.",
+    'Two groups leave at once, and one of them is down. The new owner must serve reads and writes for ' +
+    "the live group's shards, even though the remaining shards can't be transferred. This must still " +
+    'hold after a restart.',
   points: 2,
   servers: 3,
   course: ['TestChallenge2Partial'],

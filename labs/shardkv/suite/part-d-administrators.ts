@@ -24,8 +24,9 @@ const concurrent = defineTest<Cluster, number[]>({
   id: 'shardkv/D/concurrent-administrators',
   title: 'Four concurrent administrators',
   about:
-    'Four administrators each make one group join and leave repeatedly, while clients work and messages ' +
-    'are lost. Shards are reassigned before they have arrived, and sent back before they have left.',
+    'Four administrators each add and remove one group repeatedly, while clients send requests and ' +
+    'messages are lost. Shards are reassigned before they have arrived, and sent back before they have ' +
+    'left.',
   points: 2,
   replacedBy: 'shardkv/D/worlds',
   servers: 3,
@@ -57,9 +58,10 @@ const recovery = defineTest<Cluster>({
   id: 'shardkv/D/administrator-cut-off',
   title: 'An administrator is disconnected in the middle of its changes',
   about:
-    'An administrator makes a group join and leave while another group is down, so handovers stall. Then ' +
-    'the administrator is disconnected. A second administrator must see all of its changes and be able ' +
-    'to continue, and the pending handovers must finish. The first must do no harm when it returns.',
+    'An administrator adds and removes a group while another group is down, so handovers stall. Then the ' +
+    'administrator is disconnected. A second administrator must see all of those changes and be able to ' +
+    'make its own. The pending handovers must finish, and the first administrator must not cause any ' +
+    'damage when it returns.',
   points: 2,
   servers: 3,
   course: [

@@ -90,8 +90,9 @@ const crashes = defineTest<Cluster, DriverPlan>({
   replacedBy: 'shardkv/D/scale-worlds',
   title: 'A leader crashes in the middle of a handover',
   about:
-    'The leader of the old owner, the new owner or the controller crashes during a handover. It stays ' +
-    'down until the shards have arrived, so the rest of its group must finish the job.',
+    'During a handover, one leader crashes. It may be the leader of the sending group, the receiving ' +
+    'group or the controller. It stays down until the shards have arrived, so the rest of its group must ' +
+    'finish the job.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -114,8 +115,8 @@ const powerFailures = defineTest<Cluster, DriverPlan>({
   id: 'shardkv/D/power-failures',
   title: 'A whole group or the controller crashes in the middle of a handover',
   about:
-    'All servers of the old owner, the new owner or the controller crash at once during a handover. They ' +
-    'restart from their disks, and the handover must complete.',
+    'During a handover, all servers in one group crash at once. This may be the sending group, the ' +
+    'receiving group or the controller. They restart from their disks, and the handover must complete.',
   points: 1,
   replacedBy: 'shardkv/D/worlds',
   servers: 3,
@@ -200,9 +201,10 @@ const cutOffNewOwner = defineTest<Cluster>({
   id: 'shardkv/D/cut-off-heir',
   title: "The new owner's leader is partitioned when the shards arrive",
   about:
-    "The new owner's leader loses its followers, and is the only server of its group that the old owner " +
-    "can reach. It receives the shards, can't commit them, and crashes. The old owner must still have " +
-    'the shards, and the rest of the new group must get them from there.',
+    'The leader of the receiving group loses contact with its followers. It is also the only server in ' +
+    "that group that the old owner can reach. This leader receives the shards but can't commit them, and " +
+    'then it crashes. The old owner must still have the shards, and the rest of the new group must get ' +
+    'them from there.',
   points: 2,
   servers: 3,
   network: reliable,
@@ -236,8 +238,9 @@ const controllerAway = defineTest<Cluster>({
   id: 'shardkv/D/no-controller',
   title: 'The controller is down',
   about:
-    "All of the controller's servers are down. Groups must keep serving clients that already know them, " +
-    'even if their leaders crash. When the controller restarts, it must have lost nothing.',
+    "All of the controller's servers are down. Groups must keep serving clients that already know the " +
+    "configuration, even if a group's leader crashes. When the controller restarts, it must have lost " +
+    'nothing.',
   points: 1,
   servers: 3,
   network: reliable,

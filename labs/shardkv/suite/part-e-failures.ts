@@ -105,8 +105,8 @@ const leaderCrashes = defineTest<Cluster, FailurePlan>({
   id: 'shardkv/E/leader-crashes',
   title: 'Leaders crash in the middle of transactions',
   about:
-    'While clients work, group leaders repeatedly crash and restart. Coordinators and participants are ' +
-    'replaced in the middle of their transactions.',
+    'While clients run transactions, group leaders repeatedly crash and restart. Coordinators and ' +
+    'participants are replaced in the middle of their transactions.',
   points: 1,
   replacedBy: 'shardkv/E/worlds',
   servers: 3,
@@ -152,8 +152,8 @@ const pauses = defineTest<Cluster, FailurePlan>({
   replacedBy: 'shardkv/E/scale-worlds',
   title: 'Leaders are paused in the middle of transactions',
   about:
-    "A group's leader is paused in the middle of transactions, and other servers decide them. Then it " +
-    'wakes up to a backlog of messages and resumes its old work.',
+    "A group's leader is paused in the middle of transactions, and other servers commit or abort them. " +
+    'Then the old leader wakes up to a backlog of messages and resumes its old work.',
   points: 1,
   servers: 3,
   network: reliable,

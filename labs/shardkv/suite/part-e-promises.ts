@@ -69,13 +69,13 @@ export const promises = [
     about:
       'The group that coordinates a transaction loses power partway through. Another shard in the ' +
       'transaction moves before that group is back. If the transaction committed, its writes must appear ' +
-      'in every shard, wherever it is by then. No client may see only some of them.',
+      'in every shard, including shards that have moved. No client may see only some of the writes.',
     points: 1,
   }),
   promiseTest({
     id: 'shardkv/E/promises-in-snapshots',
     replacedBy: 'shardkv/E/scale-worlds',
-    title: 'A shard moves after voting, and only snapshots are left',
+    title: 'A shard moves after voting, and the logs have been compacted',
     about:
       'Like shardkv/E/promises, but servers take a snapshot after every entry. A server that restarts or ' +
       'receives a shard has no log from which to recover votes and decisions.',

@@ -15,12 +15,13 @@ const SILENT_MS = [250, 450] as const;
 /** Tests that repeated votes from one group don't make up for a silent group. */
 export const silentGroup = defineTest<Cluster, number[]>({
   id: 'shardkv/E/silent-group',
-  title: 'One group votes repeatedly and the other never',
+  title: 'One group votes repeatedly while the other never votes',
   about:
     "Transactions write one key in each of two groups that can't reach each other for a while. The " +
-    "coordinator's own vote counts once, however often it asks, and its decision must apply to both " +
-    'keys. Then transactions span three groups, and one is partitioned after it has voted. If another ' +
-    'group acknowledges the decision twice, that must not count for the partitioned group.',
+    'coordinator must count its own vote only once, no matter how often it asks for votes. Its decision ' +
+    'must apply to both keys. Then transactions span three groups, and one is partitioned after it has ' +
+    'voted. A duplicate acknowledgement from another group must not be mistaken for the partitioned ' +
+    "group's acknowledgement.",
   points: 0.5,
   servers: 3,
   network: reliable,

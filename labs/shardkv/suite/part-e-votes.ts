@@ -73,8 +73,8 @@ const copies = defineTest<Cluster, readonly Cut[]>({
   title: "Duplicates arrive while one group hasn't received the decision",
   about:
     'One of three groups is partitioned in the middle of two transactions, and may miss their decisions. ' +
-    'Meanwhile every message is delivered again to the other groups, whose keys have been overwritten ' +
-    'since. One of those groups also loses power. A finished transaction must not start again.',
+    'Meanwhile the keys in the other groups are overwritten, and those groups receive a duplicate of ' +
+    'every message. One of those groups also loses power. A finished transaction must not start again.',
   points: 1,
   servers: 3,
   network: () => compose(labrpc(), repetition(COPY_MS)),
@@ -119,9 +119,9 @@ const late = defineTest<Cluster, number[]>({
   id: 'shardkv/E/late-votes',
   title: 'One group votes later than the other',
   about:
-    'Transactions read one key in each of two groups that are often partitioned, so one group votes long ' +
-    'before the other. Meanwhile a client writes the first key and then the second. No transaction may ' +
-    'see the second write without the first.',
+    'Transactions read one key in each of two groups. The groups are often partitioned, so one votes ' +
+    'long before the other. Meanwhile a client writes the first key and then the second. No transaction ' +
+    'may see the second write without the first.',
   points: 1,
   servers: 3,
   network: reliable,

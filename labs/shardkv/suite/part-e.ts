@@ -23,8 +23,8 @@ const basic = defineTest<Cluster>({
   id: 'shardkv/E/basic',
   title: 'One client runs transactions',
   about:
-    'Transactions read and write keys in one shard, one group, or all groups. Their conditions hold for ' +
-    'all, some or none of the keys. Some transactions have no reads, no writes, or neither.',
+    "Transactions read and write keys in one shard, one group, or all groups. A transaction's conditions " +
+    'may hold for all, some or none of its keys. Some transactions have no reads, no writes, or neither.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -162,8 +162,8 @@ const deadParticipant = defineTest<Cluster>({
   title: 'Transactions with a group that is down',
   about:
     'Some transactions involve a group that is down. Meanwhile the other groups must keep serving their ' +
-    'other shards, including in transactions. Once the group is back, the waiting transactions must ' +
-    'complete.',
+    'unaffected shards, for both single operations and transactions. Once the group is back, the waiting ' +
+    'transactions must complete.',
   points: 1,
   servers: 3,
   network: reliable,
@@ -227,7 +227,7 @@ const loads = [
     title: 'Four clients and five keys, with duplicated and late messages',
     about:
       'Four clients read and write the same five keys, with single operations and with transactions. ' +
-      'Messages are delivered again up to two seconds later, when their transaction has finished or ' +
+      'Duplicate messages arrive up to two seconds later, when the transaction has already finished or ' +
       'restarted. The history must be strictly serializable.',
     points: 1,
     network: duplicating,

@@ -85,9 +85,9 @@ const CONTROLLER: ScaleTest = {
 const SIZES: ScaleTest = {
   title: 'Moving shards of any size',
   about:
-    'The seed picks the size of a value, and the number of groups, servers, keys, clerks, handovers and ' +
-    'missed configurations. The replies to one clerk are lost, and it retries only at the end of the ' +
-    'round. Nothing may be lost or applied twice.',
+    'The seed picks the size of values and the number of groups, servers, keys and clerks. It also picks ' +
+    'how many handovers occur and how many configurations a group misses. The replies to one clerk are ' +
+    'lost, and it retries only at the end of the round. Nothing may be lost or applied twice.',
   ranges: {
     cluster: {
       ...CLUSTER,

@@ -111,8 +111,8 @@ const replicated = defineTest<Cluster, ScenarioPlan>({
   id: 'shardkv/scenario/replicated-hand-over',
   title: 'One handover between groups of three servers',
   about:
-    'One shard is handed over between groups of three servers. If one server crashes, the others ' +
-    'continue.',
+    'One shard is handed over between two groups that have three servers each. If one server crashes, ' +
+    'the others continue.',
   points: 0,
   servers: 1,
   network,
@@ -125,8 +125,8 @@ const transaction = defineTest<Cluster, ScenarioPlan>({
   id: 'shardkv/scenario/transaction',
   title: 'Two transactions across two groups',
   about:
-    'Two clients each write keys in two groups in one transaction, listing them in opposite orders. Any ' +
-    'machine may crash at any point, and messages may be late or lost.',
+    'Two clients each run a transaction that writes keys in two groups. The clients list the keys in ' +
+    'opposite orders. Any machine may crash at any point, and messages may be late or lost.',
   points: 0,
   servers: 1,
   network,
