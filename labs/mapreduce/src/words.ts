@@ -11,15 +11,17 @@ const ENGLISH = {
   ],
   'atomic commit/foreign': "{node} removed {path}, which doesn't belong to this job",
   'completion/early exit': "{node} reports that it's finished, but the job isn't over yet",
-  'completion/untold':
-    "{node} reports that it's finished, but it has been cut off since before the job ended",
+  'completion/untold': [
+    "{node} reports that it's finished, but it can't know that the job is over, because it was cut off before ",
+    'the job ended',
+  ],
   'completion/output missing': "the coordinator reports success, but {path} doesn't exist",
   'completion/too early':
     'the coordinator counts {done} reduce tasks as done, but only {count} outputs are committed',
   'contract/progress': "the coordinator's progress() is wrong: {what}",
   'too many done': '{done} of {total} {phase} tasks are done',
-  'too many backups': 'it counts more {phase} backups than attempts',
-  'too much input': 'it counts more input as done than the job has',
+  'too many backups': 'it reports more {phase} backup tasks than attempts',
+  'too much input': 'it reports more processed input than the job has in total',
   'other input': "{done} of {total} map tasks are done, which doesn't match {bytes} of {all} input bytes",
   'no reason': 'the job has failed, but no reason is given',
   'too many running': '{running} {phase} tasks are running, but there are only {total}',
@@ -32,16 +34,17 @@ const ENGLISH = {
   'changed its end': "the job's state changed from {before} to {state}",
   'reduce tasks missing':
     'the job has succeeded, so reduce.done and reduce.total must be {expected}; they are {done} and {total}',
-  'map tasks missing': 'it counts {total} map tasks, but the inputs have {expected} splits',
+  'map tasks missing': 'it reports {total} map tasks, but the inputs have {expected} splits',
   'counters/wrong': 'the counter "{name}" is {count}, but a sequential run counts {expected}',
   'output/foreign': "{path} isn't one of the job's outputs",
   'output/differs':
     '{path} has {given} in line {line}, but a sequential run has {wanted} ({lines} lines; {expected} expected)',
   'output/other pairs': [
-    '{path} has {given} in line {line}, but a sequential run has {wanted} ({lines} lines; {expected} expected). ',
-    'Its keys are in the right file and order, so reduce probably got the wrong pairs. Check that each record is ',
-    'mapped once, and that reduce reads all the output of every map task, including tasks that had to run again. ',
-    'If there is a combiner, check that you keep its result as one more value.',
+    '{path} has {given} in line {line}, but a sequential run has {wanted} ({lines} lines; {expected} ',
+    'expected). The keys are in the right file and in the right order, so reduce probably got the wrong ',
+    'pairs. Check that each record is mapped once. Also check that reduce reads all the output of every map ',
+    'task, including tasks that had to run again. If there is a combiner, check that you treat its result ',
+    'like any other value.',
   ],
   'output/repeated key': [
     '{path} has {count} lines for the key "{key}", but a sequential run has one. Reduce must get all values of a key ',
@@ -55,16 +58,20 @@ const ENGLISH = {
   ],
   'reduce input/count':
     '{node} called reduce for "{key}" with values.length = {count}, but in a sequential run it is {expected}. {where}',
-  'values lost':
-    'Reduce needs all values of a key in one call. Follow them from emit through partitions, files and the merge.',
+  'values lost': [
+    'Reduce needs all values of a key in one call. Trace the missing values from emit through partitioning, ',
+    'the intermediate files and the merge.',
+  ],
   'values repeated': "A record was mapped twice, or a map task's output was read twice.",
   'last line': 'the last line',
   'some line': 'line {line}',
   'output/misplaced': '{path} has "{given}" in line {line}, but that line belongs in {home}',
   'output/key misplaced':
     '{path} has a line for the key "{key}", but that key belongs in {home}. Check your partition function.',
-  'output/mixed':
-    '{path} mixes two executions of map on record {record} of {file}. No sequential run does that.',
+  'output/mixed': [
+    "{path} mixes the output of two different map calls for record {record} of {file}. That can't happen in a ",
+    'sequential run.',
+  ],
   'output/nowhere': [
     '"{line}" is missing from {path} and from every other output. In all, {lacking} of the job\'s {lines} ',
     'lines are missing. {why}',
@@ -79,21 +86,22 @@ const ENGLISH = {
   'cut to nothing':
     '. The worker probably started reading at a line break, or took the end of the file for a line.',
   'cut at the start':
-    ". It's the end of a line: if a split starts inside a line, that line belongs to the previous split.",
+    '. That text is the end of a line. If a split starts inside a line, that line belongs to the previous split.',
   'cut at the end':
-    ". It's the start of a line: read past the end of the split or block until the line ends.",
+    '. That text is the start of a line. Read past the end of the split or block until the line ends.',
   // Failures that the tests report.
   'map calls beyond one for each record/again': [
     '{second} started a map task of {path} at {secondMs} ms, but {first} had already started it at {firstMs} ',
-    'ms. {count} records were mapped again, although no worker had failed or was slow (§3.6).',
+    'ms. {count} records were mapped again, although no worker had failed or slowed down (§3.6).',
   ],
   held: [
-    'On {node}, map emitted {pairs} pairs without a write to deps.local, most recently for {path} (earlier ',
-    'writes: {writes}). Write the buffer to disk whenever it reaches deps.memoryBytes, which is {memoryBytes}.',
+    'On {node}, map emitted {pairs} pairs, but the worker wrote none of them to deps.local. The latest pairs ',
+    'came from {path} (earlier writes: {writes}). Write the buffer to disk whenever it reaches ',
+    'deps.memoryBytes, which is {memoryBytes}.',
   ],
   'job failure/unsaid': [
-    'The application throws on every attempt, so the job must fail and say why. Its state is "{state}", with ',
-    'the reason "{failure}".',
+    "The application throws on every attempt, so the job must fail and give a reason. Instead, the job's ",
+    'state is "{state}", with the reason "{failure}".',
   ],
   'job completion/failed':
     'The coordinator reports that the job failed ({failure}), but it should have succeeded.',

@@ -200,7 +200,7 @@ describe('output', () => {
 
   it('fires when pairs of two executions of a map task are in one output', () => {
     const violation = verdict(postedDrawn, file('w1', 'rename', 0, 'a in/0 1 x\nb in/0 1 z\n'));
-    expect(violation?.message).toContain('mixes two executions of map on record 1 of in/0');
+    expect(violation?.message).toContain('mixes the output of two different map calls for record 1 of in/0');
   });
 });
 
@@ -240,7 +240,7 @@ describe('whole records', () => {
   });
 
   it('fires for half a line, and for a file that is no input', () => {
-    expect(verdict('in/0', 'a')?.message).toContain("a line of in/0. It's the start of a line");
+    expect(verdict('in/0', 'a')?.message).toContain('a line of in/0. That text is the start of a line');
     expect(verdict('in/1', 'a b')?.message).toContain("isn't an input of the job");
   });
 });

@@ -12,7 +12,7 @@ const ENGLISH = {
   'genuine outputs/request':
     '{node} sent disk request {request} to the storage, but its guest never made that request',
   'deterministic replay/no input':
-    '{node} injected {input} at instruction {at} as input {number}, but the primary has had no such input',
+    '{node} injected {input} at instruction {at} as input {number}, but the primary never got that input',
   'deterministic replay/input':
     '{node} injected {input} at instruction {at} as input {number}, but the primary injected {other} at {there}',
   'deterministic replay/like input': [
@@ -47,29 +47,31 @@ const ENGLISH = {
   'single-machine equivalence/packet':
     'packet {number} ({packet}) went out, but the machine that is live now never sends it: {why}',
   'left before the backup had it':
-    'it was sent before the backup had the log up to that packet (the Output Rule, §2.2)',
-  'sent by a past primary': '{from} sent it after {live} had won the next epoch (§2.3)',
+    'the packet was sent before the backup had the log entries that led to it (the Output Rule, §2.2)',
+  'sent by a past primary': '{from} sent the packet after {live} had won the next epoch (§2.3)',
   'left the log': [
-    '{live} may have acknowledged it, but stopped replaying at instruction {at}, and the packet is sent at ',
-    '{sent}. A backup must replay everything it has acknowledged before it goes live, and must stop ',
-    'acknowledging once it claims an epoch (§2.3)',
+    '{live} may have acknowledged that packet, but it stopped replaying at instruction {at}, and the guest ',
+    'sends the packet at {sent}. Before a backup goes live, it must replay everything that it has ',
+    'acknowledged. It must also stop acknowledging entries once it claims an epoch (§2.3)',
   ],
   'did not wait': [
-    "{from} didn't wait for {live}, which had a copy of the machine. If {live} was the backup by then, it ",
-    "needed the log up to that packet (§2.2). If it wasn't, it must not go live (§3.1)",
+    "{from} didn't wait for {live}, which had a copy of the machine. If {live} was already the backup, it ",
+    "should have received the log up to that packet first (§2.2). If it wasn't the backup yet, it shouldn't ",
+    'have gone live (§3.1)',
   ],
   'left before it was known':
-    '{from} sent it before {live} could know that the guest had run that far (the Output Rule, §2.2)',
+    '{from} sent the packet before {live} could know that the guest had run that far (the Output Rule, §2.2)',
   'single-machine equivalence/write':
     'the disk holds write {request} from a previous primary, but the live machine never makes that write (§4.1)',
   'single-machine equivalence/replay': '{node}: {difference}',
   'no input for it':
-    'a machine that replays the earlier inputs rejects input {number} ({input} at {at}): {why}',
-  'other state': 'at instruction {at}, its state differs from that of a machine with the same inputs',
-  'stands elsewhere': 'a machine with the same inputs stops at instruction {at}, not at {expected}',
-  'other packet': 'a machine with the same inputs sends a different packet {number}',
+    'after replaying the earlier inputs, a fresh machine rejects input {number} ({input} at {at}): {why}',
+  'other state':
+    'at instruction {at}, its state differs from that of a fresh machine that was given the same inputs',
+  'stands elsewhere': 'given the same inputs, a fresh machine stops at instruction {at}, not at {expected}',
+  'other packet': 'given the same inputs, a fresh machine sends different data in packet {number}',
   'one disk/sector': 'sector {sector} of the disk differs from what a single machine would have written',
-  'one disk/read': "the disk guest read {count} words that it hadn't written",
+  'one disk/read': "the guest read {count} words from its disk that it hadn't written there",
   'one machine/key': 'the key {key} holds "{value}", but a single machine would hold "{expected}"',
   'one machine/new': "{live} went live without any of the service's state",
   // Failures that the tests report.
@@ -81,8 +83,8 @@ const ENGLISH = {
   'still a backup': "{server} is a backup, but hasn't won the next epoch.",
   'old primary': '{server} still reports that it is the primary of an earlier epoch.',
   'availability/mistaken': [
-    '{before} is gone, and no other server went live within {limit} ms. {server} acts as the primary of ',
-    "epoch {epoch} without having won it (§2.3), so it can't serve as a spare",
+    '{before} is gone, and no other server went live within {limit} ms. {server} is acting as the primary of ',
+    "epoch {epoch}, although it didn't win that epoch (§2.3). That keeps it from serving as a spare",
   ],
   'availability/fast again':
     "{before} is gone, but {server} hasn't gone live, although its machine is fast again",
@@ -102,7 +104,8 @@ const ENGLISH = {
   'disk requests/never completed': 'a disk request never completed',
   'availability/not within a second': "the guest's answer wasn't sent within a second",
   'availability/no address': "the backup doesn't take over the service's address",
-  'availability/not done': "the guest isn't done after 15 s, although the backup needs only 2 s for the work",
+  'availability/not done':
+    "the guest hasn't finished after 15 s, although the backup needs only 2 s for the same work",
   'stability/went on': '{live} dropped the other server and continued alone, although neither had failed',
   'stability/went live': '{live} went live, although nothing had failed for several seconds',
   'disk requests/no answer': "the disk guest doesn't answer: {destination}",
@@ -117,12 +120,12 @@ const ENGLISH = {
   'no successor': 'no server has won epoch {epoch}',
   'no address': "{live} is live, but hasn't taken the service's address",
   'packets unsent': "{live} hasn't sent {count} of the guest's packets",
-  'packets untaken': "{live} doesn't take packets from the switch ({count} waiting)",
+  'packets untaken': "{live} isn't taking packets from the network switch ({count} waiting)",
   'packets ungiven': '{live} took {count} packets from its network card, but never gave them to its guest',
   'disk pending': 'the guest on {live} is still waiting for {count} disk requests',
-  'guest stopped': "{live} doesn't run its guest, although the guest has work to do",
+  'guest stopped': "{live} isn't running its guest, although the guest has work to do",
   'backup behind': "the backup's machine hasn't caught up with {live}",
-  'no request': "the guest on {live} doesn't get the clients' requests",
+  'no request': "the guest on {live} isn't getting the clients' requests",
   'redundancy/none': '{live} has no backup, although a spare has been available for at least {waited} ms',
   'timers/late': 'a key that should expire after {ttl} ms still exists {waited} ms after it was due',
   // Events of servers, machines and devices.

@@ -31,9 +31,14 @@ test.for<Case>([
     past: knownBy('n2'),
     liveSinceMs: 20,
     isCopy: false,
-    why: 'instruction 300, and the packet is sent at 500',
+    why: 'instruction 300, and the guest sends the packet at 500',
   },
-  { past: knownBy(), liveSinceMs: 5, isCopy: false, why: 'n1 sent it after n2 had won the next epoch' },
+  {
+    past: knownBy(),
+    liveSinceMs: 5,
+    isCopy: false,
+    why: 'n1 sent the packet after n2 had won the next epoch',
+  },
 ])('a packet that the successor lacks is explained: $why', ({ past, liveSinceMs, isCopy, why }) => {
   const on = { kind: 'machine-on', guest: 'kv', maxLag: 1 } as const;
   const [first, successor] = [new MachineRecord('n1.1', on), new MachineRecord('n2.1', on)];

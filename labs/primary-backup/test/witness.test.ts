@@ -196,7 +196,7 @@ describe('replay (§2.1)', () => {
 
     const more = two();
     more.backup.packet(1);
-    expect(more.servers.violation?.message).toContain('but the primary has had no such input');
+    expect(more.servers.violation?.message).toContain('but the primary never got that input');
 
     const elsewhere = two();
     elsewhere.primary.packet(1);
@@ -228,7 +228,9 @@ describe('replay (§2.1)', () => {
     primary.see({ kind: 'output-made', count: primary.count, number: 1, packet: '07' });
     primary.send(1, '07');
     expect(servers.violation).toBeUndefined();
-    expect(servers.verdict()?.message).toBe('n1: a machine with the same inputs sends a different packet 1');
+    expect(servers.verdict()?.message).toBe(
+      'n1: given the same inputs, a fresh machine sends different data in packet 1',
+    );
   });
 
   it('counts a read that the backup has completed, although its machine has not run since', () => {
