@@ -54,12 +54,13 @@ export function nodeFlags(
     stackFlag(stackEnd ?? 'thrown'),
     `--max-old-space-size=${heapMb}`,
     '--max-semi-space-size=16',
-    // Most objects become garbage when their run ends, so collecting earlier would be wasted work.
+    // Delay the first full collection. Most objects stay alive until their run ends, so an early collection would
+    // free little.
     `--initial-old-space-size=${Math.min(INITIAL_HEAP_MB, Math.floor(heapMb / 4))}`,
     ...WARM_UP_FLAGS,
     '--disable-proto=delete',
-    // An interpreted regular expression can backtrack further than a compiled one, and all nodes share the compiled
-    // form.
+    // Always compile regular expressions. The interpreter has a different backtracking limit, so one node's use of a
+    // pattern could otherwise change its result on another node.
     '--no-regexp-tier-up',
     '--no-addons',
     '--no-warnings',

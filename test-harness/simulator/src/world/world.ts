@@ -23,7 +23,10 @@ import type { Incarnation, SimNode } from './node.ts';
 import type { Novelty } from './novelty.ts';
 import type { EventWaits, Overlap, Waits } from './waits.ts';
 
-/** A slice ends once it has copied this much. That takes about as long as a thousand small events. */
+/**
+ * A slice of the simulation ends once it has copied this many bytes. That takes about as long as a thousand small
+ * events.
+ */
 const SLICE_BYTES = 1_000_000;
 
 /** What a node was doing when its code crashed. Each value has its own sentence under `no crash`. */
