@@ -35,7 +35,7 @@ const failure = z
       .describe('The path of the failure file, relative to results.json. Pass it to `lockstep replay`.'),
   })
   .describe(
-    'Why the test failed, from its first failing seed. A general test reports its most serious failure.',
+    'Why the test failed on its first failing seed. A general test reports its most serious failure.',
   );
 
 const override = z
@@ -75,8 +75,8 @@ const test = z.strictObject({
   skipped: z
     .int()
     .describe(
-      'Runs that were skipped because earlier runs crashed their process or used up the time. They count ' +
-        'as failed.',
+      'Runs that were skipped because earlier runs crashed the process or used up the time limit. They ' +
+        'count as failed.',
     ),
   interval: z
     .strictObject({ low: z.number(), high: z.number() })
@@ -216,7 +216,10 @@ export const resultsSchema = z.strictObject({
       laterTests: z
         .array(z.string())
         .exactOptional()
-        .describe('Tests from a later release. They count for this class only if `grading.yaml` lists them.'),
+        .describe(
+          'Tests that were added in a later release. They count for this class only if `grading.yaml` lists ' +
+            'them.',
+        ),
     }),
   ),
   submissions: z.array(submission).describe('Sorted by name.'),

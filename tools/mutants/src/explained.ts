@@ -18,7 +18,7 @@ const explainedMutant = z.strictObject({
     .int()
     .min(1)
     .exactOptional()
-    .describe('Distinguishes identical lines in the same file. Default: 1.'),
+    .describe('Which occurrence is meant, if the file has several identical lines. Default: 1.'),
 });
 
 const group = z.strictObject({

@@ -23,20 +23,24 @@ const bundle = z.strictObject({
 });
 
 const event = z.strictObject({
-  sequence: z.int().describe("The position in the run's total order."),
+  sequence: z.int().describe('The position of the event among all events in the run.'),
   atUs: z.number().describe('Virtual time in µs.'),
   kind: z.enum(TRACE_KINDS),
   node: z
     .string()
     .exactOptional()
     .describe(
-      'The node where it happened. Absent for events that come from the test script or the simulator.',
+      'The node on which the event happened. Absent for events that come from the test script or the ' +
+        'simulator.',
     ),
   parent: z.int().exactOptional().describe('The sequence number of the event that caused this one.'),
   message: z
     .string()
     .exactOptional()
-    .describe("The message's link and number. The send event and the delivery event have the same value."),
+    .describe(
+      'Identifies a message by its network link and sequence number. The send event and the delivery event ' +
+        'have the same value.',
+    ),
   text: z.string().describe('The event in English, for display.'),
   phrase: phraseSchema.exactOptional(),
   property: z
@@ -61,8 +65,8 @@ export const explanationSchema = z.strictObject({
 /** The handlers that threw. An exception is rarely the violation itself, but it's often the cause. */
 const thrownSchema = z.strictObject({
   times: z.int().describe('How many times a handler threw during the run.'),
-  node: z.string().describe('The node where it first happened.'),
-  atMs: z.number().describe('The virtual time at which it first happened, in ms.'),
+  node: z.string().describe('The node on which a handler first threw.'),
+  atMs: z.number().describe('The virtual time at which a handler first threw, in ms.'),
   message: z.string().describe('The handler, the error and its location in the code.'),
 });
 
@@ -79,7 +83,10 @@ export const failureVerdictSchema = z.strictObject({
   notImplemented: z.literal(true).exactOptional().describe('True if the code threw `NotImplemented`.'),
   explanation: explanationSchema
     .exactOptional()
-    .describe("The first internal invariant that broke. It's usually earlier and closer to the cause."),
+    .describe(
+      'The first internal invariant that broke. It usually breaks before the reported violation, and is ' +
+        'closer to the cause.',
+    ),
 });
 
 const change = z.union([
@@ -147,7 +154,7 @@ export const failureSchema = z.strictObject({
   traceHash: z.string().describe('A 64-bit hash of all events in the run, in hex.'),
   simulatedMs: z.number(),
   events: z.int().describe('The number of events in the run.'),
-  reached: z.array(z.string()).describe('The situations that the run reached.'),
+  reached: z.array(z.string()).describe("Which of the test's target situations occurred in this run."),
   threw: thrownSchema
     .exactOptional()
     .describe('The handlers that threw before the failure. Their callers got an error.'),
@@ -168,9 +175,9 @@ export const failureSchema = z.strictObject({
         sequence: z.int().describe("The event's sequence number."),
         atUs: z.number().describe('Virtual time in µs.'),
         kind: z.enum(TRACE_KINDS),
-        node: z.string().exactOptional().describe('The node where it happened.'),
-        from: z.string().exactOptional().describe('The sender of the message that triggered it.'),
-        text: z.string().describe("What the node did, without the node's name."),
+        node: z.string().exactOptional().describe('The node on which the event happened.'),
+        from: z.string().exactOptional().describe('The sender of the message that triggered the event.'),
+        text: z.string().describe("A description of what the node did. It doesn't include the node's name."),
       }),
     )
     .exactOptional()

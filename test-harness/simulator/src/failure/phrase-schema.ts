@@ -12,7 +12,7 @@ export function phraseSchemaOf(depth: number): z.ZodType<Phrase> {
         .refine((values) => isValue(Object.values(values), depth))
         .describe('The value of each placeholder: a text, a number, a phrase, or an array of these.'),
     })
-    .describe('The same sentence as data.') as z.ZodType<Phrase>;
+    .describe('The same message in a structured form, for translation.') as z.ZodType<Phrase>;
 }
 
 /** Validates a phrase from a file or another process. */

@@ -28,16 +28,22 @@ const FORMATS: readonly Format[] = [
   {
     version: RESULTS_VERSION,
     what:
-      '`results.json` of `lockstep grade`, also printed with `--json`. The same inputs always produce an ' +
-      'identical file.',
+      'The `results.json` file that `lockstep grade` writes. `--json` prints the same data. The same ' +
+      'inputs always produce an identical file.',
     schema: resultsSchema,
   },
   {
     version: GRADING_VERSION,
-    what: '`grading.yaml`, which `lockstep grade --config` reads; [grading.md](grading.md) explains it.',
+    what:
+      'The `grading.yaml` file that `lockstep grade --config` reads. See [grading.md](grading.md) for ' +
+      'details.',
     schema: gradingSchema,
   },
-  { version: TIMES_VERSION, what: '`times.json` of `lockstep grade`.', schema: timesSchema },
+  {
+    version: TIMES_VERSION,
+    what: 'The `times.json` file that `lockstep grade` writes.',
+    schema: timesSchema,
+  },
   {
     version: EXPECTED_VERSION,
     what: 'A file of expected scores, which `lockstep grade --expect` reads.',

@@ -41,7 +41,7 @@ const mutantReport = z.strictObject({
   operator: z.string().describe('The kind of change.'),
   before: z.string().describe('The original lines, with white space collapsed.'),
   after: z.string(),
-  occurrence: z.int().describe('Distinguishes identical lines in the same file.'),
+  occurrence: z.int().describe('Which occurrence is meant, if the file has several identical lines.'),
   fate: z
     .enum(['killed', 'survived', 'unreached', 'unbuilt'])
     .describe(

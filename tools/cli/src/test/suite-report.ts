@@ -17,9 +17,9 @@ const run = z.strictObject({
   void: z.boolean().describe('True if the run passed but missed a situation that every run must reach.'),
   traceHash: z
     .string()
-    .describe('A 64-bit hash of all events, in hex. Empty if the run crashed its process.'),
+    .describe('A 64-bit hash of all events, in hex. Empty if the process crashed during the run.'),
   simulatedMs: z.number(),
-  reached: z.array(z.string()).describe('The situations that the run reached.'),
+  reached: z.array(z.string()).describe("Which of the test's target situations occurred in this run."),
   counters: z.record(z.string(), z.number()).describe('Counters, summed over all nodes.'),
   faults: z.record(z.string(), z.number()).describe('How often each kind of fault occurred.'),
   bounds: z
@@ -48,7 +48,7 @@ const testReport = z.strictObject({
     .exactOptional()
     .describe("Why the test earns points even though it failed or didn't reach a situation."),
   status: z.enum(['pass', 'fail', 'void', 'not-run']),
-  passed: z.int().describe('The number of runs that passed and were not void.'),
+  passed: z.int().describe('The number of runs that passed, not counting void runs.'),
   missing: z
     .array(z.string())
     .describe('The required situations that some runs never reached, which made those runs void.'),

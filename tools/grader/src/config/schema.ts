@@ -55,7 +55,7 @@ const labConfig = z.strictObject({
   search: z
     .strictObject({
       runs: countOf.describe(
-        'The maximum number of runs per submission. The search stops at its first finding.',
+        'The maximum number of runs per submission. The search stops at the first bug that it finds.',
       ),
       points: amount.exactOptional().describe('Points awarded if the search finds nothing. Default 0.'),
     })
@@ -114,7 +114,7 @@ export const gradingSchema = z.strictObject({
     .exactOptional()
     .describe(
       'Partial credit. `all-seeds` (default): all points or none. `share`: in proportion to the pass rate. ' +
-        "`share-confident`: by the lower bound of the pass rate's 95 % interval.",
+        '`share-confident`: based on the lower bound of the 95 % confidence interval for the pass rate.',
     ),
   safetyCeiling: safetyCeiling
     .exactOptional()
