@@ -63,6 +63,7 @@ describe('choosing tests', () => {
   test('takes the start of an id if no test has exactly that id', () => {
     expect(chosen('raft/B/fig')).toEqual(['raft/B/figure-8', 'raft/B/figure-8-unreliable']);
     expect(chosen('raft/a/re-')).toEqual(['raft/A/re-election']);
+    expect(chosen('raft/B/dupl')).toEqual(['raft/B/duplicates']);
     expect(() => chosen('raft/A/lection')).toThrow('has no test');
   });
 

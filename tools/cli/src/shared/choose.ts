@@ -28,7 +28,11 @@ export function labFor(lab: LabInfo, { part, pattern }: TestChoice): LabInfo {
 
 /** Returns the lab, including any replaced tests that the user named with `--test`. */
 export function withNamedTests(lab: LabInfo, { pattern }: TestChoice): LabInfo {
-  const named = pattern?.split(',').flatMap((one) => replacedTestsMatching(lab, (id) => matches(id, one)));
+  const named = pattern?.split(',').flatMap((one) => {
+    const isKnown =
+      testIds(lab).some((id) => matches(id, one)) || testsOf(lab).some(({ id }) => startsWith(id, one));
+    return replacedTestsMatching(lab, (id) => (isKnown ? matches(id, one) : startsWith(id, one)));
+  });
   return restoreTests(lab, named ?? []);
 }
 
@@ -81,12 +85,14 @@ function matching(lab: LabInfo, tests: readonly TestInfo[], pattern: string): Te
   const chosen = tests.filter(({ id }) => matches(id, pattern));
   if (chosen.length > 0) return chosen;
   // The pattern looks like a full test id but matches none, so try it as a prefix.
-  const begun = tests.filter(
-    ({ id }) => pattern !== '' && id.toLowerCase().startsWith(pattern.toLowerCase()),
-  );
+  const begun = tests.filter(({ id }) => startsWith(id, pattern));
   if (begun.length > 0) return begun;
   const ids = tests.map(({ id }) => id);
   throw new UsageError(`${lab.title} has no test "${pattern}". ${suggest(pattern, ids)}`);
+}
+
+function startsWith(id: string, pattern: string): boolean {
+  return pattern !== '' && id.toLowerCase().startsWith(pattern.toLowerCase());
 }
 
 /** A full id must match exactly. Any other pattern may match anywhere in the id. */
