@@ -1,4 +1,4 @@
-import { displayWidth } from '@lockstep/test-harness/text';
+import { displayWidth, wrap } from '@lockstep/test-harness/text';
 import { Command, Help, InvalidArgumentError, Option } from 'commander';
 import manifest from '../../../package.json' with { type: 'json' };
 import { addBackup } from './backup/command.ts';
@@ -111,6 +111,11 @@ function helpIn(say: (text: string) => string): Partial<Help> {
     say(description) + translateNotes(text.slice(description.length), say);
   return {
     displayWidth,
+    // Commander breaks lines only at spaces, and Chinese has none.
+    boxWrap: (text, width) =>
+      displayWidth(text) === text.length || width < help.minWidthToWrap
+        ? help.boxWrap(text, width)
+        : wrap(text, width).join('\n'),
     styleTitle: say,
     styleOptionText: (text) => (text === '[options]' ? say(text) : text),
     styleSubcommandText: (text) => (text === '[command]' ? say(text) : text),
