@@ -173,16 +173,17 @@ export class DiskHistory {
       : [kept, say('restarted with marker', { node, at: formatMs(boot.atMs) })];
   }
 
-  /** Describes the last write that a node has lost in a crash since `sinceMs`. */
-  describeLostWrite(node: NodeId, sinceMs: number): Finding | undefined {
-    const [write, atMs = 0] = this.#lost.findLast(([one, ms]) => one.node === node && ms >= sinceMs) ?? [];
+  /** Describes the write that a crash interrupted, or else the last one that the node finished. */
+  describeCrash(node: NodeId, atMs: number): Sentence | undefined {
+    const [lost] = this.#lost.findLast(([one, ms]) => one.node === node && ms === atMs) ?? [];
+    const write = lost ?? this.#durable.findLast((one) => one.node === node && one.atMs <= atMs);
     if (write === undefined) return undefined;
-    const key = write.entries[0]?.[0] ?? '';
-    const values = { node, at: formatMs(atMs), key: cut(key, MAX_NAME), count: write.entries.length };
-    return {
-      sentence: say(values.count === 1 ? 'lost a write' : 'lost a batch', values),
-      events: [{ node, atMs }],
-    };
+    const keys = write.entries.map(([key]) => cut(key, MAX_NAME));
+    const ends = { first: keys[0] ?? '', last: keys.at(-1) ?? '' };
+    const what =
+      keys.length === 1 ? say('one key', ends) : say('several keys', { ...ends, count: keys.length });
+    const values = { node, at: formatMs(atMs), written: formatMs(write.atMs), what };
+    return say(lost === undefined ? 'crashed after a write' : 'crashed in a write', values);
   }
 
   /** True if the text has ever been on a disk. */

@@ -22,12 +22,15 @@ export function explainElection(
     ({ from, returnedMs = Infinity }) =>
       from === node && returnedMs <= atMs && returnedMs > atMs - ELECTION_MS,
   );
-  const replies = groupBy(recent, ({ to }) => to)
-    .flatMap((link) => link.slice(-1))
-    .slice(-NAMED_PARTS);
-  const nodes = replies
-    .filter(({ to, reply }) => disks.copyOn(to, reply?.sentMs ?? 0, text) !== undefined)
-    .map(({ to }) => to);
+  // An election may have several phases, such as `prepare` and `accept`. Each gets a share of the replies.
+  const phases = groupBy(recent, ({ method }) => method).slice(-NAMED_PARTS);
+  const replies = phases.flatMap((phase) =>
+    groupBy(phase, ({ to }) => to)
+      .flatMap((link) => link.slice(-1))
+      .slice(-Math.ceil(NAMED_PARTS / phases.length)),
+  );
+  const holders = replies.filter(({ to, reply }) => disks.copyOn(to, reply?.sentMs ?? 0, text) !== undefined);
+  const nodes = [...new Set(holders.map(({ to }) => to))];
   const parts = [say('elected without', { node, value, at: formatMs(atMs) })];
   if (replies.length > 0) parts.push(say('replies before', { node, parts: replies.map(describeExchange) }));
   if (nodes.length > 0) parts.push(say('repliers had it', { value, nodes }));

@@ -19,6 +19,9 @@ const WRITE_MS = 100;
 /** Only the latest candidates are searched, because each search reads all disk writes. */
 const MAX_CANDIDATES = 8;
 
+/** This many other requests could push a request out of a table with a size limit. */
+const MANY_REQUESTS = 100;
+
 /** Explains which disks held a lost value, and whether it ever reached the node that is missing it. */
 export function explainMissing(
   { calls, disks }: Records,
@@ -257,7 +260,12 @@ function arrivalsOf({ exchanges }: CallHistory, text: string): Arrival[] {
     .sort((a, b) => a.atMs - b.atMs);
 }
 
-function describeRetry({ disks, boots }: Records, value: string, first: Arrival, again: Arrival): Finding {
+function describeRetry(
+  { calls, disks, boots }: Records,
+  value: string,
+  first: Arrival,
+  again: Arrival,
+): Finding {
   const { from, to: node, method, atMs } = again;
   const times = { firstAt: formatMs(first.atMs), at: formatMs(atMs) };
   const parts = [say('arrived again', { method, from, value, first: first.to, node, ...times })];
@@ -272,6 +280,15 @@ function describeRetry({ disks, boots }: Records, value: string, first: Arrival,
     );
   else if (copy !== undefined)
     parts.push(say('received between', { at: formatMs(copy.write.atMs), trigger: copy.write.trigger }));
+  const between = calls.exchanges.filter(
+    (one) =>
+      one.method === method &&
+      one.reply !== undefined &&
+      one.sentMs > first.atMs &&
+      one.sentMs < again.sentMs,
+  );
+  const count = new Set(between.map(({ request }) => request).filter((text) => !text.includes(value))).size;
+  if (count >= MANY_REQUESTS) parts.push(say('many between', { count, method }));
   const events = [
     { node: first.to, atMs: first.atMs },
     { node, atMs },

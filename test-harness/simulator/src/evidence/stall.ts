@@ -52,7 +52,7 @@ export function describeStall(
     nodes.length > 0
       ? say(pending === undefined ? 'no calls from' : 'silent', { ...span, nodes })
       : undefined,
-    pending?.sentence,
+    pending,
     blocked.length > 0 ? say('blocked', { parts: blocked.map(describeRequest) }) : undefined,
     loops.length > 0 ? say('repeated calls', { ...span, parts: loops }) : undefined,
     describeStartingOver(during),
@@ -62,8 +62,7 @@ export function describeStall(
       describeAbandoned(during, nowMs),
   ].filter((part) => part !== undefined);
   const events = blocked.map(({ to: node, arrivalsMs: [atMs = 0] }) => ({ node, atMs }));
-  if (parts.length === 0) return undefined;
-  return { sentence: say('sentences', { parts }), events: [...events, ...(pending?.events ?? [])] };
+  return parts.length === 0 ? undefined : { sentence: say('sentences', { parts }), events };
 }
 
 /**
@@ -126,29 +125,37 @@ function describeRequest({ from, to, method, request, sentMs }: Exchange): Sente
   return say('request at', { at: formatMs(sentMs), from, to, method, request: quote(request) });
 }
 
-/** Describes a node that made no progress: a write that it lost in a crash, its timers, and the calls that it got. */
+/** Describes a node that made no progress: its last write before a crash, its timers, and the calls that it got. */
 export function describeLaggard(
-  { calls: { exchanges }, disks, timers }: Records,
+  { calls: { exchanges }, disks, timers, crashes }: Records,
   { node, sinceMs }: { readonly node: NodeId; readonly sinceMs: number },
   nowMs: number,
-): (Finding | undefined)[] {
+): Finding | undefined {
   const halfwayMs = (sinceMs + nowMs) / 2;
   const received = exchanges.filter(
     ({ to, sentMs }) => to === node && sentMs >= sinceMs && sentMs <= nowMs - IN_FLIGHT_MS,
   );
   // Calls that stopped early in the wait, such as those of an election, don't explain why the node is still stuck.
   const late = received.filter(({ sentMs }) => sentMs >= halfwayMs);
-  const parts = kindsOf(late.length > 0 ? late : received)
+  const last = kindsOf(late.length > 0 ? late : received)
     .flatMap((kind) => kind.slice(-1))
     .sort((a, b) => a.sentMs - b.sentMs)
-    .slice(-NAMED_PARTS)
-    .map((one) => say('at a time', { at: formatMs(one.sentMs), what: describeExchange(one) }));
-  const calls = say('last calls during', { node, from: formatMs(sinceMs), to: formatMs(nowMs), parts });
-  return [
-    disks.describeLostWrite(node, sinceMs - IN_FLIGHT_MS),
+    .slice(-NAMED_PARTS);
+  const calls = last.map((one) =>
+    say('at a time', { at: formatMs(one.sentMs), what: describeExchange(one) }),
+  );
+  const crash = crashes.findLast((one) => one.node === node && one.atMs >= sinceMs - IN_FLIGHT_MS);
+  const span = { from: formatMs(sinceMs), to: formatMs(nowMs) };
+  const parts = [
+    crash === undefined ? undefined : disks.describeCrash(node, crash.atMs),
     describeTimers(timers, exchanges, { sinceMs: halfwayMs, waiting: [node] }),
-    parts.length === 0 ? undefined : { sentence: calls, events: [] },
-  ];
+    calls.length === 0 ? undefined : say('last calls during', { node, ...span, parts: calls }),
+  ].filter((part) => part !== undefined);
+  // The timeline ends with the last of these events, so an early call would hide the rest of the wait.
+  const events = late
+    .slice(-1)
+    .flatMap(({ arrivalsMs }) => arrivalsMs.slice(0, 1).map((atMs) => ({ node, atMs })));
+  return parts.length === 0 ? undefined : { sentence: say('sentences', { parts }), events };
 }
 
 /** Groups the calls that ended the same way. The waiting nodes' calls come first. */

@@ -2,7 +2,6 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import { formatMs } from '../text/index.ts';
 import type { Exchange } from './call-history.ts';
-import type { Finding } from './disk-history.ts';
 import { groupBy, NAMED_PARTS } from './footprint.ts';
 import { say } from './words.ts';
 
@@ -29,7 +28,7 @@ export function describeTimers(
   timers: Iterable<PendingTimer>,
   exchanges: readonly Exchange[],
   { sinceMs, waiting }: { readonly sinceMs: number; readonly waiting: readonly NodeId[] },
-): Finding | undefined {
+): Sentence | undefined {
   const lastCalls = groupBy(exchanges, ({ from, method }) => `${from} ${method}`).flatMap((calls) =>
     calls.slice(-1),
   );
@@ -53,8 +52,5 @@ export function describeTimers(
   const parts = shown.map(({ node, ms, setMs, frame }): Sentence =>
     say('pending timer', { node, ms: Math.round(ms), at: formatMs(setMs), frame }),
   );
-  return {
-    sentence: say('sentences', { parts }),
-    events: shown.map(({ node, setMs: atMs }) => ({ node, atMs })),
-  };
+  return say('sentences', { parts });
 }

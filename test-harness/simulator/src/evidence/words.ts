@@ -75,6 +75,10 @@ export const EVIDENCE = sentences('evidence', {
   'still pending':
     "{node} hadn't answered the first request yet, so check for duplicates when you apply a write.",
   'already answered': "{node} had already answered the first request and hadn't restarted since.",
+  'many between': [
+    'Between the two copies, the servers answered {count} other {method} requests. If your code limits how many ',
+    'clients or requests it remembers, it may have forgotten this one.',
+  ],
   // A read that missed a value.
   'read with it':
     '{node} answered that operation at {at}. It had written {value} to "{key}" on its disk at {since}.',
@@ -103,9 +107,11 @@ export const EVIDENCE = sentences('evidence', {
   ],
   silent: '{nodes, } sent no request between {from} and {to}.',
   'pending timer': '{node} still has a {ms} ms timer pending, which it set at {at} in {frame}.',
-  'lost a write': '{node} crashed at {at} and lost its unfinished write of "{key}".',
-  'lost a batch':
-    '{node} crashed at {at} and lost an unfinished write of {count} keys, starting with "{key}".',
+  'crashed in a write': '{node} crashed at {at} and lost its unfinished write of {what}.',
+  'crashed after a write':
+    '{node} crashed at {at}. Its last disk write before that, at {written}, had {what}.',
+  'one key': 'the key "{first}"',
+  'several keys': '{count} keys, from "{first}" to "{last}"',
   'last calls during': 'The last calls to {node} while the test waited ({from} to {to}): {parts; }.',
   blocked: 'These calls between servers arrived, but their handlers never replied: {parts; }.',
   'request at': 'at {at}, {from} sent {method} {request} to {to}',

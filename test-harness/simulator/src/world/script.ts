@@ -398,6 +398,9 @@ function checkBound(
   const lead =
     unit === undefined || isLow ? {} : ({ lead: { kind: 'amount', unit, measured: value } } as const);
   const facts = { kind: 'budget', property: name, ...lead } as const;
-  if (why === undefined) throw new ViolationError(broken(id, { value, limit }, facts));
-  throw new ViolationError(broken('bound/explained', { what: WORLD.say(id, { value, limit }), why }, facts));
+  // Round a long fraction, unless it would then seem to meet the bound.
+  const rounded = Math.round(value * 1000) / 1000;
+  const values = { value: (isLow ? rounded < limit : rounded > limit) ? rounded : value, limit };
+  if (why === undefined) throw new ViolationError(broken(id, values, facts));
+  throw new ViolationError(broken('bound/explained', { what: WORLD.say(id, values), why }, facts));
 }

@@ -140,6 +140,14 @@ describe('an exceeded bound', () => {
     expect(said[1]).toBe('Calls between T and T: 7 × ping, mostly from n1; 1 × store, mostly from n3.');
   });
 
+  it.each([
+    [7 / 3, '2.333'],
+    [2.0001, '2.0001'],
+  ])('rounds %d only if it still exceeds the bound', async (value, shown) => {
+    const { verdict } = await run(async (world) => world.bound('ratio', value, { atMost: 2 }));
+    expect(verdict).toMatchObject({ message: expect.stringContaining(`${shown},`) as unknown });
+  });
+
   it('lists the keys that the measured server wrote, by folder if they are many', async () => {
     const said = await explain(async (world) => {
       const before = world.servers.map((node) => world.counters(node).diskWrites);

@@ -195,6 +195,13 @@ describe('a write that took effect twice', () => {
     );
   });
 
+  it.each([99, 100])('counts the %d requests in between if they could fill a table', (count) => {
+    const run = new Run().call('c1 n1 kv.put', V, { stores: 'k' });
+    for (let i = 0; i < count; i++) run.call('c2 n1 kv.put', i, { reply: true });
+    const said = run.call('c1 n1 kv.put', V, { stores: 'l' }).explain(REPEATED);
+    expect(said?.includes(`answered ${count} other kv.put requests`)).toBe(count === 100);
+  });
+
   it('is traced to the message that brought the first copy to another server', () => {
     const run = new Run().call('c1 n1 kv.put', V, { stores: 'k' }).call('n1 n2 kv.move', V, { stores: 'k' });
     expect(run.call('c1 n2 kv.put', V, { stores: 'l' }).explain(REPEATED)).toContain(
@@ -377,10 +384,15 @@ describe('a node that is stuck behind the others', () => {
     expect(run.explain(STUCK)).toMatch(/\): at 1806.0 ms, n1 sent raft.append \{after: 4\} to n2[^;]*$/);
   });
 
-  it('is shown with the write that it lost in a crash', () => {
+  it.each([
+    ['lose', 'n2 crashed at 3.0 ms and lost its unfinished write of the key "log/9".'],
+    ['keep', 'n2 crashed at 3.0 ms. Its last disk write before that, at 2.0 ms, had the key "log/9".'],
+  ] as const)('is shown with its last write, if it crashed recently: %s', (fate, sentence) => {
     const run = new Run().write('n1', 'log', V);
-    run.submit('n2', 'log/9', 'x').lose();
-    expect(run.explain(STUCK)).toContain('n2 crashed at 2.0 ms and lost its unfinished write of "log/9".');
+    const write = run.submit('n2', 'log/9', 'x');
+    run.crash('n2');
+    write[fate]();
+    expect(run.explain(STUCK)).toContain(sentence);
     expect(run.wait(900).explain({ ...STUCK, awaited: { node: 'n2', sinceMs: 800 } })).not.toContain(
       'crashed',
     );
@@ -493,6 +505,14 @@ describe('a committed value that a new leader lacks', () => {
     expect(run.explain({ kind: 'lost', text: V, election })).toContain(
       'n3 became leader at 2.0 ms without <v7> on its disk. The last replies that n3 received before that: ' +
         'n3 sent raft.vote 4 to n1, and the reply was true. n1 already had <v7> on disk when replying.',
+    );
+  });
+
+  it('quotes a reply from each phase of the election', () => {
+    const run = new Run().write('n1', 'log/2', V).call('n3 n1 prepare', 1, { reply: 'few' });
+    for (const round of [1, 2, 3]) run.call('n3 n1 accept', round, { reply: true });
+    expect(run.explain({ kind: 'lost', text: V, election: { node: 'n3', atMs: run.now } })).toContain(
+      'n3 sent prepare 1 to n1, and the reply was "few"; n3 sent accept 3 to n1',
     );
   });
 
