@@ -73,10 +73,9 @@ export function outputRule({
       const boot = 'server' in seen ? seen.boot : moment.boot;
       if (node === undefined || node !== bound?.server || boot !== bound.boot) return undefined;
       if (seen.kind === 'delivered') {
-        delivered.set(seen.packet, [
-          ...(delivered.get(seen.packet) ?? []),
-          { mark: past.mark(node), atMs: moment.atMs },
-        ]);
+        const arrivals = delivered.get(seen.packet) ?? [];
+        arrivals.push({ mark: past.mark(node), atMs: moment.atMs });
+        delivered.set(seen.packet, arrivals);
       } else if (seen.kind === 'input' && seen.input.kind === 'packet') {
         latest = delivered.get(toHex(seen.input.packet))?.shift() ?? latest;
       } else if (seen.kind === 'output-made' && latest !== undefined) {

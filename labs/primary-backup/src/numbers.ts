@@ -39,3 +39,6 @@ export const HELD_UP_MS = IN_DOUBT_MS - FAILOVER_MS;
 
 /** Once all faults have ended, a packet from the guest must go out within this many ms. */
 export const SETTLED_MS = 1_500;
+
+/** Once a device is reachable again, a server may take this many ms longer than a failover to notice. */
+export const BACK_OFF_MS = 3_000;

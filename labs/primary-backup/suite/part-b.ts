@@ -28,8 +28,11 @@ const outputRule = defineTest<Cluster>({
     world.crash('n1');
     world.network.heal();
     await Promise.all(working);
-    if (cluster.live === 'n2') world.reached('the backup took over');
+    const hasTakenOver = cluster.live === 'n2';
+    if (hasTakenOver) world.reached('the backup took over');
     await cluster.settle();
+    // A fast design may have served all requests before the crash, so no client has waited for the takeover.
+    if (!hasTakenOver && cluster.live === 'n2') world.reached('the backup took over');
   },
 });
 

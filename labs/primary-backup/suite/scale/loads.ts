@@ -69,6 +69,23 @@ export function drawLoads(draw: Draw, guest: Guest): Load[] {
   }));
 }
 
+/** Draws a few requests on hardware that is slow in every way. Nothing is lost, so no server may suspect another. */
+export function drawSlowLoad(draw: Draw): Load {
+  const { roundTripMs, slowness, confirmMs, bytes, effort } = LOAD;
+  return {
+    ...drawScales(draw, { roundTripMs, slowness, confirmMs }, 3),
+    ...drawEach(draw, { kind: KINDS, isLiveSlow: [false, true] }),
+    bytes: bytes.usual,
+    effort: effort.usual,
+    kilobyteUs: 0,
+    isLossy: false,
+    gapMs: 0,
+    diskFails: 0,
+    crashes: false,
+    requests: 2,
+  };
+}
+
 /** The latency changes in steps of this many ms, so that an increase never looks like a failure. */
 const RAMP = { roundTripMs: 20, everyMs: 60 } as const;
 

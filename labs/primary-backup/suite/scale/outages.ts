@@ -3,19 +3,17 @@ import { drawEach, drawScales } from '@lockstep/test-harness/services';
 import type { Drawn, Scaled } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { FAILOVER_MS, IN_DOUBT_MS } from '../../src/numbers.ts';
+import { BACK_OFF_MS, FAILOVER_MS, IN_DOUBT_MS } from '../../src/numbers.ts';
 import { broken } from '../../src/words.ts';
 import { checkIdleTraffic, GONE_MS } from '../costs.ts';
-import { crash, failOver } from './backups.ts';
+import { crash, failOver, leaveAlone } from './backups.ts';
 import { CONFIRM_MS } from './loads.ts';
+import { FLOOD } from './lag.ts';
 import { SMALL } from './requests.ts';
 import type { Service } from './service.ts';
 
 /** The length of an outage, in ms. Half of the extreme draws are longer than five minutes. */
 const OUTAGE_MS = { least: 0, usual: 300, most: 400_000 } as const;
-
-/** Once a device is reachable again, a server may take this many ms longer than a failover to notice. */
-const BACK_OFF_MS = 3_000;
 
 /** A server that retries at once gets about this many attempts during a long outage. */
 const ATTEMPTS = 1_200;
@@ -58,17 +56,28 @@ const TAKEOVER_FAULTS = {
 } as const;
 
 /** One of the two servers fails, and the other's devices are slow or unreachable for a long time. */
-export type Takeover = Scaled<typeof TAKEOVER> & Scaled<typeof DEVICES> & Drawn<typeof TAKEOVER_FAULTS>;
+export type Takeover = Scaled<typeof TAKEOVER & typeof DEVICES & typeof FLOOD> &
+  Drawn<typeof TAKEOVER_FAULTS>;
 
 /** Draws a takeover. Time without a spare is expensive to simulate, so it's extreme only if `isLongAlone` is set. */
 export function drawTakeover(draw: Draw, isLongAlone: boolean): Takeover {
-  const scales = drawScales(draw, TAKEOVER, 2);
-  const aloneMs = isLongAlone ? scales.aloneMs : OUTAGE_MS.usual;
-  return { ...scales, aloneMs, ...drawScales(draw, DEVICES, 1), ...drawEach(draw, TAKEOVER_FAULTS) };
+  const { storageMs, aloneMs } = drawScales(draw, TAKEOVER, 2);
+  return {
+    storageMs,
+    aloneMs: isLongAlone ? aloneMs : OUTAGE_MS.usual,
+    ...drawScales(draw, DEVICES, 1),
+    ...drawScales(draw, FLOOD, 1),
+    ...drawEach(draw, TAKEOVER_FAULTS),
+  };
 }
 
 /** Runs a takeover. The survivor must never give up, and must continue soon after its devices are back. */
 export async function runTakeover(service: Service, takeover: Takeover): Promise<void> {
+  const play = (): Promise<void> => playTakeover(service, takeover);
+  await (takeover.victim === 'backup' ? service.watchingPackets(true, play) : play());
+}
+
+async function playTakeover(service: Service, takeover: Takeover): Promise<void> {
   const { cluster } = service;
   const { world, network, storage, live } = cluster;
   const { storageMs, aloneMs, claimMs, confirmMs, fault } = takeover;
@@ -78,10 +87,10 @@ export async function runTakeover(service: Service, takeover: Takeover): Promise
   const { backups } = service;
   const hasDisk = service.setup.guest === 'disk';
   const [victims, survivors] = takeover.victim === 'live' ? [[live], backups] : [backups, [live]];
-  await crash(
-    service,
-    service.others.filter((server) => !backups.includes(server)),
-  );
+  const spares = service.others.filter((server) => !backups.includes(server));
+  // One spare is only cut off, so that it has been idle for long when it's needed.
+  for (const spare of spares.splice(-1)) cluster.isolate(spare, 'peers', 'storage');
+  await crash(service, spares);
   const checkExpiry = await setTimer(service, aloneMs);
   storage.claimMs = claimMs;
   network.confirmMs = confirmMs;
@@ -96,6 +105,8 @@ export async function runTakeover(service: Service, takeover: Takeover): Promise
     if (!hasDisk) network.cut(server, 'to send');
   }
   await strike(service, victims, fault);
+  // The primary can't have these packets acknowledged, and can't continue alone yet.
+  if (takeover.victim === 'backup') await service.flood(takeover.packets);
   const paused = takeover.isPaused ? survivors : [];
   for (const server of paused) world.pause(server);
   const firstMs = Math.min(storageMs, ISOLATED_MS);
@@ -128,14 +139,23 @@ async function strike(service: Service, victims: readonly NodeId[], fault: Takeo
   }
 }
 
+/** The bytes per second that a lone server may send to each other server. That's about two snapshots. */
+const SEARCH_BYTES = 250_000;
+
 /** Lets time pass, and checks that the search for a spare doesn't flood the channel. */
 async function checkAlone({ cluster }: Service, ms: number): Promise<void> {
   const { world } = cluster;
-  const before = world.counters().messages;
+  const before = { messages: world.counters().messages, bytes: cluster.channelBytes };
   await endure(cluster, ms);
   if (ms < 2_000) return;
-  const messages = Math.round((1_000 * (world.counters().messages - before)) / ms);
+  const messages = Math.round((1_000 * (world.counters().messages - before.messages)) / ms);
   world.bound('messages of an idle second', messages, { atMost: 100 * world.servers.length, of: 'messages' });
+  if (ms < 10_000) return;
+  const bytes = Math.round((1_000 * (cluster.channelBytes - before.bytes)) / ms);
+  world.bound('bytes of an idle second', bytes, {
+    atMost: SEARCH_BYTES * (world.servers.length - 1),
+    of: 'bytes',
+  });
 }
 
 /** The client that sets the key/value guest's timer. */
@@ -170,13 +190,14 @@ async function setTimer(service: Service, ms: number): Promise<(sinceMs: number)
 /** The pair waits for a long time, with nothing to do or with a packet that it can't send. */
 export interface Wait {
   readonly ms: number;
-  /** If true, the live server can't send to the clients, and crashes in the end. */
+  /** If true, the live server can't send to the clients, and crashes in the end. Otherwise its backup crashes. */
   readonly isCut: boolean;
 }
 
 /** Draws a wait. A pair's heartbeats make it expensive to simulate, so only some waits are extreme. */
 export function drawWait(draw: Draw): Wait {
-  return { ...drawScales(draw, { ms: OUTAGE_MS }, draw.chance(0.6) ? 1 : 0), isCut: draw.chance(0.8) };
+  const { ms } = drawScales(draw, { ms: OUTAGE_MS }, draw.chance(0.6) ? 1 : 0);
+  return { ms, isCut: draw.chance(0.7) };
 }
 
 /** Runs a wait. The pair must stay quiet and stable, and must not drop an unsent packet. */
@@ -194,5 +215,5 @@ export async function runWait(service: Service, { ms, isCut }: Wait): Promise<vo
   await (ms < 1_000 ? world.sleep(ms) : endure(cluster, ms, () => checkIdleTraffic(cluster, ms / 1_000)));
   service.checkStable(epoch);
   await checkExpiry?.(began);
-  if (isCut && service.backups.length > 0) await failOver(service);
+  if (service.backups.length > 0) await (isCut ? failOver(service) : leaveAlone(service));
 }

@@ -23,6 +23,9 @@ const POLL_MS = 50;
 /** A client resends its request after this long, in ms. */
 const REPEAT_MS = 500;
 
+/** The packets per ms in a flood. */
+const FLOOD_BATCH = 10;
+
 /** The duration of a request on a fast disk, in ms. */
 const QUICK_MS = [0.2, 2] as const;
 
@@ -84,6 +87,20 @@ export class Service {
     for (let sent = 0; sent < count; sent += batch) {
       for (let i = sent; i < Math.min(count, sent + batch); i++) this.send(request);
       await this.cluster.world.sleep(batch * eachMs);
+      this.#poll();
+    }
+  }
+
+  /**
+   * Sends `count` packets that the guest ignores, much faster than {@link stream}. They fill the log and the server's
+   * buffer, and are cheap to simulate. The echo guest would answer them, so it gets none.
+   */
+  async flood(count: number): Promise<void> {
+    if (this.setup.guest === 'echo') return;
+    for (let sent = 1; sent <= count; sent++) {
+      this.send({ kind: 'junk', bytes: 4, work: 0 });
+      if (sent % FLOOD_BATCH > 0 && sent < count) continue;
+      await this.cluster.world.sleep(1);
       this.#poll();
     }
   }
@@ -167,8 +184,13 @@ export class Service {
   async watchingPackets(isDrained: boolean, body: () => Promise<void>): Promise<void> {
     const { cluster } = this;
     const { epoch } = cluster.storage;
-    const before = cluster.waitingPackets;
-    const waiting = (): number => (cluster.storage.epoch === epoch ? cluster.waitingPackets - before : 0);
+    const { live, waitingPackets: before } = cluster;
+    const waiting = (): number => {
+      const epochs = cluster.storage.epoch - epoch;
+      if (cluster.live !== live || epochs > 1) return 0;
+      // In a new epoch, a server may discard the packet that its earlier `receive` was waiting for.
+      return cluster.waitingPackets - before - epochs;
+    };
     let most = 0;
     this.#onPoll = () => (most = Math.max(most, waiting()));
     await body();
@@ -224,11 +246,11 @@ export class Service {
   }
 
   #behind(): Sentence | undefined {
-    return this.#lag() > 0 ? say('backup behind', { live: this.cluster.live }) : undefined;
+    return this.lag > 0 ? say('backup behind', { live: this.cluster.live }) : undefined;
   }
 
-  /** Returns how many instructions the live machine is ahead of its backup. */
-  #lag(): number {
+  /** How many instructions the live machine is ahead of its backup. */
+  get lag(): number {
     const { cluster, backups } = this;
     if (backups.length === 0 || !backups.every((server) => cluster.world.isUp(server))) return 0;
     return cluster.countOf(cluster.live) - Math.max(...backups.map((server) => cluster.countOf(server)));
@@ -248,7 +270,7 @@ export class Service {
 
   #poll(): void {
     const { world, live: node } = this.cluster;
-    const [ahead, limit] = [this.#lag(), this.setup.maxLag];
+    const [ahead, limit] = [this.lag, this.setup.maxLag];
     if (ahead > limit) world.fail(broken('bounded lag/ahead', { node, ahead, limit }, { kind: 'budget' }));
     this.#onPoll?.();
   }

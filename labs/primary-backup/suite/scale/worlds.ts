@@ -21,7 +21,9 @@ import {
   runJoin,
 } from './copies.ts';
 import type { BusyJoin, Churn, Join } from './copies.ts';
-import { checkPrices, drawBacklog, drawLoads, runBacklog, runLoad } from './loads.ts';
+import { drawLag, runLag } from './lag.ts';
+import type { Lag } from './lag.ts';
+import { checkPrices, drawBacklog, drawLoads, drawSlowLoad, runBacklog, runLoad } from './loads.ts';
 import type { Backlog, Load } from './loads.ts';
 import { drawTakeover, drawWait, runTakeover, runWait } from './outages.ts';
 import type { Takeover, Wait } from './outages.ts';
@@ -45,6 +47,7 @@ const CLUSTER = {
 type Episode =
   | ({ readonly is: 'load' } & Load)
   | ({ readonly is: 'backlog' } & Backlog)
+  | ({ readonly is: 'lag' } & Lag)
   | ({ readonly is: 'takeover' } & Takeover)
   | ({ readonly is: 'wait' } & Wait)
   | ({ readonly is: 'join' } & Join)
@@ -58,10 +61,10 @@ interface Plan extends Setup, Drawn<typeof CLUSTER> {
   readonly episodes: readonly Episode[];
 }
 
-/** Draws an option. Both ends of its range matter, whereas `drawScales` favours the top. */
-function drawOption(draw: Draw, { least, usual, most }: Dimension): number {
+/** Draws an option, often as `common`. Both ends of its range matter, whereas `drawScales` favours the top. */
+function drawOption(draw: Draw, { least, usual, most }: Dimension, common = usual): number {
   const [small, large] = [drawLogarithmic(draw, least, usual), drawLogarithmic(draw, usual, most)];
-  const drawn = draw.pick([least, small, small, usual, usual, large, most]);
+  const drawn = draw.pick([least, small, small, common, common, large, most]);
   return draw.aimed?.(least, most) ?? drawn;
 }
 
@@ -71,7 +74,8 @@ function drawPlan(draw: Draw, guest: Guest, servers: Dimension, episodes: readon
     servers: drawOption(draw, servers),
     // Round to a multiple of 200, so that code that divides the limit still gets a whole number of instructions.
     maxLag: 200 * Math.ceil(drawOption(draw, MAX_LAG) / 200),
-    maxWaiting: drawOption(draw, MAX_WAITING),
+    // All other tests use the usual value.
+    maxWaiting: drawOption(draw, MAX_WAITING, MAX_WAITING.most),
     ...drawScales(draw, { bytes: { least: 1, usual: 40, most: MAX_PACKET_BYTES } }, 1),
     ...drawEach(draw, CLUSTER),
     episodes,
@@ -100,7 +104,11 @@ function drawFailoverPlan(draw: Draw): Plan {
     { is: 'backlog', ...drawBacklog(draw, ['backup']) },
     { is: 'takeover', ...drawTakeover(draw, true) },
   ]);
-  const plan = drawPlan(draw, guest, { least: 1, usual: 2, most: 4 }, [...loads, last]);
+  const plan = drawPlan(draw, guest, { least: 1, usual: 2, most: 4 }, [
+    { is: 'load', ...drawSlowLoad(draw) },
+    ...loads,
+    last,
+  ]);
   // Use the usual lag limit, so that the backup doesn't slow this guest down. The script needs to know when it halts.
   return guest === 'corners' ? { ...plan, maxLag: MAX_LAG.usual } : plan;
 }
@@ -111,12 +119,14 @@ function drawRedundancyPlan(draw: Draw, guest: Guest, isShort: boolean): Plan {
     ...drawLoads(draw, guest).map((load) => ({ is: 'load', ...load }) as const),
     { is: 'takeover', ...drawTakeover(draw, guest === 'disk' || draw.chance(0.5)) },
     { is: 'join', ...drawJoin(draw) },
+    { is: 'load', ...drawSlowLoad(draw) },
   ];
   // The disk guest sends too few packets for a backlog, but its small machine is quick to copy.
   const churns = guest === 'disk' ? drawChurnEpisodes(draw) : [];
   if (guest !== 'disk') {
     all.push({ is: 'backlog', ...drawBacklog(draw, ['live', 'spare', 'spare', 'spare']) });
     all.push({ is: 'wait', ...drawWait(draw) });
+    all.push({ is: 'lag', ...drawLag(draw, ['live', 'live', 'live', 'backup', 'none']) });
   }
   if (guest === 'gauge') all.push({ is: 'busy join', ...drawBusyJoin(draw) });
   // The judges copy a machine's history with each snapshot, so repeated copies are cheapest at the start of a run.
@@ -130,7 +140,11 @@ function drawChurnEpisodes(draw: Draw): Episode[] {
 
 /** Draws a run of the gauge, the only guest that can compute for long without an input or an output. */
 function drawBusyPlan(draw: Draw): Plan {
-  const episodes = [...drawChurnEpisodes(draw), { is: 'busy join', ...drawBusyJoin(draw) } as const];
+  const episodes: Episode[] = [
+    ...drawChurnEpisodes(draw),
+    { is: 'busy join', ...drawBusyJoin(draw) },
+    { is: 'lag', ...drawLag(draw, ['backup', 'backup', 'backup', 'none']) },
+  ];
   const plan = drawPlan(draw, 'gauge', SERVERS, episodes);
   // Reaching a larger limit would take too long.
   return { ...plan, maxLag: Math.min(plan.maxLag, MAX_LAG.usual) };
@@ -145,6 +159,8 @@ function runEpisode(service: Service, episode: Episode): Promise<void> {
       return runLoad(service, episode);
     case 'backlog':
       return runBacklog(service, episode);
+    case 'lag':
+      return runLag(service, episode);
     case 'takeover':
       return service.backups.length > 0 ? runTakeover(service, episode) : service.serves();
     case 'wait':
@@ -158,19 +174,25 @@ function runEpisode(service: Service, episode: Episode): Promise<void> {
   }
 }
 
-/** Ends all faults, restarts the servers that are down, and waits for a backup. */
+/**
+ * Ends all faults, waits for a backup, and restarts the servers that are down. It usually restarts them last, so that
+ * the backup has to be a server with a past: one that has lost an epoch, or has been a spare for minutes.
+ */
 async function repair(service: Service): Promise<void> {
   const { cluster } = service;
   const { world } = cluster;
   service.speedUp();
+  const restartAll = (): void => {
+    for (const server of world.servers) world.restart(server);
+  };
+  const isLate = world.draw.chance(0.8) && service.others.some((server) => world.isUp(server));
   await world.uncut(async () => {
     cluster.heal();
-    for (const server of world.servers) {
-      world.resume(server);
-      world.restart(server);
-    }
+    for (const server of world.servers) world.resume(server);
+    if (!isLate) restartAll();
   });
   await untilRedundant(service);
+  await world.uncut(async () => restartAll());
   service.slackMs = 0;
   await checkRest(service);
 }
