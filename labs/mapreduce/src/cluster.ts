@@ -52,6 +52,8 @@ export class Cluster {
   #jobs = 0;
   /** The keys in each output of the latest job. */
   #keys: Sequential['keys'] = [];
+  /** How long the latest job's slowest call of the application should take. */
+  #slowestMs = 0;
 
   constructor(world: ScriptWorld<Driver>, watch: Watch) {
     this.#world = world;
@@ -133,6 +135,7 @@ export class Cluster {
       },
     );
     this.#keys = sequential.keys;
+    this.#slowestMs = Math.max(recordMs, keyMs, ...(longCalls ?? []).map(([, ms]) => ms));
     const lines = outputs.join('').split('\n').length - 1;
     const keys = Math.max(lines, sequential.keys.flat().length);
     return { ...sequential, mapMs: sequential.records * recordMs, reduceMs: keys * keyMs };
@@ -206,10 +209,11 @@ export class Cluster {
   }
 
   /** Waits until the job is over, and returns how long that took. */
-  async finish(withinMs: number): Promise<number> {
+  async finish(withinMs: number, everyMs?: number): Promise<number> {
     const from = this.#world.now;
     await this.#world.until(() => this.isOver, {
       withinMs,
+      ...(everyMs === undefined ? {} : { everyMs }),
       violation: () => this.#late(withinMs),
     });
     return this.#world.now - from;
@@ -360,7 +364,7 @@ export class Cluster {
   /** Describes a map or reduce call that started long ago, never returned, and wasn't retried on another worker. */
   #describeStuck(): Sentence | '' {
     const calls = [...this.watch.unfinished.values()];
-    const call = calls.find(({ atMs }) => this.#world.now - atMs > N.PER_FAILURE_MS);
+    const call = calls.find(({ atMs }) => this.#world.now - atMs > N.PER_FAILURE_MS + this.#slowestMs);
     if (call === undefined) return '';
     const { node, phase, of, atMs } = call;
     return say(this.#world.isUp(node) ? 'stuck' : 'stuck, down', { node, phase, of, at: atMs.toFixed(1) });

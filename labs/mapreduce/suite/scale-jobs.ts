@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import { drawLogarithmic, drawScales } from '@lockstep/test-harness/services';
+import { drawScales } from '@lockstep/test-harness/services';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { AppName } from '../src/apps.ts';
@@ -7,22 +7,37 @@ import { COORDINATOR } from '../src/boot.ts';
 import type { Cluster, Expected } from '../src/cluster.ts';
 import { BLOCK_BYTES } from '../src/file-stores.ts';
 import * as N from '../src/numbers.ts';
+import { POISON, VENOM } from '../src/scaled-apps.ts';
 import { checkFailure, checkTries } from './costs.ts';
 import { reliable } from './networks.ts';
-import { buildJob, drawSizedJobs, lastKeyOf } from './sized-jobs.ts';
+import { MOST_WORKERS } from './scale-rounds.ts';
+import { buildJob, drawSizedJobs, isBad, lastKeyOf } from './sized-jobs.ts';
 import type { BuiltJob, SizedJob } from './sized-jobs.ts';
 
-const MOST_WORKERS = 12;
+/** The most workers in a job with very long tasks. Simple designs poll, so each worker costs many events. */
+const FEW_WORKERS = 4;
 
 /** A job whose map tasks all take equally long. */
 const EVEN_JOB = { taskMs: { least: 2_000, usual: 2_000, most: 400_000 } } as const;
 
+/** The duration of a call that throws in the end. */
+const THROWING = { callMs: { least: 0, usual: 0, most: 80_000 } } as const;
+
+const CROWD = { crowd: { least: 3, usual: 3, most: MOST_WORKERS } } as const;
+
+/** A job whose application throws. The app `scaled` has a bad record and a bad key to skip, and the others fail. */
+interface FailingJob {
+  readonly app: AppName;
+  readonly callMs: number;
+  readonly workers: number;
+}
+
 interface Plan {
   readonly sized: readonly SizedJob[];
   readonly even: { readonly taskMs: number; readonly workers: number; readonly isOneStuck: boolean };
-  /** The applications of jobs that fail, and the time of each call. */
-  readonly failing: readonly AppName[];
-  readonly callMs: number;
+  /** The workers of a job that has enough tasks for all of them. */
+  readonly crowd: number;
+  readonly failing: readonly FailingJob[];
 }
 
 function drawPlan(draw: Draw, dataExtremes: number, taskJobs: number): Plan {
@@ -30,15 +45,20 @@ function drawPlan(draw: Draw, dataExtremes: number, taskJobs: number): Plan {
     sized: drawSizedJobs(draw, dataExtremes, taskJobs),
     even: {
       ...drawScales(draw, EVEN_JOB, 1),
-      workers: drawLogarithmic(draw, 2, MOST_WORKERS),
+      workers: draw.integer(2, FEW_WORKERS),
       isOneStuck: draw.chance(0.5),
     },
-    failing: draw.sample(
-      ['failing-combine', 'failing-compare', 'map-throwing-text', 'reduce-throwing-text'] as const,
-      2,
-    ),
-    callMs: draw.integer(0, 1),
+    ...drawScales(draw, CROWD, 1),
+    failing: [
+      drawFailing(draw, ['failing-combine', 'failing-compare'], 0),
+      drawFailing(draw, ['map-throwing-text', 'reduce-throwing-text'], 1),
+      drawFailing(draw, ['scaled'], 1),
+    ],
   };
+}
+
+function drawFailing(draw: Draw, apps: readonly AppName[], extremes: number): FailingJob {
+  return { app: draw.pick(apps), workers: draw.integer(1, 2), ...drawScales(draw, THROWING, extremes) };
 }
 
 /** Extra time for each task, each failed attempt and each kilobyte of intermediate data. */
@@ -195,22 +215,68 @@ async function playEven(cluster: Cluster, { taskMs, workers, isOneStuck }: Plan[
   cluster.world.bound('backup tasks though none were needed', Math.max(0, more), { atMost: 0 });
 }
 
-/** Any function of the application may throw, and it may throw any value. */
-async function playFailing(cluster: Cluster, app: AppName, callMs: number): Promise<void> {
-  // Give each file a single key, so that the comparison function isn't called until the reduce task.
-  const inputs = [3, 4].map((key) => ({ path: `in/${key}`, text: `${key} word\n`.repeat(6) }));
-  const job = { reduceTasks: 1, workerTimeoutMs: N.WORKER_TIMEOUT_MS };
-  cluster.launch({ app, inputs, recordMs: callMs, keyMs: callMs, job }, cluster.workers.slice(0, 2), {});
-  await cluster.finish(N.SLACK_MS + 4 * N.PER_FAILURE_MS);
-  // A worker doesn't have to call the combiner.
-  if (app !== 'failing-combine' || cluster.progress?.state === 'failed') await checkFailure(cluster, 0);
+/** The duration of each task in a job with many workers. */
+const CROWD_TASK_MS = 8_000;
+
+/** If there are enough tasks, every worker must get one, however many workers there are. */
+async function playCrowd(cluster: Cluster, workers: number): Promise<void> {
+  const nodes = cluster.workers.slice(0, workers);
+  // The application's partition function gives each of these keys a reduce task of its own.
+  const inputs = Array.from({ length: 2 * workers }, (_, file) => ({
+    path: `in/${file}`,
+    text: `${file} k${String.fromCharCode(65 + file)} 1\n`,
+  }));
+  const workerTimeoutMs = CROWD_TASK_MS;
+  const job = { reduceTasks: inputs.length, workerTimeoutMs, backupTasks: false };
+  const options = {
+    app: 'scaled-with-all',
+    inputs,
+    recordMs: CROWD_TASK_MS,
+    keyMs: CROWD_TASK_MS,
+    job,
+  } as const;
+  const { mapMs, reduceMs } = cluster.launch(options, nodes, { workerTimeoutMs });
+  await cluster.succeedEventually(mapMs + reduceMs + N.stretch(N.SLACK_MS, workerTimeoutMs));
+  const { mostMapping, mostReducing } = cluster.watch;
+  cluster.world.bound('workers that map at the same time', mostMapping, { atLeast: workers });
+  cluster.world.bound('workers that reduce at the same time', mostReducing, { atLeast: workers });
 }
 
-async function play(cluster: Cluster, { sized, even, failing, callMs }: Plan): Promise<void> {
+/** A failing job makes at most this many calls: four attempts at each of two tasks with two records, and reduce. */
+const MOST_CALLS = 24;
+
+/** Any function of the application may throw, and it may throw any value. Failures count however far apart they are. */
+async function playFailing(cluster: Cluster, { app, callMs, workers }: FailingJob): Promise<void> {
+  const nodes = cluster.workers.slice(0, workers);
+  const workerTimeoutMs = Math.max(N.WORKER_TIMEOUT_MS, Math.ceil(callMs / 2));
+  const skips = app === 'scaled';
+  // Give each file a single key, so that the comparison function isn't called until the reduce task.
+  const texts = skips
+    ? [`0 k 1 ${POISON}\n`, `0 ${VENOM} 1\n`]
+    : ['3 word\n'.repeat(2), '4 word\n'.repeat(2)];
+  const inputs = texts.map((text, file) => ({ path: `in/${file}`, text }));
+  const job = { reduceTasks: 1, workerTimeoutMs, skipBadRecords: skips, backupTasks: callMs === 0 };
+  const options = { app, inputs, recordMs: callMs, keyMs: callMs, job, ...(skips ? { isBad } : {}) };
+  cluster.launch(options, nodes, { callMs, workerTimeoutMs });
+  const withinMs = MOST_CALLS * callMs + N.stretch(N.SLACK_MS + 4 * N.PER_FAILURE_MS, workerTimeoutMs);
+  if (skips) {
+    await cluster.succeedEventually(withinMs);
+    return checkTries(cluster, 2, isBad);
+  }
+  await cluster.finish(withinMs, workerTimeoutMs / 4);
+  // A worker doesn't have to call the combiner.
+  if (app === 'failing-combine' && cluster.progress?.state !== 'failed') return;
+  // A worker may finish its other task first.
+  await cluster.exit(nodes, 2 * callMs + N.stretch(N.EXIT_MS, workerTimeoutMs));
+  await checkFailure(cluster, 0);
+}
+
+async function play(cluster: Cluster, { sized, even, crowd, failing }: Plan): Promise<void> {
   const jobs = [
     ...sized.map((job) => () => playSized(cluster, job)),
     () => playEven(cluster, even),
-    ...failing.map((app) => () => playFailing(cluster, app, callMs)),
+    () => playCrowd(cluster, crowd),
+    ...failing.map((job) => () => playFailing(cluster, job)),
   ];
   for (const playJob of jobs) {
     await playJob();
@@ -239,7 +305,7 @@ function scaleTest(id: string, plan: (draw: Draw) => Plan, points = 0): Test<Clu
     timeLimitMs: N.SCALE_TIME_LIMIT_MS,
     situations: { 'all jobs were done': 'always' },
     plan,
-    world: ({ even }: Plan) => ({ servers: Math.max(3, even.workers) }),
+    world: ({ even, crowd }: Plan) => ({ servers: Math.max(crowd, even.workers) }),
     run: play,
   });
 }

@@ -63,9 +63,10 @@ export interface Round {
    * - `faults`: the {@link FAULTS} happen one after another.
    * - `lost`: some workers are lost for good, with their disks.
    * - `apart`: one worker is cut off from the other workers for good.
+   * - `needed`: like `apart`, but then all other workers are lost.
    * - `waiting`: nothing fails, and the other workers wait for one long task.
    */
-  readonly kind: 'calm' | 'faults' | 'lost' | 'apart' | 'waiting';
+  readonly kind: 'calm' | 'faults' | 'lost' | 'apart' | 'needed' | 'waiting';
   readonly workers: number;
   readonly conditions: Scaled<typeof CONDITIONS>;
   readonly faults: Scaled<typeof FAULTS>;
@@ -105,6 +106,7 @@ export function drawRounds(draw: Draw): Round[] {
     ...calm.map((conditions) => makeRound(draw, 'calm', 2, conditions)),
     makeRound(draw, 'lost', drawLogarithmic(draw, 2, MOST_WORKERS), fast(usual)),
     makeRound(draw, 'apart', drawLogarithmic(draw, 2, 12), fast([...usual, 30_000])),
+    makeRound(draw, 'needed', 3, fast(usual)),
     ...faulty.map((faults, i) => {
       const conditions =
         i === 0 ? { ...drawScales(draw, CONDITIONS, 1), mapMs: 0, reduceMs: 0 } : fast(usual);
@@ -146,7 +148,7 @@ function makeRound(
   const style = drawEach(draw, STYLE);
   const workerTimeoutMs = fitTimeout(drawn, faults);
   const callMs = Math.ceil((kind === 'waiting' ? WAITING_TIMEOUTS : LONG_CALL_TIMEOUTS) * workerTimeoutMs);
-  const isInReduce = style.since === 'reduce' || kind === 'lost';
+  const isInReduce = style.since === 'reduce' || kind === 'lost' || kind === 'needed';
   const conditions = {
     ...drawn,
     workerTimeoutMs,

@@ -213,15 +213,26 @@ async function playLost(running: Running): Promise<void> {
 /** Extra time to find the worker that the others can't reach, and to work around it. */
 const APART_MS = 30_000;
 
-/** Cuts one worker off from the others. The job must still finish, because either side could complete it alone. */
-async function playApart({ cluster, nodes, conditions, workMs }: Running): Promise<void> {
+/** How long a coordinator may go on avoiding a worker that is the only one left. */
+const AVOIDED_MS = 120_000;
+
+/**
+ * Cuts one worker off from the others. The job must still finish, because either side could complete it alone. In a
+ * `needed` round, the other workers are lost once the coordinator has started to work around the victim.
+ */
+async function playApart({ cluster, kind, nodes, conditions, workMs, failureMs }: Running): Promise<void> {
+  const { workerTimeoutMs } = conditions;
   const victim = cluster.draw.pick(nodes);
-  cut(
-    cluster.network,
-    [victim],
-    nodes.filter((node) => node !== victim),
+  const others = nodes.filter((node) => node !== victim);
+  cut(cluster.network, [victim], others);
+  const withinMs = 4 * workMs + N.stretch(APART_MS, workerTimeoutMs);
+  if (kind === 'apart') return cluster.succeedEventually(withinMs);
+  const isReducing = (): boolean => cluster.watch.unfinished.has(`reduce ${LONG_KEY}`);
+  await cluster.poll(isReducing, withinMs, workerTimeoutMs);
+  for (const node of others) cluster.crash(node, 'lost');
+  await cluster.succeedEventually(
+    workMs + others.length * failureMs + N.stretch(AVOIDED_MS, workerTimeoutMs),
   );
-  await cluster.succeedEventually(4 * workMs + N.stretch(APART_MS, conditions.workerTimeoutMs));
 }
 
 /** Workers without a task must stay within the handout's limit for a job without failures. */
@@ -245,6 +256,7 @@ const PLAYS = {
   faults: playFaults,
   lost: playLost,
   apart: playApart,
+  needed: playApart,
   waiting: playWaiting,
 } as const;
 

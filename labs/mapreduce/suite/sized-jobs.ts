@@ -68,11 +68,25 @@ export function drawSizedJobs(draw: Draw, dataExtremes: number, taskJobs: number
   ].map((sizes) => {
     const style = drawEach(draw, STYLE);
     return {
-      sizes: withSpills(sizes, style),
+      sizes: withSpills(withFewerSplits(sizes), style),
       style,
       blockBytes: { shared: drawBlock(), local: drawBlock() },
     };
   });
+}
+
+/** A job with more splits than this is trimmed. It's just past the likely limits of 1,000 and 1,024. */
+const MANY_SPLITS = 1_030;
+
+/**
+ * Trims the number of splits. A simple coordinator looks at every task for each request and in each `progress()`, so
+ * its real time grows with the square of that number.
+ */
+function withFewerSplits(sizes: SizedJob['sizes']): SizedJob['sizes'] {
+  const { splits = 0 } = sizes;
+  return splits > MANY_SPLITS
+    ? { ...sizes, splits: MANY_SPLITS + Math.floor((splits - MANY_SPLITS) / 8) }
+    : sizes;
 }
 
 /** Adds a few spills to a job if they are cheap, so that most runs check the memory limit. */
@@ -87,7 +101,7 @@ export function lastKeyOf({ style }: SizedJob): string {
   return style.app === 'scaled' ? 'zz' : 'AA';
 }
 
-const MOST_BAD_KEYS = 12;
+const MOST_BAD_KEYS = 34;
 
 /** The position of a late bad record. Every attempt maps the records before it again. */
 const LATE_RECORD = 1_100;
@@ -146,7 +160,8 @@ function filesOf(drawn: SizedJob): (readonly Line[])[] {
     times(Math.ceil(splits / 60), (i): Line => [`k${i}`, 0, filler(52)]),
     times(spills, (i) => bulkyLine(style.bulk, i)),
     badRecords === 0 ? [] : [['k0', 1], ...times(badRecords, (): Line => ['k0', 1, POISON]), ['k1', 1]],
-    times(Math.min(badRecords, MOST_BAD_KEYS), (i): Line => [`${VENOM}${i}`, 1]),
+    // With two reduce tasks, both partition functions put all these keys in the same task.
+    times(Math.min(badRecords, MOST_BAD_KEYS), (i): Line => [`${VENOM}${i}-${i}.`, 1]),
   ].filter((lines): lines is Line[] => lines.length > 0);
 }
 
@@ -162,7 +177,8 @@ export interface BuiltJob {
   readonly failures: number;
 }
 
-const isBad = (record: string): boolean => record.endsWith(POISON) || record.startsWith(VENOM);
+/** True for the records and keys on which the application always throws. */
+export const isBad = (record: string): boolean => record.endsWith(POISON) || record.startsWith(VENOM);
 
 /** Builds the inputs and options of a job. */
 export function buildJob(drawn: SizedJob): BuiltJob {
