@@ -3,6 +3,7 @@ import type { Value } from '@lockstep/linearizability';
 import type { Judge, Moment, Violation, WorldView } from '@lockstep/test-harness/suite';
 import { show } from '../src/commands.ts';
 import type { Command } from '../src/commands.ts';
+import { FALSY_SNAPSHOT } from '../src/payloads.ts';
 import type { RaftSeen } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
 import { rounded } from './election-safety.ts';
@@ -39,11 +40,13 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
 
   function checkSnapshot(seen: RaftSeen & { kind: 'restored' }, node: NodeId): Violation | undefined {
     const { index, term, data } = seen;
-    if (data.lastIncludedIndex !== index || data.commands.length !== index) {
+    if (data === undefined && terms.at(index)?.command.startsWith(FALSY_SNAPSHOT) !== true)
+      return broken('state machine safety/snapshot without data', { node, index });
+    if (data !== undefined && (data.lastIncludedIndex !== index || data.commands.length !== index)) {
       const made = data.lastIncludedIndex;
       return broken('state machine safety/snapshot of another index', { node, index, made });
     }
-    for (const [i, command] of data.commands.entries()) {
+    for (const [i, command] of data?.commands.entries() ?? []) {
       const entry = terms.at(i + 1);
       const place = i + 1;
       if (entry === undefined)

@@ -66,8 +66,9 @@ export class Driver {
   propose(command: Command, value: unknown = command): StartResult | undefined {
     this.#context.observe({ kind: 'offered', command });
     const { changesData = false, isStrict = false } = this.#context.settings as ServiceSettings;
-    const payload = isStrict ? payloadOf(command) : undefined;
-    const boxed: unknown = changesData && value === command ? { text: command } : value;
+    const isPlain = isStrict && isOneOfMany(command);
+    const payload = isStrict && !isPlain ? payloadOf(command) : undefined;
+    const boxed: unknown = changesData && !isPlain && value === command ? { text: command } : value;
     const given: unknown = payload === undefined ? boxed : { text: command, payload };
     const answer: unknown = this.#raft.start(given);
     if (changesData) change(given);
@@ -88,9 +89,7 @@ export class Driver {
     const status = this.#readStatus();
     this.#context.observe({
       kind: 'proposed',
-      ...(isStrict && isOneOfMany(command)
-        ? {}
-        : { text: say('takes', { command: show(command), index, term }) }),
+      ...(isPlain ? {} : { text: say('takes', { command: show(command), index, term }) }),
       command,
       index,
       term,

@@ -11,7 +11,7 @@ export const EVERY_TYPE = 'every type';
 /** The operation of a command that makes each service call `start` from inside `apply`. */
 export const STARTS_ANOTHER = 'start another';
 
-/** The operation of the commands that make a log long. The timeline leaves them out. */
+/** The operation of the commands that make a log long. They are plain strings, and the timeline leaves them out. */
 export const ONE_OF_MANY = 'many';
 
 /** Returns the operation of a command that carries this many bytes. */
@@ -23,6 +23,24 @@ export function carrying(bytes: number): string {
 export function snapshotting(bytes: number): string {
   return `snapshot ${bytes} bytes`;
 }
+
+/** Like {@link snapshotting}, but each service holds the snapshot back until it applies {@link RELEASES_SNAPSHOT}. */
+export function snapshottingLate(bytes: number): string {
+  return `${LATE}${snapshotting(bytes)}`;
+}
+
+const LATE = 'late ';
+
+/** True if the service holds this command's snapshot back. */
+export function isLate(command: Command): boolean {
+  return command.startsWith(LATE);
+}
+
+/** The operation of a command that makes each service pass on the snapshot that it has held back. */
+export const RELEASES_SNAPSHOT = 'release the snapshot';
+
+/** The operation of a command that makes each service take a snapshot whose data is a falsy value. */
+export const FALSY_SNAPSHOT = 'falsy snapshot';
 
 /** True if the timeline leaves this command out. */
 export function isOneOfMany(command: Command): boolean {
@@ -40,20 +58,26 @@ export function payloadOf(command: Command): unknown {
 
 /** Returns the padding of the snapshot that a command asks for, or `undefined` if it asks for none. */
 export function paddingOf(command: Command): string | undefined {
-  const bytes = /^snapshot (\d+) bytes#/.exec(command)?.[1];
+  const bytes = /^(?:late )?snapshot (\d+) bytes#/.exec(command)?.[1];
   return bytes === undefined ? undefined : filler(command, Number(bytes));
 }
 
 const BLOCK_BYTES = 1000;
 
+/** All servers ask for the same filler in a row, and it can be megabytes long. */
+let latest = { command: '', text: '' };
+
 /** Each block names its command and its position, which exposes pieces that are swapped or mixed. */
 function filler(command: Command, bytes: number): string {
+  if (latest.command === command) return latest.text;
   const count = Math.ceil(bytes / BLOCK_BYTES);
   const blocks = Array.from({ length: count }, (_, i) => `${i} ${command}`.padEnd(BLOCK_BYTES, '.'));
-  return blocks.join('').slice(0, bytes);
+  latest = { command, text: blocks.join('').slice(0, bytes) };
+  return latest.text;
 }
 
-function everyType(): unknown {
+/** Returns a new value that contains every type of plain data. */
+export function everyType(): unknown {
   return {
     texts: ['', 'naïve 日志 🙂', 'a\n"b"\\\u0000'],
     numbers: [0, -1, 0.1, Number.MAX_SAFE_INTEGER, Infinity, 12_345_678_901_234_567_890n],

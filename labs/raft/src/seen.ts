@@ -60,8 +60,8 @@ export interface Restored {
   readonly text: string | Sentence;
   readonly index: number;
   readonly term: number;
-  /** The commands that the service had put into the snapshot. */
-  readonly data: SnapshotData;
+  /** The commands that the service had put into the snapshot. A falsy snapshot has none; see `FALSY_SNAPSHOT`. */
+  readonly data?: SnapshotData;
 }
 
 /** The service passed a snapshot to Raft. */
@@ -137,6 +137,8 @@ export interface SnapshotData {
   readonly commands: readonly Command[];
   /** Makes the snapshot large; see `paddingOf`. The judges don't see it. */
   readonly padding?: string;
+  /** Comes with the padding; see `everyType`. */
+  readonly payload?: unknown;
 }
 
 /** Parses the service's snapshot, or returns the reason why `data` isn't one. */

@@ -5,13 +5,28 @@ import { RaftStates } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { asCommand, change, makeCommand, show } from './commands.ts';
 import type { Command } from './commands.ts';
-import { isOneOfMany, isSameData, paddingOf, payloadOf, STARTS_ANOTHER } from './payloads.ts';
+import {
+  everyType,
+  FALSY_SNAPSHOT,
+  isLate,
+  isOneOfMany,
+  isSameData,
+  paddingOf,
+  payloadOf,
+  RELEASES_SNAPSHOT,
+  STARTS_ANOTHER,
+} from './payloads.ts';
 import { isIndex, isTerm, readSnapshot } from './seen.ts';
 import type { RaftSeen, SnapshotData } from './seen.ts';
 import { say } from './words.ts';
 
 /** In part D, the service takes a snapshot after this many entries. */
 export const SNAPSHOT_INTERVAL = 10;
+
+/** Stands in for the commands that a falsy snapshot covers. */
+const UNKNOWN = makeCommand('unknown', '');
+/** The handout's limit on the length of a log. */
+const MOST_COMMANDS = 20_000;
 
 /** The service settings that a test can choose; see `Test.settings`. */
 export interface ServiceSettings {
@@ -44,6 +59,8 @@ export interface ServiceSettings {
   readonly isStrict?: boolean;
   /** Pass each snapshot that a command asks for from a timer, this many ms later. */
   readonly snapshotDelayMs?: number;
+  /** The data of the snapshot that `FALSY_SNAPSHOT` asks for. */
+  readonly falsyData?: null | 0 | '' | false;
   /** Leave `onLeader` out of the options. */
   readonly omitsOnLeader?: boolean;
   /** See `RaftOptions.clockDriftBound`. */
@@ -77,6 +94,8 @@ export class Service {
   #propose: ((command: Command) => unknown) | undefined;
   /** The latest snapshot, until it's passed to Raft. */
   #taken: SnapshotData | undefined;
+  /** See `snapshottingLate`. */
+  #heldBack: SnapshotData | undefined;
   /** The index of the message whose promise is still pending, or 0. */
   #busyWith = 0;
   /** See {@link slowDown}. */
@@ -134,7 +153,8 @@ export class Service {
     }
     if (copy.kind === 'snapshot') this.#restore(copy);
     else this.#applyCommand(copy);
-    if (this.#settings.isStrict === true && this.#settings.changesData === true) change(message);
+    const isPlain = copy.kind === 'command' && typeof copy.command === 'string' && isOneOfMany(copy.command);
+    if (this.#settings.isStrict === true && this.#settings.changesData === true && !isPlain) change(message);
     const applyMs = this.#slowness.messages-- > 0 ? this.#slowness.ms : (this.#settings.applyMs ?? 0);
     const stall = this.#stall;
     if (applyMs === 0 && stall === undefined) return;
@@ -191,11 +211,17 @@ export class Service {
       this.#misused(say('changed command', { command: show(command), index }));
     if (command.startsWith(STARTS_ANOTHER))
       this.#propose?.(makeCommand('from apply', `${host.id}.${boot}.${index}`));
+    if (command.startsWith(FALSY_SNAPSHOT)) this.#handOverFalsy(index);
+    if (command.startsWith(RELEASES_SNAPSHOT) && this.#heldBack !== undefined) {
+      this.#handOver(this.#heldBack);
+      this.#heldBack = undefined;
+    }
     const padding = paddingOf(command);
     if (padding === undefined) return;
-    const data = { lastIncludedIndex: index, commands: [...this.commands], padding };
+    const data = { lastIncludedIndex: index, commands: [...this.commands], padding, payload: everyType() };
     const { snapshotDelayMs = 0 } = this.#settings;
-    if (snapshotDelayMs === 0) this.#handOver(data);
+    if (isLate(command)) this.#heldBack = data;
+    else if (snapshotDelayMs === 0) this.#handOver(data);
     else host.clock.after(snapshotDelayMs, () => this.#handOver(data));
   }
 
@@ -211,7 +237,22 @@ export class Service {
     this.#raft.snapshot(old, { lastIncludedIndex: old, commands: this.commands.slice(0, old) });
   }
 
+  #handOverFalsy(index: number): void {
+    if (this.#raft === undefined) return;
+    this.#context.observe({ kind: 'compacted', text: say('hands over a snapshot', { index }), index });
+    this.#raft.snapshot(index, this.#settings.falsyData);
+  }
+
+  /** The commands are lost, so a test must not ask for another snapshot afterward. */
+  #restoreFalsy(index: number, term: number): void {
+    this.#context.observe({ kind: 'restored', text: say('restores', { index, term }), index, term });
+    this.states?.restored(index);
+    // A wrong index has already ended the run, and may be huge.
+    for (let i = this.lastApplied; i < Math.min(index, MOST_COMMANDS); i++) this.commands.push(UNKNOWN);
+  }
+
   #restore({ index, term, data }: ApplyMessage & { kind: 'snapshot' }): void {
+    if (data !== undefined && data === this.#settings.falsyData) return this.#restoreFalsy(index, term);
     const snapshot = readSnapshot(data);
     if (typeof snapshot === 'string') {
       this.#misused(say('foreign snapshot', { index, why: snapshot }));
@@ -228,8 +269,11 @@ export class Service {
     if (this.lastApplied > 0 && index > this.lastApplied) this.installed++;
     this.commands.splice(0, this.commands.length, ...snapshot.commands);
     const padding = this.#settings.isStrict === true ? paddingOf(snapshot.commands.at(-1) ?? '') : undefined;
-    if (padding !== (data as SnapshotData).padding) this.#misused(say('changed snapshot', { index }));
-    this.#remember(padding === undefined ? snapshot : { ...snapshot, padding });
+    const extras = padding === undefined ? {} : { padding, payload: everyType() };
+    const given = data as SnapshotData;
+    if (padding !== given.padding || !isSameData(extras.payload, given.payload))
+      this.#misused(say('changed snapshot', { index }));
+    this.#remember({ ...snapshot, ...extras });
   }
 
   #remember(data: SnapshotData): void {

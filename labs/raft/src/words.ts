@@ -99,6 +99,8 @@ const ENGLISH = {
   ],
   'state machine safety/snapshot of another index':
     '{node} restored a snapshot as index {index}, but the service took it at index {made}',
+  'state machine safety/snapshot without data':
+    "{node} restored a snapshot for index {index} without the service's data",
   'state machine safety/snapshot too early':
     '{node} restored a snapshot for index {index}, but no server has applied index {missing} yet',
   'state machine safety/snapshot differs': [

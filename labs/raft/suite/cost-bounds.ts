@@ -4,7 +4,7 @@ export const costBounds = [
   ['more calls in an idle second than at first'],
   ['disk writes in an idle second'],
   ['ms for each command', 'ms for a command'],
-  ['disk writes for 20 commands', 'disk writes for 6 commands'],
+  ['disk writes for 20 commands', 'disk writes for 6 commands', 'disk writes for 5 commands'],
   ['bytes in all messages'],
   ['calls for each of many commands'],
   ['calls to catch up', 'calls for a server that was away'],

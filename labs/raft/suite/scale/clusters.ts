@@ -15,8 +15,17 @@ import { AGREE_MS, ELECTION_MS } from '../../src/numbers.ts';
 import { ONE_OF_MANY, snapshotting } from '../../src/payloads.ts';
 import { awaitLead, HASTY, reboot, recover } from '../faults.ts';
 import { lateReplies, reliable } from '../networks.ts';
-import { boundDiskUse, boundQuietSecond, checkCompacted, checkIdle } from './costs.ts';
-import { readCheaply, readSlowly, readWhileDeposed, refuseCheaply } from './requests.ts';
+import {
+  boundDiskUse,
+  boundQuietSecond,
+  checkCompacted,
+  checkIdle,
+  EACH_COMMAND,
+  IN_A_ROW,
+  timeCommands,
+  watchCommands,
+} from './costs.ts';
+import { leaseCheaply, readCheaply, readSlowly, readWhileDeposed, refuseCheaply } from './requests.ts';
 import {
   commit,
   electWhileBehind,
@@ -89,6 +98,7 @@ const EPISODES: readonly ((cluster: Cluster, plan: Conditions) => Promise<void>)
   crashInAStep,
   (cluster, { requests }) => readCheaply(cluster, requests),
   (cluster, { requests }) => refuseCheaply(cluster, requests),
+  leaseCheaply,
   (cluster, { place }) => readWhileDeposed(cluster, place),
 ];
 
@@ -114,9 +124,12 @@ export function drawConditions(draw: Draw, isSearched: boolean): Conditions {
 /** Plays the episodes, and then checks the costs of the healthy cluster. */
 export async function playConditions(cluster: Cluster, plan: Conditions): Promise<void> {
   noteScales(cluster.world, { ...plan }, SCALES);
+  const checkCommands = await watchCommands(cluster);
   for (const position of plan.order) {
-    await EPISODES[position]?.(cluster, plan);
+    const episode = EPISODES[position];
+    await episode?.(cluster, plan);
     recover(cluster);
+    if (episode === slowLinks || episode === slowDisks) await checkCommands();
     if (plan.snapshots) await commit(cluster, snapshotting(0));
   }
   await standInTurn(cluster);
@@ -161,10 +174,6 @@ async function slowDisks(cluster: Cluster, plan: Conditions): Promise<void> {
   await workSlowly(cluster, leader, plan);
 }
 
-/** `raft/E/prompt`. */
-const PROMPT_MS = 33;
-const IN_A_ROW = 5;
-
 /** A slow follower must catch up, and must not delay the others' commands, reads or elections. */
 async function slowFollower(cluster: Cluster, plan: Conditions): Promise<void> {
   if (cluster.size < 3) return;
@@ -175,14 +184,15 @@ async function slowFollower(cluster: Cluster, plan: Conditions): Promise<void> {
   cluster.crash(slow);
   const first = await commit(cluster, plan.snapshots ? snapshotting(0) : 'missed', { among });
   // A call from an earlier episode may still be pending, which would delay a design that sends one call at a time.
-  const wasPrompt = (await timeCommands(cluster, among)) <= PROMPT_MS / 2;
+  const wasPrompt = (await timeCommands(cluster, among)) <= EACH_COMMAND.ms / 2;
   if (plan.place % 3 === 0)
     world.useDisk(slow, disk({ writeMs: [plan.followerDiskMs, plan.followerDiskMs] }));
   else cluster.network.use(lateReplies(plan.replyMs, { by: slow }));
   cluster.restart(slow);
   const last = await commit(cluster, 'caught up slowly', { withinMs: PATIENCE_MS });
   const each = await timeCommands(cluster, among);
-  if (wasPrompt && leads(cluster, first)) world.bound('ms for each command', each, { atMost: PROMPT_MS });
+  if (wasPrompt && leads(cluster, first))
+    world.bound('ms for each command', each, { atMost: EACH_COMMAND.ms });
   await readSlowly(cluster, last);
   if (plan.snapshots) await boundDiskUse(cluster, PATIENCE_MS);
   if (fast.length < majorityOf(cluster)) return;
@@ -192,13 +202,6 @@ async function slowFollower(cluster: Cluster, plan: Conditions): Promise<void> {
     by: fast.length,
     withinMs: PATIENCE_MS,
   });
-}
-
-/** Returns the average time until one of these servers has applied a command. */
-async function timeCommands(cluster: Cluster, among: readonly NodeId[]): Promise<number> {
-  const from = cluster.world.now;
-  for (let i = 0; i < IN_A_ROW; i++) await commit(cluster, `promptly ${i}`, { among, by: 1, everyMs: 1 });
-  return Math.floor((cluster.world.now - from) / IN_A_ROW);
 }
 
 /** With the slowest services, applying this many commands takes longer than the time limit for an election. */

@@ -3,6 +3,7 @@ import type { Counters } from '@lockstep/test-harness/suite';
 import type { Cluster, Start } from '../../src/cluster.ts';
 import { AGREE_MS, ELECTION_MS, STATE_BYTES } from '../../src/numbers.ts';
 import { snapshotting } from '../../src/payloads.ts';
+import type { ServiceSettings } from '../../src/service.ts';
 import { say } from '../../src/words.ts';
 import { IDLE } from '../bursts.ts';
 import { commit, expectWithin, leads, poll, powerCycle } from './steps.ts';
@@ -112,6 +113,44 @@ export async function boundQuietSecond(cluster: Cluster, last: Start): Promise<v
   if (leads(cluster, last)) boundIdle(cluster, spent());
 }
 
+/** The limits of `raft/E/prompt` and `raft/E/write-costs`. The writes are per server. */
+export const EACH_COMMAND = { ms: 33, diskWrites: 4 };
+/** How many commands are measured together. */
+export const IN_A_ROW = 5;
+
+/** Returns the average time until one of these servers has applied a command. */
+export async function timeCommands(cluster: Cluster, among: readonly NodeId[]): Promise<number> {
+  const from = cluster.world.now;
+  for (let i = 0; i < IN_A_ROW; i++) await commit(cluster, `promptly ${i}`, { among, by: 1, everyMs: 1 });
+  return Math.floor((cluster.world.now - from) / IN_A_ROW);
+}
+
+/** Checks that the running servers commit commands within the usual limits again. They have ten seconds to recover. */
+export type CheckCommands = () => Promise<void>;
+
+/** Times commands on a fresh cluster. If they are close to the limit already, later checks leave the time out. */
+export async function watchCommands(cluster: Cluster): Promise<CheckCommands> {
+  const { world, size } = cluster;
+  const wasPrompt = (await timeCommands(cluster, cluster.servers)) <= (2 * EACH_COMMAND.ms) / 3;
+  return async () => {
+    const end = world.now + AGREE_MS;
+    // A call may hang for seconds after a fault, so only the last attempt counts.
+    for (;;) {
+      const isLast = world.now >= end;
+      const spent = meter(cluster);
+      const ms = await timeCommands(cluster, cluster.connected);
+      const { diskWrites, seconds } = spent();
+      const writes = EACH_COMMAND.diskWrites * size * IN_A_ROW + idleWrites(cluster) * Math.ceil(seconds);
+      if (isLast || ((ms <= EACH_COMMAND.ms || !wasPrompt) && diskWrites <= writes)) {
+        world.bound('disk writes for 5 commands', diskWrites, { atMost: writes, of: 'writes' });
+        if (wasPrompt) world.bound('ms for each command', ms, { atMost: EACH_COMMAND.ms });
+        return;
+      }
+      await cluster.sleep(ELECTION_MS);
+    }
+  };
+}
+
 const READS_MS = 5 * ELECTION_MS;
 
 /** Waits until all calls of `readIndex` on a server have settled. It sends no traffic, which would add new ones. */
@@ -162,6 +201,21 @@ export function boundCatchingUp(
     atMost: followers * (copies * bytes + shares * CATCHING_UP.bytes) + idle.bytes + reads.bytes,
     of: 'bytes',
   });
+}
+
+/** A follower restarts after it has missed one command. It must not receive or rewrite what it already has. */
+export async function restartCheaply(cluster: Cluster, first: Start, withinMs: number): Promise<void> {
+  const follower = cluster.after(first.node, 1);
+  cluster.crash(follower);
+  const { index } = await commit(cluster, 'missed once', { among: cluster.connected, withinMs });
+  const spent = meter(cluster);
+  cluster.restart(follower);
+  const hasApplied = (): boolean => cluster.appliedBy(index).includes(follower);
+  await expectWithin(cluster, withinMs, say('to apply', { node: follower, index }), hasApplied);
+  // In Paxos, a restarted server needn't know what was chosen, so its leader may send the whole log again.
+  const { isRaft = true } = cluster.world.settings as ServiceSettings;
+  if (isRaft && leads(cluster, first))
+    boundCatchingUp(cluster, { followers: 1, commands: 1, bytes: 0 }, spent());
 }
 
 /** Enough for any design to store a snapshot and delete what it replaces. */

@@ -9,8 +9,16 @@ import { carrying, snapshotting } from '../../src/payloads.ts';
 import { say } from '../../src/words.ts';
 import { recover } from '../faults.ts';
 import { losingLarge, reliable } from '../networks.ts';
-import { boundCatchingUp, boundIdle, checkCompacted, checkIdle, meter, readCosts } from './costs.ts';
-import type { Spent } from './costs.ts';
+import {
+  boundCatchingUp,
+  boundIdle,
+  checkCompacted,
+  checkIdle,
+  meter,
+  readCosts,
+  watchCommands,
+} from './costs.ts';
+import type { CheckCommands, Spent } from './costs.ts';
 import { commit, expectWithin, leads, othersThan, poll, powerCycle, split } from './steps.ts';
 import { onServer, pass, read } from './traffic.ts';
 
@@ -33,7 +41,7 @@ const LENGTHS = {
   /** A service takes this long for one message. */
   serviceMs: { least: 0, usual: 50, most: 42 * SECOND },
   /** The disks take this long for a write, and later for a read. */
-  diskMs: { least: 0, usual: 50, most: 14 * SECOND },
+  diskMs: { least: 0, usual: 50, most: 42 * SECOND },
   /** All servers are down, or paused. */
   blackoutMs: { least: 0, usual: 500, most: 2 * DAY },
   elections: { least: 0, usual: 2, most: 136 },
@@ -52,6 +60,8 @@ const CHOICES = {
   blackout: ['down', 'paused'],
   /** Whether a minority misses all the elections. */
   missesElections: [false, true],
+  /** Whether the absent servers miss a snapshot. */
+  missesSnapshot: [false, true],
 } as const;
 
 type Length = keyof typeof LENGTHS;
@@ -64,7 +74,9 @@ export type Outages = Scaled<typeof LENGTHS> &
 /** The longest that a run can take. */
 export const OUTAGES_MS = 3 * DAY;
 
-const EPISODES: Readonly<Record<Length, (cluster: Cluster, plan: Outages) => Promise<void>>> = {
+type Episode = (cluster: Cluster, plan: Outages, checkCommands: CheckCommands) => Promise<void>;
+
+const EPISODES: Readonly<Record<Length, Episode>> = {
   absenceMs: absence,
   noMajorityMs: noMajority,
   idleMs: idle,
@@ -79,11 +91,29 @@ const EPISODES: Readonly<Record<Length, (cluster: Cluster, plan: Outages) => Pro
 /** These episodes need a cluster that can lose a server and still have a majority. */
 const WITH_A_MINORITY: ReadonlySet<Length> = new Set(['absenceMs', 'lostTerms', 'restarts']);
 
+/** Some servers stay up throughout these episodes, so their timers, queues and counters may never recover. */
+const LEAVE_TRACES: ReadonlySet<Length> = new Set(['noMajorityMs', 'serviceMs', 'elections', 'restarts']);
+
+/** Cuts the dearest waits off soon after their last round number. A search may still aim at a longer one. */
+function shortened({
+  absenceMs,
+  noMajorityMs,
+  idleMs,
+}: Scaled<typeof LENGTHS>): Partial<Scaled<typeof LENGTHS>> {
+  return {
+    absenceMs: Math.min(absenceMs, 315 * SECOND),
+    noMajorityMs: Math.min(noMajorityMs, 132 * SECOND),
+    idleMs: Math.min(idleMs, 68 * SECOND),
+  };
+}
+
 /** Draws the episodes of a run. */
 export function drawOutages(draw: Draw, isSearched: boolean): Outages {
   const names = Object.keys(EPISODES) as Length[];
+  const lengths = drawScales(draw, LENGTHS, isSearched ? 1 : 6);
   return {
-    ...drawScales(draw, LENGTHS, isSearched ? 1 : 6),
+    ...lengths,
+    ...(isSearched ? {} : shortened(lengths)),
     ...drawEach(draw, CHOICES),
     order: draw.sample(names, names.length),
     ...(isSearched ? {} : drawScales(draw, WITNESS, 1)),
@@ -93,9 +123,10 @@ export function drawOutages(draw: Draw, isSearched: boolean): Outages {
 /** The allowed increase over the first idle second. See `raft/E/idle-costs`. */
 const MORE_IDLE_CALLS = 10;
 
-/** Plays the episodes. Afterward, the cluster must be as quiet as it was at first. */
+/** Plays the episodes. Afterward, the cluster must be as quiet and as quick as it was at first. */
 export async function playOutages(cluster: Cluster, plan: Outages): Promise<void> {
   const atFirst = await checkIdle(cluster);
+  const checkCommands = await watchCommands(cluster);
   // Also check for leaks right after the elections, because a later episode that restarts every server would hide
   // them.
   const checkLeaks = async (): Promise<void> =>
@@ -106,8 +137,9 @@ export async function playOutages(cluster: Cluster, plan: Outages): Promise<void
   for (const name of plan.order) {
     if (cluster.size < 3 && WITH_A_MINORITY.has(name)) continue;
     noteScales(cluster.world, { [name]: plan[name] });
-    await EPISODES[name](cluster, plan);
+    await EPISODES[name](cluster, plan, checkCommands);
     recover(cluster);
+    if (LEAVE_TRACES.has(name)) await checkCommands();
     if (name === 'elections') await checkLeaks();
   }
   await checkLeaks();
@@ -126,21 +158,33 @@ async function failOver(cluster: Cluster, leader: NodeId, needed: readonly NodeI
   await commit(cluster, 'failed over', { among: cluster.connected });
 }
 
-async function absence(cluster: Cluster, { absenceMs, absence: how, place }: Outages): Promise<void> {
+/** The returning servers are needed at once: first by the same leader, and then to replace it. */
+async function absence(cluster: Cluster, plan: Outages, checkCommands: CheckCommands): Promise<void> {
+  const { absenceMs, absence: how, place } = plan;
   const { world } = cluster;
   const { majority, minority } = split(cluster, (await commit(cluster, 'together')).node, place);
   if (how === 'down') cluster.crash(...minority);
   else if (how === 'disconnected') cluster.disconnect(...minority);
   else for (const node of minority) world.pause(node);
+  if (plan.missesSnapshot) await commit(cluster, snapshotting(0), { among: majority });
   const first = await commit(cluster, 'missed', { among: majority });
   const spent = meter(cluster);
-  await pass(cluster, absenceMs);
+  await pass(cluster, Math.min(absenceMs, AGREE_MS));
+  const [from, isSettled] = [world.now, how === 'down' && leads(cluster, first)];
+  if (absenceMs > AGREE_MS) await cluster.sleep(absenceMs - AGREE_MS);
+  if (isSettled && !leads(cluster, first))
+    cluster.notLive('leader stability', say('a quiet term', { term: first.term }), from);
   if (how === 'disconnected') boundElections(cluster, spent());
   else if (absenceMs >= SECOND && leads(cluster, first)) boundIdle(cluster, spent());
   await commit(cluster, 'also missed', { among: majority });
   for (const node of minority) world.resume(node);
   recover(cluster);
-  await failOver(cluster, (await commit(cluster, 'returned')).node, minority);
+  const { node: leader } = await commit(cluster, 'returned');
+  const others = majority.filter((node) => node !== leader).slice(0, minority.length);
+  cluster.crash(...others);
+  await checkCommands();
+  cluster.restart(...others);
+  await failOver(cluster, (await commit(cluster, 'needed')).node, minority);
 }
 
 /** Limits per second: for the calls from each server to each other one, and for each server's disk writes. */
@@ -204,7 +248,11 @@ async function stalledService(cluster: Cluster, { serviceMs, place }: Outages): 
 }
 
 /** Progress isn't required until the disks recover, but no server may give up waiting for its disk. */
-async function stalledDisks(cluster: Cluster, { diskMs }: Outages): Promise<void> {
+async function stalledDisks(
+  cluster: Cluster,
+  { diskMs }: Outages,
+  checkCommands: CheckCommands,
+): Promise<void> {
   const { node: leader } = await commit(cluster, 'together');
   for (const node of cluster.servers)
     cluster.world.useDisk(node, disk({ writeMs: [diskMs, diskMs], survival: 0 }));
@@ -212,6 +260,7 @@ async function stalledDisks(cluster: Cluster, { diskMs }: Outages): Promise<void
   await pass(cluster, diskMs);
   recover(cluster);
   await commit(cluster, 'written quickly');
+  await checkCommands();
   for (const node of cluster.servers) cluster.world.useDisk(node, disk({ readMs: [diskMs, diskMs] }));
   powerCycle(cluster);
   await cluster.sleep(diskMs);

@@ -62,6 +62,23 @@ export async function readCheaply(cluster: Cluster, requests: number): Promise<v
   });
 }
 
+/** Enough lease reads to exceed the idle limits, if each one causes a round of calls or a write. */
+const LEASE_READS = 40;
+
+/** `leaseReadIndex` must cost nothing. */
+export async function leaseCheaply(cluster: Cluster): Promise<void> {
+  if ((cluster.world.settings as ServiceSettings).clockDriftBound === undefined) return;
+  const first = await commit(cluster, 'together');
+  if (cluster.world.driver(first.node)?.reader.hasLeases !== true) return;
+  await cluster.sleep(QUIET_MS);
+  const spent = meter(cluster);
+  for (let i = 0; i < LEASE_READS; i++) {
+    await read(cluster, first.node, 0);
+    await cluster.sleep(2);
+  }
+  if (leads(cluster, first)) boundIdle(cluster, spent());
+}
+
 /**
  * Checks that a leader completes a read no matter how slow the cluster is, unless it's deposed. `last` is a command
  * that this leader has committed.

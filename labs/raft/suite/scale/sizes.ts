@@ -6,12 +6,27 @@ import type { Drawn, Scaled } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { Cluster, Start } from '../../src/cluster.ts';
 import { AGREE_MS } from '../../src/numbers.ts';
-import { carrying, ONE_OF_MANY, snapshotting } from '../../src/payloads.ts';
+import {
+  carrying,
+  FALSY_SNAPSHOT,
+  ONE_OF_MANY,
+  RELEASES_SNAPSHOT,
+  snapshotting,
+  snapshottingLate,
+} from '../../src/payloads.ts';
 import type { ServiceSettings } from '../../src/service.ts';
 import { say } from '../../src/words.ts';
 import { reboot, recover } from '../faults.ts';
 import { reliable, unreliable } from '../networks.ts';
-import { boundCatchingUp, checkCompacted, meter, PIECE_BYTES } from './costs.ts';
+import {
+  boundCatchingUp,
+  checkCompacted,
+  checkIdle,
+  meter,
+  PIECE_BYTES,
+  restartCheaply,
+  watchCommands,
+} from './costs.ts';
 import { commit, electWhileBehind, expectWithin, leads, poll, powerCycle, split } from './steps.ts';
 import { onServer, pass } from './traffic.ts';
 
@@ -38,6 +53,10 @@ const CHOICES = {
   place: [0, 1, 2, 3],
   /** What the next leader does with the uncommitted entries. */
   fate: ['overwritten', 'inherited'],
+  /** Whether the others get the command that follows the overwritten ones. In Paxos, that leaves a gap to fill. */
+  leavesGap: [false, true, true, true],
+  /** Whether the snapshot ends before the backlog, which must then stay in the log. */
+  isSnapshotLate: [false, true],
   /** Whether one service stops taking messages until the backlog is committed. */
   stalls: [false, false, true],
   /**
@@ -74,14 +93,18 @@ export function drawMixedRound(draw: Draw): SizeRound {
   return { ...drawScales(draw, SIZES, Object.keys(SIZES).length), ...drawEach(draw, CHOICES) };
 }
 
+/** A longer backlog passes no further round number. A search may still aim at one. */
+const ENOUGH_ENTRIES = 10_300;
+
 /** Draws the rounds of a run, smallest first, because every restart replays the earlier rounds. */
-export function drawSizeRounds(draw: Draw, snapshots: boolean, isSearched: boolean): SizeRound[] {
-  const largest = snapshots || draw.chance(0.25) ? LARGE : LONG;
+export function drawSizeRounds(draw: Draw, hasLongLog: boolean, isSearched: boolean): SizeRound[] {
+  const largest = hasLongLog ? LONG : LARGE;
   if (isSearched) return [{ ...drawScales(draw, largest, 1), ...drawEach(draw, CHOICES) }];
   // These two sizes can be much larger, but making both large at once would be too slow to simulate.
   const { backlog, bytes } = largest;
   const alone = drawScaledRounds(draw, { backlog, bytes }, { rounds: 2, extremes: 1 }).map((scaled) => ({
     ...scaled,
+    backlog: Math.min(scaled.backlog, ENOUGH_ENTRIES),
     uncommitted: SIZES.uncommitted.usual,
     ...drawEach(draw, CHOICES),
   }));
@@ -96,9 +119,27 @@ export async function playSizes(
   snapshots: boolean,
 ): Promise<void> {
   const run = new SizeRun(cluster, snapshots);
+  const checkCommands = await watchCommands(cluster);
   for (const round of rounds) await run.play(round);
+  // A long log or a large snapshot must not make heartbeats or commands dearer.
+  await run.settle();
+  await checkCommands();
   await run.restart();
-  if (snapshots) await checkCompacted(cluster);
+  if (!snapshots) return;
+  await checkCompacted(cluster);
+  await passFalsySnapshot(cluster);
+}
+
+/** A snapshot's data may be any plain data. A minority needs this one, and then every server reads it back. */
+async function passFalsySnapshot(cluster: Cluster): Promise<void> {
+  const { majority, minority } = split(cluster, (await commit(cluster, 'together')).node, 0);
+  cluster.crash(...minority);
+  await commit(cluster, FALSY_SNAPSHOT, { among: majority, by: 1 });
+  await commit(cluster, 'missed', { among: majority, by: 1 });
+  cluster.restart(...minority);
+  await commit(cluster, 'installed');
+  powerCycle(cluster);
+  await commit(cluster, 'read back');
 }
 
 /**
@@ -118,6 +159,8 @@ const LINK_MS = 10;
 const BYTES_PER_MS = 30_000;
 const LONG_ITEMS = 4000;
 const STALL_MS = 1000;
+/** Long enough for two heartbeats, and shorter than a usual election timeout. */
+const GAP_MS = 220;
 /** A server whose clock has this rate times out after the others. */
 const LATE_RATE = 0.4;
 /** Under load, the pause between commands grows from the first value to the second. */
@@ -159,13 +202,17 @@ class SizeRun {
     recover(cluster);
   }
 
+  async settle(): Promise<void> {
+    await this.#commit('all have it');
+    await checkIdle(this.#cluster);
+  }
+
   async restart(): Promise<void> {
-    const { node } = await this.#commit('all have it');
+    const cluster = this.#cluster;
+    const first = await this.#commit('before the restart');
+    if (cluster.size >= 3) await restartCheaply(cluster, first, this.#withinMs);
     // Replaying a long log is expensive, and one server is enough to show that it can be read back.
-    powerCycle(
-      this.#cluster,
-      this.#items > LONG_ITEMS ? [this.#cluster.after(node, 1)] : this.#cluster.servers,
-    );
+    if (this.#items <= LONG_ITEMS) powerCycle(cluster);
     await this.#commit('restarted');
   }
 
@@ -181,7 +228,7 @@ class SizeRun {
    * A leader loses its majority and keeps accepting commands. It restarts later, after those commands have been
    * committed or replaced.
    */
-  async #leaveUncommitted({ uncommitted, fate, place }: SizeRound): Promise<void> {
+  async #leaveUncommitted({ uncommitted, bytes, fate, leavesGap, place }: SizeRound): Promise<void> {
     const cluster = this.#cluster;
     const { node: leader } = await this.#commit('before');
     const { majority, minority } = split(cluster, leader, place);
@@ -189,8 +236,12 @@ class SizeRun {
     const rest = cluster.servers.filter((node) => !cutOff.includes(node));
     cut(cluster.network, cutOff, rest);
     await this.#startMany(leader, uncommitted, ONE_OF_MANY);
-    if (fate === 'overwritten' && minority.length > 0) await this.#commit('instead', rest);
-    else {
+    if (uncommitted > SIZES.uncommitted.usual)
+      await cluster.start(leader, carrying(Math.min(bytes, MOST.bytes)));
+    if (fate === 'overwritten' && minority.length > 0) {
+      if (leavesGap) await this.#sendAfterGap(leader, rest);
+      await this.#commit('instead', rest);
+    } else {
       await cluster.sleep(ITEM_MS + uncommitted / ITEM_MS);
       cluster.crash(...cluster.servers);
       cluster.network.heal();
@@ -202,8 +253,18 @@ class SizeRun {
     powerCycle(cluster, cutOff);
   }
 
+  /** The leader's next messages arrive, but it gets no replies, so it doesn't learn that the earlier ones were lost. */
+  async #sendAfterGap(leader: NodeId, rest: readonly NodeId[]): Promise<void> {
+    const cluster = this.#cluster;
+    await cluster.sleep(GAP_MS);
+    for (const node of rest) cluster.network.unblock(leader, node);
+    await cluster.start(leader, 'after the gap');
+    await cluster.sleep(GAP_MS);
+    for (const node of rest) cluster.network.block(leader, node);
+  }
+
   /** Returns the bytes that an absent server has missed. */
-  async #startBacklog(leader: NodeId, { backlog, bytes }: SizeRound): Promise<number> {
+  async #startBacklog(leader: NodeId, { backlog, bytes, isSnapshotLate }: SizeRound): Promise<number> {
     const cluster = this.#cluster;
     this.#items += Math.ceil((2 * bytes) / PIECE_BYTES);
     if (!this.#snapshots) {
@@ -211,10 +272,10 @@ class SizeRun {
       await this.#startMany(leader, FIRST_BURST, carrying(Math.floor(bytes / 2 / FIRST_BURST)));
       await cluster.start(leader, carrying(bytes));
       await cluster.sleep(ITEM_MS);
-    }
+    } else if (isSnapshotLate) await cluster.start(leader, snapshottingLate(bytes));
     const started = await this.#startMany(leader, backlog, ONE_OF_MANY);
     if (!this.#snapshots) return 1.5 * bytes + COMMAND_BYTES * started;
-    await cluster.start(leader, snapshotting(bytes));
+    await cluster.start(leader, isSnapshotLate ? RELEASES_SNAPSHOT : snapshotting(bytes));
     return bytes + COMMAND_BYTES * this.#items;
   }
 
@@ -288,7 +349,7 @@ class SizeRun {
     if (round.victim !== 'nobody') powerCycle(cluster, round.victim === 'leader' ? [last.node] : minority);
     network.use(busyLinks(reliable()));
     // A design may need a round trip for each piece of data, and for every few entries.
-    const trips = this.#snapshots ? round.bytes / PIECE_BYTES : this.#items;
+    const trips = this.#snapshots && !round.isSnapshotLate ? round.bytes / PIECE_BYTES : this.#items;
     await this.#awaitApplied(minority, last.index, AGREE_MS + 3 * LINK_MS * trips, work);
   }
 

@@ -20,7 +20,8 @@ const SERVICE = {
   snapshotDelayMs: [0, 0, 1, 20],
   omitsOnLeader: [false, false, false, true],
   hasTraffic: [false, true],
-};
+  falsyData: [null, 0, '', false],
+} as const;
 
 /** How the service above Raft behaves. See `ServiceSettings`. */
 export type ServicePlan = Drawn<typeof SERVICE>;

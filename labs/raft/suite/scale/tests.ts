@@ -22,7 +22,7 @@ interface ScaledTest<Work> {
   readonly points: number;
   /** The cluster sizes that a seed can pick. */
   readonly servers: readonly number[];
-  draw(draw: Draw, isSearched: boolean): Work;
+  draw(draw: Draw, isSearched: boolean, servers: number): Work;
   settings?(work: Work): ServiceSettings;
   play(cluster: Cluster, work: Work): Promise<void>;
 }
@@ -54,11 +54,11 @@ function scaledTest<Work>(test: ScaledTest<Work>): Readonly<Record<'graded' | 's
       budget: BUDGET,
       timeLimitMs: OUTAGES_MS,
       situations: { [SURVIVED]: 'always' },
-      plan: (draw) => ({
-        service: drawService(draw, name),
-        servers: draw.pick(servers),
-        work: test.draw(draw, isSearched),
-      }),
+      plan: (draw) => {
+        const service = drawService(draw, name);
+        const size = draw.pick(servers);
+        return { service, servers: size, work: test.draw(draw, isSearched, size) };
+      },
       world: (plan) => ({
         servers: plan.servers,
         settings: { ...plan.service, ...test.settings?.(plan.work) },
@@ -107,12 +107,12 @@ const TESTS = [
     title: 'Long logs and large commands',
     about:
       'The seed picks how many commands a minority misses, how many a leader leaves uncommitted, and how ' +
-      'large they are. There can be up to 13,400 commands, and one command can take up to 1.4 MB. When the ' +
+      'large they are. There can be up to 10,300 commands, and one command can take up to 1.4 MB. When the ' +
       'minority returns, the cluster may be idle or under load, or one of the returning servers may start ' +
       'an election. Every server must apply every command unchanged (Raft §5.3).',
     points: 0.5,
     servers: [3, 3, 3, 3, 3, 4, 5],
-    draw: (draw, isSearched) => drawSizeRounds(draw, false, isSearched),
+    draw: (draw, isSearched, servers) => drawSizeRounds(draw, servers === 3, isSearched),
     play: (cluster, rounds) => playSizes(cluster, rounds, false),
   }),
   scaledTest<SizeRound[]>({
@@ -124,7 +124,7 @@ const TESTS = [
       'the last snapshot may be left on disk (Raft §7).',
     points: 1,
     servers: [3, 3, 3, 3, 3, 4, 5],
-    draw: (draw, isSearched) => drawSizeRounds(draw, true, isSearched),
+    draw: (draw, isSearched) => drawSizeRounds(draw, false, isSearched),
     play: (cluster, rounds) => playSizes(cluster, rounds, true),
   }),
   scaledTest({

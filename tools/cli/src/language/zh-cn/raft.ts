@@ -82,6 +82,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   ],
   'state machine safety/snapshot of another index':
     '{node} 恢复快照时给出的索引是 {index}，但服务是在索引 {made} 生成这个快照的',
+  'state machine safety/snapshot without data': '{node} 恢复了索引 {index} 的快照，但其中没有服务的数据',
   'state machine safety/snapshot too early':
     '{node} 恢复了索引 {index} 的快照，但还没有服务器应用过索引 {missing}',
   'state machine safety/snapshot differs': [
