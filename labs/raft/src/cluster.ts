@@ -7,6 +7,8 @@ import { RAFT_SCOPE } from './boot.ts';
 import { asCommand, makeCommand, show } from './commands.ts';
 import type { Command } from './commands.ts';
 import type { Driver } from './driver.ts';
+import { explainLag } from './lag.ts';
+import type { ServerProgress } from './lag.ts';
 import * as N from './numbers.ts';
 import { describeNextTerm, describeServers, leadToNextTerm } from './report.ts';
 import type { ServerChange, ServerReport } from './report.ts';
@@ -29,6 +31,9 @@ export class Cluster {
   readonly #world: ScriptWorld<Driver>;
   /** The size of the latest snapshot on each server that has crashed. */
   readonly #snapshotBytes = new Map<NodeId, number>();
+  /** For each server, the boot that the script last crashed, and the last index that it had applied. */
+  readonly #crashes = new Map<NodeId, { readonly boot: number; readonly applied: number }>();
+  readonly #reconnectedMs = new Map<NodeId, number>();
 
   constructor(world: ScriptWorld<Driver>) {
     this.#world = world;
@@ -94,13 +99,19 @@ export class Cluster {
   }
 
   connect(...nodes: NodeId[]): void {
-    for (const node of nodes) this.network.connect(node);
+    for (const node of nodes) {
+      if (!this.network.isConnected(node)) this.#reconnectedMs.set(node, this.#world.now);
+      this.network.connect(node);
+    }
   }
 
   /** Crashes servers at the same instant. */
   crash(...nodes: NodeId[]): void {
     for (const node of nodes) {
       this.#snapshotBytes.set(node, this.#snapshotBytesOf(node));
+      const service = this.#world.driver(node)?.service;
+      if (service !== undefined)
+        this.#crashes.set(node, { boot: service.boot.number, applied: service.lastApplied });
       if (this.#world.isUp(node)) this.#world.crash(node);
     }
   }
@@ -290,7 +301,7 @@ export class Cluster {
     const from = this.#world.now;
     return this.#world.until(() => this.#world.driver(node)?.appliedAt(index) !== undefined, {
       ...options,
-      violation: () => this.liveness('agreement', say('to apply', { node, index }), from),
+      violation: () => this.liveness('agreement', say('to apply', { node, index }), from, [node]),
     });
   }
 
@@ -322,7 +333,7 @@ export class Cluster {
       else if (await this.#isAppliedInTime(accepted, expected)) return accepted.index;
       else if (!retry) break;
     }
-    return this.notLive('agreement', toApply(expected, show(operation)), from);
+    return this.notLive('agreement', toApply(expected, show(operation)), from, this.#needed(expected));
   }
 
   async #isAppliedInTime({ index, command }: Start, expected: number): Promise<boolean> {
@@ -353,7 +364,17 @@ export class Cluster {
       await this.sleep(pauseMs);
       if (pauseMs < N.WAIT_LAST_MS) pauseMs *= 2;
     }
-    return this.notLive('agreement', toApply(expected, say('index', { index })), from);
+    return this.notLive(
+      'agreement',
+      toApply(expected, say('index', { index })),
+      from,
+      this.#needed(expected),
+    );
+  }
+
+  /** Returns the connected servers, if it takes all of them to make up this number. */
+  #needed(expected: number): NodeId[] | undefined {
+    return expected >= this.connected.length ? this.connected : undefined;
   }
 
   // Measurements.
@@ -385,37 +406,56 @@ export class Cluster {
     return this.reports().join('; ');
   }
 
-  /** Like {@link describe}, with one sentence per server. */
+  /** Like {@link describe}, with one sentence for each state that a server is in. */
   reports(): readonly Sentence[] {
     return describeServers(this.servers.map((node) => this.#report(node)));
   }
 
   /** Fails the run, because the event that the test has been waiting for since `from` didn't happen. */
-  notLive(property: string, awaited: string | Sentence, from: number): never {
-    return this.#world.fail(this.liveness(property, awaited, from));
+  notLive(property: string, awaited: string | Sentence, from: number, needed?: readonly NodeId[]): never {
+    return this.#world.fail(this.liveness(property, awaited, from, needed));
   }
 
-  liveness(property: string, awaited: string | Sentence, from: number): Violation {
+  /**
+   * Returns the violation for a wait that timed out. If the test waited for agreement, the message starts with the
+   * servers that are behind.
+   *
+   * @param needed the servers that all had to apply something, if the test knows them.
+   */
+  liveness(
+    property: string,
+    awaited: string | Sentence,
+    from: number,
+    needed?: readonly NodeId[],
+  ): Violation {
     const values = {
       waited: Math.round(this.#world.now - from),
       awaited: textOf(awaited),
       servers: this.reports(),
     };
-    const lead = { kind: 'stall', sinceMs: from } as const;
-    return broken('waited', values, { kind: 'liveness', property, lead, ...this.#leadToLaggard(from) });
+    const facts = { kind: 'liveness', property, lead: { kind: 'stall', sinceMs: from } } as const;
+    const wait = { sinceMs: from, needed, isDurable: this.#world.settings['isDurable'] === true };
+    const lag = property === 'agreement' ? explainLag(this.#progress(), wait) : undefined;
+    if (lag === undefined) return broken('waited', values, facts);
+    const { sentences, ...pointers } = lag;
+    return broken('waited for laggards', { ...values, lag: sentences }, { ...facts, ...pointers });
   }
 
-  /** If a follower of the current leader is stuck, returns a hint to look for the next entry that it should apply. */
-  #leadToLaggard(sinceMs: number): Pick<Violation, 'lead'> {
-    const [leader] = this.claimants();
-    if (leader === undefined) return {};
-    for (const node of this.connected.filter((one) => this.termOf(one) === this.termOf(leader))) {
-      const next = (this.#world.driver(node)?.service.lastApplied ?? Infinity) + 1;
-      const command = this.#world.driver(leader)?.appliedAt(next);
-      if (command !== undefined)
-        return { lead: { kind: 'lost', text: command, name: show(command), awaited: { node, sinceMs } } };
-    }
-    return {};
+  #progress(): ServerProgress[] {
+    return this.connected.flatMap((node) => {
+      const driver = this.#world.driver(node);
+      if (driver === undefined) return [];
+      const { status, accepted, appliedAtMs, lastTermChange, service } = driver;
+      const crash = this.#crashes.get(node);
+      const appliedBefore = crash?.boot === service.boot.number - 1 ? crash.applied : undefined;
+      const past = {
+        boot: service.boot,
+        appliedBefore,
+        reconnectedMs: this.#reconnectedMs.get(node),
+        lastTermChange,
+      };
+      return [{ node, status, accepted, commands: service.commands, appliedAtMs, ...past }];
+    });
   }
 
   #report(id: NodeId): ServerReport {

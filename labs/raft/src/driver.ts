@@ -20,6 +20,11 @@ export interface TermChange {
   readonly hasLed: boolean;
 }
 
+/** A command, with the index and term that `start` returned for it. */
+export interface Accepted extends StartResult {
+  readonly command: Command;
+}
+
 /** Stands in for a status that isn't an object. */
 const NO_STATUS: Partial<RaftStatus> = {};
 
@@ -32,7 +37,9 @@ export class Driver {
   /** As of the end of the node's last event. */
   #status: RaftStatus = { term: 0, isLeader: false };
   readonly #termChanges: TermChange[] = [];
+  #accepted: Accepted | undefined;
   #applied = -1;
+  #appliedAtMs = 0;
   #inspection = '';
   #entries: InspectedEntry[] = [];
 
@@ -46,6 +53,21 @@ export class Driver {
   /** The server's status at the end of its last event. */
   get status(): RaftStatus {
     return this.#status;
+  }
+
+  /** The virtual time at which the service last made progress. */
+  get appliedAtMs(): number {
+    return this.#appliedAtMs;
+  }
+
+  /** The latest command that `start` has accepted in this boot. */
+  get accepted(): Accepted | undefined {
+    return this.#accepted;
+  }
+
+  /** The server's latest move to a later term, in this boot. */
+  get lastTermChange(): TermChange | undefined {
+    return this.#termChanges.at(-1);
   }
 
   /** Returns the first time in this boot that the server moved past this term. */
@@ -86,6 +108,7 @@ export class Driver {
       this.#misused(say('answer of start', { answer: answered }));
       return undefined;
     }
+    this.#accepted = { command, index, term };
     const status = this.#readStatus();
     this.#context.observe({
       kind: 'proposed',
@@ -110,10 +133,13 @@ export class Driver {
     const { lastApplied } = this.service;
     const isSame =
       now.term === before.term && now.isLeader === before.isLeader && now.leaderHint === before.leaderHint;
-    if (now.term > before.term) {
-      const atMs = this.#context.worldMs?.() ?? this.#context.host.clock.now();
-      this.#termChanges.push({ term: now.term, atMs, hasLed: before.isLeader });
-    }
+    if (now.term > before.term)
+      this.#termChanges.push({
+        term: now.term,
+        atMs: this.#context.worldMs?.() ?? this.#context.host.clock.now(),
+        hasLed: before.isLeader,
+      });
+    if (lastApplied !== this.#applied) this.#appliedAtMs = this.#context.worldMs?.() ?? 0;
     if (!isSame || lastApplied !== this.#applied) {
       this.#status = now;
       this.#applied = lastApplied;

@@ -14,9 +14,15 @@ export interface ServerReport {
   readonly applied?: number;
 }
 
-/** Describes each server's state, for the message of a liveness violation. */
+/** Describes the servers for the message of a violation. Servers in the same state share a sentence. */
 export function describeServers(reports: readonly ServerReport[]): readonly Sentence[] {
-  return reports.map((report) => say('server', { id: report.id, state: describeServer(report) }));
+  const groups = new Map<string, { readonly ids: NodeId[]; readonly state: Sentence }>();
+  for (const report of reports) {
+    const state = describeServer(report);
+    const { ids } = groups.get(String(state)) ?? { ids: [] };
+    groups.set(String(state), { ids: [...ids, report.id], state });
+  }
+  return [...groups.values()].map(({ ids, state }) => say('server', { id: ids, state }));
 }
 
 function describeServer({ state, isConnected, status, applied = 0 }: ServerReport): Sentence {

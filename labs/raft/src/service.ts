@@ -24,7 +24,7 @@ import { say } from './words.ts';
 export const SNAPSHOT_INTERVAL = 10;
 
 /** Stands in for the commands that a falsy snapshot covers. */
-const UNKNOWN = makeCommand('unknown', '');
+export const UNKNOWN = makeCommand('unknown', '');
 /** The handout's limit on the length of a log. */
 const MOST_COMMANDS = 20_000;
 
@@ -86,6 +86,8 @@ export class Service {
   /** The size of the latest snapshot's data, whether taken here or delivered. */
   snapshotBytes = 0;
   snapshotIndex = 0;
+  /** The number of this boot, and the virtual time at which it began. */
+  readonly boot: { readonly number: number; readonly atMs: number };
   /** Present when the run is recorded. */
   readonly states: RaftStates | undefined;
   readonly #context: BootContext<RaftSeen>;
@@ -106,6 +108,7 @@ export class Service {
   constructor(context: BootContext<RaftSeen>) {
     this.#context = context;
     this.#settings = context.settings;
+    this.boot = { number: context.boot, atMs: context.worldMs?.() ?? 0 };
     this.states =
       context.show === undefined
         ? undefined

@@ -179,7 +179,20 @@ const ENGLISH = {
   'lease without a bound': "leaseReadIndex() returned index {index}, although clockDriftBound isn't set",
   // Failures that the tests report.
   waited: 'Timed out after {waited} ms waiting for {awaited}. {servers; }',
-  server: '{id}: {state}',
+  'waited for laggards': '{lag } The test timed out after {waited} ms waiting for {awaited}. {servers; }',
+  behind:
+    '{node} is behind: it has been at index {index} since {at}, while {other} has applied up to index {last}.',
+  'behind from the start':
+    '{node} is behind: it has applied nothing, while {other} has applied up to index {last}.',
+  standstill: 'No connected server has got past index {index} since {at}.',
+  'nothing applied': 'No connected server has applied anything.',
+  'accepted more': 'The leader, {node}, has accepted commands up to index {index}.',
+  'nobody leads': 'None of them claims to be leader.',
+  'restarted at': '{node} restarted at {at}.',
+  'restarted behind': '{node} restarted at {at}, and had applied up to index {index} before it crashed.',
+  'reconnected at': '{node} was reconnected at {at}.',
+  'entered at': '{node} entered term {term} at {at}.',
+  server: '{id, }: {state}',
   crashed: 'crashed{link}',
   booting: 'still booting{link}',
   up: '{role}, applied up to {index}{link}',

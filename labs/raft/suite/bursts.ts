@@ -70,7 +70,7 @@ export async function checkBurst(cluster: Cluster, burst: Burst): Promise<void> 
   // After a restart the service applies every entry again.
   const { applyMs = 0 } = world.settings as ServiceSettings;
   if (world.now - from > TO_CATCH_UP.ms + applyMs * index)
-    cluster.notLive('agreement', say('to apply', { node: follower, index }), from);
+    cluster.notLive('agreement', say('to apply', { node: follower, index }), from, [follower]);
 }
 
 async function beginToMiss(

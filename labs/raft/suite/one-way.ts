@@ -63,5 +63,5 @@ async function agreeAmong(cluster: Cluster, nodes: readonly NodeId[]): Promise<v
     const isApplied = (): boolean => nodes.every((node) => world.driver(node)?.appliedAt(index) === command);
     if (await waitShortly(cluster, isApplied, ELECTION_MS)) return;
   }
-  cluster.notLive('agreement', say('one to lead', { nodes }), from);
+  cluster.notLive('agreement', say('one to lead', { nodes }), from, []);
 }

@@ -101,7 +101,8 @@ async function sendSnapshot(cluster: Cluster, behind: NodeId, echoMs: number): P
   const from = world.now;
   await world.until(() => (world.driver(behind)?.service.installed ?? 0) > 0, {
     withinMs: INSTALLED_MS,
-    violation: () => cluster.liveness('agreement', say('to be sent a snapshot', { node: behind }), from),
+    violation: () =>
+      cluster.liveness('agreement', say('to be sent a snapshot', { node: behind }), from, [behind]),
   });
   network.use(reliable());
   return from;

@@ -160,7 +160,7 @@ export async function awaitReads(cluster: Cluster, node: NodeId, withinMs = READ
   await world.until(() => (world.driver(node)?.reader.pending ?? 0) === 0, {
     withinMs,
     everyMs: 10,
-    violation: () => cluster.liveness('agreement', say('reads to settle', { node }), from),
+    violation: () => cluster.liveness('agreement', say('reads to settle', { node }), from, []),
   });
 }
 
@@ -211,7 +211,7 @@ export async function restartCheaply(cluster: Cluster, first: Start, withinMs: n
   const spent = meter(cluster);
   cluster.restart(follower);
   const hasApplied = (): boolean => cluster.appliedBy(index).includes(follower);
-  await expectWithin(cluster, withinMs, say('to apply', { node: follower, index }), hasApplied);
+  await expectWithin(cluster, withinMs, say('to apply', { node: follower, index }), [follower], hasApplied);
   // In Paxos, a restarted server needn't know what was chosen, so its leader may send the whole log again.
   const { isRaft = true } = cluster.world.settings as ServiceSettings;
   if (isRaft && leads(cluster, first))
@@ -259,7 +259,7 @@ export async function checkCompacted(cluster: Cluster): Promise<void> {
   powerCycle(cluster);
   cluster.disconnect(...servers);
   for (const node of servers)
-    await expectWithin(cluster, 2 * ELECTION_MS, say('to restore', { node, index }), () =>
+    await expectWithin(cluster, 2 * ELECTION_MS, say('to restore', { node, index }), [], () =>
       hasSnapshot(cluster, node, index),
     );
   cluster.connect(...servers);

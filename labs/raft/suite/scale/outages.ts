@@ -376,7 +376,7 @@ async function restarts(cluster: Cluster, plan: Outages): Promise<void> {
     const { index } = last;
     const spent = meter(cluster);
     cluster.restart(follower);
-    await expectWithin(cluster, 5 * ELECTION_MS, say('to apply', { node: follower, index }), () =>
+    await expectWithin(cluster, 5 * ELECTION_MS, say('to apply', { node: follower, index }), [follower], () =>
       cluster.appliedBy(index).includes(follower),
     );
     const missed = { followers: 1, commands: 1, bytes: COMMAND_BYTES * index };

@@ -50,7 +50,7 @@ export async function readCheaply(cluster: Cluster, requests: number): Promise<v
   }
   if (!leads(cluster, first)) return;
   const count = reader.rejected - rejectedBefore;
-  if (count > 0) cluster.notLive('agreement', say('reads to succeed', { node, count }), from);
+  if (count > 0) cluster.notLive('agreement', say('reads to succeed', { node, count }), from, []);
   const { calls, diskWrites, seconds } = spent();
   world.bound('calls for reads', calls, {
     atMost: readCosts(cluster, requests + BURSTS).calls + heartbeats(cluster, seconds).calls,
@@ -92,7 +92,7 @@ export async function readSlowly(cluster: Cluster, last: Start): Promise<void> {
   await read(cluster, node);
   await awaitReads(cluster, node, PATIENCE_MS);
   if (reader.rejected > rejectedBefore && leads(cluster, last))
-    cluster.notLive('agreement', say('reads to succeed', { node, count: 1 }), from);
+    cluster.notLive('agreement', say('reads to succeed', { node, count: 1 }), from, []);
 }
 
 /** The delays of the last replies to the old leader. Some arrive after its successor has committed a command. */

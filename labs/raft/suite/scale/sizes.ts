@@ -176,6 +176,8 @@ class SizeRun {
   /** The number of entries and data chunks so far. A server may have to process all of them again after a restart. */
   #items = 0;
   #spentBytes = 0;
+  /** Ends the names of commands, so that a report doesn't mix up the rounds. */
+  #round = 0;
 
   constructor(cluster: Cluster, snapshots: boolean) {
     this.#cluster = cluster;
@@ -185,6 +187,7 @@ class SizeRun {
   async play(round: SizeRound): Promise<void> {
     const cluster = this.#cluster;
     const { backlog, uncommitted } = round;
+    this.#round++;
     noteScales(cluster.world, { backlog, uncommitted, bytes: round.bytes });
     await this.#leaveUncommitted(round);
     const first = await this.#commit('together');
@@ -221,7 +224,7 @@ class SizeRun {
   }
 
   #commit(operation: string, among = this.#cluster.servers): Promise<Start> {
-    return commit(this.#cluster, operation, { among, withinMs: this.#withinMs });
+    return commit(this.#cluster, `${operation} ${this.#round}`, { among, withinMs: this.#withinMs });
   }
 
   /**
@@ -309,7 +312,7 @@ class SizeRun {
   ): Promise<void> {
     const cluster = this.#cluster;
     const awaited = say('to catch up', { nodes, index });
-    return expectWithin(cluster, withinMs, awaited, async () => {
+    return expectWithin(cluster, withinMs, awaited, nodes, async () => {
       await meanwhile?.();
       const applied = cluster.appliedBy(index);
       return nodes.every((node) => applied.includes(node));

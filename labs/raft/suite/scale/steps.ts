@@ -56,15 +56,16 @@ export async function poll(
   return true;
 }
 
-/** Like {@link poll}, but fails the run if the time runs out. */
+/** Like {@link poll}, but fails the run if the time runs out. For `needed`, see `Cluster.liveness`. */
 export async function expectWithin(
   cluster: Cluster,
   withinMs: number,
   awaited: Sentence,
+  needed: readonly NodeId[],
   isMet: () => boolean | Promise<boolean>,
 ): Promise<void> {
   const from = cluster.world.now;
-  if (!(await poll(cluster, withinMs, isMet))) cluster.notLive('agreement', awaited, from);
+  if (!(await poll(cluster, withinMs, isMet))) cluster.notLive('agreement', awaited, from, needed);
 }
 
 /** What {@link commit} waits for. */
@@ -108,7 +109,8 @@ export async function commit(
   await poll(cluster, withinMs, offer, everyMs);
   const applied = starts.find(isApplied);
   const awaited = say('to commit', { count: by, nodes: among, command: `"${operation}"` });
-  if (applied === undefined) return cluster.notLive('agreement', awaited, from);
+  if (applied === undefined)
+    return cluster.notLive('agreement', awaited, from, by === among.length ? among : undefined);
   const { omitsOnLeader = false } = world.settings as ServiceSettings;
   if (!omitsOnLeader && leads(cluster, applied)) cluster.checkOnLeaderCalled(applied.node);
   return applied;

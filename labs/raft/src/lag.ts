@@ -1,0 +1,127 @@
+import type { NodeId, RaftStatus } from '@lockstep/api';
+import type { Sentence } from '@lockstep/linearizability';
+import type { Violation } from '@lockstep/test-harness/suite';
+import { formatMs } from '@lockstep/test-harness/text';
+import { show } from './commands.ts';
+import type { Command } from './commands.ts';
+import type { Accepted, TermChange } from './driver.ts';
+import { UNKNOWN } from './service.ts';
+import { say } from './words.ts';
+
+/** How far a running, connected server has got, and what has happened to it. Times are virtual, in ms. */
+export interface ServerProgress {
+  readonly node: NodeId;
+  readonly status: RaftStatus;
+  /** The commands that it has applied in this boot. */
+  readonly commands: readonly Command[];
+  readonly appliedAtMs: number;
+  readonly accepted?: Accepted | undefined;
+  readonly boot: { readonly number: number; readonly atMs: number };
+  /** The last index that it applied in its previous boot, if that is known. */
+  readonly appliedBefore?: number | undefined;
+  readonly reconnectedMs?: number | undefined;
+  readonly lastTermChange?: TermChange | undefined;
+}
+
+/** The opening sentences of a liveness failure, and where the harness should look for the cause. */
+export type Lag = { readonly sentences: readonly Sentence[] } & Pick<Violation, 'node' | 'lead'>;
+
+/** A message describes this many servers in detail. */
+const MOST_LAGGARDS = 2;
+
+/** What a test waited for. */
+export interface Wait {
+  readonly sinceMs: number;
+  /**
+   * The servers that all had to apply something. By default, only those in the term of the most advanced server count,
+   * because the others may be cut off on purpose.
+   */
+  readonly needed?: readonly NodeId[] | undefined;
+  /** True if commands must be written to disk in this test. */
+  readonly isDurable?: boolean;
+}
+
+/** Says who is behind, how far, since when, and what last happened to them. */
+export function explainLag(servers: readonly ServerProgress[], wait: Wait): Lag | undefined {
+  const { needed } = wait;
+  const [front] = servers.toSorted(
+    (a, b) =>
+      b.commands.length - a.commands.length ||
+      b.status.term - a.status.term ||
+      Number(b.status.isLeader) - Number(a.status.isLeader),
+  );
+  if (front === undefined || needed?.length === 0) return undefined;
+  const laggards = servers
+    .filter(({ node, status }) => needed?.includes(node) ?? status.term === front.status.term)
+    .filter(({ commands }) => commands.length < front.commands.length)
+    .slice(0, MOST_LAGGARDS);
+  const [first] = laggards;
+  if (first === undefined) return explainStandstill(servers, front, wait);
+  const sentences = laggards.flatMap((server) => describeLaggard(server, front));
+  return { sentences, ...leadTo(first, front, wait) };
+}
+
+function describeLaggard(server: ServerProgress, front: ServerProgress): Sentence[] {
+  const { node, commands, appliedAtMs } = server;
+  const other = { other: front.node, last: front.commands.length };
+  const lag =
+    commands.length === 0
+      ? say('behind from the start', { node, ...other })
+      : say('behind', { node, index: commands.length, at: formatMs(appliedAtMs), ...other });
+  return [lag, ...describePast(server)];
+}
+
+/** Nobody is behind, so the leader's last command shows whether replication, a disk write or the commit is missing. */
+function explainStandstill(servers: readonly ServerProgress[], front: ServerProgress, wait: Wait): Lag {
+  const index = front.commands.length;
+  const times = servers.filter(({ commands }) => commands.length === index).map((one) => one.appliedAtMs);
+  const standstill =
+    index === 0 ? say('nothing applied', {}) : say('standstill', { index, at: formatMs(Math.min(...times)) });
+  const [leader] = servers
+    .filter(({ status }) => status.isLeader)
+    .toSorted((a, b) => b.status.term - a.status.term);
+  if (leader === undefined) return { sentences: [standstill, say('nobody leads', {})] };
+  const { node, status, accepted } = leader;
+  if (accepted?.term !== status.term || accepted.index <= index)
+    return { sentences: [standstill, ...describePast(leader)] };
+  const sentences = [
+    standstill,
+    say('accepted more', { node, index: accepted.index }),
+    ...describePast(leader),
+  ];
+  const follower = servers.find((one) => one !== leader && one.status.term === status.term);
+  if (!wait.isDurable || follower === undefined) return { sentences };
+  return { sentences, lead: leadToCommand(accepted.command, follower.node, wait) };
+}
+
+function describePast(server: ServerProgress): Sentence[] {
+  const { node, commands, boot, appliedBefore = 0, reconnectedMs = 0, lastTermChange } = server;
+  const past: Sentence[] = [];
+  if (boot.number > 1) {
+    const restart = { node, at: formatMs(boot.atMs) };
+    const isBack = appliedBefore > commands.length;
+    past.push(
+      isBack ? say('restarted behind', { ...restart, index: appliedBefore }) : say('restarted at', restart),
+    );
+  }
+  if (reconnectedMs > boot.atMs) past.push(say('reconnected at', { node, at: formatMs(reconnectedMs) }));
+  if (past.length > 0 || lastTermChange === undefined) return past;
+  return [say('entered at', { node, term: lastTermChange.term, at: formatMs(lastTermChange.atMs) })];
+}
+
+/**
+ * Points to a command that the laggard lacks. After a restart it has to apply the whole log again, so the next command
+ * says little. It's more likely to have lost the last one that it had, or never to have got the newest one.
+ */
+function leadTo(server: ServerProgress, front: ServerProgress, wait: Wait): Pick<Violation, 'node' | 'lead'> {
+  const { node, commands, boot, appliedBefore = 0 } = server;
+  const next = boot.number > 1 && commands.length === 0 ? front.commands.length : commands.length + 1;
+  const command = front.commands[(appliedBefore > commands.length ? appliedBefore : next) - 1];
+  return command === undefined || command === UNKNOWN
+    ? { node }
+    : { node, lead: leadToCommand(command, node, wait) };
+}
+
+function leadToCommand(command: Command, node: NodeId, { sinceMs }: Wait): NonNullable<Violation['lead']> {
+  return { kind: 'lost', text: command, name: show(command), awaited: { node, sinceMs } };
+}
