@@ -3,6 +3,7 @@ import { boot } from '@lockstep/lab-raft/boot';
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import type { Driver } from '@lockstep/lab-raft/driver';
 import type { RaftSeen } from '@lockstep/lab-raft/seen';
+import type { Vocabulary } from '@lockstep/linearizability';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Lab } from '@lockstep/test-harness/suite';
 import { agreement } from '../suite/agreement.ts';
@@ -13,6 +14,8 @@ import { mixture } from '../suite/mixture.ts';
 import { snapshots } from '../suite/snapshots.ts';
 import { partOf } from './shared.ts';
 
+export type { Vocabulary };
+
 /** What differs from one algorithm's lab to another's. */
 export interface Algorithm {
   readonly id: string;
@@ -20,13 +23,15 @@ export interface Algorithm {
   readonly entry: string;
   readonly reference: string;
   readonly libraries: Readonly<Record<string, string>>;
+  /** The algorithm's words for Raft's, which the messages use otherwise. */
+  readonly vocabulary?: Vocabulary;
 }
 
 /**
  * Defines the lab for an algorithm that implements the replicated-log contract. All such labs share one suite. They
  * use the Raft lab's service, script and judges, which rely only on that contract.
  */
-export function replicatedLogLab(algorithm: Algorithm): Lab<Driver, Cluster, RaftSeen> {
+export function replicatedLogLab({ vocabulary, ...algorithm }: Algorithm): Lab<Driver, Cluster, RaftSeen> {
   const parts = [leaders, agreement, durability, snapshots, mixture];
   // Copy only these fields. The others, such as the lab's position in the course, apply only to Raft.
   const {
@@ -44,7 +49,7 @@ export function replicatedLogLab(algorithm: Algorithm): Lab<Driver, Cluster, Raf
     ...algorithm,
     contract,
     layers,
-    traceHints,
+    traceHints: { ...traceHints, ...(vocabulary === undefined ? {} : { vocabulary }) },
     common: { ...common, settings: { ...common?.settings, isRaft: false } },
     ...(sample === undefined ? {} : { sample }),
     costs,

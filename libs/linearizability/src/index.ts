@@ -22,6 +22,8 @@ export type { PictureOptions } from './picture/picture.ts';
 export { HistoryReader, MalformedLine } from './jsonl.ts';
 export type { Limit, LimitReached } from './limit.ts';
 export { describeOperation } from './model.ts';
+export { inVocabulary, reword } from './vocabulary.ts';
+export type { Replacements, Vocabulary } from './vocabulary.ts';
 export { fill, Sentence, sentences, worded } from './sentences.ts';
 export { withKeys } from './with-keys.ts';
 export { HISTORY } from './words.ts';

@@ -39,13 +39,15 @@ export class Sentence implements Phrase {
   readonly id: string;
   readonly values: Phrase['values'];
   readonly #render: string | ((isForHash: boolean) => string);
+  readonly #words: Words | undefined;
   #english: string | undefined = undefined;
 
   /** @param english the text, or a function that renders it on demand. Most sentences are never shown. */
-  constructor({ id, values }: Phrase, english: string | ((isForHash: boolean) => string)) {
+  constructor({ id, values }: Phrase, english: string | ((isForHash: boolean) => string), words?: Words) {
     this.id = id;
     this.values = values;
     this.#render = english;
+    this.#words = words;
     Object.freeze(this);
   }
 
@@ -57,6 +59,11 @@ export class Sentence implements Phrase {
   /** The text that a trace hash covers. It stays the same when the English is reworded. */
   get hashedText(): string {
     return typeof this.#render === 'string' ? this.#render : this.#render(true);
+  }
+
+  /** The English text with its placeholders, if the sentence comes straight from a table. */
+  get words(): Words | undefined {
+    return this.#words;
   }
 
   toString(): string {
@@ -140,10 +147,13 @@ export function sentences<const English extends Readonly<Record<string, Words>>>
   return {
     english,
     say: (id, values) =>
-      new Sentence({ id: `${table}/${id}`, values }, (isForHash) =>
-        isForHash
-          ? fillAsGiven(hashed[id] ?? english[id] ?? '', values, hashedTextOf)
-          : fill(english[id] ?? '', values, String),
+      new Sentence(
+        { id: `${table}/${id}`, values },
+        (isForHash) =>
+          isForHash
+            ? fillAsGiven(hashed[id] ?? english[id] ?? '', values, hashedTextOf)
+            : fill(english[id] ?? '', values, String),
+        english[id],
       ),
   };
 }

@@ -1,4 +1,4 @@
-import type { Phrase, Value } from '@lockstep/linearizability';
+import type { Phrase, Value, Vocabulary } from '@lockstep/linearizability';
 import { isPhrase } from './bounded.ts';
 
 /** What a lab declares about its system, so that the simulator can explain failures. Verdicts don't depend on it. */
@@ -8,6 +8,8 @@ export interface TraceHints {
    * lab's `layers`.
    */
   readonly replicationScopes?: readonly string[];
+  /** Set this if the lab uses another lab's sentences, but its handout has other words for the same things. */
+  readonly vocabulary?: Vocabulary;
   /** Set this if the lab divides its data among groups. */
   readonly sharding?: {
     /** The name of the field that holds a shard's number, in messages, operations and sentences. */

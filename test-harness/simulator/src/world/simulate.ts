@@ -36,6 +36,7 @@ import { Incarnation, NodeWork, SimNode } from './node.ts';
 import { Network } from './network.ts';
 import { Novelty } from './novelty.ts';
 import { endedByRejection, mayHideCrash, toVerdict, withException } from './outcome.ts';
+import { reworded, rewordedViolation } from './reworded.ts';
 import { Rejections } from './rejections.ts';
 import { makeScriptWorld, reach, ScriptScheduler } from './script.ts';
 import { Cuts, isCutShort } from './cuts.ts';
@@ -193,6 +194,7 @@ class Simulation {
       recorder: this.#options.record === true ? new Recorder() : undefined,
       explains: this.#options.inspect === true,
       limits: this.#limits(),
+      vocabulary: this.#lab.traceHints?.vocabulary,
       onNodeEvent: this.#options.onNodeEvent,
       onNodeLook: this.#options.onNodeLook,
     });
@@ -344,8 +346,11 @@ class Simulation {
     world.hash.add(incarnation?.node.index ?? -1, CODE.observe, copied.hash);
     if (this.#result !== undefined) return;
     if (incarnation !== undefined) world.novelty?.observed(incarnation.node.id, copy);
-    if (copy.text !== undefined) world.trace('observe', incarnation?.node.id, copy.text);
-    if (copy.text !== undefined) world.evidence?.observed(copy.text);
+    if (copy.text !== undefined && world.recorder !== undefined) {
+      const text = reworded(copy.text, world.vocabulary);
+      world.trace('observe', incarnation?.node.id, text);
+      world.evidence?.observed(text);
+    }
     const moment = momentAt(world, incarnation);
     for (const judge of this.#judges) this.#applyJudgment(world, judge, judge.observe(copy, moment));
   }
@@ -364,7 +369,7 @@ class Simulation {
     if (broken === undefined) return;
     if (judge.advisory !== true) return world.fail(broken);
     if (this.#explanation !== undefined) return;
-    const violation = boundedViolation(broken);
+    const violation = boundedViolation(rewordedViolation(broken, world.vocabulary));
     this.#explanation = { ...violation, atMs: world.nowUs / 1000 };
     const { property, message, phrase } = violation;
     const text = say('broken', { property: textOf(property), what: worded(message, phrase) });
@@ -441,14 +446,15 @@ function findTest(lab: Lab, id: string): Test<unknown> {
 
 /** Records a state without running any code of the implementation. */
 function showState(
-  { states, isProxy }: World,
+  { states, isProxy, vocabulary }: World,
   node: NodeId,
   name: string,
   value: unknown,
   news?: string | Sentence,
 ): void {
   const isPlain = typeof value !== 'object' || value === null || Sentence.isOne(value);
-  states?.set(node, name, isPlain || isCodeFree(value, isProxy) ? value : previewOf(value, isProxy), news);
+  const shown = isPlain || isCodeFree(value, isProxy) ? value : previewOf(value, isProxy);
+  states?.set(node, name, reworded(shown, vocabulary), reworded(news, vocabulary));
 }
 
 function recordingOf(
@@ -457,7 +463,7 @@ function recordingOf(
 ): Pick<RunResult, 'trace' | 'states' | 'phrases' | 'hints'> {
   if (recorder === undefined || states === undefined) return {};
   const trace = recorder.events;
-  const hints = { replicationScopes: lab.layers, ...lab.traceHints };
+  const { vocabulary: _, ...hints } = { replicationScopes: lab.layers, ...lab.traceHints };
   return { trace, states: [...states.changesSince(trace)], phrases: recorder.phrases.entries(), hints };
 }
 

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence, Vocabulary } from '@lockstep/linearizability';
 import { Evidence } from '../evidence/evidence.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import { StateRecorder } from '../trace/states.ts';
@@ -22,6 +22,7 @@ import type { Network } from './network.ts';
 import type { Incarnation, SimNode } from './node.ts';
 import type { Novelty } from './novelty.ts';
 import type { EventWaits, Overlap, Waits } from './waits.ts';
+import { rewordedViolation } from './reworded.ts';
 
 /**
  * A slice of the simulation ends once it has copied this many bytes. That takes about as long as a thousand small
@@ -136,6 +137,8 @@ export class World {
   readonly crossings = new Crossings();
   readonly nodes: SimNode[] = [];
   readonly chooser: Chooser;
+  /** See `TraceHints.vocabulary`. */
+  readonly vocabulary: Vocabulary | undefined;
   readonly drain: Drain;
   /** See `Engine`. */
   readonly isProxy: IsProxy;
@@ -159,10 +162,12 @@ export class World {
     recorder?: Recorder | undefined;
     explains?: boolean;
     limits: WorldLimits;
+    vocabulary?: Vocabulary | undefined;
     onNodeEvent?: ((node: NodeId, atMs: number) => void) | undefined;
     onNodeLook?: (() => void) | undefined;
   }) {
     this.chooser = options.chooser;
+    this.vocabulary = options.vocabulary;
     this.drain = options.engine.makeDrain();
     this.isProxy = options.engine.isProxy;
     this.recorder = options.recorder;
@@ -263,7 +268,7 @@ export class World {
   /** Ends the run with a violation, unless it has already ended. */
   fail(seen: Failure): void {
     if (this.ending !== undefined) return;
-    const violation = boundedViolation(seen);
+    const violation = boundedViolation(rewordedViolation(seen, this.vocabulary));
     const finding = seen.lead === undefined ? undefined : this.evidence?.follow(seen.lead, seen.node);
     this.ending = { violation, ...(finding === undefined ? {} : { finding: finding.sentence }) };
     const { node } = violation;

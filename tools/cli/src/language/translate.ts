@@ -1,4 +1,5 @@
 import { fill, type Phrase, type Sentence, type Words } from '@lockstep/linearizability/sentences';
+import { reword } from '@lockstep/linearizability/vocabulary';
 import type { Speech } from '../shared/io.ts';
 import type { Language } from './language.ts';
 import type { Pattern, Translations } from './translations.ts';
@@ -59,12 +60,18 @@ function translatePhrase({ id, values }: Phrase, language: Exclude<Language, 'en
   if (words === undefined || !placeholdersIn(words).every((name) => Object.hasOwn(values, name)))
     return undefined;
   let isWhole = true;
-  const text = fill(words, values, (value) => {
+  const text = fill(inOwnWords(words, values, TRANSLATIONS[language]), values, (value) => {
     const part = typeof value === 'object' ? translatePhrase(value, language) : String(value);
     isWhole &&= part !== undefined;
     return `${SEAM}${part ?? ''}${SEAM}`;
   });
   return isWhole ? text.replace(SEAMS, '') : undefined;
+}
+
+/** Applies the vocabulary that a phrase names, if the language has it. */
+function inOwnWords(words: Words, { vocabulary }: Phrase['values'], { vocabularies }: Translations): Words {
+  const [, replacements] = Object.entries(vocabularies).find(([name]) => name === vocabulary) ?? [];
+  return replacements === undefined ? words : reword(words, replacements);
 }
 
 /** The names of a sentence's placeholders. */

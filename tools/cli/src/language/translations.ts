@@ -1,4 +1,4 @@
-import type { Words } from '@lockstep/linearizability';
+import type { Replacements, Words } from '@lockstep/linearizability';
 
 /**
  * A sentence with placeholders such as `{1}`, whose values are translated separately. `{=1}` marks a value that must
@@ -10,6 +10,8 @@ export type Pattern = readonly [english: string, translated: string];
 export interface Translations {
   /** The sentences about runs, keyed by table and then by id. */
   readonly tables: Readonly<Record<string, Readonly<Record<string, Words>>>>;
+  /** The words that replace others in those sentences, keyed by the name of a lab's `Vocabulary`. */
+  readonly vocabularies: Readonly<Record<string, Replacements>>;
   /** Titles, properties, help and other texts without values, keyed by the English text. */
   readonly texts: ReadonlyMap<string, string>;
   /** The words that follow a number, keyed by the English noun, such as `submission`. */

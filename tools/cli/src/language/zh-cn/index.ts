@@ -34,6 +34,7 @@ import { RAFT } from './raft.ts';
 import { RUNNER } from './runner.ts';
 import { SHARDKV } from './shardkv.ts';
 import { TRACE } from './trace.ts';
+import { VOCABULARIES } from './vocabularies.ts';
 import { WORLD } from './world.ts';
 
 /** The sentences about runs, keyed by table name and sentence id. */
@@ -65,6 +66,7 @@ const ABOUTS = {
 /** Chinese in simplified characters. */
 export const CHINESE: Translations = {
   tables: TABLES,
+  vocabularies: VOCABULARIES,
   texts: new Map([
     ...Object.entries({
       ...ABOUTS,

@@ -1,0 +1,23 @@
+import type { Vocabulary } from '@lockstep/lab-consensus';
+
+/** The handout's words for those in the Raft lab's messages. */
+export const vocabulary: Vocabulary = {
+  name: 'paxos',
+  words: {
+    term: 'ballot',
+    terms: 'ballots',
+    currentTerm: 'the ballot',
+    'increment its term': 'pick a higher ballot',
+    entry: 'command',
+    entries: 'commands',
+    'an entry': 'a command',
+    candidate: 'proposer',
+    'vote twice': 'support two proposers',
+    vote: 'promise',
+    'granting a vote': 'making a promise',
+    'votes for': 'promises to follow',
+    'voted for': 'supported',
+    voted: 'made a promise',
+    'Raft must': 'Paxos must',
+  },
+};

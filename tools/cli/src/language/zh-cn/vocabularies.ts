@@ -1,0 +1,40 @@
+import type { Translations } from '../translations.ts';
+
+const PROMISES = {
+  忘记了自己投过票: '忘记了自己的承诺',
+  给它投过票: '支持过它',
+  投票给: '承诺跟随',
+  投出选票: '作出承诺',
+  选票: '承诺',
+  投票: '作出承诺',
+};
+
+/** The words that Paxos's and Zab's handouts use for Raft's. */
+export const VOCABULARIES: Translations['vocabularies'] = {
+  paxos: {
+    ...PROMISES,
+    任期: '提案编号',
+    处于任期: '的提案编号是',
+    同一任期内: '同一提案编号下',
+    '任期 {term} 内': '提案编号 {term} 期间',
+    把任期加一: '选一个更大的提案编号',
+    'currentTerm ': '提案编号',
+    条目: '命令',
+    个条目: '条命令',
+    候选人: '提议者',
+    投两次票: '支持两个提议者',
+    Raft: 'Paxos',
+    'Raft 对象': 'Raft 对象',
+  },
+  zab: {
+    ...PROMISES,
+    任期: '纪元',
+    'currentTerm ': '纪元',
+    条目: '事务',
+    日志: '历史',
+    候选人: '准领导者',
+    投两次票: '确认两个领导者',
+    Raft: 'Zab',
+    'Raft 对象': 'Raft 对象',
+  },
+};
