@@ -4,6 +4,9 @@ import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
 import type { RaftSeen } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
 
+/** Long enough for a round of votes. */
+const RECENT_MS = 150;
+
 /**
  * Election safety (Raft, Figure 3): at most one leader can be elected in a given term.
  *
@@ -16,12 +19,20 @@ export function electionSafety(): Judge<RaftSeen> {
   /** The term that each server was leading when it last reported its status. */
   const leading = new Map<NodeId, { readonly boot: number; readonly term: number }>();
   const restarts = new Restarts();
+  /** Each server's latest term, and when it entered that term. */
+  const entered = new Map<NodeId, { readonly term: number; readonly atMs: number }>();
+
+  /** A server needn't report a term before it wins it. Its election then began a moment ago. */
+  function enteredAt(node: NodeId, term: number, atMs: number): number {
+    const entry = entered.get(node);
+    return entry?.term === term && entry.atMs < atMs ? entry.atMs : atMs - RECENT_MS;
+  }
 
   function claim(term: number, { node, boot, atMs }: Moment, before?: number): Violation | undefined {
     if (node === undefined) return undefined;
     const first = leaders.get(term);
     if (first === undefined) {
-      leaders.set(term, { node, boot, atMs, before });
+      leaders.set(term, { node, boot, atMs, sinceMs: enteredAt(node, term, atMs), before });
       return undefined;
     }
     if (first.node === node && first.boot === boot) return undefined;
@@ -35,7 +46,10 @@ export function electionSafety(): Judge<RaftSeen> {
       ? broken(
           'election safety/two leaders',
           { node, term, leader, since, cause: restarts.blame(term) },
-          { events },
+          {
+            events,
+            lead: { kind: 'rivals', first, second: { node, atMs, sinceMs: enteredAt(node, term, atMs) } },
+          },
         )
       : broken(
           'election safety/kept',
@@ -48,6 +62,7 @@ export function electionSafety(): Judge<RaftSeen> {
     const { node = '', boot } = moment;
     const last = leading.get(node);
     restarts.note(term, node, boot);
+    if (entered.get(node)?.term !== term) entered.set(node, { term, atMs: moment.atMs });
     if (!isLeader) {
       leading.delete(node);
       return undefined;
@@ -96,6 +111,8 @@ interface Claim {
   readonly node: NodeId;
   readonly boot: number;
   readonly atMs: number;
+  /** When it started its election. */
+  readonly sinceMs: number;
   /** The previous term that the server led, if it hasn't stepped down since. */
   readonly before: number | undefined;
 }

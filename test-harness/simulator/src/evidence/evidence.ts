@@ -13,6 +13,7 @@ import {
   explainRepeated,
   explainUnseen,
 } from './requests.ts';
+import { explainRivals } from './rivals.ts';
 import { describeLaggard, describeStall } from './stall.ts';
 import type { PendingTimer } from './timers.ts';
 import { Traffic, type Item } from './traffic.ts';
@@ -158,6 +159,8 @@ export class Evidence {
         );
       case 'stall':
         return describeStall(records, lead, this.#nowMs);
+      case 'rivals':
+        return explainRivals(records, lead);
       case 'unprovoked':
         return explainUnprovoked(records, lead);
       case 'misplaced':

@@ -56,6 +56,18 @@ export const EVIDENCE = sentences('evidence', {
     'At {reported}, {client} reported that the write of {value} was rejected, although it had no reply saying ',
     'so. {node} stored the value at {at}.',
   ],
+  // Two winners of one election.
+  'answered both': '{node} answered both {first} and {second}: {parts; }.',
+  'answered its rival': '{node} answered {other}, although it was a candidate itself: {call}.',
+  'restart between answers': [
+    '{node} restarted in between, at {at}. Check that it writes its choice to disk before it replies, and reads ',
+    'that choice back when it boots.',
+  ],
+  'no restart between answers':
+    "{node} didn't restart in between, so look for code that clears or ignores its first choice.",
+  'nobody answered both': 'No server answered both winners, so check how they count a majority: {parts; }.',
+  'won with answers': '{node} had answers from {nodes, }',
+  'won without answers': '{node} had no answers',
   // A request that took effect twice.
   'arrived again': [
     '{from} sent {value} in two {method} requests. One reached {first} at {firstAt}, and the other reached ',

@@ -25,6 +25,13 @@ export interface Occurrence {
 /** What a bound counts. `writes` are batches submitted to a disk; `disk` is the bytes stored on one. */
 export type Unit = 'calls' | 'messages' | 'bytes' | 'writes' | 'disk';
 
+/** A node started to ask for support at `sinceMs`, and claimed to have won at `atMs`. */
+export interface Campaign {
+  readonly node: NodeId;
+  readonly sinceMs: number;
+  readonly atMs: number;
+}
+
 /** A hint about where to look for the cause of a violation. The harness uses it when it records the failing run. */
 export type Lead =
   | {
@@ -67,6 +74,12 @@ export type Lead =
       readonly kind: 'unprovoked';
       readonly node: NodeId;
       readonly atMs: number;
+    }
+  | {
+      /** Two nodes won the same election. */
+      readonly kind: 'rivals';
+      readonly first: Campaign;
+      readonly second: Campaign;
     }
   | {
       /** A node has put a value in the wrong place, possibly because of an old message. */

@@ -557,3 +557,30 @@ describe('a transfer during a wait that timed out', () => {
     expect(explain([0, 8, 4, 12, 8, 16, 12])).not.toContain('restarted');
   });
 });
+
+describe('two winners of one election', () => {
+  const yes = { reply: { granted: true } };
+  const rivals = (run: Run): Lead => ({
+    kind: 'rivals',
+    first: { node: 'n1', sinceMs: 0, atMs: run.now },
+    second: { node: 'n2', sinceMs: 0, atMs: run.now },
+  });
+
+  it('lead to the server that gave both the same answer, and to its restart', () => {
+    const run = new Run().call('n1 n4 vote', 1, yes).call('n1 n3 vote', 1, yes).boot('n3');
+    run.call('n2 n4 vote', 1, { reply: { granted: false } }).call('n2 n3 vote', 1, yes);
+    const text = run.explain(rivals(run));
+    expect(text).toMatch(/^n3 answered both n1 and n2: .* n3 restarted in between, at 3\.0 ms/);
+    expect(text).not.toContain('n4');
+  });
+
+  it('lead to answers that were sent as requests', () => {
+    const run = new Run().call('n3 n1 granted', 1).call('n3 n2 granted', 1);
+    expect(run.explain(rivals(run))).toMatch(/^n3 answered both .* n3 didn't restart/);
+  });
+
+  it('lead to the count if no server answered both', () => {
+    const run = new Run().call('n1 n3 vote', 1, yes).call('n2 n4 vote', 1, yes);
+    expect(run.explain(rivals(run))).toContain('n1 had answers from n3; n2 had answers from n4');
+  });
+});

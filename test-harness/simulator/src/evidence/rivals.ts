@@ -1,0 +1,94 @@
+import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/linearizability';
+import type { Campaign, Lead } from '../suite/verdict.ts';
+import { formatMs } from '../text/index.ts';
+import type { Exchange } from './call-history.ts';
+import type { Finding } from './disk-history.ts';
+import type { Records } from './records.ts';
+import { describeExchange } from './stall.ts';
+import { say } from './words.ts';
+
+/** A report names this many servers that answered both winners. */
+const MOST_VOTERS = 2;
+
+/** A server's answer to a candidate, and when it gave it. */
+interface Answer {
+  readonly exchange: Exchange;
+  readonly atMs: number;
+}
+
+/**
+ * Names the servers that answered both winners of an election. Two majorities overlap, so one of these servers has
+ * supported both, unless a winner had no majority.
+ */
+export function explainRivals(
+  { calls: { exchanges }, boots }: Records,
+  { first, second }: Lead & { readonly kind: 'rivals' },
+): Finding | undefined {
+  const [early, late] = [answersTo(exchanges, first), answersTo(exchanges, second)];
+  const both = [...late].flatMap(([node, two]) => {
+    const one = early.get(node);
+    return one === undefined ? [] : [{ node, one, two }];
+  });
+  // A server that gave two different answers has probably rejected one of the two.
+  const alike = both.filter(({ one, two }) => contentOf(one) === contentOf(two));
+  const parts = (alike.length > 0 ? alike : both).slice(0, MOST_VOTERS).flatMap(({ node, one, two }) => {
+    const answers = [one, two].toSorted((a, b) => a.atMs - b.atMs);
+    const values = { node, first: first.node, second: second.node, parts: answers.map(describeAnswer) };
+    return [say('answered both', values), describeRestart(boots, node, one.atMs, two.atMs)];
+  });
+  // A candidate supports itself without a message.
+  const own = alike.length > 0 ? undefined : late.get(first.node);
+  if (own !== undefined) {
+    const values = { node: first.node, other: second.node, call: describeAnswer(own) };
+    parts.push(
+      say('answered its rival', values),
+      describeRestart(boots, first.node, first.sinceMs, own.atMs),
+    );
+  }
+  if (parts.length === 0 && early.size + late.size > 0)
+    parts.push(say('nobody answered both', { parts: [listOf(first, early), listOf(second, late)] }));
+  return parts.length === 0 ? undefined : { sentence: say('sentences', { parts }), events: [] };
+}
+
+/**
+ * Returns each server's last answer to the candidate's first kind of request. If replies carry nothing, the
+ * implementation sends its answers as requests.
+ */
+function answersTo(exchanges: readonly Exchange[], { node, sinceMs, atMs }: Campaign): Map<NodeId, Answer> {
+  const during = exchanges.filter(({ sentMs }) => sentMs >= sinceMs && sentMs <= atMs);
+  const method = during.find(({ from }) => from === node)?.method;
+  const answers = new Map<NodeId, Answer>();
+  for (const exchange of during) {
+    const { from, to, reply, returnedMs = Infinity } = exchange;
+    if (from !== node || exchange.method !== method || returnedMs > atMs) continue;
+    if (reply !== undefined && reply.text !== 'undefined') answers.set(to, { exchange, atMs: reply.sentMs });
+  }
+  if (answers.size > 0) return answers;
+  for (const exchange of during) {
+    const { from, to, sentMs, arrivalsMs } = exchange;
+    if (to === node && (arrivalsMs[0] ?? Infinity) <= atMs) answers.set(from, { exchange, atMs: sentMs });
+  }
+  return answers;
+}
+
+function contentOf({ exchange: { request, reply } }: Answer): string {
+  return reply === undefined || reply.text === 'undefined' ? request : reply.text;
+}
+
+function describeAnswer({ exchange }: Answer): Sentence {
+  return say('at a time', { at: formatMs(exchange.sentMs), what: describeExchange(exchange) });
+}
+
+function describeRestart(boots: Records['boots'], node: NodeId, oneMs: number, otherMs: number): Sentence {
+  const [fromMs, toMs] = [Math.min(oneMs, otherMs), Math.max(oneMs, otherMs)];
+  const boot = boots.find((one) => one.node === node && one.atMs > fromMs && one.atMs <= toMs);
+  return boot === undefined
+    ? say('no restart between answers', { node })
+    : say('restart between answers', { node, at: formatMs(boot.atMs) });
+}
+
+function listOf({ node }: Campaign, answers: ReadonlyMap<NodeId, Answer>): Sentence {
+  const nodes = [...answers.keys()].sort();
+  return nodes.length === 0 ? say('won without answers', { node }) : say('won with answers', { node, nodes });
+}
