@@ -19,20 +19,13 @@ export function electionSafety(): Judge<RaftSeen> {
   /** The term that each server was leading when it last reported its status. */
   const leading = new Map<NodeId, { readonly boot: number; readonly term: number }>();
   const restarts = new Restarts();
-  /** Each server's latest term, and when it entered that term. */
-  const entered = new Map<NodeId, { readonly term: number; readonly atMs: number }>();
-
-  /** A server needn't report a term before it wins it. Its election then began a moment ago. */
-  function enteredAt(node: NodeId, term: number, atMs: number): number {
-    const entry = entered.get(node);
-    return entry?.term === term && entry.atMs < atMs ? entry.atMs : atMs - RECENT_MS;
-  }
+  const starts = new Starts();
 
   function claim(term: number, { node, boot, atMs }: Moment, before?: number): Violation | undefined {
     if (node === undefined) return undefined;
     const first = leaders.get(term);
     if (first === undefined) {
-      leaders.set(term, { node, boot, atMs, sinceMs: enteredAt(node, term, atMs), before });
+      leaders.set(term, { node, boot, atMs, sinceMs: starts.of(node, term, atMs), before });
       return undefined;
     }
     if (first.node === node && first.boot === boot) return undefined;
@@ -48,7 +41,7 @@ export function electionSafety(): Judge<RaftSeen> {
           { node, term, leader, since, cause: restarts.blame(term) },
           {
             events,
-            lead: { kind: 'rivals', first, second: { node, atMs, sinceMs: enteredAt(node, term, atMs) } },
+            lead: { kind: 'rivals', first, second: { node, atMs, sinceMs: starts.of(node, term, atMs) } },
           },
         )
       : broken(
@@ -62,7 +55,7 @@ export function electionSafety(): Judge<RaftSeen> {
     const { node = '', boot } = moment;
     const last = leading.get(node);
     restarts.note(term, node, boot);
-    if (entered.get(node)?.term !== term) entered.set(node, { term, atMs: moment.atMs });
+    starts.note(term, node, moment.atMs);
     if (!isLeader) {
       leading.delete(node);
       return undefined;
@@ -103,6 +96,22 @@ class Restarts {
     const members = [...(this.#entered.get(term) ?? [])];
     const nodes = members.flatMap(([node, boot]) => (this.#boots.get(node) === boot ? [] : [node]));
     return nodes.length === 0 ? '' : say('restarted in the term', { nodes, term });
+  }
+}
+
+/** Finds the time at which a server started its election. */
+class Starts {
+  /** Each server's latest term, and when it entered that term. */
+  readonly #entered = new Map<NodeId, { readonly term: number; readonly atMs: number }>();
+
+  note(term: number, node: NodeId, atMs: number): void {
+    if (this.#entered.get(node)?.term !== term) this.#entered.set(node, { term, atMs });
+  }
+
+  /** A server needn't report a term before it wins it. In that case, its election began a moment ago. */
+  of(node: NodeId, term: number, wonAtMs: number): number {
+    const entry = this.#entered.get(node);
+    return entry?.term === term && entry.atMs < wonAtMs ? entry.atMs : wonAtMs - RECENT_MS;
   }
 }
 
