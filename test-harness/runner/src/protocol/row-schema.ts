@@ -52,7 +52,7 @@ const phrasesSchema = z.array(z.tuple([text, quickPhraseSchema]).readonly());
 
 const stateSchema = z.union([
   z.tuple([count, count, name, name, text.nullable()]).readonly(),
-  z.tuple([count, count, name, name, text.nullable(), name]).readonly(),
+  z.tuple([count, count, name, name, text.nullable(), text]).readonly(),
 ]);
 
 const resultSchema: z.ZodType<RunResult> = z.strictObject({

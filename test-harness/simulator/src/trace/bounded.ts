@@ -12,6 +12,9 @@ export const MAX_TEXT = 8000;
 /** The maximum length of a name. */
 export const MAX_NAME = 200;
 
+/** How many characters {@link withEnd} adds at most. */
+const MAX_END = 28;
+
 /** The maximum nesting of phrases and arrays, counting the outermost phrase. */
 export const MAX_DEPTH = 12;
 
@@ -29,6 +32,16 @@ export function withoutSplitCharacters(text: string): string {
 /** Shortens a text to `characters`. A shortened text ends in `…`. */
 export function cut(text: string, characters = MAX_TEXT): string {
   return withoutSplitCharacters(text.length > characters ? `${text.slice(0, characters - 1)}…` : text);
+}
+
+/**
+ * Appends the last words of a sentence to its shortened text. They may hold the only difference between two sentences,
+ * such as a log index, and phrases are looked up by their text.
+ */
+export function withEnd(shortened: string, whole: string): string {
+  if (whole.length <= shortened.length + MAX_END) return whole;
+  const start = whole.indexOf(' ', whole.length - MAX_END);
+  return start < 0 ? shortened : shortened + whole.slice(start);
 }
 
 /** Shortens a text but keeps its end, which suits paths. A shortened text begins with `…`. */

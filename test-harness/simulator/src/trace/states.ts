@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import { Sentence } from '@lockstep/linearizability';
-import { cut } from './bounded.ts';
+import { cut, withEnd } from './bounded.ts';
 import type { ContentText } from './content-texts.ts';
 import { detailOf, MAX_DETAIL } from './detail.ts';
 import type { TraceEvent } from './event.ts';
@@ -32,7 +32,7 @@ export type StateChange = readonly [
 /** How many changes a recording keeps. At twice this number, the older half is merged into one initial state. */
 const CAPACITY = 400_000;
 
-/** The maximum length of a name, a change's description, or a shortened value. */
+/** The maximum length of a name, a shortened value, or the start of a change's description. */
 const MAX_VALUE = 200;
 
 /**
@@ -88,7 +88,9 @@ export class StateRecorder {
       node,
       cut(name, MAX_VALUE),
       value === undefined ? undefined : this.#kept(isSaid(value) ? value : detailOf(value), MAX_DETAIL),
-      news === undefined ? undefined : this.#kept(news),
+      news === undefined
+        ? undefined
+        : this.#recorder.phrases.add(news, withEnd(cut(String(news), MAX_VALUE), String(news))),
     );
   }
 
@@ -99,7 +101,7 @@ export class StateRecorder {
     this.#setText(node, RECEIVED, detail === text.preview ? undefined : detail);
   }
 
-  #kept(text: string | Sentence, characters = MAX_VALUE): string {
+  #kept(text: string | Sentence, characters: number): string {
     return this.#recorder.phrases.add(text, cut(String(text), characters));
   }
 

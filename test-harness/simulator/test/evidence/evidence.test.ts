@@ -7,7 +7,9 @@ import { inspector } from '../../src/services/index.ts';
 import type { RunResult, ScriptWorld, Violation } from '../../src/suite/index.ts';
 import { condensedStates } from '../../src/trace/condensed-states.ts';
 import { detailOf } from '../../src/trace/detail.ts';
-import { shortenOldValues, type StateChange } from '../../src/trace/states.ts';
+import { Recorder } from '../../src/trace/recorder.ts';
+import { shortenOldValues, StateRecorder, type StateChange } from '../../src/trace/states.ts';
+import { say } from '../../src/trace/words.ts';
 import { toyRun, type ToyNode, type ToyProgram } from '../world/toy.ts';
 
 type World = ScriptWorld<ToyNode>;
@@ -285,6 +287,16 @@ describe('values for the page', () => {
     for (const name of ['raft/role', 'raft/term', 'disk/vote', 'timers/1', 'log/1399', 'disk/log/1399'])
       expect(early).toEqual(expect.arrayContaining([`n1 ${name}`, `n2 ${name}`, `n3 ${name}`]));
     expect(kept.length).toBeLessThan(1_100);
+  });
+
+  it('keep the index of a long entry, so that equal entries get their own translations', () => {
+    const recorder = new Recorder();
+    const states = new StateRecorder(recorder, () => 0);
+    const entry = 'x'.repeat(300);
+    for (const index of [1, 2]) states.set('n1', `log/${index}`, entry, say('stores', { entry, index }));
+    const news = states.changesSince([]).map((change) => change[5] ?? '');
+    expect(news).toEqual([expect.stringMatching(/… at index 1$/), expect.stringMatching(/… at index 2$/)]);
+    expect(recorder.phrases.entries(news).map(([, { values }]) => values['index'])).toEqual([1, 2]);
   });
 
   it('follow inspect(), and show its error if it throws', () => {

@@ -199,7 +199,7 @@ export class Drawing {
       context.fillRect(x, y, Math.max(1, width - 1), height);
       context.globalAlpha = 1;
       context.fillStyle = this.#palette.ink;
-      if (width > 60) this.#label(operation.text, x, y + 4, width);
+      if (width > 60 && operation.row < rows) this.#label(operation.text, x, y + 4, width);
     }
   }
 

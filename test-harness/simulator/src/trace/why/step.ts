@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import { worded, type Sentence } from '@lockstep/linearizability';
-import { cut, cutPhrase } from '../bounded.ts';
+import { cut, cutPhrase, withEnd } from '../bounded.ts';
 import type { TraceEvent, TraceKind } from '../event.ts';
 import { joinedFaults } from '../joined-faults.ts';
 import { readMessage, sayBriefly, sayShape } from '../message-event.ts';
@@ -123,7 +123,8 @@ export class Renderer {
     const short = (one: string): string => tokens.shorten(one, characters);
     const said = phrases.of(text);
     if (typeof said === 'string' || text.length <= characters) return short(text);
-    return phrases.add(worded(short(text), cutPhrase(said, short)));
+    const shown = said.values['index'] === undefined ? short(text) : withEnd(short(text), text);
+    return phrases.add(worded(shown, cutPhrase(said, short)));
   }
 }
 
