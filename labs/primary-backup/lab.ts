@@ -1,7 +1,8 @@
 import { PRIMARY_BACKUP_CONTRACT } from '@lockstep/api';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Part } from '@lockstep/test-harness/suite';
-import { judges } from './judges/index.ts';
+import { judges, witnessOf } from './judges/index.ts';
+import { whyBehind } from './judges/missing-input.ts';
 import { boot } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
 import type { Driver } from './src/driver.ts';
@@ -39,5 +40,5 @@ export default defineLab<Driver, Cluster, Seen>({
   boot,
   sample: (driver) => driver.sample(),
   judges,
-  script: (world) => new Cluster(world),
+  script: (world) => new Cluster(world, (server) => whyBehind(witnessOf(world).follower(server))),
 });

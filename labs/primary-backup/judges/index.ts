@@ -2,6 +2,7 @@ import { misused } from '@lockstep/test-harness/suite';
 import type { Judge, WorldView } from '@lockstep/test-harness/suite';
 import type { Seen } from '../src/seen.ts';
 import { clients } from './clients.ts';
+import { rejectedInputs } from './missing-input.ts';
 import { outputRule } from './output-rule.ts';
 import { Witness } from './witness.ts';
 
@@ -11,12 +12,24 @@ const contract: Judge<Seen> = {
   observe: (seen) => (seen.kind === 'misused' ? misused(seen.what) : undefined),
 };
 
+const witnesses = new WeakMap<WorldView, Witness>();
+
+/** Returns a run's witness. The script asks it to explain a backup that is behind. */
+export function witnessOf(world: WorldView): Witness {
+  const witness =
+    witnesses.get(world) ??
+    new Witness(world, world.settings['holdsOutputs'] === true ? world.causality() : undefined);
+  witnesses.set(world, witness);
+  return witness;
+}
+
 /** Creates the judges for one run. */
 export function judges(world: WorldView): readonly Judge<Seen>[] {
   return [
     contract,
-    new Witness(world, world.settings['holdsOutputs'] === true ? world.causality() : undefined),
+    witnessOf(world),
     outputRule(world),
     clients(),
+    rejectedInputs((node) => witnessOf(world).follower(node)),
   ];
 }

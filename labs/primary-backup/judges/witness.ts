@@ -7,6 +7,7 @@ import { broken } from '../src/words.ts';
 import { GenuineInputs } from './genuine-inputs.ts';
 import { Departures, unacknowledged } from './departures.ts';
 import { replayLineage } from './lineage.ts';
+import { skippedInput } from './missing-input.ts';
 import { MachineRecord, requestKey } from './record.ts';
 import type { Recorded, SavedState } from './record.ts';
 import { SharedDisk } from './shared-disk.ts';
@@ -79,6 +80,12 @@ export class Witness implements Judge<Seen> {
     }
     const machine = this.#machines.get(id);
     return machine === undefined ? this.#deviceSeen(seen, moment) : this.#machineSeen(machine, seen, moment);
+  }
+
+  /** Returns the machine of a server's latest boot, if it's replaying a log. */
+  follower(node: string): MachineRecord | undefined {
+    const machine = [...this.#machines.values()].findLast((one) => one.node === node);
+    return machine?.part === 'follower' && machine.count > 0 ? machine : undefined;
   }
 
   #deviceSeen(seen: Seen, moment: Moment): Violation | undefined {
@@ -177,6 +184,8 @@ export class Witness implements Judge<Seen> {
       const values = { node: machine.node, input: made.input.kind, at: made.count, number: index + 1 };
       const there = machine.model?.inputs[index];
       if (there === undefined) return broken('deterministic replay/no input', values);
+      const why = skippedInput(machine, made);
+      if (why !== undefined) return broken('deterministic replay/skipped', { ...values, why });
       const isLike = there.input.kind === made.input.kind && there.count === made.count;
       const other = { other: there.input.kind, there: there.count };
       return broken(`deterministic replay/${isLike ? 'like input' : 'input'}`, { ...values, ...other });

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import { crashAtWork } from '@lockstep/test-harness/services';
-import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
+import type { ScriptWorld, Sentence, Violation } from '@lockstep/test-harness/suite';
 import type { Driver } from './driver.ts';
 import { DiskClient } from './disk-client.ts';
 import { GaugeClient } from './gauge-client.ts';
@@ -26,12 +26,16 @@ export class Cluster {
   /** A client of the guest that counts arriving packets. */
   readonly gauge: GaugeClient;
 
-  constructor(world: ScriptWorld<Driver>) {
+  /** Says why a server's machine is behind the one that it follows. */
+  readonly whyBehind: (server: NodeId) => Sentence | '';
+
+  constructor(world: ScriptWorld<Driver>, whyBehind: Cluster['whyBehind']) {
+    this.whyBehind = whyBehind;
     this.world = world;
     this.network = world.devices['switch'] as Switch;
     this.storage = world.devices['storage'] as Storage;
     this.kv = new KvClients(world, this.network);
-    this.disk = new DiskClient(world, this.network);
+    this.disk = new DiskClient(world, this.network, this.storage);
     this.gauge = new GaugeClient(this.network);
   }
 
@@ -48,6 +52,11 @@ export class Cluster {
   /** Returns how many packets the guest has sent, according to a server's machine. */
   outputsOf(server: NodeId): number {
     return this.world.driver(server)?.machine.outputs ?? 0;
+  }
+
+  /** Says what became of the disk requests that a server's guest is waiting for. */
+  diskFates(server: NodeId): Sentence[] {
+    return this.storage.describeRequests(server, this.world.driver(server)?.machine.pendingDisk ?? []);
   }
 
   /** Returns the number and size of the inputs to a server's machine. Its log must contain at least these. */

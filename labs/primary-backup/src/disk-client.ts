@@ -3,6 +3,7 @@ import type { Violation } from '@lockstep/test-harness/suite';
 import type { Driver } from './driver.ts';
 import { destinationOf, NoAnswer } from './kv-clients.ts';
 import { FAILOVER_MS } from './numbers.ts';
+import type { Storage } from './storage.ts';
 import type { Switch } from './switch.ts';
 import { broken } from './words.ts';
 
@@ -13,6 +14,7 @@ const REPLY_BYTES = 16;
 export class DiskClient {
   readonly #world: ScriptWorld<Driver>;
   readonly #network: Switch;
+  readonly #storage: Storage;
   /** The time limit for one pass, in ms. */
   patienceMs = 2 * FAILOVER_MS;
   /** How long to wait before retrying, in ms. The guest makes a full pass for every request. */
@@ -24,7 +26,8 @@ export class DiskClient {
   /** How often the client polls for the end of a pass, in ms. */
   lookMs = 1;
 
-  constructor(world: ScriptWorld<Driver>, network: Switch) {
+  constructor(world: ScriptWorld<Driver>, network: Switch, storage: Storage) {
+    this.#storage = storage;
     this.#world = world;
     this.#network = network;
   }
@@ -32,11 +35,14 @@ export class DiskClient {
   /** Explains why the guest doesn't answer. It may be waiting for a disk request. */
   #silence(): Violation {
     const { address: server } = this.#network;
-    const [operation] = this.#world.driver(server)?.machine.pendingOperations ?? [];
+    const fates = this.#storage.describeRequests(
+      server,
+      this.#world.driver(server)?.machine.pendingDisk ?? [],
+    );
     const destination = destinationOf(this.#world, this.#network);
-    return operation === undefined
+    return fates.length === 0
       ? broken('disk requests/no answer', { destination }, { kind: 'liveness' })
-      : broken('disk requests/waits', { server, operation }, { kind: 'liveness' });
+      : broken('disk requests/waits', { server, fates }, { kind: 'liveness' });
   }
 
   /** Sends the guest a packet that needs no answer. */

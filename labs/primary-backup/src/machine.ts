@@ -1,5 +1,5 @@
 import { sizeOf } from '@lockstep/api';
-import type { Exit, Host, Input, VirtualMachine } from '@lockstep/api';
+import type { DiskRequest, Exit, Host, Input, VirtualMachine } from '@lockstep/api';
 import { createMachine, guestImage } from '@lockstep/guest-machine';
 import type { Machine, Exit as CoreExit } from '@lockstep/guest-machine';
 import type { Sentence } from '@lockstep/linearizability';
@@ -72,6 +72,11 @@ export class MachineBoundary {
   /** The number of the guest's disk requests that haven't completed. */
   get pendingRequests(): number {
     return this.#core.pendingDisk.length;
+  }
+
+  /** The guest's disk requests that haven't completed. */
+  get pendingDisk(): readonly DiskRequest[] {
+    return this.#core.pendingDisk;
   }
 
   /** The kinds of the guest's pending disk requests. */
@@ -196,7 +201,10 @@ export class MachineBoundary {
     this.#refuseWhileRunning('inject');
     const input = this.#context.copy(given, 'the input');
     const count = this.count;
-    const isTaken = this.#misusable(() => this.#core.inject(input));
+    const isTaken = this.#misusable(
+      () => this.#core.inject(input),
+      () => this.#context.peek?.({ kind: 'rejected', input: String((input as Partial<Input> | null)?.kind) }),
+    );
     this.injected.inputs++;
     this.injected.bytes += sizeOf(input);
     if (input.kind === 'packet') this.injected.packets++;
@@ -243,10 +251,11 @@ export class MachineBoundary {
   }
 
   /** If the core rejects an input, that's the implementation's mistake, so it gets an ordinary error. */
-  #misusable<T>(act: () => T): T {
+  #misusable<T>(act: () => T, onRejected?: () => void): T {
     try {
       return act();
     } catch (error) {
+      onRejected?.();
       throw new TypeError(error instanceof Error ? error.message : 'misused');
     }
   }

@@ -1,7 +1,9 @@
 import type { DiskCompletion, DiskRequest, NodeId, TestAndSetAnswer } from '@lockstep/api';
 import { SECTOR_BYTES } from '@lockstep/guest-machine';
+import type { Sentence } from '@lockstep/linearizability';
 import { TRACE } from '@lockstep/test-harness/services';
 import type { DeferredAnswer, Device, DeviceContext, DeviceWorld } from '@lockstep/test-harness/suite';
+import { CallLog } from './call-log.ts';
 import { HELD_UP_MS } from './numbers.ts';
 import { Refusals } from './refusals.ts';
 import { say } from './words.ts';
@@ -44,6 +46,8 @@ export class Storage implements Device {
   /** How long the answer to a test-and-set takes, in ms. The call itself takes effect at once. */
   claimMs = 0;
   readonly refusals = new Refusals('the shared storage cannot be reached');
+  readonly #requests = new CallLog();
+  readonly #claims = new CallLog();
   #completions = 0;
   readonly #disk: Uint8Array;
   readonly #pending = new Set<Pending>();
@@ -64,8 +68,7 @@ export class Storage implements Device {
     this.times = times;
     this.handlers = {
       testAndSet: (args: unknown, context: DeviceContext) => this.#claim(args as number, context),
-      execute: (args: unknown, context: DeviceContext) =>
-        this.#unlessCut(context, () => this.#execute(args as DiskRequest, context)),
+      execute: (args: unknown, context: DeviceContext) => this.#request(args as DiskRequest, context),
     };
   }
 
@@ -95,6 +98,29 @@ export class Storage implements Device {
     return this.#winners[epoch - 1]?.node;
   }
 
+  /** Says what became of each of these requests on a server. */
+  describeRequests(node: NodeId, requests: readonly Pick<DiskRequest, 'id' | 'operation'>[]): Sentence[] {
+    const caller = { node, boot: this.#world?.bootOf(node) ?? 1 };
+    // Requests usually get stuck together, so one sentence covers all those with the same fate.
+    const groups = new Map<string, { readonly fate: Sentence; readonly requests: Sentence[] }>();
+    for (const { id, operation } of requests) {
+      const fate = this.#requests.describe(caller, id, 'storage.execute');
+      const group = groups.get(fate.id) ?? { fate, requests: [] };
+      group.requests.push(say(operation, { id }));
+      groups.set(fate.id, group);
+    }
+    return [...groups.values()].map(({ fate, requests: [first = '', ...others] }) =>
+      others.length === 0
+        ? say('fate of a request', { first, fate })
+        : say('fate of requests', { first, fate, others }),
+    );
+  }
+
+  /** Says what became of a server's claim of an epoch. */
+  describeClaim(node: NodeId, epoch: number): Sentence {
+    return this.#claims.describe({ node, boot: this.#world?.bootOf(node) ?? 1 }, epoch, 'storage.testAndSet');
+  }
+
   /** Reports to the judges that the live server has one of these servers as its backup. */
   hasBackup(backups: readonly NodeId[]): void {
     const { node: server, boot } = this.#holder;
@@ -117,7 +143,17 @@ export class Storage implements Device {
     const sinceMs = this.#claimingSinceMs.get(caller) ?? context.atMs;
     if (epoch === this.#epoch + 1) this.#claimingSinceMs.set(caller, sinceMs);
     const answer = this.#unlessCut(context, () => this.#testAndSet(epoch, context, context.atMs - sinceMs));
+    const outcome = answer === undefined ? 'failed' : 'done';
+    this.#claims.called({ node: context.from, boot: context.boot }, epoch, outcome, context.atMs);
     return this.#slowly(context, answer);
+  }
+
+  #request(request: DiskRequest, context: DeviceContext): unknown {
+    const { from: node, boot, atMs } = context;
+    const result = this.#unlessCut(context, () => this.#execute(request, context));
+    const outcome = this.#cut.has(node) ? 'failed' : result === 'fenced' ? 'fenced' : 'pending';
+    this.#requests.called({ node, boot }, request.id, outcome, atMs);
+    return result;
   }
 
   #testAndSet(epoch: number, context: DeviceContext, waitedMs: number): TestAndSetAnswer {
@@ -178,7 +214,9 @@ export class Storage implements Device {
     this.#answer(pending, completion);
   }
 
-  #answer({ by, answer }: Pending, value: DiskCompletion | 'fenced'): void {
+  #answer({ by, answer, request }: Pending, value: DiskCompletion | 'fenced'): void {
+    const outcome = this.#cut.has(by.node) ? 'lost' : value === 'fenced' ? value : 'completed';
+    this.#requests.ended(by, request.id, outcome, this.#world?.atMs ?? 0);
     if (!this.#cut.has(by.node)) return answer.answer(value);
     this.refusals.refuse(this.#world, by.node, by.boot, answer);
   }

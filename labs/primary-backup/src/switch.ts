@@ -1,6 +1,8 @@
 import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/linearizability';
 import { TRACE } from '@lockstep/test-harness/services';
 import type { DeferredAnswer, Device, DeviceContext, DeviceWorld } from '@lockstep/test-harness/suite';
+import { CallLog } from './call-log.ts';
 import { shortHex, toHex } from './hex.ts';
 import { Refusals } from './refusals.ts';
 import type { ClientSeen } from './seen.ts';
@@ -38,6 +40,11 @@ export class Switch implements Device {
   confirmMs = 0;
   readonly refusals = new Refusals('the switch cannot be reached');
   readonly #sent = new Set<number>();
+  /** All packets below this number have gone out. */
+  #firstUnsent = 1;
+  /** The failed calls of `send`. A successful one leaves nothing to explain. */
+  readonly #sends = new CallLog();
+  readonly #announcements = new CallLog();
   #world: DeviceWorld | undefined;
   #address: NodeId;
   /** The epoch of the latest announcement. */
@@ -84,6 +91,23 @@ export class Switch implements Device {
   /** The server that currently receives the service's packets. */
   get address(): NodeId {
     return this.#address;
+  }
+
+  /** Says what a server has done with the first packet that hasn't gone out. */
+  describeUnsent(node: NodeId): Sentence {
+    while (this.#sent.has(this.#firstUnsent)) this.#firstUnsent++;
+    const number = this.#firstUnsent;
+    const fate = this.#sends.describe({ node, boot: this.#world?.bootOf(node) ?? 1 }, number, 'network.send');
+    return say('fate of a packet', { number, fate });
+  }
+
+  /** Says why a server doesn't have the service's address. */
+  describeAnnouncement(node: NodeId): Sentence {
+    return this.#announcements.describe(
+      { node, boot: this.#world?.bootOf(node) ?? 1 },
+      0,
+      'network.announce',
+    );
   }
 
   /** Cuts a server off from the clients' network. */
@@ -147,7 +171,7 @@ export class Switch implements Device {
 
   #send({ number, packet }: { number: number; packet: Uint8Array }, context: DeviceContext): void {
     const { from, boot } = context;
-    if (this.#isCut(context)) return;
+    if (this.#isCut(context)) return this.#sends.called({ node: from, boot }, number, 'failed', context.atMs);
     const hex = toHex(packet);
     const text = TRACE.say('of a node', {
       node: from,
@@ -164,7 +188,9 @@ export class Switch implements Device {
 
   #announce(epoch: number, context: DeviceContext): void {
     const { from, boot } = context;
-    if (this.#isCut(context) || epoch < this.#epoch) return;
+    const isCut = this.#isCut(context);
+    this.#announcements.called({ node: from, boot }, 0, isCut ? 'failed' : 'done', context.atMs);
+    if (isCut || epoch < this.#epoch) return;
     this.#world?.show(this.#address, 'switch/address', undefined);
     this.#address = from;
     this.#epoch = epoch;

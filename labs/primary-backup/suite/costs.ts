@@ -215,7 +215,9 @@ function checkCaughtUp(cluster: Cluster): void {
   const primary = cluster.countOf(live);
   const others = world.servers.filter((server) => server !== live).map((server) => cluster.countOf(server));
   if (others.includes(primary)) return;
-  world.fail(broken('replay/behind', { primary, backup: Math.max(...others) }, { kind: 'liveness' }));
+  const backup = Math.max(...others);
+  const why = cluster.whyBehind(world.servers.find((server) => cluster.countOf(server) === backup) ?? live);
+  world.fail(broken('replay/behind', { primary, backup, why }, { kind: 'liveness' }));
 }
 
 /** The lifetime of a key in ms. It is longer than a failover, during which the guest's time may advance. */

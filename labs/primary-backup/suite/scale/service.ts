@@ -135,9 +135,7 @@ export class Service {
 
   /** Waits until some server has won an epoch after `epoch`. */
   async successor(epoch: number): Promise<void> {
-    await this.until(() =>
-      this.cluster.storage.epoch > epoch ? undefined : say('no successor', { epoch: epoch + 1 }),
-    );
+    await this.until(() => (this.cluster.storage.epoch > epoch ? undefined : this.#noSuccessor()));
   }
 
   /** Waits until the guest has served all requests, its packets have left, and its backup has caught up. */
@@ -234,19 +232,38 @@ export class Service {
   unfinished(): Sentence | undefined {
     const { live, network, storage } = this.cluster;
     const { machine } = this;
-    if (machine === undefined || !storage.isHeld) return say('no successor', { epoch: storage.epoch + 1 });
-    if (network.address !== live) return say('no address', { live });
+    if (machine === undefined || !storage.isHeld) return this.#noSuccessor();
+    if (network.address !== live)
+      return say('no address', { live, fate: network.describeAnnouncement(live) });
     if (machine.outputs > network.sent)
-      return say('packets unsent', { live, count: machine.outputs - network.sent });
+      return say('packets unsent', {
+        live,
+        count: machine.outputs - network.sent,
+        fate: network.describeUnsent(live),
+      });
     if (machine.hasHalted) return undefined;
-    if (machine.pendingRequests > 0) return say('disk pending', { live, count: machine.pendingRequests });
+    if (machine.pendingRequests > 0)
+      return say('disk pending', { live, fates: this.cluster.diskFates(live) });
     if (!machine.isIdle) return say('guest stopped', { live });
     const count = network.queuedFor(live);
     return count > 0 ? say('packets untaken', { live, count }) : undefined;
   }
 
   #behind(): Sentence | undefined {
-    return this.lag > 0 ? say('backup behind', { live: this.cluster.live }) : undefined;
+    if (this.lag <= 0) return undefined;
+    const { live, whyBehind } = this.cluster;
+    return say('backup behind', { live, why: this.backups.map((backup) => whyBehind(backup)) });
+  }
+
+  /** Says what the servers that could win the next epoch have done about it. */
+  #noSuccessor(): Sentence {
+    const { world, storage, live } = this.cluster;
+    const epoch = storage.epoch + 1;
+    const candidates = [live, ...this.backups].filter((server) => world.isUp(server));
+    return say('no successor', {
+      epoch,
+      fates: candidates.map((server) => storage.describeClaim(server, epoch)),
+    });
   }
 
   /** How many instructions the live machine is ahead of its backup. */

@@ -1,0 +1,51 @@
+import type { Sentence } from '@lockstep/linearizability';
+import type { Judge } from '@lockstep/test-harness/suite';
+import type { Seen } from '../src/seen.ts';
+import { broken, say } from '../src/words.ts';
+import type { MachineRecord, Recorded } from './record.ts';
+
+/** Says why a follower's machine is behind its model: it lacks an input, or its server doesn't run it. */
+export function whyBehind(machine: MachineRecord | undefined): Sentence | '' {
+  if (machine === undefined) return '';
+  const next = machine.model?.inputs[machine.inputs.length];
+  return next !== undefined && next.count <= machine.count
+    ? neverGot(machine, next)
+    : say('not run further', { node: machine.node });
+}
+
+/** If a follower's latest input is one that its model got later, this names the input that it has skipped. */
+export function skippedInput(machine: MachineRecord, made: Recorded): Sentence | undefined {
+  const [skipped, ...later] = machine.model?.inputs.slice(machine.inputs.length - 1) ?? [];
+  // A key is the count, a colon and the input.
+  const isSame = ({ key }: Recorded): boolean => key.endsWith(made.key.slice(made.key.indexOf(':')));
+  return skipped !== undefined && !isSame(skipped) && later.some(isSame)
+    ? neverGot(machine, skipped)
+    : undefined;
+}
+
+/** Names the input that a follower's machine needed when it rejected an input of this kind. */
+function neededFirst(machine: MachineRecord, kind: string): Sentence | undefined {
+  const next = machine.model?.inputs[machine.inputs.length];
+  const isOther = next !== undefined && next.count <= machine.count && next.input.kind !== kind;
+  return isOther ? neverGot(machine, next) : undefined;
+}
+
+/** Creates an advisory judge that explains a rejected input. */
+export function rejectedInputs(follower: (node: string) => MachineRecord | undefined): Judge<Seen> {
+  return {
+    property: 'deterministic replay',
+    advisory: true,
+    observe(seen, { node = '' }) {
+      if (seen.kind !== 'rejected') return undefined;
+      const machine = follower(node);
+      const why = machine === undefined ? undefined : neededFirst(machine, seen.input);
+      return why === undefined ? undefined : broken('deterministic replay/rejected', { node, why });
+    },
+  };
+}
+
+function neverGot({ node, model }: MachineRecord, { input, count }: Recorded): Sentence {
+  const what =
+    input.kind === 'disk' ? say('a completion', { id: input.id }) : say(`an input: ${input.kind}`, {});
+  return say('never got', { node, what, primary: model?.node ?? '', at: count });
+}

@@ -1,0 +1,53 @@
+import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/linearizability';
+import { say } from './words.ts';
+
+/**
+ * What became of a call to a device. `lost` means that the device executed it, but the caller got an error.
+ * `completed` is `done` for a disk request.
+ */
+export type Outcome = 'pending' | 'failed' | 'lost' | 'done' | 'completed' | 'fenced';
+
+/** One boot of one server. */
+export interface Caller {
+  readonly node: NodeId;
+  readonly boot: number;
+}
+
+interface Calls {
+  count: number;
+  outcome: Outcome;
+  atMs: number;
+}
+
+/**
+ * Remembers what became of the calls for each numbered thing, such as a disk request or a packet. A report uses it to
+ * explain why a server is stuck, without any help from the implementation.
+ */
+export class CallLog {
+  readonly #calls = new Map<string, Calls>();
+
+  /** Records a new call. */
+  called(caller: Caller, number: number, outcome: Outcome, atMs: number): void {
+    const key = keyOf(caller, number);
+    this.#calls.set(key, { count: (this.#calls.get(key)?.count ?? 0) + 1, outcome, atMs });
+  }
+
+  /** Records the end of a pending call. */
+  ended(caller: Caller, number: number, outcome: Outcome, atMs: number): void {
+    const calls = this.#calls.get(keyOf(caller, number));
+    if (calls !== undefined) Object.assign(calls, { outcome, atMs });
+  }
+
+  /** Describes a server's latest call of `method` for this number. */
+  describe(caller: Caller, number: number, method: string): Sentence {
+    const { node } = caller;
+    const calls = this.#calls.get(keyOf(caller, number));
+    if (calls === undefined) return say('never called', { node, method });
+    return say(`call ${calls.outcome}`, { node, method, count: calls.count, at: calls.atMs.toFixed(1) });
+  }
+}
+
+function keyOf({ node, boot }: Caller, number: number): string {
+  return `${node}.${boot} ${number}`;
+}

@@ -1,0 +1,114 @@
+import type { DiskRequest, Input } from '@lockstep/api';
+import type { DeviceContext, DeviceWorld } from '@lockstep/test-harness/suite';
+import { describe, expect, it } from 'vitest';
+import { rejectedInputs, skippedInput, whyBehind } from '../judges/missing-input.ts';
+import { MachineRecord } from '../judges/record.ts';
+import { Storage } from '../src/storage.ts';
+import { Switch } from '../src/switch.ts';
+
+const ignore = (): undefined => undefined;
+
+function callAt(atMs: number): DeviceContext {
+  const pick = (): never => {
+    throw new Error('the devices pick nothing');
+  };
+  const draw = { integer: (lo: number) => lo, uniform: () => 0, chance: () => false, pick, sample: () => [] };
+  return { from: 'n1', boot: 1, atMs, draw, note: ignore, defer: () => ({ answer: ignore, refuse: ignore }) };
+}
+
+const read = (id: number): DiskRequest => ({ id, operation: 'read', sector: 0, sectors: 1, data: undefined });
+
+/** Returns a storage and a function that completes its pending requests at 6 ms. */
+function makeStorage(): { storage: Storage; complete: () => void; fates: (...ids: number[]) => string[] } {
+  const timers: (() => void)[] = [];
+  const world: DeviceWorld = {
+    atMs: 6,
+    draw: callAt(6).draw,
+    isUp: () => true,
+    bootOf: () => 1,
+    after: (_, body) => void timers.push(body),
+    observe: ignore,
+    show: ignore,
+    note: ignore,
+  };
+  const storage = new Storage('n1', 8, [1, 1]);
+  storage.start(world);
+  return {
+    storage,
+    complete: () => timers.splice(0).forEach((fire) => fire()),
+    fates: (...ids) => storage.describeRequests('n1', ids.map(read)).map(String),
+  };
+}
+
+describe('the report on a stuck server', () => {
+  it('names the disk requests that were never issued, apart from those in progress', () => {
+    const { storage, fates } = makeStorage();
+    storage.handlers.execute(read(2), callAt(5));
+    expect(fates(1, 2, 3)).toEqual([
+      'For read 1: n1 never called storage.execute. The same goes for read 3.',
+      "For read 2: n1 called storage.execute at 5.0 ms, and the call hasn't returned yet.",
+    ]);
+  });
+
+  it('counts the attempts at a request that was given up', () => {
+    const { storage, fates } = makeStorage();
+    storage.cut('n1');
+    for (const atMs of [5, 7]) storage.handlers.execute(read(1), callAt(atMs));
+    expect(fates(1).join()).toContain('at 7.0 ms (attempt 2), but the device was unreachable');
+  });
+
+  it.each([
+    [false, 'returned the completion at 6.0 ms, but n1 never injected it'],
+    [true, 'took effect at 6.0 ms, but n1 was cut off'],
+  ])('says whether the completion arrived (cut off: %s)', (isCut, fate) => {
+    const { storage, complete, fates } = makeStorage();
+    storage.handlers.execute(read(1), callAt(5));
+    if (isCut) storage.cut('n1');
+    complete();
+    expect(fates(1).join()).toContain(fate);
+  });
+
+  it('names the first packet that has not gone out', () => {
+    const network = new Switch('n1', () => 1);
+    network.handlers.send({ number: 1, packet: new Uint8Array(1) }, callAt(1));
+    network.cut('n1');
+    network.handlers.send({ number: 2, packet: new Uint8Array(1) }, callAt(2));
+    expect(String(network.describeUnsent('n1'))).toContain('For packet 2: n1 called network.send at 2.0 ms');
+  });
+});
+
+describe('the report on a backup that lacks an input', () => {
+  const completion: Input = { kind: 'disk', id: 3, ok: true };
+  const packet: Input = { kind: 'packet', packet: Uint8Array.of(1) };
+  const LACK = 'n2 never got the completion of disk request 3, which the guest on n1 got at instruction 100';
+
+  /** The primary got a completion at instruction 100, and a packet at 200. */
+  function backupAt(count: number): MachineRecord {
+    const on = { kind: 'machine-on', guest: 'disk', maxLag: 1 } as const;
+    const [model, backup] = [new MachineRecord('n1.1', on), new MachineRecord('n2.1', on)];
+    model.add({ kind: 'input', count: 100, input: completion });
+    model.add({ kind: 'input', count: 200, input: packet });
+    return Object.assign(backup, { model, count });
+  }
+
+  it('names the input only once the machine has reached it', () => {
+    expect(String(whyBehind(backupAt(100)))).toContain(LACK);
+    expect(String(whyBehind(backupAt(99)))).toContain("doesn't run it any further");
+  });
+
+  it('tells a skipped input from one at the wrong instruction', () => {
+    const skipped = (input: Input): unknown => {
+      const backup = backupAt(150);
+      return skippedInput(backup, backup.add({ kind: 'input', count: 150, input }));
+    };
+    expect(String(skipped(packet))).toContain(LACK);
+    expect(skipped(completion)).toBeUndefined();
+  });
+
+  it('explains a rejected input only if another kind of input was due', () => {
+    const moment = { node: 'n2', boot: 1, atMs: 0, sequence: 1 };
+    const judge = rejectedInputs(() => backupAt(100));
+    expect(judge.observe({ kind: 'rejected', input: 'clock' }, moment)?.message).toContain(LACK);
+    expect(judge.observe({ kind: 'rejected', input: 'disk' }, moment)).toBeUndefined();
+  });
+});
