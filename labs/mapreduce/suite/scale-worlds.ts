@@ -282,7 +282,7 @@ async function playRound(cluster: Cluster, round: Round): Promise<void> {
   const { kind, conditions, style, nodes, workMs, failureMs } = running;
   await PLAYS[kind](running);
   const stepMs = stepMsOf(conditions);
-  // After a failure, a worker may finish a task that is no longer needed before it asks again.
+  // After a failure, a worker may still be finishing an obsolete task, so allow extra time for it to exit.
   const busyMs = kind === 'calm' ? 10 * stepMs : workMs + failureMs;
   await cluster.exit(nodes, N.stretch(N.EXIT_MS, conditions.workerTimeoutMs) + busyMs);
   const atMost = mostCalls(running, world.now - now);

@@ -11,7 +11,7 @@ interface Cause {
   readonly atMs: number;
 }
 
-/** A primary that is known to have a backup, and the servers that could be that backup. */
+/** A primary that is known to have a backup, and the servers that might be its backup. */
 interface Bound {
   readonly server: NodeId;
   readonly boot: number;
@@ -41,7 +41,7 @@ export function outputRule({
     second === undefined ? undefined : { server: first, boot: 1, backups: [second] };
   /** The arrivals of packets at the primary. Identical packets are kept in order. */
   const delivered = new Map<string, Cause[]>();
-  /** The cause of each packet and each disk write, by number. */
+  /** The client packet that caused each output packet and each disk write, keyed by the output's number. */
   const causes = { packet: new Map<number, Cause>(), write: new Map<number, Cause>() };
   let latest: Cause | undefined;
 

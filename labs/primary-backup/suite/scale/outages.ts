@@ -81,7 +81,7 @@ async function playTakeover(service: Service, takeover: Takeover): Promise<void>
   const { cluster } = service;
   const { world, network, storage, live } = cluster;
   const { storageMs, aloneMs, claimMs, confirmMs, fault } = takeover;
-  // Otherwise the survivor might retry all packets of the previous load for minutes.
+  // Wait first. Otherwise the survivor might spend minutes resending all packets of the previous load.
   if (aloneMs > IN_DOUBT_MS) await world.sleep(IN_DOUBT_MS);
   const { epoch } = storage;
   const { backups } = service;

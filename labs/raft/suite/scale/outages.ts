@@ -355,7 +355,7 @@ async function lostTerms(cluster: Cluster, { lostTerms: count }: Outages): Promi
   const nonce = cluster.world.nonce();
   await onServer(cluster, leader, 'start()', (driver) => driver.proposeMany('instead', count, nonce));
   await commit(cluster, 'overwritten', { among: others });
-  // A new leader has to search backward for the place where the logs agree.
+  // Restart all servers, so that the new leader has to search backward for the point where the logs agree.
   powerCycle(cluster);
   await commit(cluster, 'repaired', { withinMs: AGREE_MS + (count * ELECTION_MS) / 4 });
 }

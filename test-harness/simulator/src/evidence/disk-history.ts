@@ -216,7 +216,7 @@ export class DiskHistory {
     return first === undefined ? undefined : { key: first[0], write: first[1] };
   }
 
-  /** Compares the key that holds the text on another disk with the same key on this node's disk. */
+  /** Finds the key that holds the text on another node's disk, and describes what this node stores under that key. */
   describeDifference(node: NodeId, text: string): Sentence[] {
     const [other] = holdersAfter(this.#movesOf(text));
     const key = other === undefined ? undefined : this.copyOn(other, Infinity, text)?.key;

@@ -93,8 +93,8 @@ function describeFutileCalls(
   const downSince = new Map(crashes.map(({ node, atMs }) => [node, atMs]));
   for (const node of downSince.keys()) if (isUp(node, boots, crashes)) downSince.delete(node);
   const futile = exchanges.filter(({ to, sentMs }) => sentMs >= (downSince.get(to) ?? Infinity));
-  // If other nodes receive the same call, the caller isn't stuck on this node. Examples are heartbeats and a clerk's
-  // search for the leader.
+  // If the caller sends the same call to other nodes too, it isn't stuck on this one. Examples are heartbeats and a
+  // clerk's search for the leader.
   const delivered = new Set(exchanges.filter(({ to }) => !downSince.has(to)).map(contentOf));
   const [loop = []] = groupBy(futile, ({ to, method }) => `${to} ${method}`)
     .filter((calls) => persists(calls, halfwayMs) && !calls.some((one) => delivered.has(contentOf(one))))
@@ -216,7 +216,7 @@ function describeOutcome(exchange: Exchange): Sentence {
   return say(isUnanswered(exchange) ? 'without a reply' : 'but lost', {});
 }
 
-/** True if a loop was still running in the second half of the wait, or if a handler never replied. */
+/** True if the calls were still repeating in the second half of the wait, or if a handler never replied. */
 function persists(loop: readonly Exchange[], halfwayMs: number): boolean {
   const last = loop.at(-1);
   return isUnanswered(last) || (loop.length >= MIN_REPEATS && (last?.sentMs ?? 0) >= halfwayMs);

@@ -66,7 +66,7 @@ export class ScriptScheduler {
     if (this.#isCutShort) return this.#world.finish();
     const violation = ViolationError.violationOf(error);
     if (violation !== undefined) return this.#world.fail(violation);
-    // This is a bug in the suite, so it must not look like a verdict on the submission.
+    // The script threw, which is a bug in the suite. Don't report it as a failure of the submission.
     this.#world.abort(error);
   }
 }
@@ -176,7 +176,7 @@ export function makeScriptWorld(
     note: (text) => {
       world.trace('note', undefined, text);
       if (typeof text !== 'string' && isScalesNote(text)) world.scales = text;
-      // A long trace drops its oldest events, but keeps their phrases.
+      // Store the phrase separately, so that it survives if a long trace drops this event.
       world.recorder?.phrases.add(text);
     },
     fail: (violation) => {
