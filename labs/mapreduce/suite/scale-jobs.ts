@@ -294,8 +294,8 @@ function scaleTest(id: string, plan: (draw: Draw) => Plan, points = 0): Test<Clu
     about:
       'The seed picks the block sizes, and makes each job unusually large in a few ways. A job may have ' +
       'long lines, or many values, tasks, spills, counters or bad records. Every output must match a ' +
-      'sequential run, and progress reports must be exact. If all tasks take minutes, none of them needs a ' +
-      'backup (paper §3.6, §4).',
+      'sequential run, and progress reports must be exact. If every task takes minutes, there are no ' +
+      'stragglers, so no backup tasks should run (paper §3.6, §4).',
     points,
     general: true,
     settings: { showsProgress: true },

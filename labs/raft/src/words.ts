@@ -17,8 +17,8 @@ const ENGLISH = {
     'the term changes.',
   ],
   'contract/early onLeader': [
-    '{node} rejected a command after it had called onLeader({term}), and accepted a later one in that term. ',
-    'Call onLeader only when start() accepts commands.',
+    '{node} called onLeader({term}) and then rejected a command, although it accepted a later command in that ',
+    "term. Don't call onLeader until start() is ready to accept commands.",
   ],
   'linearizable reads/stale': [
     '{method}() on {node} returned index {index}, but {other} had applied index {last} before the read ',
@@ -27,8 +27,8 @@ const ENGLISH = {
   'linearizable reads/beyond':
     '{method}() on {node} returned index {index}, but no command has an index above {last}',
   'apply order/predecessor': [
-    '{node} applied {command} (term {term}) at index {index}, after an entry of term {before}. The command ',
-    'that its leader accepted before it was lost, so this one must be dropped too.',
+    '{node} applied {command} (term {term}) at index {index}, after an entry of term {before}. The previous ',
+    'command from the same leader was lost, so this one must be dropped too.',
   ],
   'contract/gap': [
     '{node}, leader of term {term}, put {command} at index {index} right after index {last}. Raft must not ',
@@ -40,7 +40,7 @@ const ENGLISH = {
   ],
   'restarted in the term': ' {nodes and } restarted during term {term} and may have forgotten a vote.',
   'election safety/kept': [
-    '{node}, leader of term {before}, still claims to be leader in term {term}, which {leader} leads. A ',
+    '{node} led term {before} and still claims to be leader in term {term}, but {leader} leads that term. A ',
     'leader must step down when it moves to a later term.',
   ],
   'election safety/again': [
@@ -61,7 +61,7 @@ const ENGLISH = {
   ],
   'leader append-only/back': [
     '{node}, leader of term {term}, put {command} at index {index} after it had already used index {last}. A ',
-    'leader only appends.',
+    'leader may only append to its log.',
   ],
   'apply order/twice': '{node} applied index {index} twice; apply each entry once, in log order',
   'apply order/again':
@@ -77,8 +77,8 @@ const ENGLISH = {
     'service back',
   ],
   'state machine safety/term': [
-    '{node} applied {command} at index {index} with term {term}, but {other} applied {before} there at ',
-    '{since} ms with term {first}. An entry keeps the term in which a leader created it.',
+    '{node} applied {command} at index {index} with term {term}, but at {since} ms, {other} applied {before} ',
+    'at that index with term {first}. An entry keeps the term in which a leader created it.',
   ],
   'state machine safety/different': [
     '{node} applied {command} (term {term}) at index {index}, but {other} applied {before} (term {first}) ',
@@ -94,18 +94,18 @@ const ENGLISH = {
   ],
   'read back': ' {node} has restarted, so check that it reads its log back from disk complete and in order.',
   'old term': [
-    ' {node} applied that entry of term {term} while in term {inTerm}, but no entry of term {inTerm} was ',
-    'ever applied. A leader may count replicas only for entries of its own term (Figure 8, §5.4.2).',
+    ' {node} applied that entry from term {term} during term {inTerm}, although no entry from term {inTerm} ',
+    'was ever applied. A leader may count replicas only for entries of its own term (Figure 8, §5.4.2).',
   ],
   'state machine safety/snapshot of another index':
-    '{node} restored a snapshot as index {index}, but the service took it at index {made}',
+    '{node} restored a snapshot and gave its index as {index}, but the service took that snapshot at index {made}',
   'state machine safety/snapshot without data':
     "{node} restored a snapshot for index {index} without the service's data",
   'state machine safety/snapshot too early':
     '{node} restored a snapshot for index {index}, but no server has applied index {missing} yet',
   'state machine safety/snapshot differs': [
-    '{node} restored a snapshot for index {index} that has {command} at index {place}, where {other} applied ',
-    '{before}{restarted}',
+    '{node} restored a snapshot for index {index} that has {command} at index {place}, but at that index ',
+    '{other} applied {before}{restarted}',
   ],
   'state machine safety/snapshot of another term':
     '{node} restored a snapshot for index {index} with term {term}, but the entry at that index has term {first}',
@@ -119,12 +119,12 @@ const ENGLISH = {
     '{answered} and term {before}',
   ],
   'validity/before others': [
-    '{node} applied {command} at index {index} before any other server could have stored it: {other} has ',
-    'only just accepted it',
+    '{node} applied {command} at index {index} before any other server could have stored it; {other} accepted ',
+    'the command only a moment ago',
   ],
   'validity/before it heard': [
-    '{node} applied {command} at index {index} before a message could have delivered it: {other} has only ',
-    'just accepted it',
+    '{node} applied {command} at index {index} before any message could have delivered it; {other} accepted ',
+    'the command only a moment ago',
   ],
   applies: 'applies {command} at index {index}',
   // Events of a server and its service.
@@ -141,10 +141,10 @@ const ENGLISH = {
   reads: '{method}() returns index {index}',
   // Violations that only inspect() reveals.
   'log matching/commands':
-    '{node} has {command} at index {index} and {other} has {before}, both with term {term}',
+    'at index {index}, {node} has {command} but {other} has {before}, although both entries have term {term}',
   'log matching/before': [
-    '{node} and {other} have the same entry at index {index} (term {term}), but the entries before it have ',
-    'terms {own} and {theirs}',
+    '{node} and {other} have the same entry at index {index} (term {term}), but their preceding entries have ',
+    'different terms ({own} and {theirs})',
   ],
   'leader completeness/elected without': [
     '{node} became leader of term {term} without the entry at index {index} (term {before}), which {other} ',
@@ -166,7 +166,8 @@ const ENGLISH = {
   'no message': 'apply was called with something that is neither a command nor a snapshot',
   'index of apply': 'apply was called with index {index}; the first entry of a log has index 1',
   'term of apply': 'apply was called with term {term}; a term must be a non-negative integer',
-  'answer of start': 'start() returned {answer}; both must be integers, and indexes start at 1',
+  'answer of start':
+    'start() returned {answer}; the index and the term must be integers, and indexes start at 1',
   'answer of status': 'status() returned {answer}; expected an integer and a boolean',
   'answer of status, with a hint':
     "status() returned {answer}; expected an integer, a boolean and a server's id",
@@ -184,7 +185,7 @@ const ENGLISH = {
     '{node} is behind: it has been at index {index} since {at}, while {other} has applied up to index {last}.',
   'behind from the start':
     '{node} is behind: it has applied nothing, while {other} has applied up to index {last}.',
-  standstill: 'No connected server has got past index {index} since {at}.',
+  standstill: 'No connected server has advanced past index {index} since {at}.',
   'nothing applied': 'No connected server has applied anything.',
   'accepted more': 'The leader, {node}, has accepted commands up to index {index}.',
   'nobody leads': 'None of them claims to be leader.',
@@ -212,13 +213,15 @@ const ENGLISH = {
   'to catch up': '{nodes, } to catch up to index {index}',
   'to restore': '{node} to deliver its stored snapshot for index {index} after a restart',
   'reads to settle': 'every readIndex() call on {node} to resolve or reject',
-  'reads to succeed': '{node}, an undisturbed leader, to resolve its readIndex() calls; it rejected {count}',
+  'reads to succeed':
+    'the leader {node} to resolve its readIndex() calls; it rejected {count} although nothing had failed',
   'to go on leading': '{node} to stay leader',
-  'to accept a command': "{node}, which didn't know yet that it was deposed, to accept a command",
+  'to accept a command':
+    'the old leader {node} to accept a command before it learned that it had been deposed',
   'to be sent a snapshot': '{node} to receive a snapshot',
   'one to lead': 'one of {nodes, } to become leader',
   'to give up':
-    '{node} to step down as leader of term {term}, since its heartbeats get replies with a later term',
+    '{node} to step down as leader of term {term} after seeing a later term in the replies to its heartbeats',
   'a quiet term': 'a leader that stays in term {term} while nothing fails',
   'election needs a majority/claims': [
     '{node} claims to lead term {term} without a majority: only {count} of {size} servers are reachable. ',
@@ -234,7 +237,7 @@ const ENGLISH = {
   ],
   'log indexes/first': [
     'Command number {number} was put at index {index}. The first entry of a log has index 1, and Raft must ',
-    'not add entries of its own. Leave the no-op to the service: onLeader tells it about the new term.',
+    'not add entries of its own. If the service needs a no-op, it submits one itself when onLeader is called.',
   ],
   'leader stability/deposed': [
     '{leader} led term {term}, but two seconds later {successor} leads term {later}, although nothing ',
@@ -242,15 +245,15 @@ const ENGLISH = {
   ],
   'leader stability/ended': 'Term {term} ended, although {why}. {culprit}',
   'nothing failed': 'it had a leader and nothing failed',
-  'only a snapshot': 'a snapshot for a lagging server is no reason for an election',
-  'only an old message': 'a message from an earlier term is no reason for an election',
+  'only a snapshot': "sending a snapshot to a lagging server shouldn't cause an election",
+  'only an old message': "a message from an earlier term shouldn't cause an election",
   'leader began a term': [
     "At {at} ms, {node} started term {term} while it was leader. A leader doesn't start elections, and steps ",
     'down only when it sees a later term.',
   ],
   'follower began a term': [
-    'At {at} ms, {node} started term {term}. Heartbeats must arrive often enough. Each one must reset the ',
-    'election timer and make a candidate step down, and granting a vote must reset the timer too.',
+    'At {at} ms, {node} started term {term}. Heartbeats must arrive often enough. Each heartbeat must reset ',
+    'the election timer, and make a candidate step down. Granting a vote must reset the timer too.',
   ],
   'snapshot kept/gone':
     'a server took a snapshot, but its disk is nearly empty; Raft must persist the snapshot',

@@ -47,12 +47,12 @@ describe('log matching (Raft, Figure 3)', () => {
 
   it('fires on two commands at the same index of the same term', () => {
     const violation = verdict(inspected('n1', '1:a 2:b'), inspected('n2', '1:a 2:c'));
-    expect(violation?.message).toContain('at index 2 and n1 has "b", both with term 2');
+    expect(violation?.message).toContain('but n1 has "b", although both entries have term 2');
   });
 
   it('fires when the same entry has different entries before it', () => {
     const violation = verdict(inspected('n1', '1:a 3:c'), inspected('n2', '2:b 3:c'));
-    expect(violation?.message).toContain('the entries before it have terms 2 and 1');
+    expect(violation?.message).toContain('their preceding entries have different terms (2 and 1)');
   });
 
   it('is only told what has changed, and remembers the rest', () => {

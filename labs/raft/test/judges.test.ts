@@ -55,9 +55,7 @@ describe('election safety (Raft, Figure 3)', () => {
       [old, kept, elected],
       [old, elected, kept],
     ]) {
-      expect(verdict(...rows)?.message).toContain(
-        'n1, leader of term 1, still claims to be leader in term 3',
-      );
+      expect(verdict(...rows)?.message).toContain('n1 led term 1 and still claims to be leader in term 3');
     }
   });
 
@@ -152,7 +150,7 @@ describe('state machine safety (Raft, Figure 3)', () => {
   it('points to Figure 8 only if no entry of the later term was applied', () => {
     const old = [won('n1', 4), applied('n1', 1, 'a#1', { term: 2 })];
     const lost = applied('n5', 1, 'b#2', { term: 3 });
-    expect(verdict(...old, lost)?.message).toContain('n1 applied that entry of term 2 while in term 4');
+    expect(verdict(...old, lost)?.message).toContain('n1 applied that entry from term 2 during term 4');
     expect(verdict(...old, applied('n1', 2, 'c#3', { term: 4 }), lost)?.message).not.toContain('Figure 8');
   });
 
@@ -168,10 +166,12 @@ describe('state machine safety (Raft, Figure 3)', () => {
       '"c" at index 2',
     );
     expect(verdict(...log, restored('n2', 2, ['a#1', 'b#2'], { term: 1 }))?.message).toContain('has term 2');
-    expect(verdict(...log, restored('n2', 2, ['a#1'], { term: 2 }))?.message).toContain('took it at index 2');
+    expect(verdict(...log, restored('n2', 2, ['a#1'], { term: 2 }))?.message).toContain(
+      'took that snapshot at index 2',
+    );
     const other = restored('n2', 2, ['a#1'], { data: { lastIncludedIndex: 1 } });
     expect(verdict(...log, other)?.message).toContain(
-      'a snapshot as index 2, but the service took it at index 1',
+      'a snapshot and gave its index as 2, but the service took that snapshot at index 1',
     );
     expect(verdict(restored('n2', 1, ['a#1']))?.message).toContain('no server has applied index 1');
   });
@@ -262,7 +262,7 @@ describe('validity (Raft §5.3)', () => {
     const own = verdict(...rows, applied('n1', 1, 'a#1', { atMs: 10.099 }));
     expect(own?.message).toContain('before any other server could have stored it');
     const other = verdict(...rows, applied('n2', 1, 'a#1', { atMs: 10.049 }));
-    expect(other?.message).toContain('before a message could have delivered it');
+    expect(other?.message).toContain('before any message could have delivered it');
   });
 
   it('lets a cluster of one commit at once', () => {
@@ -321,7 +321,7 @@ describe('leader completeness, seen from outside (Raft, Figure 3)', () => {
     const first = proposed('n1', 'a#1', { index: 1, term: 1 });
     expect(verdict(first, proposed('n1', 'b#2', { index: 1, term: 1 }))).toMatchObject({
       property: 'leader append-only',
-      message: expect.stringContaining('already used index 1. A leader only appends') as string,
+      message: expect.stringContaining('already used index 1. A leader may only append') as string,
     });
     expect(verdict(first, proposed('n1', 'b#2', { index: 3, term: 1 }))).toMatchObject({
       property: 'contract',

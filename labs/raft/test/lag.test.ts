@@ -36,7 +36,7 @@ describe('a wait for agreement that timed out', () => {
   it('blames a server in another term only if the test waited for it', () => {
     const servers = [leader, server('n2', 1, { status: { term: 9, isLeader: false } })];
     expect(explainLag(servers, wait)?.sentences.join(' ')).toBe(
-      'No connected server has got past index 4 since 500.0 ms.',
+      'No connected server has advanced past index 4 since 500.0 ms.',
     );
     expect(explainLag(servers, { ...wait, needed: ['n2'] })?.node).toBe('n2');
     expect(explainLag(servers, { ...wait, needed: [] })).toBeUndefined();

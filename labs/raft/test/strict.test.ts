@@ -51,7 +51,7 @@ describe('a server that has called onLeader', () => {
 
   it('may reject a command only after it has stepped down', () => {
     expect(verdict(2)).toBeUndefined();
-    expect(verdict(1)).toContain('after it had called onLeader(1)');
+    expect(verdict(1)).toContain('called onLeader(1) and then rejected a command');
   });
 });
 

@@ -315,9 +315,9 @@ export const redundancyAtScale = [
     id: 'primary-backup/D/scale-worlds',
     title: 'Redundancy at any scale',
     about:
-      'The seed picks the options and up to twelve servers. The key/value guest faces heavy loads, slow ' +
-      'hardware and outages of several minutes. After each of these, the service must answer its clients ' +
-      'and get a new backup (§3.1). Costs must stay within the limits in the handout.',
+      'The seed picks the options and up to twelve servers. The key/value guest runs under heavy loads, on ' +
+      'slow hardware and through outages of several minutes. After each of these periods, the service must ' +
+      'answer its clients and get a new backup (§3.1). Costs must stay within the limits in the handout.',
     points: 3,
     plan: (draw) => drawRedundancyPlan(draw, 'kv', false),
   }),
@@ -328,8 +328,9 @@ export const redundancyAtScale = [
     about:
       'Like primary-backup/D/scale-worlds, but with the disk guest and up to 136 failovers in a row. A ' +
       'disk request can take more than a minute, and the storage can be unreachable for several minutes. ' +
-      'Every request must complete in the end (§3.4). Some seeds run a guest that computes throughout a ' +
-      'copy instead. It must not get too far ahead of its new backup (§2.2).',
+      'Every request must complete in the end (§3.4). With some seeds, a different guest keeps computing ' +
+      'the whole time that its machine is being copied. The primary must not get too far ahead of its new ' +
+      'backup (§2.2).',
     points: 1,
     plan: (draw) => (draw.chance(0.4) ? drawBusyPlan(draw) : drawRedundancyPlan(draw, 'disk', false)),
   }),
@@ -341,8 +342,8 @@ export const searchAtScale = scaleTest({
   id: 'primary-backup/search/scale-worlds',
   title: 'One stage at any scale',
   about:
-    'The seed picks the guest, the options and one challenge: a heavy load, a long outage or a series of ' +
-    'copies. Afterward, the service must answer its clients and get a new backup (§3.1).',
+    'The seed picks the guest, the options and one challenge: a heavy load, a long outage or many new ' +
+    'backups in a row. Afterward, the service must answer its clients and get a new backup (§3.1).',
   points: 0,
   plan: (draw) => drawRedundancyPlan(draw, draw.pick(['kv', 'kv', 'disk', 'echo', 'gauge'] as const), true),
 });

@@ -106,10 +106,11 @@ const TESTS = [
     name: 'scale-worlds',
     title: 'Long logs and large commands',
     about:
-      'The seed picks how many commands a minority misses, how many a leader leaves uncommitted, and how ' +
-      'large they are. There can be up to 10,300 commands, and one command can take up to 1.4 MB. When the ' +
-      'minority returns, the cluster may be idle or under load, or one of the returning servers may start ' +
-      'an election. Every server must apply every command unchanged (Raft §5.3).',
+      'A minority of the servers misses some commands, and a leader leaves others uncommitted. The seed ' +
+      'picks the number and size of these commands. There can be up to 10,300 commands, and one command ' +
+      'can take up to 1.4 MB. The cluster may be idle or under load when the minority returns. One of the ' +
+      'returning servers may also start an election. Every server must apply every command unchanged (Raft ' +
+      '§5.3).',
     points: 0.5,
     servers: [3, 3, 3, 3, 3, 4, 5],
     draw: (draw, isSearched, servers) => drawSizeRounds(draw, servers === 3, isSearched),
@@ -119,9 +120,9 @@ const TESTS = [
     name: 'large-snapshot-worlds',
     title: 'Large snapshots',
     about:
-      'The seed picks the size of each snapshot, up to 1.4 MB, and how many entries it replaces. A minority ' +
-      'needs the snapshot, and must catch up even while the leader keeps taking new ones. At the end, only ' +
-      'the last snapshot may be left on disk (Raft §7).',
+      'The seed picks the size of each snapshot, up to 1.4 MB, and how many entries it replaces. A ' +
+      'minority of the servers needs the snapshot, and must catch up even while the leader keeps taking ' +
+      'new ones. At the end, only the last snapshot may be left on disk (Raft §7).',
     points: 1,
     servers: [3, 3, 3, 3, 3, 4, 5],
     draw: (draw, isSearched) => drawSizeRounds(draw, false, isSearched),
@@ -131,10 +132,10 @@ const TESTS = [
     name: 'outage-worlds',
     title: 'Long outages and many restarts',
     about:
-      'A follower or a majority is unreachable, the cluster is idle, or a disk or the service stalls. The ' +
-      'seed picks how long this lasts, and it can be minutes. Leaders and followers fail up to 140 times. ' +
-      'After each fault, the cluster must commit a command within ten seconds and stay within the usual ' +
-      'cost limits (Raft §5.5, §5.6).',
+      'At various times, a follower or a majority of the servers is unreachable. At other times, the ' +
+      'cluster is idle, or a disk or the service stalls. The seed picks the length of each period, which ' +
+      'can be several minutes. Leaders and followers fail up to 140 times. After each fault, the cluster ' +
+      'must commit a command within ten seconds and stay within the usual cost limits (Raft §5.5, §5.6).',
     points: 0.5,
     servers: [3],
     draw: drawOutages,
@@ -144,9 +145,9 @@ const TESTS = [
     name: 'cluster-worlds',
     title: 'Slow and partly connected clusters',
     about:
-      'The seed picks up to twelve servers, and how slow their links, disks and services are. At times ' +
-      'only a bare majority is fully connected, and the old leader can reach just a few servers in that ' +
-      'majority. The cluster must keep committing commands. If you implement reads, they must be ' +
+      'The seed picks up to twelve servers, and how slow their links, disks and services are. Sometimes ' +
+      'only a bare majority of the servers can all reach each other, and the old leader can reach only a ' +
+      'few of them. The cluster must keep committing commands. If you implement reads, they must be ' +
       'linearizable (Raft §5.6, §8).',
     points: 1,
     servers: [4, 4, 5, 5, 5, 6, 7, 11, 11, 12],

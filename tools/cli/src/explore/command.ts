@@ -14,8 +14,8 @@ export function addExplore(program: Command, io: Io, settle: (status: number) =>
     .argument('<lab>', 'the lab, e.g. raft')
     .option(
       '--minutes <n>',
-      'search random runs for this many minutes, focusing on runs that show new behavior ' +
-        'and on sizes, counts and durations near the constants in your code',
+      'search random runs for this many minutes; the search builds on runs that show new behavior, and ' +
+        'tries values near the constants in your code',
       parseMinutes,
     )
     .option('--scenario <name>', 'explore only this scenario; may be repeated', collect)

@@ -7,8 +7,8 @@ import type { ReplayOptions } from './replay.ts';
 export function addReplay(program: Command, io: Io, settle: (status: number) => void): void {
   const closing = said(
     io,
-    "Rows are cut to the terminal's width, up to 160 columns. For wider rows (240 at most), put e.g. " +
-      'COLUMNS=200\nbefore the command. Ctrl-C stops --shrink and keeps the smallest run so far.',
+    "Rows are cut to the terminal's width, up to 160 columns. To get wider rows, set COLUMNS to at most\n" +
+      '240, as in COLUMNS=200. Ctrl-C stops --shrink and keeps the smallest run so far.',
   );
   program
     .command('replay')

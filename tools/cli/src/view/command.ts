@@ -6,10 +6,9 @@ import type { ViewOptions } from './view.ts';
 export function addView(program: Command, io: Io, settle: (status: number) => void): void {
   const closing = said(
     io,
-    "If you pass a test id such as raft/C/figure-8, the page shows that test's run for the given --seed, " +
-      'even if it passes.\nWith --serve, you can drop or delay a message, crash a node or fire a timer ' +
-      'early, and see where the runs\ndiverge. The page is served only on this machine, until you press ' +
-      'Ctrl-C.',
+    "If you pass a test id such as raft/C/figure-8, the page shows that test's run for the given --seed,\n" +
+      'even if it passes. With --serve, you can drop or delay a message, crash a node or fire a timer early,\n' +
+      'and see where the runs diverge. The page is served only on this machine, until you press Ctrl-C.',
   );
   program
     .command('view')
