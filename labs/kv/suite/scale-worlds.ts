@@ -17,22 +17,32 @@ import { reliable } from './networks.ts';
 
 const MINUTE_MS = 60_000;
 
-/** A dimension, and the test step that exercises it. A step runs only with an extreme value, so `usual` is unused. */
-function range(least: number, most: number, step: Step): Dimension & { readonly step: Step } {
-  return { least, usual: least, most, step };
+interface Range extends Dimension {
+  readonly step: Step;
+  /** A larger amount is reduced to this one. */
+  readonly enough: number;
 }
+
+/** A dimension, and the test step that exercises it. A step runs only with an extreme value, so `usual` is unused. */
+function range(least: number, most: number, step: Step, enough = most): Range {
+  return { least, usual: least, most, step, enough };
+}
+
+/** Larger draws are reduced to just above 1,024 items or 1 MiB. These are the highest popular limits in the ranges. */
+const ENOUGH = 1100;
+const ENOUGH_BYTES = 1_100_000;
 
 /** The handout states the largest values. */
 const DIMENSIONS = {
   restarts: range(0, 24, counts.manyRestarts),
-  keys: range(0, 1400, counts.manyKeys),
-  clerks: range(1, 1400, clerks.manyClerks),
+  keys: range(0, 1400, counts.manyKeys, ENOUGH),
+  clerks: range(1, 1400, clerks.manyClerks, ENOUGH),
   visitors: range(1, 40, clerks.manyVisitors),
   inFlight: range(1, 1400, counts.manyInFlight),
   waiting: range(1, 400, counts.manyWaiting),
-  writes: range(0, 1400, counts.manyWrites),
+  writes: range(0, 1400, counts.manyWrites, ENOUGH),
   gets: range(0, 400, counts.manyReads),
-  fastGets: range(0, 1400, counts.manyReads),
+  fastGets: range(0, 1400, counts.manyReads, ENOUGH),
   rejections: range(0, 400, counts.manyRejections),
   idleMs: range(0, 15 * MINUTE_MS, durations.idleTime),
   outageMs: range(0, 8 * MINUTE_MS, durations.outage),
@@ -47,16 +57,16 @@ const DIMENSIONS = {
   turns: range(1, 350, locks.manyTurns),
   doubts: range(0, 150, locks.manyDoubts),
   keyBytes: range(1, 100_000, sizes.longKeys),
-  valueBytes: range(0, 1_400_000, sizes.largeValues),
+  valueBytes: range(0, 1_400_000, sizes.largeValues, ENOUGH_BYTES),
   together: range(1, 700, counts.manyOnSlowLink),
   gapMs: range(0, 15 * MINUTE_MS, counts.rareRequests),
 };
 
 type Name = keyof typeof DIMENSIONS;
 
-/** Restarts run first, while the state is small, and large texts run last. The other steps are shuffled. */
+/** Restarts run first, while the state is small. Large texts and long series run last. The other steps are shuffled. */
 const FIRST: readonly Name[] = ['restarts'];
-const LAST: readonly Name[] = ['keyBytes', 'valueBytes', 'together'];
+const LAST: readonly Name[] = ['keyBytes', 'valueBytes', 'together', 'gapMs'];
 
 /** The dimensions that make snapshots large. */
 const STATE: readonly Name[] = ['keys', 'clerks', 'inFlight', 'waiting', 'writes'];
@@ -90,8 +100,6 @@ interface Scope {
   /** The other steps, and how many of them a run has. */
   readonly costly: readonly Name[];
   readonly count: number;
-  /** The steps that end every graded run of part A. They are drawn after the rest of the plan. */
-  readonly closing?: readonly Name[];
 }
 
 /** Every step of a run is extreme, because other tests cover the usual amounts. */
@@ -105,7 +113,11 @@ function drawSteps(draw: Draw, { cheap, costly, count }: Omit<Scope, 'part'>): P
   const rank = (name: Name): number => (FIRST.includes(name) ? -1 : LAST.indexOf(name) + 1);
   return chosen
     .toSorted((a, b) => rank(a) - rank(b))
-    .map((name) => ({ name, amount: amounts[name] ?? 0, faults: drawEach(draw, FAULTS) }));
+    .map((name) => ({
+      name,
+      amount: Math.min(amounts[name] ?? 0, DIMENSIONS[name].enough),
+      faults: drawEach(draw, FAULTS),
+    }));
 }
 
 /** Draws the options of part C. Only a small state can have a small `maxLogBytes`. */
@@ -151,12 +163,9 @@ const SERVERS = {
 } as const;
 
 function drawPlan(draw: Draw, scope: Scope): Plan {
-  const { part, reads, closing } = scope;
+  const { part, reads } = scope;
   const steps = drawSteps(draw, scope);
-  if (part === 'A') {
-    if (closing !== undefined) steps.push(...drawSteps(draw, { cheap: closing, costly: [], count: 0 }));
-    return { servers: 1, settings: { isAlone: true }, steps };
-  }
+  if (part === 'A') return { servers: 1, settings: { isAlone: true }, steps };
   const fewest = steps.some(({ name }) => name === 'waiting') ? 3 : 1;
   const servers = draw.pick(SERVERS[part].filter((count) => count >= fewest));
   if (part === 'B') return { servers, settings: {}, steps };
@@ -197,7 +206,7 @@ function scaleTest(id: string, title: string, points: number, scope: Scope): Tes
     network: reliable,
     settings: { clients: 2, ...(scope.part === 'A' ? { isAlone: true } : {}) },
     ...(scope.part === 'D' ? { asksOfLayers: { raft: ['readIndex', 'leaseReadIndex'] } } : {}),
-    timeLimitMs: 120 * MINUTE_MS + (scope.closing === undefined ? 0 : counts.RETURNS * DIMENSIONS.gapMs.most),
+    timeLimitMs: 120 * MINUTE_MS + (scope.part === 'A' ? counts.RETURNS * DIMENSIONS.gapMs.most : 0),
     plan: (draw) => drawPlan(draw, scope),
     world: ({ servers, settings }) => ({
       servers,
@@ -209,7 +218,7 @@ function scaleTest(id: string, title: string, points: number, scope: Scope): Tes
 
 const A: Scope = {
   part: 'A',
-  cheap: ['gets', 'rejections', 'idleMs', 'roundTripMs', 'doubts', 'keyBytes'],
+  cheap: ['gets', 'rejections', 'idleMs', 'roundTripMs', 'doubts', 'keyBytes', 'holdMs', 'gapMs'],
   costly: [
     'restarts',
     'clerks',
@@ -219,7 +228,6 @@ const A: Scope = {
     'writes',
     'outageMs',
     'valueBytes',
-    'holdMs',
     'contenders',
     'locks',
     'turns',
@@ -241,7 +249,7 @@ const C: Scope = {
 const INDEX: Scope = {
   part: 'D',
   reads: 'index',
-  cheap: ['applyMs', 'raftMs'],
+  cheap: ['applyMs', 'raftMs', 'visitors'],
   costly: ['waiting', 'fastGets', 'idleMs', 'noMajorityMs'],
   count: 2,
 };
@@ -255,7 +263,7 @@ const LEASE: Scope = {
 
 /** The tests that draw sizes, counts, durations and options. */
 export const scaleWorlds = {
-  A: scaleTest('kv/A/scale-worlds', 'One server and its locks at any scale', 1, { ...A, closing: ['gapMs'] }),
+  A: scaleTest('kv/A/scale-worlds', 'One server and its locks at any scale', 1, A),
   B: scaleTest('kv/B/scale-worlds', 'A replicated store at any scale', 6, B),
   C: scaleTest('kv/C/scale-worlds', 'Snapshots and sessions at any scale', 1, C),
   index: scaleTest('kv/D/index-scale-worlds', 'Reads with readIndex at any scale', 2, INDEX),

@@ -153,18 +153,13 @@ export const manyWrites: Step = async (stage, count, faults) => {
  */
 export const RETURNS = 200;
 
-/**
- * One clerk reads and overwrites a key, with a long gap before each visit. Every machine is paused during the gaps, so
- * they cost nothing to simulate.
- */
+/** One clerk reads and overwrites a key, with a long pause before each visit. */
 export const rareRequests: Step = async (stage, ms) => {
   const { world } = stage.cluster;
   const key = stage.freshKey();
   await boundGrowth(stage, SERIES_BYTES + 3 * N.CLIENT_BYTES, async () => {
     for (let i = 0; i < RETURNS; i++) {
-      for (const node of world.nodes) world.pause(node);
-      await world.sleep(ms);
-      for (const node of world.nodes) world.resume(node);
+      await stage.pauseAll(ms);
       // Overdue timers fire before the requests start.
       await world.sleep(1);
       await stage.run(stage.one, 'a get and a put', async (machine) => {

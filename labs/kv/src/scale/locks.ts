@@ -38,6 +38,8 @@ async function hold(machine: Client, lock: Locker, ms: number, acquired: () => v
 
 /** Without a slow link, the waiting client would poll so often that the simulation would take too long. */
 const SLOW_LINK_MS = 150;
+/** How long the waiting client polls if the machines are paused for the rest of the time. */
+const POLLING_MS = 10_000;
 
 /** One client holds a lock for a long time. Another waits, and must get the lock soon after its release. */
 export const longHold: Step = async (stage, ms, faults) => {
@@ -60,7 +62,10 @@ export const longHold: Step = async (stage, ms, faults) => {
     of: 'calls',
   });
   cluster.network.use(compose(labrpc(), slowLinks([two], SLOW_LINK_MS)));
-  await cluster.sleep(ms);
+  // Every second run polls for the whole time, because a waiter may count its attempts instead of reading a clock.
+  const pausedMs = faults.variation % 2 === 0 ? 0 : Math.max(0, ms - POLLING_MS);
+  await stage.pauseAll(pausedMs);
+  await cluster.sleep(ms - pausedMs);
   await stage.crash(faults);
   stage.repair();
   const releasing = await cluster.begin(one, 'a release', async () => held?.release());

@@ -223,6 +223,15 @@ export class Stage {
     for (const server of servers) world.bendClock(server, { rate: 1 });
   }
 
+  /** Lets time pass while every machine is paused, which costs nothing to simulate. */
+  async pauseAll(ms: number): Promise<void> {
+    const { world } = this.cluster;
+    if (ms === 0) return;
+    for (const node of world.nodes) world.pause(node);
+    await world.sleep(ms);
+    for (const node of world.nodes) world.resume(node);
+  }
+
   /** Ends all faults. */
   repair(): void {
     const { cluster } = this;
