@@ -3,6 +3,7 @@ import { transactions } from '@lockstep/linearizability';
 import type { TransactionsInput, TransactionsOutput } from '@lockstep/linearizability';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { ClientMachine, Recorder } from '@lockstep/test-harness/services';
+import type { Called, Returned } from '@lockstep/test-harness/services';
 import { RecordedAdministrator } from './recorded-administrator.ts';
 import { RecordedShardClerk } from './recorded-shard-clerk.ts';
 import { STORE_SCOPE } from './scopes.ts';
@@ -17,12 +18,11 @@ export class Client extends ClientMachine {
   readonly #scope: Host;
   readonly #recorder: Recorder<TransactionsInput, TransactionsOutput>;
   #made = 0;
-  /**
-   * The last operation that returned on this machine, for each key and each kind of effect. Each list is sorted
-   * oldest first.
-   */
-  readonly lastReturned = new Map<string, readonly Answer[]>();
-  readonly #inputs = new Map<string, TransactionsInput>();
+  /** Every call and return. They are only searched when a test fails. */
+  readonly #history: {
+    readonly seen: Called<TransactionsInput> | Returned<TransactionsOutput>;
+    readonly atMs: number;
+  }[] = [];
 
   /** @param controllers the controller servers that this machine uses by default. */
   constructor(
@@ -38,7 +38,7 @@ export class Client extends ClientMachine {
     this.#recorder = new Recorder(
       `${context.host.id}.${context.boot}`,
       (seen) => {
-        this.#remember(seen);
+        this.#history.push({ seen, atMs: this.now });
         context.observe(seen);
       },
       (input, output) => transactions.describe?.(input, output) ?? input.op,
@@ -70,22 +70,26 @@ export class Client extends ClientMachine {
     return new RecordedAdministrator(administrator, this.#name(), controllers[0] ?? '', observe);
   }
 
-  #remember(seen: ShardSeen): void {
-    if (seen.kind === 'called') this.#inputs.set(seen.id, seen.input);
-    if (seen.kind !== 'returned') return;
-    const input = this.#inputs.get(seen.id);
-    if (input === undefined) return;
-    this.#inputs.delete(seen.id);
-    for (const key of keysOf(input)) {
+  /** For each kind of effect on a key, returns the last operation that returned on this machine, oldest first. */
+  lastReturned(key: string): Answer[] {
+    const inputs = new Map<string, TransactionsInput>();
+    let answers: Answer[] = [];
+    for (const { seen, atMs } of this.#history) {
+      if (seen.kind === 'called') {
+        if (keysOf(seen.input).includes(key)) inputs.set(seen.id, seen.input);
+        continue;
+      }
+      const input = inputs.get(seen.id);
+      if (input === undefined) continue;
       const answer = {
         node: this.#scope.id,
-        atMs: this.now,
+        atMs,
         text: seen.text ?? '',
         ...effectOn(key, input, seen.output),
       };
-      const others = this.lastReturned.get(key)?.filter(({ effect }) => effect !== answer.effect) ?? [];
-      this.lastReturned.set(key, [...others, answer]);
+      answers = [...answers.filter(({ effect }) => effect !== answer.effect), answer];
     }
+    return answers;
   }
 
   #name(): string {

@@ -139,7 +139,7 @@ export class Cluster {
   #answersFor(key: string): Answer[] {
     return this.clients.flatMap((client) => {
       const driver = this.world.driver(client);
-      return driver?.role === 'client' ? (driver.lastReturned.get(key) ?? []) : [];
+      return driver?.role === 'client' ? driver.lastReturned(key) : [];
     });
   }
 
@@ -236,6 +236,14 @@ export class Cluster {
     return best?.node;
   }
 
+  /** Returns a text that changes whenever a server's term or role does. */
+  roleOf(server: NodeId): string {
+    const driver = this.world.driver(server);
+    if (!(driver instanceof Server)) return 'down';
+    const { term, isLeader } = driver.below.status;
+    return `${isLeader ? 'leader' : 'follower'} in term ${term}`;
+  }
+
   async waitForLeader(among: readonly NodeId[]): Promise<NodeId> {
     return this.world.until(() => this.leader(among), {
       withinMs: N.LEADER_MS,
@@ -251,6 +259,12 @@ export class Cluster {
     const driver = this.world.driver(node);
     const snapshot = driver instanceof Server ? driver.below.snapshotBytes : 0;
     return this.world.diskBytes(node, RAFT_SCOPE) - snapshot;
+  }
+
+  /** The largest {@link logBytes} of any server in the controller or in a group. */
+  get largestLog(): number {
+    const nodes = [...this.controllers, ...this.groups.flatMap(({ servers }) => servers)];
+    return Math.max(...nodes.map((node) => this.logBytes(node)));
   }
 
   /** How many snapshots a server has taken since it booted. */
@@ -269,9 +283,7 @@ export class Cluster {
    * Checks that Raft's log stays below a multiple of the compaction size on every server, including the controller's.
    */
   boundLogs(maxLogBytes = N.LOG_BYTES): void {
-    const nodes = [...this.controllers, ...this.groups.flatMap(({ servers }) => servers)];
-    const largest = Math.max(...nodes.map((node) => this.logBytes(node)));
-    this.world.bound('bytes of Raft state on disk', largest, {
+    this.world.bound('bytes of Raft state on disk', this.largestLog, {
       atMost: N.LOG_FACTOR * maxLogBytes,
       of: 'disk',
     });

@@ -8,6 +8,7 @@ const ENGLISH = {
   'answers need a majority/cut off':
     '{leader} answered while it was cut off from the other controller servers',
   'all in reach': 'all the servers they need were reachable',
+  'knows its groups': 'only the controller was unreachable, and the clerk had already used every shard',
   unanswered: '{why}. One of them is {operation} on {shards, }{before}',
   'last answer': '. The last answer for the same keys went to {client} at {at} ms: {answer}',
   'lock holder': [

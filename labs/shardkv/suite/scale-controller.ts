@@ -89,7 +89,7 @@ async function outage(stage: Stage, paused: NodeId): Promise<void> {
     await Promise.all([anyMove(machine.makeAdministrator(), 0), machine.makeAdministrator().query()]);
   });
   await cluster.sleep(round.outageMs);
-  await stage.pauseAll(paused);
+  await stage.pauseInOutage(paused);
   const isLacking = round.minority !== 'back' && controllers.length > 2;
   cluster.restart(...controllers.slice(0, isLacking ? -1 : undefined));
   const baseMs = (isLacking ? 2 : 1) * N.SETTLE_MS;

@@ -10,7 +10,7 @@ import type { Move } from './scale-owners.ts';
 import type { Plan, Round } from './scale-plan.ts';
 import { forEach, Stage, upTo } from './scale-stage.ts';
 import { fill } from './scale-store.ts';
-import { operationsOf, whileWorking } from './scale-traffic.ts';
+import { operationsOf, stepsOf, whileWorking } from './scale-traffic.ts';
 import type { Traffic } from './scale-traffic.ts';
 
 /** The roles of the three groups. */
@@ -101,6 +101,13 @@ const transactions: Work = (stage, { reads, writes, refusals }, phase) => {
 /** Runs each kind of work once, to create the state that it may legitimately leave behind. */
 const WARM_UP: Amounts = { reads: 8, writes: 16, refusals: 8, handovers: 2, restarts: 1 };
 
+/**
+ * A clerk returns this often after a long pause, divided by the size of a group. A leak of 20 bytes each time exceeds
+ * the limit. Most pauses also cause an election, so whatever a leader leaves running adds to the idle calls.
+ */
+const GAPS = 36;
+const GAP_MS = 15 * 60_000;
+
 /** Checks that finished requests, handovers and restarts leave nothing on the disks. */
 async function checkGrowth(stage: Stage, owners: Owners, work: Work): Promise<void> {
   const { cluster, round } = stage;
@@ -120,7 +127,11 @@ async function checkGrowth(stage: Stage, owners: Owners, work: Work): Promise<vo
     operations: [(clerk, key) => clerk.get(key)],
     keys: [stage.key(round.shard, 'polled'), stage.key(shards[away - 1] ?? 0, 'polled')],
   };
-  const bytesAfter = async (amounts: Amounts, phase: string): Promise<number> => {
+  const rare = async (clerk: ShardClerk): Promise<void> => {
+    const [key, value] = [keyOf(round.shard), cluster.token()];
+    await (stage.hasTransactions ? clerk.transact([], [{ key, value }]) : clerk.put(key, value));
+  };
+  const bytesAfter = async (amounts: Amounts, phase: string, gaps: number): Promise<number> => {
     for (let i = 0; i < amounts.handovers + (amounts.handovers % 2); i++) {
       await owners.move(stage, [[round.shard, i % 2 === 0 ? away : home]]);
       await cluster.sleep(N.PER_CONFIGURATION_MS);
@@ -129,6 +140,14 @@ async function checkGrowth(stage: Stage, owners: Owners, work: Work): Promise<vo
       });
     }
     await reboot(cluster, amounts.restarts);
+    for (let i = 0; i < gaps; i++) {
+      await stage.pauseAll(GAP_MS);
+      // Overdue timers fire before the request starts.
+      await cluster.sleep(1);
+      await stage.run(client, 'a write after a long pause', 2 * stepsOf(stage), (machine) =>
+        rare(kept.of(machine)),
+      );
+    }
     const all = [...work(stage, amounts, phase), ...last];
     const task: Task = (machine) => forEach(all, (request) => request(kept.of(machine)), 1);
     await cluster.run(client, `${all.length} requests`, task, N.TRANSACTIONS_MS + all.length * N.QUIET_MS);
@@ -136,8 +155,9 @@ async function checkGrowth(stage: Stage, owners: Owners, work: Work): Promise<vo
     await cluster.sleep(APPLIED_MS);
     return cluster.groupBytes();
   };
-  const before = await bytesAfter(WARM_UP, 'first');
-  const growth = (await bytesAfter(round, 'later')) - before;
+  const before = await bytesAfter(WARM_UP, 'first', 0);
+  const gaps = Math.ceil(GAPS / cluster.group(HOME).servers.length);
+  const growth = (await bytesAfter(round, 'later', gaps)) - before;
   cluster.world.bound('bytes kept of what is over', growth, { atMost: LONGER_NUMBERS, of: 'disk' });
 }
 

@@ -4,9 +4,10 @@ import type { Begun, Cluster } from '../src/cluster.ts';
 import { keyOf } from '../src/keys.ts';
 import * as N from '../src/numbers.ts';
 import type { Owners } from './scale-owners.ts';
-import { slownessOf } from './scale-plan.ts';
+import { isHeavy, slownessOf } from './scale-plan.ts';
 import { forEach, upTo } from './scale-stage.ts';
 import type { Stage } from './scale-stage.ts';
+import { operationsOf, stepsOf } from './scale-traffic.ts';
 import { beginInterrupted } from './scale-transactions.ts';
 
 /** Usually long enough for a group to learn of a configuration, and for a restarted group to elect a leader. */
@@ -34,51 +35,72 @@ export async function outage(stage: Stage, owners: Owners): Promise<number> {
   const moved = await reassign(stage, owners);
   const locked = interrupted?.keys ?? [];
   const waiting = [
-    await beginWaiting(stage, locked.slice(0, 2)),
+    await beginWaiting(stage, owners, locked.slice(0, 2)),
     ...(interrupted === undefined ? [] : [interrupted.begun]),
   ];
   if (round.reboots || round.restarts > 1) await reboot(cluster, round.restarts);
   if (round.losesController) waiting.push(await loseController(cluster));
   const calls = await wait(stage);
-  await stage.pauseAll(unanswered, ...(isPaused ? [transacting] : []));
+  await stage.pauseInOutage(unanswered, ...(isPaused ? [transacting] : []));
 
   const isLacking = heal(stage);
   cluster.world.resume(transacting);
   stage.allowBacklog(round.configurations + moved.length);
   const baseMs = stage.recoveryMs;
   // Double the time limit while a server is missing, because any step may include a call that times out.
-  const withinMs = stage.limitMs({ baseMs, operations: locked.length }) * (isLacking ? 2 : 1);
+  const withinMs =
+    stage.limitMs({ baseMs, operations: locked.length + stepsOf(stage) }) * (isLacking ? 2 : 1);
   const looking = await cluster.begin(client, 'a look at the shards that have moved', async (machine) => {
-    await forEach([...moved.map((shard) => keyOf(shard)), ...locked], (key) => machine.makeClerk().get(key));
+    const clerk = machine.makeClerk();
+    await forEach([...moved.map((shard) => keyOf(shard)), ...locked], (key) => clerk.get(key));
   });
   await cluster.ended([...waiting, looking], 'the outage is over', withinMs);
   cluster.network.heal();
   cluster.restart(...cluster.servers);
   // A group that has seen no new configuration for a long time must still notice the next one.
-  await owners.handOver(stage, round.shard);
+  await owners.handOver(stage, isHeavy(round) ? owners.opposite(round.shard) : round.shard);
   return calls;
 }
 
 /**
  * Waits out the outage, and returns the highest call rate while no requests arrive. At first no client gets through
  * and calls fail quickly, which causes the most retries.
+ *
+ * The limit is for servers that wait for a group that is down. A server that still receives requests over a one-way
+ * link may answer each with a call of its own, so such links are cut both ways while calls are counted.
  */
 async function wait(stage: Stage): Promise<number> {
   const { cluster, round } = stage;
   const firstMs = round.outageMs < N.IDLE_MS ? 0 : N.IDLE_MS;
   stage.useNetwork({ isSilent: false });
+  const open = firstMs === 0 ? [] : oneWayLinks(stage);
+  for (const [from, to] of open) cluster.network.block(from, to);
   const first = await stage.idle(firstMs);
+  for (const [from, to] of open) cluster.network.unblock(from, to);
   stage.useNetwork();
   if (round.hasRequests) cluster.network.connect(cluster.client(0));
   const later = await stage.idle(round.outageMs - firstMs);
-  return round.hasRequests ? first : Math.max(first, later);
+  return round.hasRequests || round.isOneWay ? first : Math.max(first, later);
+}
+
+/** Returns the links from each group's servers to the servers of all groups with higher ids. */
+function upwardLinks({ groups }: Cluster): (readonly [from: NodeId, to: NodeId])[] {
+  return groups.flatMap(({ servers }, place) => {
+    const higher = groups.slice(place + 1).flatMap((group) => group.servers);
+    return servers.flatMap((from) => higher.map((to) => [from, to] as const));
+  });
+}
+
+/** Returns the links between groups that stay open during the outage. */
+function oneWayLinks({ cluster, round }: Stage): (readonly [from: NodeId, to: NodeId])[] {
+  return round.isOneWay ? upwardLinks(cluster) : [];
 }
 
 function partition({ cluster, round }: Stage, owners: Owners): void {
-  for (const one of cluster.groups)
-    for (const other of cluster.groups)
-      if (one.id !== other.id && !(round.isOneWay && one.id < other.id))
-        for (const from of one.servers) for (const to of other.servers) cluster.network.block(from, to);
+  for (const [lower, higher] of upwardLinks(cluster)) {
+    cluster.network.block(higher, lower);
+    if (!round.isOneWay) cluster.network.block(lower, higher);
+  }
   cluster.network.disconnect(cluster.client(2));
   cluster.network.disconnect(cluster.client(0));
   if (round.down === 'none') return;
@@ -94,7 +116,8 @@ async function reassign(stage: Stage, owners: Owners): Promise<number[]> {
     stage,
     upTo(configurations).map(() => [staying, owners.of(staying)]),
   );
-  const moved = upTo(waiting).map((i) => (shard + i) % SHARDS);
+  // A heavy shard moves alone, because a group may take a snapshot for each shard that leaves.
+  const moved = upTo(isHeavy(stage.round) ? 1 : waiting).map((i) => (shard + i) % SHARDS);
   await owners.move(
     stage,
     moved.map((one) => owners.onward(one)),
@@ -103,13 +126,16 @@ async function reassign(stage: Stage, owners: Owners): Promise<number[]> {
   return moved;
 }
 
-/** Starts a write to the round's shard, and reads of keys that may be locked. */
-function beginWaiting(stage: Stage, locked: readonly string[]): Promise<Begun> {
+/** Starts an operation on the round's shard, and reads of keys that may be locked. */
+function beginWaiting(stage: Stage, owners: Owners, locked: readonly string[]): Promise<Begun> {
   const { cluster, round } = stage;
-  const key = stage.key(round.shard, 'busy');
+  const [key, other] = [stage.key(round.shard, 'busy'), stage.key(owners.opposite(round.shard), 'also-busy')];
+  const operations = operationsOf(stage);
+  // The first two operations are transactions over both keys. Other tests wait with the single-key operations.
+  const operation = operations[round.shard % (stage.hasTransactions ? 2 : operations.length)];
   return cluster.begin(cluster.client(0), 'operations during the outage', async (machine) => {
     const clerk = machine.makeClerk();
-    await Promise.all([clerk.append(key, cluster.token()), ...locked.map((one) => clerk.get(one))]);
+    await Promise.all([operation?.(clerk, key, other), ...locked.map((one) => clerk.get(one))]);
     await clerk.get(key);
   });
 }

@@ -1,5 +1,5 @@
 import type { Cluster } from '../src/cluster.ts';
-import { keyOf } from '../src/keys.ts';
+import { ALL_SHARDS, keyOf } from '../src/keys.ts';
 import type { RecordedAdministrator } from '../src/recorded-administrator.ts';
 import { forEach } from './scale-stage.ts';
 import type { Stage } from './scale-stage.ts';
@@ -32,6 +32,11 @@ export class Owners {
 
   of(shard: number): number {
     return this.#owners[shard] ?? 0;
+  }
+
+  /** Returns a shard of another group, or the same shard if one group has them all. */
+  opposite(shard: number): number {
+    return ALL_SHARDS.find((one) => this.of(one) !== this.of(shard)) ?? shard;
   }
 
   /** Returns the move that assigns a shard to the next group. */

@@ -6,6 +6,9 @@ import * as N from '../src/numbers.ts';
 
 /** This is large enough to often exceed 1,024, a popular size for batches and caches. */
 const MANY = 1400;
+/** Larger draws are reduced to just above 1,024 items or 1 MiB. These are the highest popular limits in the ranges. */
+const ENOUGH = 1100;
+const ENOUGH_BYTES = 1_100_000;
 
 /** The dimensions of a round. The handout lists the largest values. */
 export const SCALES = {
@@ -113,9 +116,13 @@ const MOST_GROUP_SERVERS = 15;
 export function drawPlan(draw: Draw, ranges: Ranges): Plan {
   const { controllers, groups, groupSize, logBytes } = drawScales(draw, ranges.cluster, 2);
   const dimensions = Object.fromEntries(ranges.scales.map((name) => [name, SCALES[name]]));
-  const rounds = drawScaledRounds(draw, dimensions, ranges)
-    .map((scales): Round => withinLimits({ ...USUAL, ...scales, ...drawEach(draw, CHOICES) }))
-    .map((round) => affordable(round, controllers, groupSize))
+  const drawn = drawScaledRounds(draw, dimensions, ranges).map((scales): Round => ({
+    ...USUAL,
+    ...scales,
+    ...drawEach(draw, CHOICES),
+  }));
+  const rounds = separated(drawn)
+    .map((round) => affordable(trimmed(withinLimits(round)), controllers, groupSize))
     // Each handover copies data, so many handovers come first and large data comes last.
     .toSorted((one, other) => (other.handovers >> 4) - (one.handovers >> 4) || bytesOf(one) - bytesOf(other));
   const bytes = rounds.reduce((sum, round) => sum + bytesOf(round), 0);
@@ -129,6 +136,16 @@ export function drawPlan(draw: Draw, ranges: Ranges): Plan {
     ...(logBytes === 0 ? {} : { maxLogBytes }),
     rounds,
   };
+}
+
+/**
+ * Many transactions that retry through a long outage would dominate the run. If one round has both, the rounds swap
+ * their outages, so the run still has each of the two.
+ */
+function separated(rounds: readonly Round[]): readonly Round[] {
+  if (!rounds.some(({ interrupted, outageMs }) => interrupted >= MANY_WAITING && outageMs > N.IDLE_MS))
+    return rounds;
+  return rounds.map((round, place) => ({ ...round, outageMs: (rounds.at(place - 1) ?? round).outageMs }));
 }
 
 const SMALL_STATE_BYTES = 8000;
@@ -176,6 +193,22 @@ function withinLimits(round: Round): Round {
     diskMs: reduced(round.diskMs),
     transactionKeys: Math.min(round.transactionKeys, Math.floor(MOST_SLOW_STEPS_MS / slowness)),
   };
+}
+
+function trimmed(round: Round): Round {
+  return {
+    ...round,
+    valueBytes: Math.min(round.valueBytes, ENOUGH_BYTES),
+    keys: Math.min(round.keys, ENOUGH),
+    clients: Math.min(round.clients, ENOUGH),
+    configurations: Math.min(round.configurations, ENOUGH),
+    transactionKeys: Math.min(round.transactionKeys, ENOUGH),
+  };
+}
+
+/** True if the round's shard is expensive to copy. Each handover copies it, and so does each snapshot of its owner. */
+export function isHeavy({ valueBytes, keys, clients }: Round): boolean {
+  return valueBytes + 60 * (keys + clients) > 4 * SMALL_STATE_BYTES;
 }
 
 /** Scales a round down for groups of more than three servers, which take longer to simulate. */

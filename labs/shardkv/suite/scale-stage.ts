@@ -22,6 +22,8 @@ const STEPS = 16;
 const POLL_MS = 8;
 /** A smaller limit would be exceeded by Raft's own state. */
 const SMALLEST_JUDGED_LOG = 250;
+/** The length of a first, cheap look at the calls of idle servers. */
+const GLIMPSE_MS = 500;
 
 interface StageOptions {
   readonly previous?: Stage | undefined;
@@ -124,38 +126,67 @@ export class Stage {
     return begun;
   }
 
-  /** Pauses every machine that is up, except the machines that are already paused. */
-  async pauseAll(...paused: readonly NodeId[]): Promise<void> {
-    const { world } = this.cluster;
+  /** Pauses the machines for the round's time, and lets them act on their expired timers before the outage ends. */
+  async pauseInOutage(...paused: readonly NodeId[]): Promise<void> {
     if (this.round.pausedMs === 0) return;
-    const nodes = world.nodes.filter((node) => world.isUp(node) && !paused.includes(node));
-    for (const node of nodes) world.pause(node);
-    await world.sleep(this.round.pausedMs);
-    for (const node of nodes) world.resume(node);
-    // Let the servers act on their expired timers before the outage ends.
-    await world.sleep(N.ELECTION_MS);
+    await this.pauseAll(this.round.pausedMs, ...paused);
+    await this.cluster.sleep(N.ELECTION_MS);
   }
 
-  /** Lets time pass. Returns the busiest server's calls per second, not counting the first five seconds or Raft. */
+  /** Pauses every machine that is up for `ms`, except the machines that are already paused. */
+  async pauseAll(ms: number, ...paused: readonly NodeId[]): Promise<void> {
+    const { world } = this.cluster;
+    const nodes = world.nodes.filter((node) => world.isUp(node) && !paused.includes(node));
+    for (const node of nodes) world.pause(node);
+    await world.sleep(ms);
+    for (const node of nodes) world.resume(node);
+  }
+
+  /**
+   * Lets time pass. Returns the busiest server's calls per second, not counting the first five seconds or Raft. A
+   * server is left out once its term or role changes, because a new leader may start all waiting work at once.
+   */
   async idle(ms: number): Promise<number> {
-    const { world, servers } = this.cluster;
-    const calls = (): number[] => servers.map((server) => world.counters(server, STORE_SCOPE).calls);
+    const { cluster } = this;
+    const roles = cluster.servers.map((server) => cluster.roleOf(server));
     const windows = Math.max(0, Math.floor((ms - N.SETTLE_MS) / N.WINDOW_MS));
-    await world.sleep(ms - windows * N.WINDOW_MS);
+    await cluster.sleep(ms - windows * N.WINDOW_MS);
     let most = 0;
     for (let i = 0; i < windows; i++) {
-      const before = calls();
-      await world.sleep(N.WINDOW_MS);
-      most = Math.max(most, ...calls().map((count, place) => count - (before[place] ?? 0)));
+      const rates = await this.#callRates(N.WINDOW_MS);
+      const isSteady = cluster.servers.map((server, place) => cluster.roleOf(server) === roles[place]);
+      most = Math.max(most, ...rates.filter((_, place) => isSteady[place]));
     }
-    return Math.round((most * 1000) / N.WINDOW_MS);
+    return most;
+  }
+
+  /**
+   * Returns the busiest server's calls per second when nothing waits. Most designs are quiet at once. The others get
+   * time to finish their work first, and aren't judged if a backlog allows them minutes for that.
+   */
+  async restingCalls(): Promise<number | undefined> {
+    const glimpse = Math.max(...(await this.#callRates(GLIMPSE_MS)));
+    if (glimpse <= N.CALLS_AT_REST) return glimpse;
+    const settledMs = this.limitMs({ baseMs: this.recoveryMs });
+    if (settledMs > 2 * N.BACKLOG_MS) return undefined;
+    await this.cluster.sleep(settledMs);
+    return this.idle(N.IDLE_MS);
+  }
+
+  /** Lets time pass, and returns each server's calls per second. */
+  async #callRates(ms: number): Promise<number[]> {
+    const { world, servers } = this.cluster;
+    const calls = (): number[] => servers.map((server) => world.counters(server, STORE_SCOPE).calls);
+    const before = calls();
+    await world.sleep(ms);
+    return calls().map((count, place) => Math.round(((count - (before[place] ?? 0)) * 1000) / ms));
   }
 }
 
 /** Checks that every server has compacted its log, if the test asks for snapshots. */
 export async function checkLogs(cluster: Cluster, maxLogBytes = 0): Promise<void> {
   if (maxLogBytes < SMALLEST_JUDGED_LOG) return;
-  await cluster.sleep(N.DELETION_MS);
+  if (cluster.largestLog > N.LOG_FACTOR * maxLogBytes) await cluster.sleep(N.DELETION_MS);
   cluster.boundLogs(maxLogBytes);
 }
 

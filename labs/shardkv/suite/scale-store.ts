@@ -3,6 +3,7 @@ import type { Begun, Cluster } from '../src/cluster.ts';
 import * as N from '../src/numbers.ts';
 import { Kept } from '../src/tasks.ts';
 import { checkIndependence } from './scale-independence.ts';
+import { checkWithoutController } from './scale-no-controller.ts';
 import { outage } from './scale-outage.ts';
 import { Owners } from './scale-owners.ts';
 import type { Plan } from './scale-plan.ts';
@@ -31,11 +32,18 @@ export async function playStore(
   let stage: Stage | undefined;
   for (const round of rounds) {
     stage = new Stage(cluster, round, { previous: stage, hasTransactions: asked.hasTransactions });
+    if (!owners.haveMoved) await checkWithoutController(stage, owners);
     calls = Math.max(calls, await playRound(stage, owners));
   }
   if (asked.limitsCalls)
     cluster.world.bound('calls a second of a server, while a group is down', calls, {
       atMost: N.CALLS_AT_REST,
+    });
+  const resting = await stage?.restingCalls();
+  if (resting !== undefined)
+    cluster.world.bound('calls a second of a server, with everything in place', resting, {
+      atMost: N.CALLS_AT_REST,
+      of: 'calls',
     });
   await checkLogs(cluster, maxLogBytes);
 }

@@ -26,7 +26,7 @@ export async function runTransactions(stage: Stage, owners: Owners): Promise<voi
   // The keys are in all shards or in just three.
   const shards = ALL_SHARDS.filter((one) => round.isAscii || one % 4 === shard % 4);
   const wide = shards.flatMap((one) => stage.keys(one, 'wide', Math.ceil(transactionKeys / shards.length)));
-  const opposite = ALL_SHARDS.find((one) => owners.of(one) !== owners.of(shard)) ?? shard;
+  const opposite = owners.opposite(shard);
   const pair = (purpose: string): string[] => [shard, opposite].map((one) => stage.key(one, purpose));
   const large = pair('large').map((key, place) => ({
     key,

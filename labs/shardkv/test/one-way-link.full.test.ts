@@ -1,4 +1,5 @@
-import { buildReference, discoverLabs, runJob } from '@lockstep/test-harness/runner';
+import { buildReference, discoverLabs, runJob, withSuites } from '@lockstep/test-harness/runner';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 test('the reference stays quiet while a coordinator repeats its decisions over a one-way link', async () => {
@@ -7,9 +8,10 @@ test('the reference stays quiet while a coordinator repeats its decisions over a
   if (lab === undefined || below === undefined) throw new Error('a lab is missing');
   const [own, raft] = await Promise.all([buildReference(lab), buildReference(below)]);
   if (!own.ok || !raft.ok) throw new Error("a reference doesn't build");
-  const runs = [{ test: 'shardkv/E/scale-worlds', seed: '1011' }];
-  const job = { lab, implementation: own.bundle, layers: { raft: raft.bundle }, runs };
+  const suites = [join(import.meta.dirname, 'suites', 'one-way-link.ts')];
+  const runs = [{ test: 'shardkv/Y/one-way-link', seed: '1' }];
+  const layers = { raft: raft.bundle };
+  const job = { lab: await withSuites(lab, suites), implementation: own.bundle, layers, suites, runs };
   const { rows } = await runJob(job, () => undefined);
-  expect(rows[0]?.plan).toMatchObject({ rounds: [{}, { isOneWay: true, interrupted: 122 }] });
   expect(rows[0]?.verdict).toEqual({ status: 'pass' });
 });
