@@ -7,13 +7,13 @@ const ENGLISH = {
     'A server answered for shard {shards, }, which should have been unavailable: {why}',
   'answers need a majority/cut off':
     '{leader} answered while it was cut off from the other controller servers',
-  'all in reach': 'all the servers they need were reachable',
+  'all in reach': 'all the necessary servers were reachable',
   'knows its groups': 'only the controller was unreachable, and the clerk had already used every shard',
-  unanswered: '{why}. One of them is {operation} on {shards, }{before}',
+  unanswered: '{why}. One of the pending operations is {operation} on {shards, }{before}',
   'last answer': '. The last answer for the same keys went to {client} at {at} ms: {answer}',
   'lock holder': [
-    '. If a key is locked, the likely holder is a transaction from {client} that ended at {at} ms without writing ',
-    'the key: {answer}. A transaction must also release its locks if it aborts or only reads.',
+    '. A key may still be locked by a transaction from {client}, which ended at {at} ms without writing that ',
+    'key: {answer}. A transaction must also release its locks if it aborts or only reads.',
   ],
   shard: 'shard {shard}',
   shards: 'shards {shards, }',
@@ -21,12 +21,12 @@ const ENGLISH = {
   // Answers that the contract forbids.
   'no number': '{operation}() returned {given}; expected a configuration number, an integer from 1',
   'no configuration':
-    'query() must return a configuration: a number, the group of each of the {shards} shards, and the groups',
+    'query() must return a configuration with its number, an owner for each of the {shards} shards, and the groups',
   'no servers': "query() returned a group {group} whose servers aren't a list of names",
   // Configurations.
   'configurations/too many': 'Configuration {number} exists, but only {changes} changes were requested',
   'configurations/known before':
-    'A {operation} returned configuration {number}, but configuration {before} already existed when it was called',
+    'A {operation} returned configuration {number}, but configuration {before} already existed before the call',
   'configurations/made twice': 'Two operations both claim to have created configuration {number}',
   'configurations/later than asked': 'query({asked}) returned configuration {number}',
   'configurations/not the latest':
@@ -36,10 +36,11 @@ const ENGLISH = {
   'configurations/not empty': 'Configuration 0 must be empty, but it is {content}',
   'configurations/wrong':
     'Configuration {number}, created by a {operation} from {before}, {complaint}: {after}',
-  'configurations/made by none': 'No operation explains configuration {number}: {before} became {after}',
+  'configurations/made by none':
+    'No operation could have produced configuration {number}: {before} became {after}',
   'past group': 'still has group {group}, which has left',
   'lacking group': 'is missing group {group}',
-  'other servers': 'lists the servers {given } for group {group}, which joined with {joined }',
+  'other servers': 'lists the servers {given } for group {group}, but that group joined with {joined }',
   'moved elsewhere': 'assigns shard {shard} to group {group} instead of {expected}',
   'foreign group': "assigns shard {shard} to group {group}, which doesn't exist",
   unbalanced: 'has a group with {most} shards and one with {fewest}',
@@ -50,11 +51,13 @@ const ENGLISH = {
   'atomicity/sum':
     '{client} read all accounts in one transaction {span}, and they add up to {sum} instead of {total}: {why}',
   'half seen': [
-    'the read shows {key} at {value} but not {missing} at {unseen}, although {client} wrote both in one ',
+    'the read saw {key} = {value} but not {missing} = {unseen}, although {client} wrote both values in one ',
     'transaction {span}',
   ],
-  'changed since they were opened': 'since the accounts were opened, these have changed: {changes, }',
-  'changed since': 'since {client} read the correct sum {span}, these have changed: {changes, }',
+  'changed since they were opened':
+    'the following balances have changed since the accounts were opened: {changes, }',
+  'changed since':
+    'the following balances have changed since {client} read the correct total {span}: {changes, }',
   change: '{account} from {before} to {now}',
   nothing: 'nothing',
 } as const;

@@ -38,7 +38,7 @@ it('names an operation that has no answer, and the shards that it depends on', (
     { op: 'transact', reads: ['k3'], writes: [{ key: 'k6', value: '' }] },
   ] as const;
   expect(String(unanswered(why, [get, both]))).toBe(
-    'all is well. One of them is transact(k3 k6) on shards 8, 11',
+    'all is well. One of the pending operations is transact(k3 k6) on shards 8, 11',
   );
   expect(unanswered(why, [])).toBe(why);
   const answers = [9, 5].map((atMs) => ({ node: 'c2', atMs, text: `refused at ${atMs}` }));
@@ -89,7 +89,7 @@ describe('the next configuration', () => {
 
   it('lists the groups that there are, with the servers that they joined with', () => {
     const wrong = { ...configuration(1, owned(12)), groups: { '1': ['g1', 'g2'] } };
-    expect(String(complaintAbout(EMPTY, wrong, join(1)))).toContain('which joined with g1');
+    expect(String(complaintAbout(EMPTY, wrong, join(1)))).toContain('but that group joined with g1');
     expect(String(complaintAbout(EMPTY, { ...wrong, groups: {} }, join(1)))).toContain('is missing group 1');
   });
 
@@ -171,7 +171,7 @@ describe('configurations', () => {
   it('are refused when one operation makes two, or two make one', () => {
     expect(verdictOf(['a', join(1)], ['b', join(2)], ['a', 1], ['b', 1])).toContain('Two operations');
     expect(verdictOf(['a', join(1)], ['a', 1], ['b', join(2)], ['b', 1])).toContain(
-      'already existed when it was called',
+      'already existed before the call',
     );
   });
 });
@@ -217,21 +217,21 @@ describe('conservation', () => {
     );
     const returned = { kind: 'returned', id: 'a', output: { hasCommitted: true, entries } } as const;
     expect(judge.observe(returned, moment(3))?.message).toBe(
-      `c1 read all accounts in one transaction (2.0 to 3.0 ms), and they add up to 1195 instead of 1200: ` +
-        `the read shows ${from} at 95 but ` +
-        `not ${to} at 105, although c2 wrote both in one transaction (from 1.0 ms, no reply)`,
+      'c1 read all accounts in one transaction (2.0 to 3.0 ms), and they add up to 1195 instead of 1200: ' +
+        `the read saw ${from} = 95 but not ${to} = 105, although c2 wrote both values in one transaction (from 1.0 ` +
+        'ms, no reply)',
     );
   });
 
   it('names the accounts that hold something else than when the sum was right', () => {
     const [first = '', second = ''] = ACCOUNTS;
     expect(audited(`${TOTAL - 5}`)?.message).toContain(
-      `(0.0 to 1.5 ms), and they add up to ${TOTAL - 5} instead of ${TOTAL}: since the accounts were opened, ` +
-        `these have changed: ${first} from 100 to ${TOTAL - 5}, ${second} from 100 to 0, `,
+      `(0.0 to 1.5 ms), and they add up to ${TOTAL - 5} instead of ${TOTAL}: the following balances have changed since ` +
+        `the accounts were opened: ${first} from 100 to ${TOTAL - 5}, ${second} from 100 to 0, `,
     );
     expect(auditedInTurn([`${TOTAL}`], [`${TOTAL - 4}`, '1'])?.message).toContain(
-      ': since c read the correct sum (0.0 to 1.5 ms), these have changed: ' +
-        `${first} from ${TOTAL} to ${TOTAL - 4}, ${second} from 0 to 1`,
+      `: the following balances have changed since c read the correct total (0.0 to 1.5 ms): ${first} from ${TOTAL} ` +
+        `to ${TOTAL - 4}, ${second} from 0 to 1`,
     );
   });
 });

@@ -26,6 +26,8 @@ test('a transaction that aborts or only reads may hold the lock until its key is
     String(unanswered(say('shard', { shard: 0 }), [{ op: 'get', key: 'k1' }], () => answers));
   expect(effectOn('k2', input, { hasCommitted: true, entries: [] })).toEqual({ effect: 'locked' });
   const read = { node: 'c1', atMs: 3, text: 'get(k1)' };
-  expect(told(ending(1, true), ending(2, false), read)).toContain('transaction from c2 that ended at 2.0 ms');
+  expect(told(ending(1, true), ending(2, false), read)).toContain(
+    'transaction from c2, which ended at 2.0 ms',
+  );
   expect(told(ending(1, false), ending(2, true), read)).not.toContain('lock');
 });
