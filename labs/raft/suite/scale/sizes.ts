@@ -120,7 +120,11 @@ export async function playSizes(
 ): Promise<void> {
   const run = new SizeRun(cluster, snapshots);
   const checkCommands = await watchCommands(cluster);
-  for (const round of rounds) await run.play(round);
+  for (const round of rounds) {
+    await run.play(round);
+    if (snapshots && round.bytes > MOST.bytes && round.returns !== 'under load')
+      await run.missUnderLoad(round);
+  }
   // A long log or a large snapshot must not make heartbeats or commands dearer.
   await run.settle();
   await checkCommands();
@@ -202,6 +206,17 @@ class SizeRun {
     if (round.returns === 'quietly') await this.#returnQuietly(minority, first, last, bytes);
     else if (round.returns === 'under load') await this.#returnUnderLoad(minority, last, round);
     else await this.#returnAsCandidates(majority, minority);
+    recover(cluster);
+  }
+
+  /** Only a return under load shows that a large transfer never ends, so every large snapshot gets one. */
+  async missUnderLoad(round: SizeRound): Promise<void> {
+    const cluster = this.#cluster;
+    const { node: leader } = await this.#commit('together again');
+    const { majority, minority } = split(cluster, leader, round.place);
+    cluster.crash(...minority);
+    await cluster.start(leader, snapshotting(round.bytes));
+    await this.#returnUnderLoad(minority, await this.#commit('missed again', majority), round);
     recover(cluster);
   }
 
