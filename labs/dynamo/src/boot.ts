@@ -109,6 +109,11 @@ export class Driver extends ClientMachine {
     return this.#ask(call('put', key, JSON.stringify(text)), () => this.#store.put(key, text, context));
   }
 
+  /** True if the store implements membership changes. */
+  get hasSetMembers(): boolean {
+    return this.#store.setMembers !== undefined;
+  }
+
   /** Sets the members of the cluster. */
   setMembers(members: readonly NodeId[], change: number): Promise<void> {
     return this.#optional('setMembers')([...members], change);
@@ -150,7 +155,7 @@ export class Driver extends ClientMachine {
    */
   #quorumOfData(): { readonly quorum?: 1 } {
     const { tracesCausality = false }: DynamoSettings = this.#context.settings;
-    return tracesCausality && this.#store.setMembers === undefined ? { quorum: 1 } : {};
+    return tracesCausality && !this.hasSetMembers ? { quorum: 1 } : {};
   }
 
   /** Reports the start of a read, if a judge counts the servers that respond to it. */

@@ -50,6 +50,10 @@ const ENGLISH = {
     '{node} answered a request for {key} too early. The quorum is {quorum}, but only {count} had responded, ',
     'including {node} itself.',
   ],
+  'replication/too few': [
+    'All disks together hold {total} bytes. That is too little for {copies} copies of the current values, which ',
+    'take {size} bytes. Each key must be stored on {copies} servers.',
+  ],
   'integrity/equal values': [
     '{node} returned {given} for {key} instead of {expected}. Each write creates its own version, even if its ',
     'value is empty or equal to another.',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { DEPTH, MerkleTree } from '../src/merkle.ts';
+import { DEPTH, digestOf, digestOfText, MerkleTree } from '../src/merkle.ts';
 
 /** Returns the keys that differ between two trees, and how many nodes were compared to find them. */
 function compare(a: MerkleTree, b: MerkleTree): { keys: string[]; nodes: number } {
@@ -27,3 +27,10 @@ test('two trees find the one differing key among thousands, and are equal once i
   b.set('k78', undefined);
   expect(compare(a, b)).toEqual({ keys: [], nodes: 1 });
 });
+
+test.each(['', 'cart', '\u007f', 'a\u0080', 'key/é ', '\u{1d11e}'])(
+  'the digest of %j is that of its UTF-8 bytes',
+  (text) => {
+    expect(digestOfText(text)).toBe(digestOf(new TextEncoder().encode(text)));
+  },
+);

@@ -29,6 +29,9 @@ const MOST_TRAFFIC = 75;
 /** The time between the writes of a round's traffic. */
 const WRITE_GAP_MS = 2000;
 
+/** After a cleanup, the script waits this long for deleted data to come back. */
+const RELAPSE_MS = 1000;
+
 /** Returns the server at a position in a list, wrapping around. */
 export function among(servers: readonly NodeId[], position: number): NodeId {
   return servers[position % servers.length] ?? '';
@@ -135,20 +138,24 @@ export class Conditions {
     return this.cluster.world.uncut(() => this.#boot(servers));
   }
 
-  /** Lets time pass. If the round has traffic, a client keeps using one of `servers`, which must reach a quorum. */
-  async pass(ms: number, servers = this.cluster.servers, mayWrite = false): Promise<void> {
+  /**
+   * Lets time pass. If the round has traffic, a client keeps using one of `servers`, which must reach a quorum.
+   * @param isClean is given during a cleanup. Then the client may also write, and the wait ends once this is true.
+   */
+  async pass(ms: number, servers = this.cluster.servers, isClean?: () => boolean): Promise<void> {
     const { world } = this.cluster;
     const { traffic, trafficGapMs, busy } = this.round;
-    if (traffic === 'none' || servers.length === 0) return world.sleep(ms);
+    const isIdle = traffic === 'none' || servers.length === 0;
+    if (isIdle && isClean === undefined) return world.sleep(ms);
     const server = among(servers, busy);
     const gapMs = Math.max(trafficGapMs, Math.ceil(ms / MOST_TRAFFIC));
     const end = world.now + ms;
     // The disks may be busy with missed writes or with cleanup.
     await this.withPatience(LENIENT, async () => {
-      for (let turn = 0; turn * gapMs < ms && world.now < end; turn++) {
+      for (let turn = 0; turn * gapMs < ms && world.now < end && isClean?.() !== true; turn++) {
         const next = Math.min(world.now + gapMs, end);
-        await this.#workload.read(server, turn);
-        if (mayWrite && traffic === 'reads and writes' && (turn * gapMs) % WRITE_GAP_MS === 0) {
+        if (!isIdle) await this.#workload.read(server, turn);
+        if (isClean !== undefined && traffic === 'reads and writes' && (turn * gapMs) % WRITE_GAP_MS === 0) {
           await this.#workload.rewrite(this, server);
           await this.pause();
         }
@@ -162,13 +169,21 @@ export class Conditions {
     return this.cluster.world.uncut(() => this.pass(SETTLE_MS + this.extraMs, servers));
   }
 
-  /** Waits until all servers must have learned of the removals so far, and then forgotten them. */
-  async cleanUp(): Promise<void> {
+  /**
+   * Waits until all servers must have learned of the removals so far, and then forgotten them.
+   * @param isClean returns true if the disks show that they already have. That ends the wait early.
+   */
+  async cleanUp(isClean = (): boolean => false): Promise<void> {
     const { world, servers } = this.cluster;
     await this.converge();
-    await world.uncut(() => this.pass(FORGET_MS - SETTLE_MS, servers, true));
-    // The last part of the time lets the traffic's own writes converge.
-    await this.converge();
+    const end = world.now + FORGET_MS + this.extraMs;
+    await world.uncut(async () => {
+      await this.pass(FORGET_MS - SETTLE_MS, servers, isClean);
+      // The traffic's own writes must converge too.
+      if (this.round.traffic === 'reads and writes') await this.converge();
+      else await this.pass(RELAPSE_MS);
+      if (!isClean()) await this.pass(Math.max(0, end - world.now));
+    });
   }
 
   /** Applies a different time limit to the requests that `work` starts. */

@@ -1,6 +1,7 @@
 import { ANSWER_MS } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '../../src/cluster.ts';
+import { broken } from '../../src/words.ts';
 import type { Conditions } from './conditions.ts';
 import { below } from './workload.ts';
 import type { Workload } from './workload.ts';
@@ -100,17 +101,31 @@ export async function boundDifference(
 /** A key and the lengths of its current values. */
 export type Contents = readonly [key: string, lengths: readonly number[]];
 
-/** The disks may hold each value `copies` times, plus metadata. Any server may hold a key's name and a tombstone. */
-export function boundContents({ cluster, copies }: Conditions, contents: readonly Contents[]): void {
+/**
+ * The disks must hold each value `copies` times, and may add metadata. Any server may hold a key's name and a
+ * tombstone.
+ */
+export async function boundContents(conditions: Conditions, contents: readonly Contents[]): Promise<void> {
+  const { cluster, copies } = conditions;
   const { world, servers } = cluster;
   const metadata = forCluster(cluster, 300);
+  let size = 0;
   let atMost = servers.length * forCluster(cluster, 2000);
   for (const [key, lengths] of contents) {
     atMost += servers.length * (2 * key.length + (lengths.length === 0 ? metadata : 0));
-    for (const length of lengths) atMost += copies * (length + Math.max(length >> 1, metadata));
+    for (const length of lengths) {
+      size += length;
+      atMost += copies * (length + Math.max(length >> 1, metadata));
+    }
   }
-  const total = servers.reduce((sum, server) => sum + world.diskBytes(server), 0);
-  world.bound('bytes on all disks', total, { atMost, of: 'disk' });
+  const total = (): number => servers.reduce((sum, server) => sum + world.diskBytes(server), 0);
+  // If every server holds every key, the script checks that by reading from isolated servers.
+  const atLeast = conditions.isLocal ? 0 : copies * size;
+  // Stand-ins may still be waiting for the acknowledgements that let them drop their copies.
+  if (total() > atMost || total() < atLeast) await conditions.converge([]);
+  world.bound('bytes on all disks', total(), { atMost, of: 'disk' });
+  if (total() < atLeast)
+    world.fail(broken('replication/too few', { total: total(), size, copies }, { kind: 'liveness' }));
 }
 
 /** No server may store more than twice its share. With few keys per server, that could happen by chance. */
@@ -123,12 +138,22 @@ export function boundBalance({ cluster: { world, servers }, copies }: Conditions
 
 /** After the cleanup, a disk may hold the keys that still exist, and nothing about the removed ones. */
 export function boundRemaining(cluster: Cluster, remaining: readonly Contents[]): void {
+  boundLeftovers(cluster, 'bytes on disk after keys were removed', remainingBytes(remaining));
+}
+
+/** Returns true if {@link boundRemaining} would pass now, whatever values these keys have. */
+export function holdsOnly(cluster: Cluster, keys: readonly string[]): boolean {
+  const atMost = forCluster(cluster, remainingBytes(keys.map((key) => [key, []])));
+  return cluster.servers.every((server) => cluster.world.diskBytes(server) <= atMost);
+}
+
+function remainingBytes(remaining: readonly Contents[]): number {
   let bytes = remaining.length === 0 ? 1000 : 2000;
   for (const [key, lengths] of remaining) {
     bytes += 2 * key.length;
     for (const length of lengths) bytes += length + Math.max(length >> 1, 300);
   }
-  boundLeftovers(cluster, 'bytes on disk after keys were removed', bytes);
+  return bytes;
 }
 
 /** Checks what each server still stores after the clients have removed their data. */

@@ -66,7 +66,11 @@ export class DataWorkload implements Workload {
         member,
       }),
     );
-    await conditions.each(servers, (server) => this.#add(conditions, server));
+    // Each server gets several additions at once, so two can wait for the same disk write.
+    await conditions.each(
+      servers.flatMap((server) => [server, server, server]),
+      (server) => this.#add(conditions, server),
+    );
   }
 
   async change(conditions: Conditions, servers: readonly NodeId[]): Promise<void> {
@@ -121,6 +125,10 @@ export class DataWorkload implements Workload {
         });
       }
     }
+  }
+
+  glance(conditions: Conditions): Promise<void> {
+    return this.look(conditions, this.#cluster.servers);
   }
 
   /** A set may keep its erased members for a while, so only {@link clear} measures the disks. */

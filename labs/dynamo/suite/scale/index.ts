@@ -5,8 +5,9 @@ import { DataWorkload } from './data.ts';
 import { KeyWorkload } from './keys.ts';
 import { drawPlan, MOST_SERVERS } from './plan.ts';
 import type { Plan, Scope, Stretch } from './plan.ts';
-import { play, playQuorums, TIME_LIMIT_MS } from './rounds.ts';
-import type { Workload } from './workload.ts';
+import { playQuorums } from './quorums.ts';
+import { play, TIME_LIMIT_MS } from './rounds.ts';
+import { below } from './workload.ts';
 
 /*
  * Later rounds use larger stores, so that the long idle periods happen while the store is still cheap to simulate.
@@ -14,7 +15,7 @@ import type { Workload } from './workload.ts';
 
 const SLOW: Stretch = { oneOf: ['linkMs', 'linkMs', 'linkMs', 'diskMs'], anyOf: ['stallMs', 'duplicateMs'] };
 const LONG: Stretch = {
-  oneOf: ['outageMs', 'outageMs', 'idleMs', 'none'],
+  oneOf: ['outageMs', 'outageMs', 'outageMs', 'idleMs'],
   anyOf: ['waiting'],
   usual: { outageMs: 25_000 },
 };
@@ -24,7 +25,7 @@ const BUSY: Stretch = {
   usual: { reads: 120, writes: 12, restarts: 2 },
 };
 const LARGE: Stretch = {
-  oneOf: ['keys', 'keys', 'keys', 'valueBytes', 'none'],
+  oneOf: ['keys', 'keys', 'keys', 'valueBytes'],
   anyOf: ['burst'],
   usual: { valueBytes: 500, keys: 24, reads: 120 },
 };
@@ -35,13 +36,11 @@ const BUSY_DATA: Stretch = {
 };
 
 interface ScaleTest extends Scope, Pick<Test<Cluster>, 'id' | 'title' | 'about' | 'points'> {
-  workload(cluster: Cluster, plan: Plan): Workload;
-  /** Replaces the usual script. */
-  readonly script?: typeof play;
+  readonly run: (cluster: Cluster, plan: Plan) => Promise<void>;
 }
 
 function scaleTest(test: ScaleTest): Test<Cluster> {
-  const { id, title, about, points, script = play } = test;
+  const { id, title, about, points, run } = test;
   return defineTest<Cluster, Plan>({
     id,
     title,
@@ -52,7 +51,7 @@ function scaleTest(test: ScaleTest): Test<Cluster> {
     timeLimitMs: TIME_LIMIT_MS,
     plan: (draw) => drawPlan(draw, test),
     world: ({ servers, options }) => ({ servers, settings: { ...options, tracesCausality: true } }),
-    run: (cluster, plan) => script(cluster, plan, test, test.workload(cluster, plan)),
+    run,
   });
 }
 
@@ -64,29 +63,27 @@ const A: ScaleTest = {
     'huge values, or many writes, versions or restarts. Servers that can reach each other must converge, ' +
     'and metadata must stay small.',
   points: 3,
-  skippedDraws: 313,
   servers: [1, 2, 2, 3, 3, 3, 3, 4],
   options: ['default'],
   rounds: [
     SLOW,
-    { ...BUSY, oneOf: ['writes', 'writes', 'none'], anyOf: ['versions', 'restarts', 'nameBytes'] },
-    { ...LARGE, oneOf: ['valueBytes', 'valueBytes', 'none'] },
+    { ...BUSY, oneOf: ['writes'], anyOf: ['versions', 'restarts', 'nameBytes'] },
+    { ...LARGE, oneOf: ['valueBytes'] },
   ],
-  workload: (cluster, plan) => new KeyWorkload(cluster, plan, false),
+  run: (cluster, plan) => play(cluster, plan, new KeyWorkload(cluster, plan, false)),
 };
 
 const B: ScaleTest = {
   id: 'dynamo/B/scale-worlds',
   title: 'Repairs and removals at any scale',
   about:
-    'The seed picks one to twelve servers, outages and idle times of up to seven minutes, and up to 1400 keys. ' +
+    'The seed picks two to twelve servers, outages and idle times of up to seven minutes, and up to 1400 keys. ' +
     'Removed keys must stay removed, repairs must stay cheap, and nothing may remain after clients remove every key.',
   points: 4,
-  skippedDraws: 282,
-  servers: [1, 2, 2, 2, 3, 3, 3, 4],
+  servers: [2, 2, 2, 2, 3, 3, 3, 4],
   options: ['default'],
   rounds: [{ ...SLOW, oneOf: ['linkMs', 'diskMs', 'restarts'] }, LONG, LARGE],
-  workload: (cluster, plan) => new KeyWorkload(cluster, plan, true),
+  run: (cluster, plan) => play(cluster, plan, new KeyWorkload(cluster, plan, true)),
 };
 
 const SINGLE: ScaleTest = {
@@ -96,11 +93,13 @@ const SINGLE: ScaleTest = {
     'The store has only one server, and the seed makes a few things extreme. The server must keep its data through ' +
     'restarts, and delete its tombstones although no message ever arrives.',
   points: 0,
-  skippedDraws: 0,
   servers: [1],
   options: ['default'],
-  rounds: [{ ...BUSY, oneOf: ['diskMs', 'idleMs', 'restarts', 'versions'], anyOf: ['stallMs'] }, LARGE],
-  workload: (cluster, plan) => new KeyWorkload(cluster, plan, true),
+  rounds: [
+    { ...BUSY, oneOf: ['diskMs', 'idleMs', 'restarts', 'versions'], anyOf: ['stallMs'] },
+    { ...LARGE, oneOf: ['keys', 'valueBytes', 'none', 'none', 'none'] },
+  ],
+  run: (cluster, plan) => play(cluster, plan, new KeyWorkload(cluster, plan, true)),
 };
 
 const C: ScaleTest = {
@@ -111,17 +110,16 @@ const C: ScaleTest = {
     "A server must answer in time if it can reach a quorum, and wait if it can't. Stand-ins must hand " +
     'off their keys while members join and leave.',
   points: 3,
-  skippedDraws: 11,
   servers: [1, 2, 3, 4, 4, 5, 5, 6],
   options: ['any'],
   changesMembers: true,
   rounds: [
     SLOW,
-    { ...LONG, oneOf: ['outageMs', 'outageMs', 'none'] },
+    { ...LONG, oneOf: ['outageMs', 'none', 'none'] },
     BUSY,
-    { ...LARGE, oneOf: ['keys', 'keys', 'valueBytes', 'none'], usual: { valueBytes: 3000, keys: 40 } },
+    { ...LARGE, oneOf: ['keys', 'valueBytes', 'none'], usual: { valueBytes: 3000, keys: 40 } },
   ],
-  workload: (cluster, plan) => new KeyWorkload(cluster, plan, true),
+  run: (cluster, plan) => play(cluster, plan, new KeyWorkload(cluster, plan, true)),
 };
 
 const QUORUMS: ScaleTest = {
@@ -130,14 +128,22 @@ const QUORUMS: ScaleTest = {
   about:
     'The seed picks the number of servers, the number of copies and the quorum. Any group that is just ' +
     'large enough for a quorum must answer in time for every key, even if it is a single server (§4.6: ' +
-    'sloppy quorum). If the group is one server short, requests must wait.',
+    'sloppy quorum). If the group is one server short, requests must wait. Stand-ins must keep their keys ' +
+    'through a long outage, then hand them off and delete them. If the store has setMembers, ' +
+    'a server may join during the outage.',
   points: 4,
-  skippedDraws: 99,
-  servers: [3, 5, 5, 6, 6, 6],
-  options: ['one copy', 'one copy', 'several replies', 'several replies', 'any'],
-  rounds: [{ oneOf: ['outageMs'], anyOf: ['waiting'] }],
-  workload: (cluster, plan) => new KeyWorkload(cluster, plan, true),
-  script: playQuorums,
+  servers: [3, 5, 6, 6, 6, 7, 7, 8],
+  options: [
+    ...(['one copy', 'one copy', 'one copy', 'several replies', 'any'] as const),
+    ...below(5).map(() => 'many replies' as const),
+  ],
+  isMostlyDown: true,
+  mayAddServer: true,
+  rounds: [
+    { oneOf: ['outageMs'], anyOf: ['waiting'], usual: { keys: 0 } },
+    { oneOf: ['outageMs', 'outageMs', 'outageMs', 'keys'], anyOf: [], isNearMost: true, usual: { keys: 30 } },
+  ],
+  run: playQuorums,
 };
 
 const D: ScaleTest = {
@@ -148,11 +154,10 @@ const D: ScaleTest = {
     'amounts, a very large set, or many updates or restarts. Every update must count once, and an erase ' +
     'must not cancel a concurrent insert.',
   points: 4,
-  skippedDraws: 12,
   servers: [1, 2, 2, 3, 3, 3, 4, 5],
   options: ['default', 'default', 'any'],
   rounds: [SLOW, BUSY_DATA, { oneOf: ['members', 'members', 'none'], anyOf: ['amountBits', 'burst'] }],
-  workload: (cluster, plan) => new DataWorkload(cluster, plan),
+  run: (cluster, plan) => play(cluster, plan, new DataWorkload(cluster, plan)),
 };
 
 /** The general tests that draw sizes, counts, durations and options, by part. */
@@ -172,4 +177,4 @@ export const searchedScales = [
   { ...B, id: 'dynamo/search/scale-counts', rounds: [BUSY] },
   { ...B, id: 'dynamo/search/scale-sizes', rounds: [LARGE] },
   { ...C, id: 'dynamo/search/scale-times', rounds: [{ ...SLOW, oneOf: [...SLOW.oneOf, ...LONG.oneOf] }] },
-].map((test) => scaleTest({ ...test, points: 0, skippedDraws: 0 }));
+].map((test) => scaleTest({ ...test, points: 0 }));

@@ -6,7 +6,14 @@ import { lengthOf } from '../../src/values.ts';
 import { broken } from '../../src/words.ts';
 import { among, LENIENT } from './conditions.ts';
 import type { Conditions } from './conditions.ts';
-import { boundBalance, boundContents, boundDifference, boundRemaining, boundRest } from './costs.ts';
+import {
+  boundBalance,
+  boundContents,
+  boundDifference,
+  boundRemaining,
+  boundRest,
+  holdsOnly,
+} from './costs.ts';
 import type { Contents } from './costs.ts';
 import type { Plan } from './plan.ts';
 import { below } from './workload.ts';
@@ -27,10 +34,12 @@ const LONG_KEY = 60;
 const FATES = ['removed', 'replaced'];
 /** In a large store, each key is read on only one server at a time, and the servers take turns. */
 const MANY_KEYS = 100;
-/** Clients read this many of the removed keys after a cleanup. */
+/** Clients read this many keys after a cleanup or a reload. */
 const SAMPLE = 16;
 /** Each cleanup includes these keys. Their names are so long that the tombstones would exceed the budget. */
 const MARKERS = { count: 6, bytes: 1400 };
+/** See {@link KeyWorkload.writeBulky}. */
+const BULKY = { count: 4, bytes: 20_000 };
 
 /** Clients that use `get`, `put` and `remove`. */
 export class KeyWorkload implements Workload {
@@ -155,10 +164,33 @@ export class KeyWorkload implements Workload {
     this.#oldest ??= this.#keys.get(this.#name('busy'));
   }
 
+  glance(conditions: Conditions): Promise<void> {
+    const keys = [...this.#keys.keys()];
+    const step = Math.ceil(keys.length / SAMPLE);
+    return this.look(
+      conditions,
+      this.#cluster.servers,
+      keys.filter((_, i) => i % step === 0),
+    );
+  }
+
+  /** Adds a version to each of a few keys. The values are so large that every extra or missing copy shows on disk. */
+  async writeBulky(servers: readonly NodeId[]): Promise<void> {
+    const keys = below(BULKY.count).map((i) => this.#use(`bulky${i}`));
+    await Promise.all(
+      keys.map((key, i) => this.#cluster.put(among(servers, i), key, undefined, BULKY.bytes)),
+    );
+  }
+
+  /** Checks that the disks hold the right number of copies. Call this after {@link look}. */
+  measureDisks(conditions: Conditions): Promise<void> {
+    return boundContents(conditions, this.#contents([...this.#keys.keys()]));
+  }
+
   async measure(conditions: Conditions): Promise<void> {
     const { cluster, round } = conditions;
     const { valueBytes, keys, duplicateMs } = round.scale;
-    boundContents(conditions, this.#contents([...this.#keys.keys()]));
+    await this.measureDisks(conditions);
     if (!this.#isFrugal) return;
     // Late duplicates cause replies, and long keys make any message large.
     const hasLongKeys = [...this.#keys.keys()].some((key) => key.length > LONG_KEY);
@@ -192,11 +224,14 @@ export class KeyWorkload implements Workload {
     await conditions.withPatience(LENIENT, async () => {
       await conditions.each(removed, ([key, look], i) => cluster.remove(serverFor(i), key, look));
       await cluster.writeText(serverFor(0), this.#name('equal'), undefined, this.#equal.look);
+      // Removing a key that never existed must leave nothing behind either.
+      const unknown = this.#name(`${this.#rounds}.unknown`.padEnd(MARKERS.bytes, '-'));
+      await cluster.remove(serverFor(0), unknown, await cluster.read(serverFor(0), unknown));
     });
     this.#equal = { count: 0 };
     if (round.losesPower) await conditions.reboot(present);
     await conditions.repair();
-    await conditions.cleanUp();
+    await conditions.cleanUp(() => holdsOnly(cluster, kept));
     // A sample is enough, because keys that came back also take up disk space.
     await this.look(conditions, cluster.servers, [...kept, ...removed.slice(-SAMPLE).map(([key]) => key)]);
     boundRemaining(cluster, this.#contents(kept));

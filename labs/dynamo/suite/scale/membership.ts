@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '../../src/cluster.ts';
 import { among } from './conditions.ts';
 import type { Conditions } from './conditions.ts';
-import type { Plan, Scope } from './plan.ts';
+import type { Plan } from './plan.ts';
 import type { Workload } from './workload.ts';
 
 /** The administrator of a run. It keeps `Cluster.servers` equal to the members that clients may use. */
@@ -18,14 +18,19 @@ export class Membership {
   /** The number of the next change. */
   #change: number;
 
-  constructor(cluster: Cluster, { options, firstChange }: Plan, { changesMembers }: Scope) {
+  constructor(cluster: Cluster, { options, firstChange, changesMembers }: Plan) {
     const { members = cluster.servers } = options;
     this.#cluster = cluster;
-    this.#isFixed = changesMembers === undefined;
+    this.#isFixed = !changesMembers;
     this.#spare = cluster.servers.filter((server) => !members.includes(server));
     this.#listed = members;
     this.#change = firstChange;
     cluster.servers = cluster.servers.filter((server) => members.includes(server));
+  }
+
+  /** Announces the initial members again as the first change, so that the next change has a longer number. */
+  async confirm(): Promise<void> {
+    if (!this.#isFixed && this.#change > 1) await this.#announce(this.#cluster.at(0), this.#listed);
   }
 
   /** Adds servers during a fault, if the round asks for it. The members that are away must learn of it later. */
@@ -67,6 +72,8 @@ export class Membership {
     await conditions.converge(staying);
     for (const server of leaving) cluster.retire(server);
     cluster.servers = [...staying, ...joining];
+    // The older change arrives again, at a server that already knows the newer one.
+    if (older > 0) await cluster.setMembers(cluster.at(busy), listed, older);
     await conditions.converge();
   }
 

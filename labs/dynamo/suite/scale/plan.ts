@@ -54,6 +54,8 @@ export interface Stretch {
   readonly oneOf: readonly (Name | 'none')[];
   /** Each of these is extreme in half of the rounds. */
   readonly anyOf: readonly Name[];
+  /** If true, an extreme value is always in the top quarter of its range. */
+  readonly isNearMost?: true;
   /** Replaces the usual values. */
   readonly usual?: Partial<Scale>;
 }
@@ -136,6 +138,7 @@ const WORLD = {
 export interface Plan extends Drawn<typeof WORLD> {
   readonly servers: number;
   readonly options: DynamoOptions;
+  readonly changesMembers: boolean;
   readonly rounds: readonly Round[];
 }
 
@@ -145,13 +148,12 @@ export interface Scope {
   /** The possible numbers of servers. If there are several, a cluster of more than six is as likely as each of them. */
   readonly servers: readonly number[];
   /** The options for copies and quorums: the seed picks one of these kinds. */
-  readonly options: readonly ('default' | 'any' | 'one copy' | 'several replies')[];
+  readonly options: readonly ('default' | 'any' | 'one copy' | 'several replies' | 'many replies')[];
   readonly changesMembers?: true;
-  /**
-   * How many draws to skip before the plan starts. Otherwise a seed would give every test the same extreme values.
-   * The numbers are picked so that seeds 1 to 10 reach the extremes. Other sets of ten seeds may miss some.
-   */
-  readonly skippedDraws: number;
+  /** If true, half of the runs have one more server, which isn't a member at first. */
+  readonly mayAddServer?: true;
+  /** If true, at most a quorum is up during outages. With a small quorum, even large clusters are cheap to simulate. */
+  readonly isMostlyDown?: true;
 }
 
 /** The size of the largest cluster. */
@@ -177,38 +179,44 @@ const LIMITS: readonly { readonly servers: number; readonly most: Partial<Scale>
 
 /** Draws the cluster, its options and its rounds. */
 export function drawPlan(draw: Draw, scope: Scope): Plan {
-  for (let i = 0; i < scope.skippedDraws; i++) draw.uniform();
   const drawn = draw.pick([...scope.servers, draw.pick([7, 8, 9, 10, 11, 11, 11, MOST_SERVERS])]);
   const servers =
     scope.servers.length === 1 ? (scope.servers[0] ?? drawn) : (draw.aimed?.(1, MOST_SERVERS) ?? drawn);
   const options = drawOptions(draw, servers, scope);
+  const hasNewcomer = scope.mayAddServer === true && servers < MOST_SERVERS && draw.chance(0.5);
   const world = drawEach(draw, WORLD);
+  const isCheap = scope.isMostlyDown === true && (options.quorum ?? 1) <= 5;
+  const limitedAs = isCheap ? Math.min(servers, 6) : servers;
   const rounds = scope.rounds.map((stretch) => ({
     ...drawEach(draw, SHAPE),
-    scale: fit(drawScale(draw, stretch), servers),
+    scale: fit(drawScale(draw, stretch), limitedAs),
     faults: [drawEach(draw, FAULT), drawEach(draw, FAULT)] as const,
   }));
   return {
     ...world,
-    servers,
-    options,
+    servers: hasNewcomer ? servers + 1 : servers,
+    options: hasNewcomer ? { ...options, members: namesOf(servers) } : options,
+    changesMembers: scope.changesMembers ?? hasNewcomer,
     rounds: rounds.map((round) => ({ ...round, ...drawEach(draw, TRAFFIC) })),
   };
 }
 
+function namesOf(servers: number): string[] {
+  return Array.from({ length: servers }, (_, i) => `n${i + 1}`);
+}
+
 function drawOptions(draw: Draw, servers: number, scope: Scope): DynamoOptions {
   const kind = draw.pick(scope.options);
-  const all = Array.from({ length: servers }, (_, i) => `n${i + 1}`);
   const spare = Math.min(draw.pick([0, 1, 1, servers >> 1]), servers - 1);
   // `sample` also shuffles. The members come in no particular order.
-  const members = draw.sample(all, servers).slice(scope.changesMembers ? spare : 0);
+  const members = draw.sample(namesOf(servers), servers).slice(scope.changesMembers ? spare : 0);
   const unusual = [drawLogarithmic(draw, 2, Math.max(2, servers)), servers + 1, undefined];
-  const copies = draw.pick(kind === 'any' ? [1, 1, 2, 2, 3, 3, ...unusual] : [2, 2, 3, 3, 4]);
+  const several = kind === 'many replies' ? [3, 3, 3, 4, 5] : [2, 2, 3, 3, 4];
+  const copies = draw.pick(kind === 'any' ? [1, 1, 2, 2, 3, 3, ...unusual] : several);
   const most = Math.min(copies ?? servers, members.length);
   const quorum = draw.pick([
     ...(kind === 'any' ? [undefined, 1] : []),
-    Math.min(2, most),
-    (most >> 1) + 1,
+    ...(kind === 'many replies' ? [3, 3] : [2, (most >> 1) + 1]).map((count) => Math.min(count, most)),
     most,
   ]);
   if (kind === 'default') return {};
@@ -220,13 +228,14 @@ function drawOptions(draw: Draw, servers: number, scope: Scope): DynamoOptions {
   };
 }
 
-function drawScale(draw: Draw, { oneOf, anyOf, usual = {} }: Stretch): Scale {
+function drawScale(draw: Draw, { oneOf, anyOf, isNearMost, usual = {} }: Stretch): Scale {
   const scale = { ...usualScale(), ...usual };
   const chosen = draw.pick(oneOf);
   for (const name of new Set([...oneOf, ...anyOf])) {
     if (name === 'none') continue;
     const isExtreme = anyOf.includes(name) ? draw.chance(0.5) : name === chosen;
-    const dimension = { ...DIMENSIONS[name], usual: scale[name] };
+    const { least, most } = DIMENSIONS[name];
+    const dimension = { least: isNearMost ? most - (most >> 2) : least, usual: scale[name], most };
     scale[name] = drawScales(draw, { dimension }, isExtreme ? 1 : 0).dimension;
   }
   return scale;

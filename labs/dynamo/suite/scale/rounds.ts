@@ -7,7 +7,7 @@ import { among, Conditions, LENIENT } from './conditions.ts';
 import type { Sides } from './conditions.ts';
 import { boundReads, boundWaiting } from './costs.ts';
 import { Membership } from './membership.ts';
-import type { Plan, Scope } from './plan.ts';
+import type { Plan } from './plan.ts';
 import { below } from './workload.ts';
 import type { Workload } from './workload.ts';
 
@@ -19,6 +19,8 @@ const HANDOFF_MS = 1500;
 const BARE_QUORUMS = 3;
 /** A server without a quorum gets most of its requests this long before the repair. */
 const WAITING_MS = 500;
+/** Retries are costly to simulate. So one request waits through a whole outage, and a second one at most this long. */
+const SECOND_REQUEST_MS = 70_000;
 /** How often the script checks on requests that wait for a quorum. */
 const WAITING_POLL_MS = 250;
 /**
@@ -28,11 +30,12 @@ const WAITING_POLL_MS = 250;
 const STAND_IN_WRITES = 4;
 
 /** Plays all rounds of a plan. Each one ends with the same checks of convergence, costs and cleanup. */
-export async function play(cluster: Cluster, plan: Plan, scope: Scope, workload: Workload): Promise<void> {
+export async function play(cluster: Cluster, plan: Plan, workload: Workload): Promise<void> {
   await cluster.ready();
   for (const [i, server] of cluster.servers.entries())
     cluster.world.bendClock(server, { skewMs: i * plan.skewMs });
-  const membership = new Membership(cluster, plan, scope);
+  const membership = new Membership(cluster, plan);
+  await membership.confirm();
   const rounds = plan.rounds.map((round) => new Conditions(cluster, plan, round, workload));
   for (const conditions of rounds) {
     conditions.start();
@@ -50,36 +53,20 @@ export async function play(cluster: Cluster, plan: Plan, scope: Scope, workload:
     await conditions.repair();
     await boundReads(conditions, workload);
     await workload.measure(conditions);
+    if (conditions === rounds.at(-1)) await reload(conditions, workload);
     await workload.clear(conditions, conditions === rounds.at(-1));
   }
 }
 
 /**
- * Runs only the parts of each round that depend on the quorum: first with just enough servers, and then with one too
- * few.
+ * Partitions the servers into groups of exactly a quorum. Each group must answer for keys that it doesn't hold.
+ * @param more sends further requests to a group.
  */
-export async function playQuorums(cluster: Cluster, plan: Plan, _: Scope, workload: Workload): Promise<void> {
-  await cluster.ready();
-  for (const round of plan.rounds) {
-    // Calls that hang until their timeout take the longest.
-    const conditions = new Conditions(cluster, plan, { ...round, isSilent: true }, workload);
-    conditions.start();
-    await workload.begin(conditions);
-    await useBareQuorums(conditions, workload);
-    const stranded = below(conditions.quorum - 1).map((i) => cluster.at(round.busy + i));
-    if (stranded.length > 0) {
-      cluster.crash(...cluster.servers.filter((server) => !stranded.includes(server)));
-      const waiting = await outage(conditions, workload, { present: [], used: [], stranded });
-      await conditions.repair();
-      await waiting();
-    }
-    await conditions.converge();
-    await workload.look(conditions, cluster.servers);
-  }
-}
-
-/** Partitions the servers into groups of exactly a quorum. Each group must answer for keys that it doesn't hold. */
-async function useBareQuorums(conditions: Conditions, workload: Workload): Promise<void> {
+export async function useBareQuorums(
+  conditions: Conditions,
+  workload: Workload,
+  more?: (group: readonly NodeId[]) => Promise<void>,
+): Promise<void> {
   const { cluster, round, quorum } = conditions;
   const count = Math.min(BARE_QUORUMS, Math.floor(cluster.servers.length / quorum));
   const groups = below(count).map((group) =>
@@ -94,8 +81,17 @@ async function useBareQuorums(conditions: Conditions, workload: Workload): Promi
       ]),
     ),
   );
+  if (more !== undefined) await Promise.all(groups.map(more));
   await conditions.repair();
   await cluster.world.sleep(HANDOFF_MS);
+}
+
+/** Restarts all servers at once. Each must load all its data, because no other server has any left in memory. */
+async function reload(conditions: Conditions, workload: Workload): Promise<void> {
+  if (conditions.round.interrupted === 'all') return;
+  await conditions.reboot(conditions.cluster.servers);
+  await conditions.converge();
+  await workload.glance(conditions);
 }
 
 /** Stalls the disks during one request, and cuts the power as soon as the request is answered. */
@@ -179,7 +175,7 @@ async function workThroughFaults(
  * Waits out the outage. Meanwhile, requests wait at a server that can't reach a quorum.
  * @returns a function that waits for the answers to those requests. Call it after the repair.
  */
-async function outage(
+export async function outage(
   conditions: Conditions,
   workload: Workload,
   sides: Sides,
@@ -201,8 +197,11 @@ async function outage(
     cluster.patience = patience;
   };
   const turns = below(conditions.extraMs > 0 ? 1 : round.scale.waiting);
-  send(turns.slice(0, 2));
-  await conditions.pass(round.scale.outageMs, sides.used);
+  const lateMs = node === undefined ? 0 : Math.min(round.scale.outageMs, SECOND_REQUEST_MS);
+  send(turns.slice(0, 1));
+  await conditions.pass(round.scale.outageMs - lateMs, sides.used);
+  send(turns.slice(1, 2));
+  await conditions.pass(lateMs, sides.used);
   // After a power failure, the servers may still be catching up.
   const patience = round.losesPower ? LENIENT : cluster.patience;
   if (!round.isQuiet)

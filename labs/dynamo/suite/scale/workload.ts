@@ -17,6 +17,8 @@ export interface Workload {
   read(server: NodeId, turn: number): Promise<unknown>;
   /** Reads the data on servers that must have converged. */
   look(conditions: Conditions, servers: readonly NodeId[]): Promise<void>;
+  /** Like {@link look} on all servers, but reads only a sample of a large store. */
+  glance(conditions: Conditions): Promise<void>;
   /** Checks the cost limits after a round. */
   measure(conditions: Conditions): Promise<void>;
   /** Removes data, and checks what is left after the cleanup. Some data stays for the next round, if there is one. */

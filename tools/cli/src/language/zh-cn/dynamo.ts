@@ -32,6 +32,8 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
     '{node} 过早确认了对 {key} 的写入。法定人数是 {quorum}，但 {node} 当时最多只能确定有 {count} 台已经落盘。',
   'quorum/replies':
     '{node} 过早回复了对 {key} 的请求。法定人数是 {quorum}，但包括 {node} 自己在内，只有 {count} 台作出了响应。',
+  'replication/too few':
+    '所有磁盘合计只有 {total} 字节，而当前的值共 {size} 字节，不够 {copies} 份副本。每个键都必须保存在 {copies} 台服务器上。',
   'integrity/equal values':
     '{node} 读 {key} 返回了 {given}，而不是 {expected}。每次写入都产生自己的版本，即使值为空或与其他值相同。',
   'availability/still waiting': '{node} 已能重新凑够法定人数，却没有在 {limit} ms 内回复积压的请求。',
