@@ -8,7 +8,7 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
   'causality/seen':
     '{node} 读 {key} 同时返回了 {replaced} 和 {value}。客户端是读到 {replaced} 之后才写入 {value} 的，旧值不应再保留。',
   'size of metadata/context':
-    '{node} 为 {key} 返回的 context 有 {bytes} 字节。共 {servers} 台服务器，上限是每台 {enough} 字节。',
+    '{node} 为 {key} 返回的 context 有 {bytes} 字节。集群共有 {servers} 台服务器，每台最多只能占 {enough} 字节。',
   'no resurrection/removed': '{node} 读 {key} 返回了 {value}，但客户端已经读到并删除了这个值。',
   'no resurrection/replaced':
     '{node} 读 {key} 返回了 {value}，但客户端已经读到这个值，并用 {successor} 取代了它。',
@@ -22,23 +22,26 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
   range: '{least} 到 {most}',
   'set/lacking': '{node} 上的集合 {key} 缺少 "{member}"，但该元素插入之后没有再被删除过。',
   'set/foreign':
-    '{node} 上的集合 {key} 包含 "{member}"。该元素要么从未插入过，要么已经删除，而且删除时服务器已收到它的全部插入操作。',
+    '{node} 上的集合 {key} 包含 "{member}"。这个元素不应存在：要么从未有人插入过它，要么每次插入都已被之后的删除撤销。',
   'register/empty': '{node} 上的寄存器 {key} 是空的，但客户端给它赋过值。',
   'register/foreign': '{node} 读寄存器 {key} 返回了 "{value}"，但没有客户端赋过这个值。',
-  'register/replaced': '{node} 读寄存器 {key} 返回了 "{value}"，但有服务器收到该值之后又赋了新值。',
+  'register/replaced':
+    '{node} 读寄存器 {key} 返回了旧值 "{value}"。有一台服务器收到这个值之后，已经用新值覆盖了它。',
   'set/unseen':
-    '{node} 上的集合 {key} 缺少 "{member}"。该元素是在 {other} 上插入的，其他服务器执行删除时还不可能收到这次插入。',
+    '{node} 上的集合 {key} 缺少 "{member}"。该元素是在 {other} 上插入的。其他服务器删除它时还不可能知道这次插入，所以它应当保留。',
   'quorum/write':
-    '{node} 过早确认了对 {key} 的写入。法定人数是 {quorum}，但 {node} 当时最多只能确定有 {count} 台已经落盘。',
+    '{node} 过早确认了对 {key} 的写入。法定人数是 {quorum}，但据 {node} 当时所知，最多只有 {count} 台服务器完成了写盘。',
   'quorum/replies':
-    '{node} 过早回复了对 {key} 的请求。法定人数是 {quorum}，但包括 {node} 自己在内，只有 {count} 台作出了响应。',
+    '{node} 过早回复了对 {key} 的请求。法定人数是 {quorum}，但包括 {node} 自己在内，只有 {count} 台服务器作出了响应。',
   'replication/too few':
     '所有磁盘合计只有 {total} 字节，而当前的值共 {size} 字节，不够 {copies} 份副本。每个键都必须保存在 {copies} 台服务器上。',
   'integrity/equal values':
     '{node} 读 {key} 返回了 {given}，而不是 {expected}。每次写入都产生自己的版本，即使值为空或与其他值相同。',
-  'availability/still waiting': '{node} 已能重新凑够法定人数，却没有在 {limit} ms 内回复积压的请求。',
+  'availability/still waiting':
+    '{node} 连得上的服务器已重新达到法定人数，但它没有在 {limit} ms 内回复积压的请求。',
   'boot/late': '最后一次故障已过去 {waited} ms，仍有服务器没有启动完毕。',
-  'availability/no answer': '{node} 没有在 {limit} ms 内响应 {what}。算上它自己，能连上的服务器已经足够。',
+  'availability/no answer':
+    '{node} 没有在 {limit} ms 内响应 {what}。当时它连得上的服务器（包括自己）已达到法定人数。',
   lacks: 'dynamo.ts 的工厂函数返回的对象没有 {method}() 方法',
   after: '{operation}，此前读到 {seen}',
   confirmed: '{operation}：已确认',

@@ -5,7 +5,7 @@ import type { KV as ENGLISH } from '../../../../../labs/kv/src/words.ts';
 export const KV: Translation<typeof ENGLISH> = {
   'answers need a majority/cut off': '{servers 和 } 连不上 5 台服务器中的多数派，却回复了 {client}',
   'answers need a majority/not asked':
-    '{client} 的读请求得到了回复，但 {count} 台服务器中最多只有 {asked} 台参与了这次读取',
+    '{client} 的读请求得到了回复，但 {count} 台服务器中，最多只有 {asked} 台参与了这次读取',
   'leader election/none': '{limit} s 内，{servers、} 中没有一台成为领导者',
   'leader election/neither': '{limit} s 内，{servers 和 } 都没有成为领导者',
   'progress/not saved': '{server} 没有保存完状态',

@@ -9,12 +9,12 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'atomic commit/half': '{node} 直接写入 {path}，其他机器可能读到不完整的输出。应当先写临时文件，再重命名。',
   'atomic commit/foreign': '{node} 删除了不属于本作业的文件 {path}',
   'completion/early exit': '{node} 报告自己已结束，但作业还没有结束',
-  'completion/untold': '{node} 报告自己已结束，但它在作业结束前就已断网，至今没有恢复',
+  'completion/untold': '{node} 报告自己已结束，但它在作业结束前就已断网，不可能收到作业结束的通知',
   'completion/output missing': '协调者报告作业成功，但 {path} 不存在',
   'completion/too early': '协调者认为 {done} 个 reduce 任务已完成，但只提交了 {count} 个输出',
   'contract/progress': '协调者的 progress() 不对：{what}',
   'too many done': '{total} 个 {phase} 任务完成了 {done} 个',
-  'too many backups': '{phase} 的备份任务数大于执行次数',
+  'too many backups': '{phase} 阶段的备份任务数大于总执行次数',
   'too much input': '已处理的输入量超过了输入总量',
   'other input': 'map 任务的进度是 {done}/{total}，输入字节的进度却是 {bytes}/{all}，两者对不上',
   'no reason': '作业失败了，却没有给出原因',
@@ -33,16 +33,16 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'output/other pairs': [
     '{path} 的第 {line} 行是 {given}，顺序执行写出的是 {wanted}（共 {lines} 行，应为 {expected} 行）。',
     '键所在的文件和顺序都对，所以多半是 reduce 收到的键值对有误。请检查每条记录是否只 map 了一次，',
-    '以及 reduce 是否读到了每个 map 任务的全部输出，包括需要重做的任务。',
+    '以及 reduce 是否读到了每个 map 任务（包括重做的任务）的全部输出。',
     '如果有 combiner，还要检查合并结果有没有作为一个值保留下来。',
   ],
   'output/repeated key': [
-    '{path} 里键 "{key}" 有 {count} 行，顺序执行只会写一行。同一个键的所有值必须一次性交给 reduce，',
+    '{path} 里键 "{key}" 有 {count} 行，顺序执行只会写一行。同一个键的所有值必须一次性交给 reduce。',
     '请检查键值对在归并和分组之前是否已经排好序，以及每次执行是否都从空文件写起。',
   ],
   'output/unmapped': [
     '{path} 已经提交，但 {file} 的{where} "{record}" 从未传给 map。这样的记录共有 {count} 条。',
-    '请检查分片的首行和末行找得对不对，以及 reduce 是否等到了所有 map 任务完成。',
+    '请检查输入分片的首行和末行是否正确，以及 reduce 是否在所有 map 任务完成之后才开始。',
   ],
   'reduce input/count':
     '{node} 对 "{key}" 调用 reduce 时传入了 {count} 个值，而顺序执行时是 {expected} 个。{where}',
@@ -56,7 +56,7 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'output/mixed':
     '{file} 的第 {record} 条记录执行过两次 map，{path} 混用了两次的结果。顺序执行时不会出现这种情况。',
   'output/nowhere': '{path} 缺少 "{line}"，其他输出里也没有。作业的 {lines} 行输出共缺 {lacking} 行。{why}',
-  'hashes below 0': '缺少的恰好是哈希值为负的键。默认的分区函数不考虑符号。',
+  'hashes below 0': '缺少的恰好都是哈希值为负数的键。默认的分区函数会忽略哈希值的符号位。',
   'mapped from': '这个键是 map 处理 {files、} 时产生的。map 任务必须先存好全部键值对，才能报告完成。',
   nothing: '空',
   'whole records/foreign': '对 {path} 调用了 map，但它不是作业的输入',
@@ -66,7 +66,7 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'cut at the end': '。这只是某一行的前半段：应当越过分片或数据块的末尾，一直读到行尾。',
   'map calls beyond one for each record/again': [
     '{second} 在 {secondMs} ms 开始执行 {path} 的一个 map 任务，但 {first} 早在 {firstMs} ms 就开始执行该任务了。',
-    '没有 worker 故障或变慢，却重复处理了 {count} 条记录（§3.6）。',
+    '所有 worker 都没有故障，也没有变慢，却有 {count} 条记录被重复处理（§3.6）。',
   ],
   held: [
     '在 {node} 上，map 连续产生了 {pairs} 个键值对（最后一个来自 {path}），其间没有写过 deps.local（此前写过 {writes} 次）。',
@@ -84,7 +84,7 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'outputs committed': '{count} 个已提交的输出',
   'no answer': '协调者没有在运行。',
   progress: '{phases；}；已知的 worker：{workers}。{stuck}',
-  stuck: '{node} 在 {at} ms 对 "{of}" 调用了 {phase}。这次调用没有返回，也没有 worker 重做。',
+  stuck: '{node} 在 {at} ms 对 "{of}" 调用了 {phase}。这次调用一直没有返回，也没有其他 worker 重做该任务。',
   'stuck, down': '{node} 在 {at} ms 对 "{of}" 调用了 {phase}，随后崩溃。没有其他 worker 重做这次调用。',
   phase: '{total} 个 {phase} 任务中 {done} 个已完成，{running} 个在运行（共执行 {attempts} 次）',
   'another contract': 'mapreduce.ts 导出的契约不对，这个实验要求 "{contract}"',

@@ -6,16 +6,16 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'one primary/address': '{node} 没有赢得纪元 {epoch}，却用这个纪元接管了服务地址',
   'one primary/never live': '{node} 从未接管服务，却发出了数据包 {number}',
   'one primary/live no more': '{node} 已不再是主节点，却发出了数据包 {number}',
-  'genuine state/foreign': '{node} 恢复到了一个任何虚拟机都不曾有过的状态',
+  'genuine state/foreign': '{node} 恢复出的虚拟机状态，在任何服务器上都没有出现过',
   'genuine state/live': '{node} 对外服务期间替换了虚拟机的状态',
   'genuine outputs/packet': '{node} 发出的数据包 {number} 不是客户程序产生的：{packet}',
   'genuine outputs/request': '{node} 向存储发出了磁盘请求 {request}，但客户程序从未发起过该请求',
   'deterministic replay/no input':
     '{node} 在第 {at} 条指令处注入了 {input}（第 {number} 个输入），但主节点没有这个输入',
   'deterministic replay/input':
-    '{node} 在第 {at} 条指令处注入了 {input}（第 {number} 个输入），而主节点是在 {there} 处注入 {other}',
+    '{node} 在第 {at} 条指令处注入了 {input}（第 {number} 个输入），而主节点注入的是 {other}，位置是第 {there} 条指令',
   'deterministic replay/like input': [
-    '{node} 在第 {at} 条指令处注入了 {input}（第 {number} 个输入），但主节点在 {there} 处的 {other} 是另一个值。',
+    '{node} 在第 {at} 条指令处注入了 {input}（第 {number} 个输入），但主节点在第 {there} 条指令处注入的 {other} 与它的值不同。',
     '备节点的每个输入都必须取自日志。',
   ],
   'deterministic replay/state': '在第 {at} 条指令处，{node} 的状态与主节点不同',
@@ -27,9 +27,9 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'genuine inputs/clock off': '{node} 交给客户程序的时间偏差了 {off} ms，没有哪台服务器的时钟偏差这么大。',
   'bounded lag/ahead': '{node} 领先备节点 {ahead} 条指令，上限是 {limit}',
   'no packet twice/again': '{node} 重复发送了数据包 {number}',
-  'no packet twice/late': '{node} 重发了数据包 {number}，但早在 {node} 接管服务前 {age} ms，这个包就已发出',
+  'no packet twice/late': '{node} 不应重发数据包 {number}：在它接管服务的 {age} ms 之前，这个包就已经发出了',
   'no packet lost/never seen':
-    '客户程序发送了数据包 {number}（{packet}），但没有服务器把它发到网络上。发送失败时主节点必须重试；凡是可能还没发出去的包，新的主节点都必须补发。',
+    '客户程序发送了数据包 {number}（{packet}），但没有服务器把它发到网络上。发送失败时，主节点必须重试。凡是可能还没发出去的包，新的主节点都必须补发。',
   'output rule/too early':
     '{backup} 还没确认数据包 {number} 之前的日志，{node} 就发出了这个包（输出规则，§2.2）',
   'output rule/written too early':
@@ -39,17 +39,18 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'left before the backup had it': '发包时，备节点还没有收到此前的日志（输出规则，§2.2）',
   'sent by a past primary': '{live} 赢得下一个纪元之后，{from} 才发出这个包（§2.3）',
   'left the log': [
-    '{live} 可能已经确认过这个包，却只重放到第 {at} 条指令，而这个包要到 {sent} 处才发送。备节点接管服务前必须重放完已确认的全部日志，',
-    '开始抢占纪元后就不能再确认（§2.3）',
+    '{live} 可能已经确认过这个包，却只重放到第 {at} 条指令。客户程序要到第 {sent} 条指令才发送这个包。备节点接管服务前，必须重放完已确认的全部日志。',
+    '一旦开始抢占纪元，备节点就不能再确认新的条目（§2.3）',
   ],
   'did not wait':
-    '{live} 已有虚拟机的副本，但 {from} 没有等它确认。如果 {live} 当时已是备节点，就必须先收到该包之前的日志（§2.2）；否则就不能接管服务（§3.1）',
-  'left before it was known': '{from} 发包时，{live} 还不可能知道客户程序已运行到那里（输出规则，§2.2）',
+    '{live} 已有虚拟机的副本，但 {from} 没有等它确认。如果 {live} 当时已是备节点，主节点就必须等它收到日志再发包（§2.2）。如果 {live} 还不是备节点，它就不应接管服务（§3.1）',
+  'left before it was known':
+    '{from} 发包时，{live} 还不可能知道客户程序已经运行到发包的位置（输出规则，§2.2）',
   'single-machine equivalence/write':
     '前任主节点已把写请求 {request} 落盘，但当前对外服务的虚拟机不会执行这次写入（§4.1）',
   'single-machine equivalence/replay': '{node}：{difference}',
   'no input for it': '虚拟机重放完之前的输入后，拒绝了第 {number} 个输入（{at} 处的 {input}）：{why}',
-  'other state': '在第 {at} 条指令处，它的状态与按相同输入重放的结果不一致',
+  'other state': '在第 {at} 条指令处，虚拟机的状态与用相同输入重放得到的状态不一致',
   'stands elsewhere': '按相同的输入重放，虚拟机停在第 {at} 条指令，而不是第 {expected} 条',
   'other packet': '按相同的输入重放，得到的数据包 {number} 却不一样',
   'one disk/sector': '磁盘扇区 {sector} 的内容与单台虚拟机写入的结果不同',
@@ -84,7 +85,7 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'availability/not within a second': '客户程序的回复没有在一秒内发出',
   'availability/no address': '备节点没有接管服务地址',
   'availability/not done': '这些工作在备节点上只需 2 s，但客户程序过了 15 s 还没完成',
-  'stability/went on': '两台服务器都没有故障，{live} 却抛开对方独自运行',
+  'stability/went on': '两台服务器都没有故障，{live} 却不再等待对方，开始单独运行',
   'stability/went live': '好几秒内都没有故障，{live} 却接管了服务',
   'disk requests/no answer': '读写磁盘的客户程序没有响应：{destination}',
   'disk requests/waits': '{server} 上的客户程序还在等待磁盘，所以没有响应。{fates }',

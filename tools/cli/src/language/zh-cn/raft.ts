@@ -17,7 +17,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '{node} 上的 {method}() 返回了索引 {index}，但在这次读开始之前，{other} 已经应用到索引 {last}，所以读到的是过期数据',
   'linearizable reads/beyond': '{node} 上的 {method}() 返回了索引 {index}，但所有命令的索引都不超过 {last}',
   'apply order/predecessor':
-    '{node} 在索引 {index} 应用了 {command}（任期 {term}），而前一个条目属于任期 {before}。领导者接受的上一条命令已经丢失，所以这一条也必须丢弃。',
+    '{node} 在索引 {index} 应用了 {command}（任期 {term}），而前一个条目属于任期 {before}。领导者在这条命令之前接受的那条命令已经丢失，所以这条命令也必须丢弃。',
   reads: '{method}() 返回索引 {index}',
   'leader refuses': 'start() 拒绝了 {command}，但 status() 显示这台服务器是领导者',
   'changed command': 'apply 在索引 {index} 收到了 {command}，但其数据与传给 start() 的不同',
@@ -26,7 +26,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'read on a follower': '{method}() 返回了索引 {index}，但这台服务器当时不是领导者',
   'lease without a bound': '没有设置 clockDriftBound，leaseReadIndex() 却返回了索引 {index}',
   'to commit': '{nodes、} 中有 {count} 台服务器应用 {command}',
-  'a leader despite slow services': '上层服务还在处理之前的命令时，集群选出新领导者',
+  'a leader despite slow services': '集群在上层服务仍忙于处理旧命令时选出新领导者',
   'to catch up': '{nodes、} 追赶到索引 {index}',
   'to restore': '{node} 重启后交付已保存的快照（索引 {index}）',
   'reads to settle': '{node} 上的每个 readIndex() 调用都有结果（成功或被拒绝）',
@@ -61,24 +61,24 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'apply order/first': '{node} 最先应用的是索引 {index}，应当是索引 {next}',
   'apply order/gap': '{node} 在索引 {last} 之后直接应用了索引 {index}，应当是索引 {next}',
   'apply order/terms':
-    '{node} 在任期 {before} 的条目之后，于索引 {index} 应用了任期 {term} 的条目；日志中的任期不会递减',
+    '{node} 在索引 {index} 应用了任期 {term} 的条目，但前一个条目属于任期 {before}。日志中的任期不能递减',
   'apply order/restored': '{node} 已经应用到索引 {last}，又恢复了截至索引 {index} 的快照，服务的状态因此回退',
   'state machine safety/term': [
     '{node} 在索引 {index} 应用的 {command} 属于任期 {term}，',
-    '而 {other} 于 {since} ms 在该处应用的 {before} 属于任期 {first}。条目的任期始终是领导者创建它时的任期。',
+    '但 {other} 在同一索引处应用的 {before} 属于任期 {first}（应用于 {since} ms）。条目的任期在领导者创建它时就已确定，不能改变。',
   ],
   'state machine safety/different': [
     '{node} 在索引 {index} 应用了 {command}（任期 {term}），',
     '但 {other} 于 {since} ms 在该处应用的是 {before}（任期 {first}）{restarted}。{cause}',
   ],
   'state machine safety/shifted':
-    '{node} 在索引 {index} 应用了 {command}，但这个条目属于索引 {place}，{other} 于 {since} ms 在该处应用过它。{cause}',
+    '{node} 在索引 {index} 应用了 {command}，但这个条目的索引应当是 {place}。{other} 在 {since} ms 就是按索引 {place} 应用它的。{cause}',
   'behind a snapshot':
     '{node} 的快照截止到索引 {last}，已经包含了这个条目。请跳过请求中的这类条目，并检查索引到日志位置的换算。',
   'read back': '{node} 重启过，请检查它是否从磁盘完整、按顺序地读回了日志。',
   'old term': [
-    '{node} 在任期 {inTerm} 应用了该条目（属于任期 {term}），但还没有服务器应用过任期 {inTerm} 的条目。',
-    '只有本任期的条目，领导者才能凭副本数提交（图 8，§5.4.2）。',
+    '该条目属于任期 {term}，而 {node} 是在任期 {inTerm} 应用它的。当时还没有服务器应用过任期 {inTerm} 的条目。',
+    '领导者不能通过统计副本数来提交之前任期的条目（图 8，§5.4.2）。',
   ],
   'state machine safety/snapshot of another index':
     '{node} 恢复快照时给出的索引是 {index}，但服务是在索引 {made} 生成这个快照的',
@@ -100,9 +100,9 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '但 {other} 的 start() 返回的是索引 {answered}、任期 {before}',
   ],
   'validity/before others':
-    '其他服务器还来不及存下 {command}，{node} 就在索引 {index} 应用了它：{other} 刚刚才接受这条命令',
+    '{node} 过早地在索引 {index} 应用了 {command}。{other} 刚刚才接受这条命令，其他服务器还来不及保存',
   'validity/before it heard':
-    '消息还来不及送达，{node} 就在索引 {index} 应用了 {command}：{other} 刚刚才接受这条命令',
+    '{node} 过早地在索引 {index} 应用了 {command}。{other} 刚刚才接受这条命令，消息还来不及送达',
   applies: '在索引 {index} 处应用 {command}',
   'log matching/commands':
     '在索引 {index}，{node} 的条目是 {command}，{other} 的是 {before}，两者都属于任期 {term}',
@@ -164,10 +164,10 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'election needs a majority/of four': '{node} 自称任期 {term} 的领导者，但四台服务器中它只能连上另外一台',
   'commitment needs a majority/applied': '多数派无法连通，{node} 却应用了索引 {index}。{servers；}',
   'log indexes/elsewhere':
-    '{node} 把 {command} 放在了索引 {index}，应当是 {expected 或 }。领导者紧接着最后一个条目追加，Raft 也不能自行添加条目。',
+    '{node} 把 {command} 放在了索引 {index}，应当是 {expected 或 }。领导者必须把命令追加在最后一个条目之后，而且不能自行添加条目。',
   'log indexes/first': [
-    '第 {number} 条命令被放在了索引 {index}。日志的第一个条目索引为 1，Raft 也不能自行添加条目。空操作留给上层服务去提交：',
-    'onLeader 会通知它新的任期。',
+    '第 {number} 条命令被放在了索引 {index}。日志的第一个条目索引为 1，Raft 也不能自行添加条目。空操作应由上层服务发起，',
+    'Raft 只需通过 onLeader 告知新的任期。',
   ],
   'leader stability/deposed':
     '{leader} 是任期 {term} 的领导者。没有发生任何故障，两秒后 {successor} 却成了任期 {later} 的领导者。{why}',
@@ -178,7 +178,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'leader began a term':
     '在 {at} ms，领导者 {node} 发起了任期 {term} 的选举。领导者不应发起选举，只在发现更新的任期时退位。',
   'follower began a term':
-    '在 {at} ms，{node} 发起了任期 {term} 的选举。心跳必须足够频繁，每次心跳都要重置选举定时器，并让候选人转为跟随者；投出选票时也要重置定时器。',
+    '在 {at} ms，{node} 发起了任期 {term} 的选举。领导者的心跳必须足够频繁。服务器每次收到心跳都要重置选举定时器，候选人还要转为跟随者。投出选票时，也要重置定时器。',
   'snapshot kept/gone': '服务器生成了快照，磁盘却几乎是空的；Raft 必须持久化快照',
   takes: '在任期 {term} 接受 {command}，索引为 {index}',
   'becomes leader': '成为任期 {term} 的领导者',

@@ -124,7 +124,7 @@ export const TRACE: Translation<typeof ENGLISH> = {
   'other messages': '另外 {count} 条消息',
   'one line': '省略 1 行',
   lines: '省略 {count} 行',
-  'in detail': '以上省略消息和日志，以下只省略重复内容',
+  'in detail': '上面省略了消息和日志，下面只省略重复的内容',
   'one more': '重复 1 次，仅数字不同',
   'more of them': '重复 {count} 次，仅数字不同',
   'the last': '{again}；最后一次：{row}',

@@ -51,15 +51,15 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'exactly once/it': '它',
   'exactly once/twice': '{client}（{span}）读到的 "{key}" 里有两个 {token}：{append}生效了不止一次。',
   'exactly once/order':
-    '{client}（{span}）读到的 "{key}" 里，{token} 在 {other} 之后，但{later}在{earlier}返回之后才调用',
+    '{client}（{span}）读到的 "{key}" 里，{token} 在 {other} 之后，但{earlier}返回之后，{later}才开始',
   'exactly once/lacking': '{client}（{span}）读到的 "{key}" 缺少 {token}，但在读取开始之前，{append}已经返回',
   'election needs a majority/few':
-    '{node} 成了任期 {term} 的领导者，但{few}可能给它投过票：在该任期内，{node} 没有收到过其他服务器的消息',
-  'commitment needs a majority/few': '{node} {what}，但{few}可能存下了它：其他服务器都没有发来过确认',
-  'commitment needs a majority/too early': '{node} {what}，但{few}可能已把它写入磁盘：{culprit}',
-  'acknowledged early': '{node} 自己还没写完就确认了',
-  'all acknowledged early': '{servers、} 自己还没写完就确认了',
-  'counted itself early': '{node} 还没写完就把自己的副本算了进去',
+    '{node} 成了任期 {term} 的领导者，但{few}可能给它投过票。在该任期内，{node} 没有收到过其余服务器的任何消息',
+  'commitment needs a majority/few': '{node} {what}，但{few}可能保存了该条目。其余服务器都没有发来过确认',
+  'commitment needs a majority/too early': '{node} {what}，但{few}可能已把该条目写入磁盘：{culprit}',
+  'acknowledged early': '{node} 还没写完磁盘就发出了确认',
+  'all acknowledged early': '{servers、} 还没写完磁盘就发出了确认',
+  'counted itself early': '{node} 还没写完磁盘就把自己计入了多数派',
   none: ' {count} 台服务器中没有一台',
   only: ' {count} 台服务器中只有 {servers、} ',
 };
