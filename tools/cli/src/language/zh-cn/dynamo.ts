@@ -28,7 +28,7 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
   'register/replaced':
     '{node} 读寄存器 {key} 返回了旧值 "{value}"。有一台服务器收到这个值之后，已经用新值覆盖了它。',
   'set/unseen':
-    '{node} 上的集合 {key} 缺少 "{member}"。该元素是在 {other} 上插入的。其他服务器删除它时还不可能知道这次插入，所以它应当保留。',
+    '{node} 上的集合 {key} 缺少 "{member}"。该元素是在 {other} 上插入的。其他服务器执行删除时还不可能知道这次插入，所以该元素应当保留。',
   'quorum/write':
     '{node} 过早确认了对 {key} 的写入。法定人数是 {quorum}，但据 {node} 当时所知，最多只有 {count} 台服务器完成了写盘。',
   'quorum/replies':

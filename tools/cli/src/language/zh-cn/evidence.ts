@@ -76,7 +76,7 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'still pending': '{node} 当时还没有回复第一次请求，所以应在应用写入时去重，不能只在请求到达时检查。',
   'already answered': '{node} 已经回复过第一次请求，此后也没有重启。',
   'read alone since':
-    '这台服务器没有等待其他服务器，就直接回复了。它上一次收到其他服务器的回复是在 {at}，已经过去了 {age}。',
+    '这台服务器没有等待其他服务器，就直接回复了。上一次收到其他服务器的回复是在 {at}，已经过去了 {age}。',
   'at a time': '在 {at}，{what}',
   'calls before': '{node} 此前最后收发的几次调用：{parts；}。',
   'no calls before': '{node} 启动以来没有发出或收到过任何请求。',
@@ -88,7 +88,7 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   silent: '从 {from} 到 {to} 这段时间，{nodes、} 没有发出任何请求。',
   'pending timer': '{node} 还有一个 {ms} ms 的定时器没有触发。该定时器设置于 {at}，代码位置是 {frame}。',
   'crashed in a write': '{node} 在 {at} 崩溃，丢失了一次还没完成的写盘，内容是{what}。',
-  'crashed after a write': '{node} 在 {at} 崩溃。它此前最后一次写盘是在 {written}，内容是{what}。',
+  'crashed after a write': '{node} 在 {at} 崩溃。崩溃前的最后一次写盘是在 {written}，内容是{what}。',
   'one key': '键 "{first}"',
   'several keys': '从 "{first}" 到 "{last}" 的 {count} 个键',
   'last calls during': '测试等待期间（{from} 到 {to}），发给 {node} 的最后几次调用：{parts；}。',

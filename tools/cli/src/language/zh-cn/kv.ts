@@ -3,7 +3,7 @@ import type { KV as ENGLISH } from '../../../../../labs/kv/src/words.ts';
 
 /** The kv lab's sentences about a run. */
 export const KV: Translation<typeof ENGLISH> = {
-  'answers need a majority/cut off': '{servers 和 } 连不上 5 台服务器中的多数派，却回复了 {client}',
+  'answers need a majority/cut off': '{servers 和 } 联系不上多数派（集群共 5 台服务器），却回复了 {client}',
   'answers need a majority/not asked':
     '{client} 的读请求得到了回复，但 {count} 台服务器中，最多只有 {asked} 台参与了这次读取',
   'leader election/none': '{limit} s 内，{servers、} 中没有一台成为领导者',
