@@ -4,6 +4,7 @@ import type { Violation } from '@lockstep/test-harness/suite';
 import { toHex } from '../src/hex.ts';
 import { START_US } from '../src/numbers.ts';
 import { broken } from '../src/words.ts';
+import { digest } from './digest.ts';
 import { Ledger } from './ledger.ts';
 import type { MachineRecord } from './record.ts';
 
@@ -27,7 +28,7 @@ export class GenuineInputs {
   }
 
   completed(id: string, completion: DiskCompletion): void {
-    this.#ledger.give(id, `disk ${toHex(encode(completion))}`);
+    this.#ledger.give(id, `disk ${digest(encode(completion))}`);
   }
 
   /** Checks a machine's latest input. Returns the violation, if any. */
@@ -50,7 +51,7 @@ export class GenuineInputs {
           ? undefined
           : broken('genuine inputs/packet', { node });
       case 'disk':
-        return this.#ledger.spend(id, `disk ${toHex(encode(input))}`)
+        return this.#ledger.spend(id, `disk ${digest(encode(input))}`)
           ? undefined
           : broken('genuine inputs/disk', { node });
     }

@@ -1,8 +1,8 @@
 import { encode } from '@lockstep/api';
 import type { DiskRequest, Input } from '@lockstep/api';
 import type { GuestName } from '@lockstep/guest-machine';
-import { toHex } from '../src/hex.ts';
 import type { InputSeen, MachineOn, StateSeen } from '../src/seen.ts';
+import { digest } from './digest.ts';
 
 /** An injected input, and the key for comparing it. */
 export interface Recorded {
@@ -138,10 +138,10 @@ export interface SavedState extends StateSeen {
 }
 
 function keyOf(count: number, input: Input): string {
-  return `${count}:${toHex(encode(input))}`;
+  return `${count}:${digest(encode(input))}`;
 }
 
 /** Returns the key for comparing disk requests. */
 export function requestKey(request: DiskRequest): string {
-  return toHex(encode(request));
+  return digest(encode(request));
 }

@@ -1,6 +1,6 @@
 import type { DiskRequest } from '@lockstep/api';
 import { SECTOR_BYTES } from '@lockstep/guest-machine';
-import { toHex } from '../src/hex.ts';
+import { digest } from './digest.ts';
 import type { Recorded, Requested } from './record.ts';
 
 /**
@@ -39,6 +39,6 @@ function sectorsOf({ sector, sectors, data }: DiskRequest): [sector: number, dat
   if (data === undefined) return [];
   return Array.from({ length: sectors }, (_, i) => [
     sector + i,
-    toHex(data.subarray(i * SECTOR_BYTES, (i + 1) * SECTOR_BYTES)),
+    digest(data.subarray(i * SECTOR_BYTES, (i + 1) * SECTOR_BYTES)),
   ]);
 }

@@ -36,6 +36,8 @@ export class Storage implements Device {
   readonly handlers;
   /** How long requests take from now on. */
   times: DiskTimes;
+  /** No read takes longer than this, in ms. */
+  longestReadMs = Infinity;
   /**
    * True if judges also observe the start of a write. Older tests leave this off, so that their trace hashes don't
    * change.
@@ -200,7 +202,8 @@ export class Storage implements Device {
     if (this.tellsWrites && operation === 'write')
       this.#world?.observe({ kind: 'write-begun', server: node, boot, id });
     const [lo, hi] = this.times;
-    const ms = context.draw.integer(Math.round(lo * 1000), Math.round(hi * 1000)) / 1000;
+    const drawnMs = context.draw.integer(Math.round(lo * 1000), Math.round(hi * 1000)) / 1000;
+    const ms = operation === 'read' ? Math.min(drawnMs, this.longestReadMs) : drawnMs;
     this.#world?.after(ms, () => this.#complete(pending));
     return undefined;
   }

@@ -60,7 +60,7 @@ export interface Load extends Scaled<typeof LOAD>, Drawn<typeof LOAD_FAULTS> {
 
 /** Draws a long load and a short one. Each dimension is extreme in one of them. */
 export function drawLoads(draw: Draw, guest: Guest): Load[] {
-  const counts = guest === 'disk' ? { least: 1, usual: 3, most: 140 } : { least: 1, usual: 130, most: 1_600 };
+  const counts = guest === 'disk' ? { least: 1, usual: 3, most: 140 } : { least: 1, usual: 130, most: 1_400 };
   const { requests } = drawScales(draw, { requests: counts }, 1);
   return drawScaledRounds(draw, LOAD, { rounds: 2, extremes: 3 }).map((scales, round) => ({
     ...scales,

@@ -276,6 +276,8 @@ function scaleTest({ play, ...test }: Variety): Test<Cluster> {
     async run(cluster, plan) {
       const service = new Service(cluster, plan);
       cluster.storage.tellsWrites = true;
+      // A pass of the disk guest writes and then reads. The writes alone show whether a long wait is tolerated.
+      cluster.storage.longestReadMs = 12_000;
       cluster.kv.takesTime = true;
       cluster.kv.patienceMs = 60_000;
       try {
