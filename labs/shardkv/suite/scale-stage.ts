@@ -230,6 +230,6 @@ function links(
     fate.delayUs += 1000 * delayMs(from, to);
     if (isLossy && (from === undefined || to === undefined) && draw.chance('loss', LOSS)) fate.lost = true;
   };
-  const name = `+${linkMs} ms, +${peerMs} ms within groups${isLossy ? `, client loss ${LOSS}` : ''}`;
+  const name = `delays(${linkMs} ms, in groups ${peerMs} ms${isLossy ? `, client loss ${LOSS}` : ''})`;
   return { name, request: refine, reply: refine, unreachable: () => undefined };
 }
