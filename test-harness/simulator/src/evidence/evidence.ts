@@ -1,10 +1,12 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
+import type { Observation } from '../suite/types.ts';
 import type { Lead } from '../suite/verdict.ts';
 import { CallHistory, type CallHeader, type RecordedCall } from './call-history.ts';
 import { DiskHistory, type Finding, type Write } from './disk-history.ts';
 import { explainElection } from './election.ts';
 import { bytesOf, describeByNode, describeDisk, kindOfKey, nameOfKeys } from './footprint.ts';
+import type { Role } from './leadership.ts';
 import { explainMisplaced, explainTorn, explainUnprovoked } from './recent-calls.ts';
 import {
   explainLateCopy,
@@ -36,6 +38,7 @@ export class Evidence {
   readonly #calls = new CallHistory();
   readonly #boots: { readonly node: NodeId; readonly atMs: number }[] = [];
   readonly #crashes: { readonly node: NodeId; readonly atMs: number }[] = [];
+  readonly #roles: Role[] = [];
   readonly #timers = new Map<object, PendingTimer>();
   readonly #disks = new Map<NodeId, Map<string, unknown>>();
   /** The disk sizes that the test has read most recently, and when. */
@@ -92,6 +95,15 @@ export class Evidence {
     this.#noteTrigger(say('on an operation', { operation }));
   }
 
+  /** A node makes an observation. Only those with a term and a role are kept. */
+  reported(
+    node: NodeId,
+    { term, isLeader }: Observation & Partial<Record<'term' | 'isLeader', unknown>>,
+  ): void {
+    if (typeof term === 'number' && typeof isLeader === 'boolean')
+      this.#roles.push({ node, atMs: this.#nowMs, term, isLeader });
+  }
+
   /** A node submits a batch. Pass the result to {@link kept} or {@link lost} later. */
   submitted(node: NodeId, scope: string, batch: Write['entries'], bytes: number): Write {
     const entries = batch.map(([name, value]) => [scope === '' ? name : `${scope}/${name}`, value] as const);
@@ -137,6 +149,7 @@ export class Evidence {
       calls: this.#calls,
       disks: this.#history,
       timers: [...this.#timers.values()],
+      roles: this.#roles,
       boots: this.#boots,
       crashes: this.#crashes,
     };

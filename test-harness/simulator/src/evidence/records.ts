@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { CallHistory } from './call-history.ts';
 import type { DiskHistory } from './disk-history.ts';
+import type { Role } from './leadership.ts';
 import type { PendingTimer } from './timers.ts';
 
 /** What the harness has seen of a run. */
@@ -8,6 +9,7 @@ export interface Records {
   readonly calls: CallHistory;
   readonly disks: DiskHistory;
   readonly timers: readonly PendingTimer[];
+  readonly roles: readonly Role[];
   readonly boots: readonly { readonly node: NodeId; readonly atMs: number }[];
   readonly crashes: readonly { readonly node: NodeId; readonly atMs: number }[];
 }

@@ -5,6 +5,7 @@ import { formatMs } from '../text/index.ts';
 import { quote, type CallHistory, type Exchange } from './call-history.ts';
 import type { Finding } from './disk-history.ts';
 import { NAMED_PARTS } from './footprint.ts';
+import { describeLeadership } from './leadership.ts';
 import type { Records } from './records.ts';
 import { describeExchange, describeKinds } from './stall.ts';
 import { say } from './words.ts';
@@ -168,7 +169,7 @@ export function explainLateCopy(
 
 /** Explains which server answered a read that missed a value, and where the value was. */
 export function explainUnseen(
-  { calls, disks }: Records,
+  { calls, disks, roles }: Records,
   text: string,
   read: Occurrence,
 ): Finding | undefined {
@@ -189,7 +190,8 @@ export function explainUnseen(
       ? say('read without it', values)
       : say('read with it', { ...values, key: copy.key, since: formatMs(copy.write.atMs) }),
   ];
-  parts.push(...describeUnconfirmedReply(calls, node, arrivedMs, sentMs));
+  const leadership = describeLeadership({ calls, roles }, { node, scope: call.scope, arrivedMs, sentMs });
+  parts.push(...(leadership ?? describeUnconfirmedReply(calls, node, arrivedMs, sentMs)));
   // To find shard transfers and transactions, look for calls between servers in the scope that the client uses.
   const inScope = calls.exchanges.filter(({ scope }) => scope === call.scope);
   const servers = new Set(inScope.map(({ to }) => to));

@@ -100,6 +100,16 @@ export const EVIDENCE = sentences('evidence', {
     'It answered without waiting for any other server. The last reply from another server had arrived {age} ',
     'earlier, at {at}.',
   ],
+  'read on a follower': "{node} wasn't the leader at that time.",
+  'read on the leader': '{node} had been the leader of term {term} since {at}.',
+  'read on a deposed leader':
+    '{node} still acted as the leader of term {term}, but it was deposed at {at}, when {other} won term {later}.',
+  'cut off since': '{node} had been cut off from {nodes, } since {at}.',
+  'read without a majority': 'It answered without contacting a majority.',
+  'read without a majority since': [
+    'It answered without contacting a majority. The last calls that a majority had answered were sent {age} ',
+    'earlier, at {at}.',
+  ],
   exchange: '{from} sent {method} {request} to {to}{outcome}',
   'between write and read': 'Between the write and the read: {parts; }.',
   // The calls around an event.

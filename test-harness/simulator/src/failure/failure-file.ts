@@ -5,6 +5,7 @@ import { contradictsSchema, phraseSchema, phraseSchemaOf } from './phrase-schema
 import { MAX_OLD_DEPTH, REVISION, upgradeFailure } from './upgrade.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { RunResult } from '../suite/run.ts';
+import { labelOf, type Labeled } from '../suite/verdict.ts';
 import { nodesOf, selectNews } from '../trace/news.ts';
 import { condensedStates } from '../trace/condensed-states.ts';
 import { clearingEvents } from '../trace/empty-replies.ts';
@@ -321,9 +322,9 @@ export function parseFailure(text: string): Failure {
  * Names a failure in a few words: the violated property, or how the code crashed. The result is escaped, because code
  * that imitates our errors can choose the property.
  */
-export function headline(verdict: { readonly kind: string; readonly property: string }): string {
+export function headline(verdict: { readonly kind: string } & Labeled): string {
   const { kind } = verdict;
-  const property = visibleText(verdict.property);
+  const property = visibleText(labelOf(verdict));
   if (kind === 'hang') return 'hang';
   if (kind === 'not-reached') return `not reached: ${property}`;
   if (kind === 'crash') return property === 'no crash' ? 'crash' : `crash (${property})`;

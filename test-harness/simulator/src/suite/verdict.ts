@@ -116,6 +116,20 @@ export interface Violation {
   readonly lead?: Lead;
 }
 
+/** The parts of a violation that determine its label. */
+export interface Labeled {
+  readonly property: string;
+  readonly phrase?: { readonly id: string } | undefined;
+}
+
+/**
+ * Returns the name that reports show for a violation. It's the property, except that "exactly once" would suggest a
+ * duplicate when a write is missing. Stored results and bug files keep the property.
+ */
+export function labelOf({ property, phrase }: Labeled): string {
+  return phrase?.id.endsWith('/exactly once/lacking') === true ? 'lost write or stale read' : property;
+}
+
 /** Truncates a violation's texts, which may quote the code under test, so that it fits into a row. */
 export function boundedViolation<V extends Violation & { readonly stack?: string }>(
   seen: V,

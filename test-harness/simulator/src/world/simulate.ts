@@ -351,6 +351,7 @@ class Simulation {
       world.trace('observe', incarnation?.node.id, text);
       world.evidence?.observed(text);
     }
+    if (incarnation !== undefined) world.evidence?.reported(incarnation.node.id, copy);
     const moment = momentAt(world, incarnation);
     for (const judge of this.#judges) this.#applyJudgment(world, judge, judge.observe(copy, moment));
   }

@@ -8,7 +8,7 @@ import type { TraceEvent, TraceKind } from '../trace/event.ts';
 import { violationText } from '../trace/phrases.ts';
 import type { WhatIf } from './what-if.ts';
 import { TraceHash } from '../trace/hash.ts';
-import { boundedViolation } from '../suite/verdict.ts';
+import { boundedViolation, labelOf } from '../suite/verdict.ts';
 import type { Violation } from '../suite/verdict.ts';
 import { broken } from '../suite/words.ts';
 import { allCopies, copyValue } from './copy.ts';
@@ -65,7 +65,7 @@ export type Failure = Violation & { readonly stack?: string; readonly notImpleme
 export function describeViolation(violation: Violation): Pick<TraceEvent, 'text' | 'phrase' | 'property'> {
   const { message, phrase } = violation;
   // Label the event "crash". The property's name, "no crash", would be misleading in a timeline.
-  const property = violation.property === 'no crash' ? 'crash' : violation.property;
+  const property = violation.property === 'no crash' ? 'crash' : labelOf(violation);
   return {
     text: cut(violationText(property, message)),
     property,

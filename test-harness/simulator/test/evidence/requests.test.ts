@@ -45,6 +45,11 @@ class Run {
     return this;
   }
 
+  role(node: string, term: number, isLeader: boolean): this {
+    this.wait().#evidence.reported(node, { kind: 'status', term, isLeader });
+    return this;
+  }
+
   boot(node: string): this {
     this.wait().#evidence.booted(node);
     return this;
@@ -268,6 +273,36 @@ describe('a read that missed a write', () => {
       'n2 answered that operation at 3.0 ms, and did not have <v7> on disk. It answered without waiting ' +
         'for any other server. The last reply from another server had arrived 2.0 ms earlier, at 1.0 ms. At ' +
         'the time of the read, <v7> had been written to disk on n1.',
+    );
+  });
+
+  /** n1 leads five servers, and has just had a reply from each. */
+  const led = (): Run =>
+    ['n2', 'n3', 'n4', 'n5'].reduce(
+      (run, peer) => run.call(`n1 ${peer} raft.append`, [], { reply: true }),
+      new Run().role('n1', 1, true),
+    );
+
+  it('says since when a leader was deposed and cut off, even if a minority still answers it', () => {
+    const run = led();
+    for (const peer of ['n3', 'n4', 'n5']) run.call(`n1 ${peer} raft.append`, [], { isLost: true });
+    run.wait(300).role('n3', 2, true).call('n1 n2 raft.append', [], { reply: true });
+    expect(explain(run, 'n1')).toContain(
+      'n1 still acted as the leader of term 1, but it was deposed at 309.0 ms, when n3 won term 2. n1 had been cut ' +
+        'off from n3, n4, n5 since 5.0 ms. It answered without contacting a majority. The last calls that a majority ' +
+        'had answered were sent 306.0 ms earlier, at 5.0 ms.',
+    );
+  });
+
+  it("doesn't take the leader of another group for a successor", () => {
+    expect(explain(led().role('g2a', 7, true), 'n1')).toContain(
+      'n1 had been the leader of term 1 since 1.0 ms. It',
+    );
+  });
+
+  it('says that a follower answered', () => {
+    expect(explain(led().role('n2', 1, false), 'n2')).toContain(
+      "n2 wasn't the leader at that time. It answered without contacting a majority.",
     );
   });
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { broken } from '../../src/suite/words.ts';
 import { headline } from '../../src/failure/index.ts';
 import { visibleLines, visibleText, wrap } from '../../src/trace/index.ts';
 
@@ -26,6 +27,12 @@ describe('text that is safe to show', () => {
   it("is used for headlines, whatever the property's name is", () => {
     expect(headline({ kind: 'safety', property: '\u202eno' })).toBe('\u{fffd}no');
     expect(headline({ kind: 'crash', property: '\u001bno' })).toBe('crash (␛no)');
+  });
+
+  it('heads a duplicate with "exactly once", but not a missing write', () => {
+    const values = { key: 'k', client: 'c1', span: '', token: '<a>', append: '' };
+    expect(headline(broken('exactly once/twice', values))).toBe('exactly once');
+    expect(headline(broken('exactly once/lacking', values))).toBe('lost write or stale read');
   });
 });
 

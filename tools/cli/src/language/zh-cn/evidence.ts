@@ -98,6 +98,14 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'read with it': '{node} 在 {at} 回复了这次操作。这台服务器在 {since} 就已把 {value} 写入磁盘上的 "{key}"。',
   'read without it': '{node} 在 {at} 回复了这次操作，当时它的磁盘上没有 {value}。',
   'read alone': '这台服务器没有等待其他服务器的回复，就直接回复了请求。',
+  'read on a follower': '{node} 当时不是领导者。',
+  'read on the leader': '{node} 从 {at} 起是任期 {term} 的领导者。',
+  'read on a deposed leader':
+    '{node} 仍以为自己是任期 {term} 的领导者，但 {other} 已在 {at} 赢得任期 {later} 的选举，取代了它。',
+  'cut off since': '{node} 从 {at} 起就与 {nodes、} 失去了联系。',
+  'read without a majority': '它没有联系多数派就回复了。',
+  'read without a majority since':
+    '它没有联系多数派就回复了。最近一轮得到多数派回复的调用是在 {at} 发出的，已经过去了 {age}。',
   carried: '服务器之间最后一次传递 {value} 是在 {at}，由 {from} 通过 {method} 发给 {to}{outcome}。',
   'with the reply': '，回复是 {reply}',
   'without a reply': '，处理函数一直没有返回',
