@@ -94,15 +94,13 @@ const WITH_A_MINORITY: ReadonlySet<Length> = new Set(['absenceMs', 'lostTerms', 
 /** Some servers stay up throughout these episodes, so their timers, queues and counters may never recover. */
 const LEAVE_TRACES: ReadonlySet<Length> = new Set(['noMajorityMs', 'serviceMs', 'elections', 'restarts']);
 
-/** Cuts the dearest waits off soon after their last round number. A search may still aim at a longer one. */
-function shortened({
-  absenceMs,
-  noMajorityMs,
-  idleMs,
-}: Scaled<typeof LENGTHS>): Partial<Scaled<typeof LENGTHS>> {
+/**
+ * Ends the most expensive waits soon after their last round number. A search may still aim at a longer one. The time
+ * without a majority must keep varying, or it could always end just when a server's back-off does.
+ */
+function shortened({ absenceMs, idleMs }: Scaled<typeof LENGTHS>): Partial<Scaled<typeof LENGTHS>> {
   return {
     absenceMs: Math.min(absenceMs, 315 * SECOND),
-    noMajorityMs: Math.min(noMajorityMs, 132 * SECOND),
     idleMs: Math.min(idleMs, 68 * SECOND),
   };
 }
