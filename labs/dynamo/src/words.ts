@@ -2,11 +2,11 @@ import { violations } from '@lockstep/test-harness/suite';
 import { HASHED_WORDS } from './hashed-words.ts';
 
 const ENGLISH = {
-  'integrity/foreign': '{node} returned "{value}" for {key}, but no client wrote that value there.',
+  'integrity/foreign': '{node} returned "{value}" for {key}, but no client wrote that value to that key.',
   'causality/twice': '{node} returned {value} twice for {key}. One write creates one version.',
   'causality/seen': [
-    '{node} returned both {replaced} and {value} for {key}. The client that wrote {value} had seen ',
-    '{replaced}, so its write should have replaced it.',
+    '{node} returned both {replaced} and {value} for {key}. The client that wrote {value} had already seen ',
+    '{replaced}, so the older value should be gone.',
   ],
   'size of metadata/context': [
     '{node} returned a context of {bytes} bytes for {key}. The limit is {enough} bytes for each of the ',
@@ -24,27 +24,30 @@ const ENGLISH = {
     '{node} returned {given} for {key}, but {other} returned {before}. The replicas should have converged by now.',
   'counter/wrong': '{node} returned {count} for the counter {key}, but the increments add up to {expected}.',
   'announced to one server': [
-    'The test announced the change only to {node}, which must pass it on. Servers that disagree about the members ',
-    'keep sending each other keys. Once they agree, only the keys with a new owner may move.',
+    'The test announced the membership change only to {node}, which must pass it on. Servers that disagree ',
+    'about the membership keep sending each other keys. Once they agree, only keys that have a new owner may ',
+    'move.',
   ],
   range: '{least} to {most}',
   'set/lacking':
-    '{node} is missing "{member}" from the set {key}, although it was inserted and no erase of it came later.',
+    '{node} is missing "{member}" from the set {key}, although that member was inserted and wasn\'t erased afterward.',
   'set/foreign': [
-    '{node} has "{member}" in the set {key}. That member was never inserted, or a server that had seen every insert ',
-    'erased it.',
+    '{node} has "{member}" in the set {key}. Either that member was never inserted, or it was erased on a ',
+    'server that had seen all of its inserts.',
   ],
   'register/empty': '{node} returned no value for the register {key}, although a client assigned a value.',
   'register/foreign': '{node} returned "{value}" for the register {key}, but no client assigned that value.',
-  'register/replaced':
-    '{node} returned "{value}" for the register {key}, but a server that had seen this value assigned a newer one.',
+  'register/replaced': [
+    '{node} returned "{value}" for the register {key}, but that value had been overwritten on a server that ',
+    'had already seen it.',
+  ],
   'set/unseen': [
-    '{node} is missing "{member}" from the set {key}. That member was inserted on {other}, and no server that ',
-    'erased it could have seen that insert.',
+    '{node} is missing "{member}" from the set {key}. That member was inserted on {other}, and every erase ',
+    "ran on a server that couldn't have seen the insert.",
   ],
   'quorum/write': [
-    '{node} confirmed a write to {key} too early. The quorum is {quorum}, but as far as {node} could know, ',
-    'only {count} had the write on disk.',
+    '{node} confirmed a write to {key} too early. The quorum is {quorum}, but {node} could only have known of ',
+    '{count} with the write on disk.',
   ],
   'quorum/replies': [
     '{node} answered a request for {key} too early. The quorum is {quorum}, but only {count} had responded, ',
@@ -62,7 +65,7 @@ const ENGLISH = {
     "{node} can reach a quorum again, but hasn't answered its waiting requests within {limit} ms.",
   'boot/late': 'Some servers are still booting {waited} ms after the last fault.',
   'availability/no answer':
-    "{node} didn't answer {what} within {limit} ms, although enough servers were in reach, counting itself.",
+    "{node} didn't answer {what} within {limit} ms, although it could reach enough servers (including itself).",
   after: '{operation} after reading {seen}',
   confirmed: '{operation}: confirmed',
   nothing: 'nothing',

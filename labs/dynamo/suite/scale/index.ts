@@ -59,9 +59,9 @@ const A: ScaleTest = {
   id: 'dynamo/A/scale-worlds',
   title: 'Writes at any scale',
   about:
-    'The seed picks one to twelve servers and a few extreme conditions, such as slow links or disks, ' +
-    'huge values, or many writes, versions or restarts. Servers that can reach each other must converge, ' +
-    'and metadata must stay small.',
+    'The seed picks one to twelve servers and a few extreme conditions. Examples are slow links or ' +
+    'disks, huge values, and large numbers of writes, versions or restarts. Servers that can reach each ' +
+    'other must converge, and metadata must stay small.',
   points: 3,
   servers: [1, 2, 2, 3, 3, 3, 3, 4],
   options: ['default'],
@@ -77,8 +77,9 @@ const B: ScaleTest = {
   id: 'dynamo/B/scale-worlds',
   title: 'Repairs and removals at any scale',
   about:
-    'The seed picks two to twelve servers, outages and idle times of up to seven minutes, and up to 1400 keys. ' +
-    'Removed keys must stay removed, repairs must stay cheap, and nothing may remain after clients remove every key.',
+    'The seed picks two to twelve servers, outages and idle times of up to seven minutes, and up to 1400 ' +
+    'keys. Removed keys must stay removed, and repairs must stay cheap. Once clients have removed every ' +
+    'key, no data may remain on disk.',
   points: 4,
   servers: [2, 2, 2, 2, 3, 3, 3, 4],
   options: ['default'],
@@ -90,8 +91,9 @@ const SINGLE: ScaleTest = {
   id: 'dynamo/B/single-server',
   title: 'A server without peers, at any scale',
   about:
-    'The store has only one server, and the seed makes a few things extreme. The server must keep its data through ' +
-    'restarts, and delete its tombstones although no message ever arrives.',
+    'The store has only one server, and the seed picks a few extreme conditions. The server must keep ' +
+    'its data through restarts, and must delete its tombstones even though it never gets a message from ' +
+    'a peer.',
   points: 0,
   servers: [1],
   options: ['default'],
@@ -107,8 +109,8 @@ const C: ScaleTest = {
   title: 'Replicas and quorums at any scale',
   about:
     'The seed picks the members, the number of copies, the quorum and a few extreme sizes or durations. ' +
-    "A server must answer in time if it can reach a quorum, and wait if it can't. Stand-ins must hand " +
-    'off their keys while members join and leave.',
+    "A server must answer in time if it can reach a quorum, and wait if it can't. Stand-in servers must " +
+    'hand off their keys even while members join and leave.',
   points: 3,
   servers: [1, 2, 3, 4, 4, 5, 5, 6],
   options: ['any'],
@@ -126,11 +128,11 @@ const QUORUMS: ScaleTest = {
   id: 'dynamo/C/quorum-worlds',
   title: 'Any quorum of servers is enough',
   about:
-    'The seed picks the number of servers, the number of copies and the quorum. Any group that is just ' +
-    'large enough for a quorum must answer in time for every key, even if it is a single server (§4.6: ' +
-    'sloppy quorum). If the group is one server short, requests must wait. Stand-ins must keep their keys ' +
-    'through a long outage, then hand them off and delete them. If the store has setMembers, ' +
-    'a server may join during the outage.',
+    'The seed picks the number of servers, the number of copies and the quorum. Any group of servers ' +
+    'that is just large enough for a quorum must answer requests for every key in time. This applies ' +
+    'even if the group is a single server (§4.6: sloppy quorum). If the group is one server short of a ' +
+    'quorum, requests must wait. Stand-ins must keep their keys through a long outage, then hand them ' +
+    'off and delete them. If the store has setMembers, a server may join during the outage.',
   points: 4,
   servers: [3, 5, 6, 6, 6, 7, 7, 8],
   options: [
