@@ -119,8 +119,8 @@ function worldsTest({ id, title, points = 0, course = [], ...length }: WorldsTes
     title,
     about:
       'The seed picks the number of groups, servers, clients and administrators, and the behavior of disks ' +
-      `and links. Throughout the run, ${clients[load]}. In each round, one group or the controller fails in the middle ` +
-      'of its work, for example by losing power or its leader. Nothing may be lost or applied twice, and ' +
+      `and links. Throughout the run, ${clients[load]}. In each round, one group or the controller fails in the ` +
+      'middle of its work, for example by losing power or its leader. Nothing may be lost or applied twice, and ' +
       'every operation must complete once the faults end.',
     points,
     course,

@@ -226,8 +226,8 @@ describe('conservation', () => {
   it('names the accounts that hold something else than when the sum was right', () => {
     const [first = '', second = ''] = ACCOUNTS;
     expect(audited(`${TOTAL - 5}`)?.message).toContain(
-      `(0.0 to 1.5 ms), and they add up to ${TOTAL - 5} instead of ${TOTAL}: the following balances have changed since ` +
-        `the accounts were opened: ${first} from 100 to ${TOTAL - 5}, ${second} from 100 to 0, `,
+      `(0.0 to 1.5 ms), and they add up to ${TOTAL - 5} instead of ${TOTAL}: the following balances have changed ` +
+        `since the accounts were opened: ${first} from 100 to ${TOTAL - 5}, ${second} from 100 to 0, `,
     );
     expect(auditedInTurn([`${TOTAL}`], [`${TOTAL - 4}`, '1'])?.message).toContain(
       `: the following balances have changed since c read the correct total (0.0 to 1.5 ms): ${first} from ${TOTAL} ` +
