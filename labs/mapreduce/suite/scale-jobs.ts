@@ -180,7 +180,7 @@ const STUCK = 10_000;
 async function playEven(cluster: Cluster, { taskMs, workers, isOneStuck }: Plan['even']): Promise<void> {
   const nodes = cluster.workers.slice(0, workers);
   const workerTimeoutMs = Math.ceil(taskMs / 2);
-  // The files differ in size, so the number of finished input bytes depends on which tasks have finished.
+  // Give the files different sizes, so that the count of finished bytes shows which tasks have finished.
   const inputs = Array.from({ length: workers + 1 }, (_, file) => ({
     path: `in/${file}`,
     text: `${file} key 1 ${'x'.repeat(file * file)}\n`,
@@ -264,7 +264,7 @@ async function playFailing(cluster: Cluster, { app, callMs, workers }: FailingJo
     return checkTries(cluster, 2, isBad);
   }
   await cluster.finish(withinMs, workerTimeoutMs / 4);
-  // A worker doesn't have to call the combiner.
+  // A worker doesn't have to call the combiner, so a job with a failing combiner may succeed.
   if (app === 'failing-combine' && cluster.progress?.state !== 'failed') return;
   // A worker may finish its other task first.
   await cluster.exit(nodes, 2 * callMs + N.stretch(N.EXIT_MS, workerTimeoutMs));

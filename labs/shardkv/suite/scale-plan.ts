@@ -83,7 +83,10 @@ const CHOICES = {
   reboots: [false, true],
   /** What happens to one server of each group and of the controller after the outage. */
   minority: ['back', 'down', 'alone'],
-  /** When the outage starts: after this many one-way delays between groups, or when clients have their answers. */
+  /**
+   * When the outage starts: after this multiple of the one-way delay between groups, or once the clients have their
+   * answers.
+   */
   moment: [0.5, 1.5, 2.5, 'answer', 'answer', 'answer'],
 } as const;
 

@@ -9,7 +9,7 @@ import type { Workload } from './workload.ts';
 
 /** Members that are easy to confuse with each other, with numbers, or with object properties. */
 const ODD_MEMBERS = ['', '__proto__', 'a', 'A', 'a ', 'a/b,c', '-a', '1', '01', 'é\n"\u{1d11e}'];
-/** Each amount is one of these, times the round's power of two. All sums are exact. */
+/** Each counter update adds one of these factors times a power of two, so that all sums are exact. */
 const FACTORS = [1, -1, 1, 0, -1.5, 0.75, 1, -2];
 /** The disk space for one key without members, in bytes. */
 const KEY_BYTES = 2000;
@@ -17,7 +17,10 @@ const KEY_BYTES = 2000;
 const MEMBER_BYTES = 400;
 /** Clients erase at most this many members after a round. */
 const ERASED = 40;
-/** This many additions each come with an update to the set or the register. After that, only every eighth does. */
+/**
+ * The first additions, up to this many, are each followed by an update to the set or the register. After that, only
+ * every eighth addition is.
+ */
 const MIXED_REWRITES = 150;
 
 /**
@@ -51,7 +54,7 @@ export class DataWorkload implements Workload {
     const number = ++this.#rounds;
     const names = below(members).map((i) => `${number}.${i}`.padStart(i < 2 ? nameBytes : 0, '_'));
     this.#batch = [...ODD_MEMBERS.filter((_, i) => (i + number) % 3 !== 0), ...names];
-    // The text is assigned only once, because the judges tell assignments apart by their values.
+    // Assign the test's fixed text only once, because the judges identify assignments by their values.
     const value = number === 2 ? this.#text : this.#value(nameBytes);
     await this.#update(cluster.at(round.busy), { kind: 'assign', value });
     const erased = this.#members.filter((_, i) => i % 3 === 0).slice(0, ODD_MEMBERS.length);

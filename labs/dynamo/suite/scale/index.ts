@@ -169,8 +169,8 @@ export const scaleWorlds = { A: scaleTest(A), B: scaleTest(B), C: scaleTest(C), 
 export const singleServer = scaleTest(SINGLE);
 
 /**
- * The general test that draws the number of copies and the quorum, and leaves just enough servers to answer each
- * request.
+ * The general test that picks a random replication factor and quorum size, and leaves just enough servers reachable
+ * for each request.
  */
 export const quorumWorlds = scaleTest(QUORUMS);
 

@@ -28,15 +28,18 @@ const FEW = 3;
 /** The traffic between converged replicas is measured only if no key is longer than this. */
 const LONG_KEY = 60;
 /**
- * Each round writes one key for each of these entries. The next round changes the key, when every replica has the old
- * version.
+ * Each round writes one key that will be removed and one that will be replaced. The next round makes those changes,
+ * once every replica has the old version.
  */
 const FATES = ['removed', 'replaced'];
 /** In a large store, each key is read on only one server at a time, and the servers take turns. */
 const MANY_KEYS = 100;
 /** Clients read this many keys after a cleanup or a reload. */
 const SAMPLE = 16;
-/** Each cleanup includes these keys. Their names are so long that the tombstones would exceed the budget. */
+/**
+ * Marker keys are removed in every cleanup. Their names are so long that leftover tombstones would exceed the disk
+ * limit.
+ */
 const MARKERS = { count: 6, bytes: 1400 };
 /** See {@link KeyWorkload.writeBulky}. */
 const BULKY = { count: 4, bytes: 20_000 };
@@ -56,7 +59,7 @@ export class KeyWorkload implements Workload {
   #markers: readonly string[] = [];
   /** The first read of the frequently written key. Clients keep using its context. */
   #oldest: Look | undefined;
-  /** For the key with equal values, the expected number of versions and the last read. */
+  /** The expected number of versions, and the last read, of the key that clients write the same value to repeatedly. */
   #equal: { count: number; look?: Look } = { count: 0 };
 
   constructor(cluster: Cluster, plan: Plan, isFrugal: boolean) {
@@ -105,7 +108,7 @@ export class KeyWorkload implements Workload {
 
   async change(conditions: Conditions, servers: readonly NodeId[]): Promise<void> {
     const { cluster, round } = conditions;
-    // The keys at the ends of the batch are the first and last ones that a server forwards.
+    // Change the keys at both ends of the batch, which a server forwards first and last.
     const changed = this.#batch.filter((_, i, all) => i < 2 * FEW || i === all.length - 1);
     await conditions.each(changed, async (key, i) => {
       const look = await cluster.read(among(servers, round.busy + i), key);
@@ -192,7 +195,7 @@ export class KeyWorkload implements Workload {
     const { valueBytes, keys, duplicateMs } = round.scale;
     await this.measureDisks(conditions);
     if (!this.#isFrugal) return;
-    // Late duplicates cause replies, and long keys make any message large.
+    // Skip this measurement if there are late duplicates or long keys, because both increase the traffic.
     const hasLongKeys = [...this.#keys.keys()].some((key) => key.length > LONG_KEY);
     if (duplicateMs === 0 && !hasLongKeys) await boundRest(cluster);
     if (valueBytes < EVEN_BYTES.least || valueBytes > EVEN_BYTES.most) return;
@@ -232,14 +235,17 @@ export class KeyWorkload implements Workload {
     if (round.losesPower) await conditions.reboot(present);
     await conditions.repair();
     await conditions.cleanUp(() => holdsOnly(cluster, kept));
-    // A sample is enough, because keys that came back also take up disk space.
+    // Reading a sample is enough, because the disk check also catches removed keys that have reappeared.
     await this.look(conditions, cluster.servers, [...kept, ...removed.slice(-SAMPLE).map(([key]) => key)]);
     boundRemaining(cluster, this.#contents(kept));
     for (const [key] of removed) this.#keys.delete(key);
     this.#markers = [];
   }
 
-  /** Writes and reads the markers. Returns the markers that the read missed because quorums don't overlap. */
+  /**
+   * Writes the marker keys and reads them back. Returns those that the read missed, which can happen if quorums don't
+   * overlap.
+   */
   async #writeMarkers(conditions: Conditions): Promise<string[]> {
     const { cluster, round } = conditions;
     const server = cluster.at(round.busy);

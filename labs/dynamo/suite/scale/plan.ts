@@ -34,7 +34,7 @@ export const DIMENSIONS = {
   burst: { least: 1, usual: 20, most: 350 },
   /** Requests that wait at a server without a quorum. */
   waiting: { least: 0, usual: 2, most: 140 },
-  /** The amounts of a counter are about two to this power. */
+  /** Counter updates add about two to the power of this value. */
   amountBits: { least: 0, usual: 3, most: 40 },
   /** The longest delay of a duplicate. Together with `linkMs`, it stays within the lifetime of a message. */
   duplicateMs: { least: 0, usual: 0, most: MESSAGE_LIFETIME_MS - 200 },
@@ -46,8 +46,8 @@ type Name = keyof typeof DIMENSIONS;
 export type Scale = Scaled<typeof DIMENSIONS>;
 
 /**
- * The dimensions that can be extreme in a round. Combining the dimensions of different rounds would be too costly or
- * unfair.
+ * The dimensions that can take extreme values in one kind of round. We keep the kinds separate, because combining
+ * them would be too slow to simulate or unfair to correct code.
  */
 export interface Stretch {
   /** These are costly, so only one of them is extreme. A name that is listed twice is picked twice as often. */
@@ -84,7 +84,7 @@ const SHAPE = {
   startsCalm: [false, false, true],
   /** If true, clients also use the servers that are away. */
   usesAllSides: [false, true],
-  /** If true, the servers that aren't away lose power before the outage. */
+  /** If true, the servers that stay connected lose power before the outage. */
   losesPower: [false, false, true],
   /** If true, no client writes after the outage. Later writes could hide a bug. */
   isQuiet: [false, true],
@@ -104,7 +104,7 @@ const SHAPE = {
 } as const;
 
 const TRAFFIC = {
-  /** What a client does while the script waits. Writes go on only during cleanup, as they delay convergence. */
+  /** What a client does while the script waits. It writes only during cleanup, because writes delay convergence. */
   traffic: ['none', 'reads', 'reads', 'reads and writes'],
   /** The time between its requests. */
   trafficGapMs: [200, 500, 500],
@@ -128,7 +128,10 @@ const WORLD = {
   ],
   /** A value that clients write several times. */
   text: ['', '', 'same', '0', '__proto__', ' é\n"\u{1d11e}\0'],
-  /** The number of the first membership change. The next number is one digit or one byte longer. */
+  /**
+   * The number of the first membership change. Most values are chosen so that the next number needs an extra digit or
+   * byte.
+   */
   firstChange: [1, 9, 9, 99, 255],
   /** The difference between the clocks of neighboring servers. */
   skewMs: [0, 2000, 3_600_000],
@@ -145,7 +148,10 @@ export interface Plan extends Drawn<typeof WORLD> {
 /** What a test draws. */
 export interface Scope {
   readonly rounds: readonly Stretch[];
-  /** The possible numbers of servers. If there are several, a cluster of more than six is as likely as each of them. */
+  /**
+   * The possible numbers of servers. If there are several, the seed may also pick a cluster of more than six, with
+   * the same probability as each listed size.
+   */
   readonly servers: readonly number[];
   /** The options for copies and quorums: the seed picks one of these kinds. */
   readonly options: readonly ('default' | 'any' | 'one copy' | 'several replies' | 'many replies')[];

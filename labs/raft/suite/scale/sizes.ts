@@ -151,7 +151,9 @@ async function passFalsySnapshot(cluster: Cluster): Promise<void> {
  * whole log for each command, and a long log would then exceed the limits on real time and memory.
  */
 const ALLOWED_BYTES = 60_000_000;
-/** Each burst is twice as long as the one before, so it costs at most four times as much. */
+/**
+ * Each burst is twice as long as the previous one, so even with quadratic cost it's at most four times as expensive.
+ */
 const FIRST_BURST = 8;
 /** A command's size without its payload. */
 const COMMAND_BYTES = 40;
