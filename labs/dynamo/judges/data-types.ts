@@ -17,7 +17,7 @@ interface Place {
 }
 
 /** How many of the latest updates a violation refers to. */
-const SUSPECTS = 8;
+const SUSPECTS = 12;
 
 function against(changes: readonly Change[]): Pick<Violation, 'events'> {
   return { events: changes.slice(-SUSPECTS) };

@@ -64,7 +64,9 @@ function removal(history: History): Judge<DynamoSeen> {
     for (const value of values) {
       const successor = history.confirmedSuccessor(key, value);
       if (successor === undefined) continue;
-      const facts = { lead: leadOf('stale', value) };
+      // If the newer write is missing too, the question is why it didn't arrive.
+      const missing = successor.isRemoval ? undefined : history.lost(key, values);
+      const facts = { lead: missing === undefined ? leadOf('stale', value) : leadOf('lost', missing) };
       return successor.isRemoval
         ? broken('no resurrection/removed', { node, value, key }, facts)
         : broken('no resurrection/replaced', { node, value, key, successor: successor.id }, facts);

@@ -208,13 +208,14 @@ export class Cluster {
       .catch(unlessInterrupted);
     if (begun === undefined) return undefined;
     const from = this.world.now;
+    const { quorum = 1 }: DynamoSettings = this.world.settings;
     const isExcused = (): boolean =>
       this.world.now >= from + ANSWER_MS - 10 && !this.#wasInReach(server, from);
     await this.world.until(() => this.tasks.isOver(begun) || isExcused(), {
       ...patience,
       violation: () =>
         broken(
-          'availability/no answer',
+          quorum === 1 ? 'availability/alone' : 'availability/no answer',
           { node: server, what, limit: patience.withinMs },
           { kind: 'liveness' },
         ),

@@ -53,6 +53,7 @@ export function boundDisks(cluster: Cluster, filling: Filling): void {
   cluster.world.bound('bytes on all disks, by those of the values', round(total / bytesOf(filling)), {
     atMost: 4.5,
     of: 'disk',
+    why: say('copies on disk', { size: bytesOf(filling), copies: 3 }),
   });
 }
 

@@ -22,7 +22,14 @@ const ENGLISH = {
   ],
   'convergence/differs':
     '{node} returned {given} for {key}, but {other} returned {before}. The replicas should have converged by now.',
-  'counter/wrong': '{node} returned {count} for the counter {key}, but the increments add up to {expected}.',
+  'counter/wrong': [
+    '{node} returned {count} for the counter {key}, but the increments add up to {expected}. Check whether an ',
+    "increment is counted in two subtotals, or whether one server's update overwrites another's.",
+  ],
+  'copies on disk': [
+    'The current values take {size} bytes, and each belongs on {copies} of the servers. Check that other servers ',
+    'delete their copies after handing them off, and that replaced versions are deleted.',
+  ],
   'announced to one server': [
     'The test announced the membership change only to {node}, which must pass it on. Servers that disagree ',
     'about the membership keep sending each other keys. Once they agree, only keys that have a new owner may ',
@@ -66,6 +73,10 @@ const ENGLISH = {
   'boot/late': 'Some servers are still booting {waited} ms after the last fault.',
   'availability/no answer':
     "{node} didn't answer {what} within {limit} ms, although it could reach enough servers (including itself).",
+  'availability/alone': [
+    "{node} didn't answer {what} within {limit} ms. The quorum is 1, so {node} must answer even if it can't reach ",
+    'any other server.',
+  ],
   after: '{operation} after reading {seen}',
   confirmed: '{operation}: confirmed',
   nothing: 'nothing',

@@ -68,7 +68,14 @@ export class Conditions {
   /** Starts the round. If it fails, the report lists its numbers. */
   start(): void {
     const { cluster, plan, round } = this;
-    noteScales(cluster.world, { servers: plan.servers, ...plan.options, ...round.scale }, DIMENSIONS);
+    const { linkMs } = round.scale;
+    // A timeout must outlast the round trip, so the report shows that too.
+    const derived = linkMs === 0 ? {} : { roundTripMs: 2 * linkMs };
+    noteScales(
+      cluster.world,
+      { servers: plan.servers, ...plan.options, ...round.scale, ...derived },
+      DIMENSIONS,
+    );
     this.apply();
   }
 

@@ -1,7 +1,7 @@
 import { ANSWER_MS } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '../../src/cluster.ts';
-import { broken } from '../../src/words.ts';
+import { broken, say } from '../../src/words.ts';
 import type { Conditions } from './conditions.ts';
 import { below } from './workload.ts';
 import type { Workload } from './workload.ts';
@@ -123,7 +123,11 @@ export async function boundContents(conditions: Conditions, contents: readonly C
   const atLeast = conditions.isLocal ? 0 : copies * size;
   // Stand-ins may still be waiting for the acknowledgements that let them drop their copies.
   if (total() > atMost || total() < atLeast) await conditions.converge([]);
-  world.bound('bytes on all disks', total(), { atMost, of: 'disk' });
+  world.bound('bytes on all disks', total(), {
+    atMost,
+    of: 'disk',
+    why: say('copies on disk', { size, copies }),
+  });
   if (total() < atLeast)
     world.fail(broken('replication/too few', { total: total(), size, copies }, { kind: 'liveness' }));
 }

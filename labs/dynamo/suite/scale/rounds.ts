@@ -210,10 +210,11 @@ export async function outage(
   if (node !== undefined) await boundWaiting(cluster, node, turns.length, WAITING_MS);
   const limit = SETTLE_MS + conditions.extraMs;
   return async () => {
+    const lead = { kind: 'stall', sinceMs: world.now, waiting: sides.stranded.slice(0, 1) } as const;
     await world.until(() => unanswered === 0, {
       withinMs: limit + WAITING_POLL_MS,
       violation: () =>
-        broken('availability/still waiting', { node: node ?? '', limit }, { kind: 'liveness' }),
+        broken('availability/still waiting', { node: node ?? '', limit }, { kind: 'liveness', lead }),
     });
   };
 }

@@ -14,7 +14,10 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
     '{node} 读 {key} 返回了 {value}，但客户端已经读到这个值，并用 {successor} 取代了它。',
   'durability/lost': '{node} 上的 {key} 缺少 {value}。这次写入已经确认，读到过它的客户端也都没有取代它。',
   'convergence/differs': '{node} 读 {key} 返回 {given}，{other} 却返回 {before}。此时各副本应当已经一致。',
-  'counter/wrong': '{node} 读计数器 {key} 返回了 {count}，但各次增量之和是 {expected}。',
+  'counter/wrong':
+    '{node} 读计数器 {key} 返回了 {count}，但各次增量之和是 {expected}。请检查是否有增量同时算进了两台服务器的计数，或者一台服务器的更新覆盖了另一台的更新。',
+  'copies on disk':
+    '当前的值共 {size} 字节，每个值应当保存在 {copies} 台服务器上。请检查其他服务器交还数据后是否删除了自己的副本，以及被取代的版本是否已经删除。',
   'announced to one server': [
     '测试只向 {node} 通知了成员变更，其他服务器要靠它转告。各服务器的成员列表不一致时，键会被反复传来传去。',
     '列表一致后，只应迁移归属有变化的键。',
@@ -39,6 +42,8 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
     '{node} 读 {key} 返回了 {given}，而不是 {expected}。每次写入都产生自己的版本，即使值为空或与其他值相同。',
   'availability/still waiting':
     '{node} 连得上的服务器已重新达到法定人数，但它没有在 {limit} ms 内回复积压的请求。',
+  'availability/alone':
+    '{node} 没有在 {limit} ms 内响应 {what}。法定人数是 1，所以即使连不上任何其他服务器，{node} 也必须回复。',
   'boot/late': '最后一次故障已过去 {waited} ms，仍有服务器没有启动完毕。',
   'availability/no answer':
     '{node} 没有在 {limit} ms 内响应 {what}。当时它连得上的服务器（包括自己）已达到法定人数。',
