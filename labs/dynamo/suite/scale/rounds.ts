@@ -148,11 +148,13 @@ async function workThroughFaults(
   const { writes } = round.scale;
   const duringFault = isLocal && round.missesWrites ? writes : Math.min(writes, STAND_IN_WRITES);
   await rewriteOften(conditions, workload, cluster.servers, writes - duringFault);
-  const first = await conditions.cause(round.startsCalm ? undefined : round.faults[0]);
-  await workload.fill(conditions, first.used);
   // If clients use only one side of the fault, the servers on that side must converge on their own and forward their
   // writes.
   const isOneSided = isLocal && !round.usesAllSides;
+  // That side must have the earlier writes before the fault takes their servers away.
+  if (isOneSided) await conditions.converge();
+  const first = await conditions.cause(round.startsCalm ? undefined : round.faults[0]);
+  await workload.fill(conditions, first.used);
   if (isOneSided) await conditions.converge(first.present);
   const second = await conditions.cause(round.faults[1]);
   await cluster.world.sleep(HANDOFF_MS);
