@@ -23,7 +23,7 @@ export interface Algorithm {
   readonly entry: string;
   readonly reference: string;
   readonly libraries: Readonly<Record<string, string>>;
-  /** The algorithm's words for Raft's, which the messages use otherwise. */
+  /** The algorithm's own terms, which replace Raft's terms in messages. */
   readonly vocabulary?: Vocabulary;
 }
 

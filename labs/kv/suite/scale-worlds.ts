@@ -28,7 +28,7 @@ function range(least: number, most: number, step: Step, enough = most): Range {
   return { least, usual: least, most, step, enough };
 }
 
-/** Larger draws are reduced to just above 1,024 items or 1 MiB. These are the highest popular limits in the ranges. */
+/** We cap the drawn sizes just above 1,024 items or 1 MiB, the highest limits that code is likely to hard-code. */
 const ENOUGH = 1100;
 const ENOUGH_BYTES = 1_100_000;
 

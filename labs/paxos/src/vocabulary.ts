@@ -1,6 +1,6 @@
 import type { Vocabulary } from '@lockstep/lab-consensus';
 
-/** The handout's words for those in the Raft lab's messages. */
+/** The handout's terms, which replace Raft's terms in messages. */
 export const vocabulary: Vocabulary = {
   name: 'paxos',
   words: {

@@ -4,7 +4,10 @@ import type { Seen } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
 import type { MachineRecord, Recorded } from './record.ts';
 
-/** Says why a follower's machine is behind its model: it lacks an input, or its server doesn't run it. */
+/**
+ * Explains why a backup's machine lags behind the machine that it replays. Either it lacks an input, or its server
+ * isn't running it.
+ */
 export function whyBehind(machine: MachineRecord | undefined): Sentence | '' {
   if (machine === undefined) return '';
   const next = machine.model?.inputs[machine.inputs.length];
@@ -13,7 +16,7 @@ export function whyBehind(machine: MachineRecord | undefined): Sentence | '' {
     : say('not run further', { node: machine.node });
 }
 
-/** If a follower's latest input is one that its model got later, this names the input that it has skipped. */
+/** If a backup's machine got an input too early, this names the input that it skipped. */
 export function skippedInput(machine: MachineRecord, made: Recorded): Sentence | undefined {
   const [skipped, ...later] = machine.model?.inputs.slice(machine.inputs.length - 1) ?? [];
   // A key is the count, a colon and the input.

@@ -110,8 +110,9 @@ function describePast(server: ServerProgress): Sentence[] {
 }
 
 /**
- * Points to a command that the laggard lacks. After a restart it has to apply the whole log again, so the next command
- * says little. It's more likely to have lost the last one that it had, or never to have got the newest one.
+ * Picks a command that the lagging server lacks, for the report to trace. A restarted server has to apply the whole
+ * log again, so its next command is rarely the problem. More likely it lost its last command, or never received the
+ * newest one.
  */
 function leadTo(server: ServerProgress, front: ServerProgress, wait: Wait): Pick<Violation, 'node' | 'lead'> {
   const { node, commands, boot, appliedBefore = 0 } = server;

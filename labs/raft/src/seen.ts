@@ -137,7 +137,7 @@ export interface SnapshotData {
   readonly commands: readonly Command[];
   /** Makes the snapshot large; see `paddingOf`. The judges don't see it. */
   readonly padding?: string;
-  /** Comes with the padding; see `everyType`. */
+  /** Present only if the snapshot has padding; see `everyType`. */
   readonly payload?: unknown;
 }
 

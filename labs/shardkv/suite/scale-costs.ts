@@ -102,8 +102,9 @@ const transactions: Work = (stage, { reads, writes, refusals }, phase) => {
 const WARM_UP: Amounts = { reads: 8, writes: 16, refusals: 8, handovers: 2, restarts: 1 };
 
 /**
- * A clerk returns this often after a long pause, divided by the size of a group. A leak of 20 bytes each time exceeds
- * the limit. Most pauses also cause an election, so whatever a leader leaves running adds to the idle calls.
+ * How many times a clerk returns after a long pause. We divide this by the size of a group. A leak of 20 bytes each
+ * time exceeds the limit. Most pauses also cause an election, so whatever a leader leaves running adds to the idle
+ * calls.
  */
 const GAPS = 36;
 const GAP_MS = 15 * 60_000;

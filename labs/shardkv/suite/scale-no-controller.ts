@@ -10,7 +10,10 @@ import { operationsOf, stepsOf } from './scale-traffic.ts';
 
 /** Long enough for overdue timers to fire, and for a call to the controller to fail. */
 const NOTICED_MS = 150;
-/** A clerk may count its operations instead of the time. Each shard gets this many if links and disks are fast. */
+/**
+ * A clerk may count its operations instead of the time. To catch that, we send this many operations to each shard if
+ * links and disks are fast.
+ */
 const TURNS = 9;
 
 /**

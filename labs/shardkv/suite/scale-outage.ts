@@ -131,7 +131,8 @@ function beginWaiting(stage: Stage, owners: Owners, locked: readonly string[]): 
   const { cluster, round } = stage;
   const [key, other] = [stage.key(round.shard, 'busy'), stage.key(owners.opposite(round.shard), 'also-busy')];
   const operations = operationsOf(stage);
-  // The first two operations are transactions over both keys. Other tests wait with the single-key operations.
+  // With transactions, pick one of the first two operations, which use both keys. Other tests cover the single-key
+  // operations.
   const operation = operations[round.shard % (stage.hasTransactions ? 2 : operations.length)];
   return cluster.begin(cluster.client(0), 'operations during the outage', async (machine) => {
     const clerk = machine.makeClerk();

@@ -142,8 +142,8 @@ export function drawPlan(draw: Draw, ranges: Ranges): Plan {
 }
 
 /**
- * Many transactions that retry through a long outage would dominate the run. If one round has both, the rounds swap
- * their outages, so the run still has each of the two.
+ * Many transactions that retry through a long outage would dominate the run. If a round has both many transactions
+ * and a long outage, we rotate the outages between rounds.
  */
 function separated(rounds: readonly Round[]): readonly Round[] {
   if (!rounds.some(({ interrupted, outageMs }) => interrupted >= MANY_WAITING && outageMs > N.IDLE_MS))

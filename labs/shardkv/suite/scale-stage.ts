@@ -22,7 +22,7 @@ const STEPS = 16;
 const POLL_MS = 8;
 /** A smaller limit would be exceeded by Raft's own state. */
 const SMALLEST_JUDGED_LOG = 250;
-/** The length of a first, cheap look at the calls of idle servers. */
+/** The length of a short first measurement of the idle servers' calls. */
 const GLIMPSE_MS = 500;
 
 interface StageOptions {
@@ -161,8 +161,8 @@ export class Stage {
   }
 
   /**
-   * Returns the busiest server's calls per second when nothing waits. Most designs are quiet at once. The others get
-   * time to finish their work first, and aren't judged if a backlog allows them minutes for that.
+   * Returns the busiest server's calls per second when no work is pending. Most designs go quiet at once. The others
+   * get time to finish their work first, and we skip the check if a backlog could take minutes.
    */
   async restingCalls(): Promise<number | undefined> {
     const glimpse = Math.max(...(await this.#callRates(GLIMPSE_MS)));

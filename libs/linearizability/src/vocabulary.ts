@@ -6,7 +6,7 @@ export type Replacements = Readonly<Record<string, string>>;
 
 /** A lab's own words for sentences that it shares with another lab, such as `epoch` for `term`. */
 export interface Vocabulary {
-  /** A reworded phrase has this in its value `vocabulary`, so that other languages can reword it too. */
+  /** A reworded phrase stores this name in its `vocabulary` value, so that translations can reword it too. */
   readonly name: string;
   readonly words: Replacements;
 }

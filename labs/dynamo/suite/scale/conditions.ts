@@ -147,7 +147,8 @@ export class Conditions {
 
   /**
    * Lets time pass. If the round has traffic, a client keeps using one of `servers`, which must reach a quorum.
-   * @param isClean is given during a cleanup. Then the client may also write, and the wait ends once this is true.
+   * @param isClean passed during a cleanup. The client may then also write, and the wait ends as soon as this returns
+   * true.
    */
   async pass(ms: number, servers = this.cluster.servers, isClean?: () => boolean): Promise<void> {
     const { world } = this.cluster;

@@ -27,7 +27,8 @@ export async function playQuorums(cluster: Cluster, plan: Plan): Promise<void> {
     await workload.begin(conditions);
     await (i === 0 ? lackOneServer(conditions, workload) : standIn(conditions, workload, membership));
     await conditions.converge();
-    // Every read asks a quorum, so a few readers are enough. The first was down, and the second stood in.
+    // Every read asks a quorum, so a few readers are enough. The first reader was down, and the second was a
+    // stand-in.
     const readers = [
       among(members, first),
       among(members, first + members.length - 1),
@@ -60,7 +61,7 @@ async function standIn(conditions: Conditions, workload: KeyWorkload, membership
   const { present } = await conditions.cause({ kind: 'down', size: 'most', first: round.faults[0].first });
   await workload.fill(conditions, present);
   await workload.change(conditions, present);
-  // The handout introduces stand-ins before membership changes.
+  // Add members only if the store supports that, because the handout covers stand-ins before membership changes.
   if (present.every((server) => cluster.world.driver(server)?.hasSetMembers))
     await membership.grow(conditions, present);
   if (round.losesPower) await conditions.reboot(present);

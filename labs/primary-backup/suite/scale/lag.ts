@@ -9,7 +9,10 @@ import type { Service } from './service.ts';
 /** The number of packets in a flood. See `Service.flood`. */
 export const FLOOD = { packets: { least: 100, usual: 100, most: 1_400 } } as const;
 
-/** How long the backup's machine stays slow after the flood. If it crashes, the storage is unreachable that long. */
+/**
+ * How long the backup's machine stays slow after the flood. If the backup crashes instead, this is how long the
+ * storage is unreachable.
+ */
 const SLOW = { slowMs: { least: 1_000, usual: 1_000, most: 90_000 } } as const;
 
 /** A flood of packets leaves a very slow backup far behind. Then one of the two servers may crash. */

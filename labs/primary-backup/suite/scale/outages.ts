@@ -88,7 +88,7 @@ async function playTakeover(service: Service, takeover: Takeover): Promise<void>
   const hasDisk = service.setup.guest === 'disk';
   const [victims, survivors] = takeover.victim === 'live' ? [[live], backups] : [backups, [live]];
   const spares = service.others.filter((server) => !backups.includes(server));
-  // One spare is only cut off, so that it has been idle for long when it's needed.
+  // Isolate one spare instead of crashing it, so that it has been idle for a long time when it's needed.
   for (const spare of spares.splice(-1)) cluster.isolate(spare, 'peers', 'storage');
   await crash(service, spares);
   const checkExpiry = await setTimer(service, aloneMs);

@@ -176,7 +176,7 @@ function runEpisode(service: Service, episode: Episode): Promise<void> {
 
 /**
  * Ends all faults, waits for a backup, and restarts the servers that are down. It usually restarts them last, so that
- * the backup has to be a server with a past: one that has lost an epoch, or has been a spare for minutes.
+ * the new backup is a server with old state, such as a former primary or a long-idle spare.
  */
 async function repair(service: Service): Promise<void> {
   const { cluster } = service;
@@ -276,7 +276,8 @@ function scaleTest({ play, ...test }: Variety): Test<Cluster> {
     async run(cluster, plan) {
       const service = new Service(cluster, plan);
       cluster.storage.tellsWrites = true;
-      // A pass of the disk guest writes and then reads. The writes alone show whether a long wait is tolerated.
+      // A pass of the disk guest writes and then reads. Slow writes are enough to test long waits, so cap the read
+      // time.
       cluster.storage.longestReadMs = 12_000;
       cluster.kv.takesTime = true;
       cluster.kv.patienceMs = 60_000;

@@ -128,7 +128,10 @@ export async function timeCommands(cluster: Cluster, among: readonly NodeId[]): 
 /** Checks that the running servers commit commands within the usual limits again. They have ten seconds to recover. */
 export type CheckCommands = () => Promise<void>;
 
-/** Times commands on a fresh cluster. If they are close to the limit already, later checks leave the time out. */
+/**
+ * Times commands on a fresh cluster. If they already take nearly as long as the limit allows, later checks don't
+ * measure the time.
+ */
 export async function watchCommands(cluster: Cluster): Promise<CheckCommands> {
   const { world, size } = cluster;
   const wasPrompt = (await timeCommands(cluster, cluster.servers)) <= (2 * EACH_COMMAND.ms) / 3;

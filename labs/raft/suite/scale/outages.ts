@@ -95,8 +95,9 @@ const WITH_A_MINORITY: ReadonlySet<Length> = new Set(['absenceMs', 'lostTerms', 
 const LEAVE_TRACES: ReadonlySet<Length> = new Set(['noMajorityMs', 'serviceMs', 'elections', 'restarts']);
 
 /**
- * Ends the most expensive waits soon after their last round number. A search may still aim at a longer one. The time
- * without a majority must keep varying, or it could always end just when a server's back-off does.
+ * Caps the longest waits just above the highest limit that code is likely to hard-code. A search may still try longer
+ * ones. We don't cap the time without a majority, because a fixed length could always coincide with a server's
+ * back-off.
  */
 function shortened({ absenceMs, idleMs }: Scaled<typeof LENGTHS>): Partial<Scaled<typeof LENGTHS>> {
   return {
@@ -156,7 +157,10 @@ async function failOver(cluster: Cluster, leader: NodeId, needed: readonly NodeI
   await commit(cluster, 'failed over', { among: cluster.connected });
 }
 
-/** The returning servers are needed at once: first by the same leader, and then to replace it. */
+/**
+ * Tests that servers are usable as soon as they return. The leader needs them for a majority, and then they must
+ * elect a new leader.
+ */
 async function absence(cluster: Cluster, plan: Outages, checkCommands: CheckCommands): Promise<void> {
   const { absenceMs, absence: how, place } = plan;
   const { world } = cluster;

@@ -93,7 +93,10 @@ export function drawMixedRound(draw: Draw): SizeRound {
   return { ...drawScales(draw, SIZES, Object.keys(SIZES).length), ...drawEach(draw, CHOICES) };
 }
 
-/** A longer backlog passes no further round number. A search may still aim at one. */
+/**
+ * This is just above 10,000, the highest limit that code is likely to hard-code. A search may still try a longer
+ * backlog.
+ */
 const ENOUGH_ENTRIES = 10_300;
 
 /** Draws the rounds of a run, smallest first, because every restart replays the earlier rounds. */
@@ -125,7 +128,7 @@ export async function playSizes(
     if (snapshots && round.bytes > MOST.bytes && round.returns !== 'under load')
       await run.missUnderLoad(round);
   }
-  // A long log or a large snapshot must not make heartbeats or commands dearer.
+  // A long log or a large snapshot must not make heartbeats or commands more expensive.
   await run.settle();
   await checkCommands();
   await run.restart();
@@ -182,7 +185,7 @@ class SizeRun {
   /** The number of entries and data chunks so far. A server may have to process all of them again after a restart. */
   #items = 0;
   #spentBytes = 0;
-  /** Ends the names of commands, so that a report doesn't mix up the rounds. */
+  /** The round number, which is appended to command names so that a report doesn't mix up the rounds. */
   #round = 0;
 
   constructor(cluster: Cluster, snapshots: boolean) {
@@ -211,7 +214,10 @@ class SizeRun {
     recover(cluster);
   }
 
-  /** Only a return under load shows that a large transfer never ends, so every large snapshot gets one. */
+  /**
+   * Has a minority miss a large snapshot and rejoin under load. Only then can we detect a transfer that never
+   * finishes.
+   */
   async missUnderLoad(round: SizeRound): Promise<void> {
     const cluster = this.#cluster;
     const { node: leader } = await this.#commit('together again');

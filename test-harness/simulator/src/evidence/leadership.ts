@@ -64,7 +64,7 @@ function describeContact(
 ): Sentence[] {
   const answered = own.filter(({ returnedMs = Infinity }) => returnedMs <= sentMs);
   const latest = peers.flatMap((peer) => answered.findLast(({ to }) => to === peer) ?? []);
-  // The server counts toward its own majority. A reply vouches only for the time at which its call was sent.
+  // The server counts toward its own majority. A reply proves leadership only as of the time when the call was sent.
   const needed = Math.ceil(peers.length / 2);
   const confirmed = latest.toSorted((a, b) => b.sentMs - a.sentMs)[needed - 1];
   if (confirmed === undefined) return [say('read without a majority', {})];

@@ -10,7 +10,7 @@ export type Pattern = readonly [english: string, translated: string];
 export interface Translations {
   /** The sentences about runs, keyed by table and then by id. */
   readonly tables: Readonly<Record<string, Readonly<Record<string, Words>>>>;
-  /** The words that replace others in those sentences, keyed by the name of a lab's `Vocabulary`. */
+  /** Replacement terms for those sentences, keyed by the name of a lab's `Vocabulary`. */
   readonly vocabularies: Readonly<Record<string, Replacements>>;
   /** Titles, properties, help and other texts without values, keyed by the English text. */
   readonly texts: ReadonlyMap<string, string>;

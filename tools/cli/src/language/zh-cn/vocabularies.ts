@@ -9,7 +9,7 @@ const PROMISES = {
   投票: '作出承诺',
 };
 
-/** The words that Paxos's and Zab's handouts use for Raft's. */
+/** The Paxos and Zab terms that replace Raft's terms. */
 export const VOCABULARIES: Translations['vocabularies'] = {
   paxos: {
     ...PROMISES,
