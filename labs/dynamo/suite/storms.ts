@@ -201,7 +201,7 @@ async function play(cluster: Cluster, plan: Plan, storm: Storm): Promise<void> {
     await cluster.repair();
     if (end === 'removed') await removeAll(cluster, names);
     await cluster.settle([]);
-    // A server that holds every key must also return them while isolated.
+    // If every server holds every key, each one must be able to answer reads while it's isolated.
     if (settings.copies === undefined) cluster.split(...cluster.servers.map((server) => [server]));
     await cluster.look(names);
     cluster.network.heal();

@@ -24,7 +24,7 @@ const STEADY: Patience = { withinMs: ANSWER_MS, everyMs: 25 };
 export const LENIENT: Patience = { withinMs: SETTLE_MS, everyMs: 25 };
 /** With slow links or disks, the replicas get this many round trips or writes of extra time. */
 const SLOW_STEPS = 100;
-/** A long wait spreads this many requests over its time. */
+/** The maximum number of background requests during one long wait. */
 const MOST_TRAFFIC = 75;
 /** The time between the writes of a round's traffic. */
 const WRITE_GAP_MS = 2000;
@@ -65,7 +65,7 @@ export class Conditions {
     return Math.min(this.plan.options.copies ?? Infinity, this.cluster.servers.length);
   }
 
-  /** Starts the round. If it fails, the report lists its numbers. */
+  /** Starts the round, and records its sizes for the failure report. */
   start(): void {
     const { cluster, plan, round } = this;
     const { linkMs } = round.scale;

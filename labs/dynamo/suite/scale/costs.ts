@@ -30,7 +30,7 @@ function restBytes(cluster: Cluster, ms: number): number {
 /** Converged replicas must be almost silent, however many keys they hold and whatever happened before. */
 export async function boundRest(cluster: Cluster): Promise<void> {
   const { world } = cluster;
-  // Slow replicas may still be replying to the last reads.
+  // Wait first, because slow replicas may still be replying to the last reads.
   await world.sleep(ANSWER_MS);
   const before = world.counters().bytes;
   await world.sleep(REST_MS);
@@ -57,7 +57,8 @@ export async function boundReads(conditions: Conditions, workload: Workload): Pr
 }
 
 /**
- * A server without a quorum must pause between retries. The limit counts its background work as one extra request.
+ * A server without a quorum must pause between retries. The limit allows one extra request's worth of calls for
+ * background work.
  */
 export async function boundWaiting(
   cluster: Cluster,
@@ -81,7 +82,10 @@ export interface Difference {
   readonly bytes: number;
 }
 
-/** Waits for the replicas to converge after a repair. Unchanged keys may cost little more than their names. */
+/**
+ * Waits for the replicas to converge after a repair. The traffic for an unchanged key must not be much more than the
+ * size of its name.
+ */
 export async function boundDifference(
   conditions: Conditions,
   { keys, changed, bytes }: Difference,
@@ -132,7 +136,10 @@ export async function boundContents(conditions: Conditions, contents: readonly C
     world.fail(broken('replication/too few', { total: total(), size, copies }, { kind: 'liveness' }));
 }
 
-/** No server may store more than twice its share. With few keys per server, that could happen by chance. */
+/**
+ * No server may store more than twice its share. We skip the check if there are few keys per server, because an
+ * uneven split could then be chance.
+ */
 export function boundBalance({ cluster: { world, servers }, copies }: Conditions, keys: number): void {
   if (keys * copies < 100 * servers.length) return;
   const bytes = servers.map((server) => world.diskBytes(server));

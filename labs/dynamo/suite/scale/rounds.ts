@@ -13,19 +13,19 @@ import type { Workload } from './workload.ts';
 
 /** Every run ends long before this virtual time. */
 export const TIME_LIMIT_MS = 3_600_000;
-/** After one fault replaces another, stand-ins get this long to hand off their keys. */
+/** How long stand-in servers get to hand off their keys after one fault replaces another. */
 const HANDOFF_MS = 1500;
-/** When the servers are split into groups of exactly a quorum, clients use at most this many groups. */
+/** When the servers are partitioned into quorum-sized groups, clients use at most this many of the groups. */
 const BARE_QUORUMS = 3;
-/** A server without a quorum gets most of its requests this long before the repair. */
+/** How long before the repair we send most of the requests to a server that has no quorum. */
 const WAITING_MS = 500;
 /** Retries are costly to simulate. So one request waits through a whole outage, and a second one at most this long. */
 const SECOND_REQUEST_MS = 70_000;
 /** How often the script checks on requests that wait for a quorum. */
 const WAITING_POLL_MS = 250;
 /**
- * With stand-ins, only this many of the repeated writes happen during a fault. A stand-in doesn't know the earlier
- * writes, so its context may have to list each new one.
+ * The maximum number of repeated writes during a fault, if stand-in servers take them. A stand-in hasn't seen the
+ * earlier writes, so its context may grow with each new write.
  */
 const STAND_IN_WRITES = 4;
 
@@ -47,7 +47,7 @@ export async function play(cluster: Cluster, plan: Plan, workload: Workload): Pr
     await workThroughFaults(conditions, workload, membership);
     await conditions.converge();
     await membership.shrink(conditions, workload);
-    // A server that holds every key must also return them while isolated.
+    // If every server holds every key, each one must be able to answer reads while it's isolated.
     if (conditions.isLocal) cluster.network.partition();
     await workload.look(conditions, cluster.servers);
     await conditions.repair();
