@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Judge, Moment, Occurrence, Violation, WorldView } from '@lockstep/test-harness/suite';
 import { show } from '../src/commands.ts';
 import type { RaftSeen } from '../src/seen.ts';
-import { broken } from '../src/words.ts';
+import { broken, say } from '../src/words.ts';
 import { Terms } from './terms.ts';
 
 /** The server that applied an index while in the lowest term. */
@@ -53,7 +53,9 @@ export function leaderCompleteness(settings: WorldView['settings'] = {}): Judge<
       if (witness === undefined || witness.term > term) continue;
       const applied = { other: witness.node, last: i + 1, before: witness.term };
       const entry = terms.at(i + 1);
-      const cause = entry === undefined ? '' : terms.blameOldTerm(entry);
+      const last = committed.findLastIndex((one) => one !== undefined && one.term <= term) + 1;
+      const reach = last > index ? say('short log', { end: index - 1, last }) : '';
+      const cause = [reach, entry === undefined ? '' : terms.blameOldTerm(entry)];
       const facts = entry === undefined ? { events: [witness] } : terms.factsOfLoss(entry, node);
       return broken('leader completeness/lacks', { ...place, ...applied, cause }, facts);
     }

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { Cluster } from './cluster.ts';
 import { STATE_BYTES } from './numbers.ts';
-import { broken } from './words.ts';
+import { broken, say } from './words.ts';
 
 const ROUNDS = 30;
 /**
@@ -75,6 +75,7 @@ export async function snapshotRounds(
     cluster.world.bound('bytes of Raft state on disk', largest, {
       atMost: STATE_BYTES - 1,
       of: 'disk',
+      why: say('without the snapshot', {}),
     });
     // Check that the snapshot is on disk. Otherwise code could keep its log short by simply deleting it.
     const kept = Math.min(...cluster.servers.map((node) => cluster.shareOfSnapshotKept(node)));

@@ -59,6 +59,8 @@ const ENGLISH = {
     '{node}, leader of term {term}, put {command} at index {index}, but {other} had already applied index ',
     '{last} in term {before}. The leader is missing committed entries.{cause}',
   ],
+  'short log':
+    ' Before that command, it had nothing after index {end}, while commits had reached index {last}.',
   'leader append-only/back': [
     '{node}, leader of term {term}, put {command} at index {index} after it had already used index {last}. A ',
     'leader may only append to its log.',
@@ -255,6 +257,7 @@ const ENGLISH = {
     'At {at} ms, {node} started term {term}. Heartbeats must arrive often enough. Each heartbeat must reset ',
     'the election timer, and make a candidate step down. Granting a vote must reset the timer too.',
   ],
+  'without the snapshot': "The service's latest snapshot doesn't count toward this limit.",
   'snapshot kept/gone':
     'a server took a snapshot, but its disk is nearly empty; Raft must persist the snapshot',
 } as const;

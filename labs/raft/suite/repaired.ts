@@ -1,6 +1,7 @@
 import type { Cluster } from '../src/cluster.ts';
 import { ELECTION_MS, STATE_BYTES } from '../src/numbers.ts';
 import type { ServiceSettings } from '../src/service.ts';
+import { say } from '../src/words.ts';
 import { checkBurst, IDLE } from './bursts.ts';
 import type { Burst } from './bursts.ts';
 import { distant, reliable } from './networks.ts';
@@ -60,7 +61,11 @@ export async function checkRepaired(
   await checkBoots(cluster, patience);
   if (!snapshots || !isRaft) return;
   for (const node of cluster.servers)
-    world.bound('bytes of Raft state on disk', cluster.stateBytes(node), { atMost: STATE_BYTES, of: 'disk' });
+    world.bound('bytes of Raft state on disk', cluster.stateBytes(node), {
+      atMost: STATE_BYTES,
+      of: 'disk',
+      why: say('without the snapshot', {}),
+    });
 }
 
 /** Checks that sequential commands don't wait for heartbeats, and that each is sent and written about once. */

@@ -250,7 +250,11 @@ export async function boundDiskUse(cluster: Cluster, extraMs = 0): Promise<numbe
     servers.every((node) => cluster.stateBytes(node) <= limit(node)),
   );
   for (const node of servers) {
-    world.bound('bytes of Raft state on disk', cluster.stateBytes(node), { atMost: limit(node), of: 'disk' });
+    world.bound('bytes of Raft state on disk', cluster.stateBytes(node), {
+      atMost: limit(node),
+      of: 'disk',
+      why: say('without the snapshot', {}),
+    });
   }
   return index;
 }

@@ -54,6 +54,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '任期 {term} 的领导者 {node} 把 {command} 放在了索引 {index}，',
     '但 {other} 在任期 {before} 已经应用了索引 {last}。领导者缺少已提交的条目。{cause}',
   ],
+  'short log': '接受这条命令之前，它的日志只到索引 {end}，而提交已经到了索引 {last}。',
   'leader append-only/back':
     '任期 {term} 的领导者 {node} 已经用过索引 {last}，又把 {command} 放在了索引 {index}。领导者只能追加。',
   'apply order/twice': '{node} 把索引 {index} 应用了两次；每个条目只能按日志顺序应用一次',
@@ -179,6 +180,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '在 {at} ms，领导者 {node} 发起了任期 {term} 的选举。领导者不应发起选举，只在发现更新的任期时退位。',
   'follower began a term':
     '在 {at} ms，{node} 发起了任期 {term} 的选举。领导者的心跳必须足够频繁。服务器每次收到心跳都要重置选举定时器，候选人还要转为跟随者。投出选票时，也要重置定时器。',
+  'without the snapshot': '服务最新的快照不计入这个上限。',
   'snapshot kept/gone': '服务器生成了快照，磁盘却几乎是空的；Raft 必须持久化快照',
   takes: '在任期 {term} 接受 {command}，索引为 {index}',
   'becomes leader': '成为任期 {term} 的领导者',
