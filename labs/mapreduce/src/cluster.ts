@@ -190,6 +190,21 @@ export class Cluster {
     });
   }
 
+  /** Checks how often the average record was mapped. A failure names the first task that ran again. */
+  boundMapCalls(records: number, atMost: number): void {
+    const { again, mapCalls } = this.watch;
+    const why =
+      again &&
+      say(this.#world.isUp(again.first.node) ? 'mapped again' : 'mapped again, down', {
+        path: again.path,
+        first: again.first.node,
+        firstMs: again.first.atMs.toFixed(1),
+        second: again.second.node,
+        secondMs: again.second.atMs.toFixed(1),
+      });
+    this.#world.bound('map calls for each record', mapCalls / records, { atMost, ...(why && { why }) });
+  }
+
   #fullestWorker(): (Held & { readonly node: NodeId }) | undefined {
     const peaks = this.workers.flatMap((node) => {
       const driver = this.#world.driver(node);

@@ -94,6 +94,14 @@ const ENGLISH = {
     '{second} started a map task of {path} at {secondMs} ms, but {first} had already started it at {firstMs} ',
     'ms. {count} records were mapped again, although no worker had failed or slowed down (§3.6).',
   ],
+  'mapped again': [
+    'The first task to run twice reads {path}: {first} ran it at {firstMs} ms, and {second} ran it again at ',
+    '{secondMs} ms. {first} is up now.',
+  ],
+  'mapped again, down': [
+    'The first task to run twice reads {path}: {first} ran it at {firstMs} ms, and {second} ran it again at ',
+    '{secondMs} ms. {first} is down now.',
+  ],
   held: [
     'On {node}, map emitted {pairs} pairs, but the worker wrote none of them to deps.local. The latest pairs ',
     'came from {path} (earlier writes: {writes}). Write the buffer to disk whenever it reaches ',

@@ -72,7 +72,7 @@ const shortBreak = defineTest<Cluster, Input[]>({
     await cluster.sleep(BREAK_MS);
     network.heal();
     await cluster.succeed(mapMs + reduceMs + SLACK_MS + PER_FAILURE_MS);
-    cluster.world.bound('map calls for each record', cluster.watch.mapCalls / records, { atMost: 1.1 });
+    cluster.boundMapCalls(records, 1.1);
   },
 });
 

@@ -155,7 +155,7 @@ const oldQuestions = defineTest<Cluster, Input[]>({
       job: { splitBytes: 100_000, backupTasks: false },
     });
     await cluster.succeed(mapMs + reduceMs + SLACK_MS);
-    cluster.world.bound('map calls for each record', cluster.watch.mapCalls / records, { atMost: 1.1 });
+    cluster.boundMapCalls(records, 1.1);
     cluster.reached('the job was done');
   },
 });

@@ -48,9 +48,7 @@ const lostDisk = defineTest<Cluster, Victim>({
     cluster.crash(victim, 'lost');
     if (restarts) cluster.restart(victim);
     await cluster.succeed(expected.mapMs + expected.reduceMs + SLACK_MS + PER_FAILURE_MS);
-    cluster.world.bound('map calls for each record', cluster.watch.mapCalls / expected.records, {
-      atMost: 1.8,
-    });
+    cluster.boundMapCalls(expected.records, 1.8);
     cluster.world.bound('reduce calls for each key', reduceCallsPerKey(cluster), { atMost: 3 });
   },
 });

@@ -23,7 +23,7 @@ const lossy = defineTest<Cluster, Input[]>({
   async run(cluster, inputs) {
     const { mapMs, reduceMs, records } = cluster.post({ app: 'word-count', inputs, recordMs: 50, keyMs: 50 });
     await cluster.succeed(mapMs + reduceMs + SLACK_MS + 6 * PER_FAILURE_MS);
-    cluster.world.bound('map calls for each record', cluster.watch.mapCalls / records, { atMost: 1.6 });
+    cluster.boundMapCalls(records, 1.6);
     cluster.reached('the job was done');
   },
 });
@@ -49,7 +49,7 @@ const duplicates = defineTest<Cluster, Input[]>({
       job: { reduceTasks: 6 },
     });
     await cluster.succeed(mapMs + reduceMs + SLACK_MS + PER_FAILURE_MS);
-    cluster.world.bound('map calls for each record', cluster.watch.mapCalls / records, { atMost: 1.2 });
+    cluster.boundMapCalls(records, 1.2);
     cluster.reached('the job was done');
   },
 });
@@ -77,7 +77,7 @@ const twice = defineTest<Cluster, Input[]>({
       job: { reduceTasks: 8, backupTasks: false },
     });
     await cluster.succeed(mapMs + reduceMs + SLACK_MS);
-    cluster.world.bound('map calls for each record', cluster.watch.mapCalls / records, { atMost: 1.1 });
+    cluster.boundMapCalls(records, 1.1);
     cluster.reached('the job was done');
   },
 });

@@ -27,9 +27,18 @@ interface Calls {
 export class CallLog {
   readonly #calls = new Map<string, Calls>();
 
+  readonly #latestCallers = new Map<number, NodeId>();
+  readonly #isInherited: boolean;
+
+  /** @param isInherited true if a successor has to repeat its predecessor's unfinished calls. */
+  constructor(isInherited = false) {
+    this.#isInherited = isInherited;
+  }
+
   /** Records a new call. */
   called(caller: Caller, number: number, outcome: Outcome, atMs: number): void {
     const key = keyOf(caller, number);
+    this.#latestCallers.set(number, caller.node);
     this.#calls.set(key, { count: (this.#calls.get(key)?.count ?? 0) + 1, outcome, atMs });
   }
 
@@ -43,7 +52,12 @@ export class CallLog {
   describe(caller: Caller, number: number, method: string): Sentence {
     const { node } = caller;
     const calls = this.#calls.get(keyOf(caller, number));
-    if (calls === undefined) return say('never called', { node, method });
+    if (calls === undefined) {
+      const earlier = this.#latestCallers.get(number);
+      return earlier === undefined || !this.#isInherited
+        ? say('never called', { node, method })
+        : say('never called again', { node, method, earlier });
+    }
     return say(`call ${calls.outcome}`, { node, method, count: calls.count, at: calls.atMs.toFixed(1) });
   }
 }

@@ -48,7 +48,7 @@ export class Storage implements Device {
   /** How long the answer to a test-and-set takes, in ms. The call itself takes effect at once. */
   claimMs = 0;
   readonly refusals = new Refusals('the shared storage cannot be reached');
-  readonly #requests = new CallLog();
+  readonly #requests = new CallLog(true);
   readonly #claims = new CallLog();
   #completions = 0;
   readonly #disk: Uint8Array;

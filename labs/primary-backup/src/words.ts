@@ -145,6 +145,8 @@ const ENGLISH = {
   'fate of requests': 'For {first}: {fate} The same goes for {others, }.',
   'fate of a packet': 'For packet {number}: {fate}',
   'never called': '{node} never called {method}.',
+  'never called again':
+    '{earlier} had called {method} before the failover, but {node} never repeated the call.',
   'call pending': "{node} called {method} at {at} ms, and the call hasn't returned yet.",
   'call failed':
     "{node} called {method} at {at} ms (attempt {count}), but the device was unreachable. {node} hasn't retried since.",

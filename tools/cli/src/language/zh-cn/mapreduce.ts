@@ -68,6 +68,10 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     '{second} 在 {secondMs} ms 开始执行 {path} 的一个 map 任务，但 {first} 早在 {firstMs} ms 就开始执行该任务了。',
     '所有 worker 都没有故障，也没有变慢，却有 {count} 条记录被重复处理（§3.6）。',
   ],
+  'mapped again':
+    '最先重复执行的任务来自 {path}：{first} 在 {firstMs} ms 执行过，{second} 在 {secondMs} ms 又执行了一次。{first} 目前仍在运行。',
+  'mapped again, down':
+    '最先重复执行的任务来自 {path}：{first} 在 {firstMs} ms 执行过，{second} 在 {secondMs} ms 又执行了一次。{first} 目前已宕机。',
   held: [
     '在 {node} 上，map 连续产生了 {pairs} 个键值对（最后一个来自 {path}），其间没有写过 deps.local（此前写过 {writes} 次）。',
     '缓冲区一达到 deps.memoryBytes（这里是 {memoryBytes}）就应该写盘。',

@@ -119,6 +119,7 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'fate of requests': '{first}：{fate}{others、}也是如此。',
   'fate of a packet': '数据包 {number}：{fate}',
   'never called': '{node} 从未调用过 {method}。',
+  'never called again': '{earlier} 在故障转移前调用过 {method}，但 {node} 没有重新调用。',
   'call pending': '{node} 在 {at} ms 调用了 {method}，调用还没有返回。',
   'call failed':
     '{node} 在 {at} ms 调用了 {method}（第 {count} 次尝试），但当时连不上设备。此后 {node} 没有再重试。',
