@@ -17,32 +17,22 @@ import { reliable } from './networks.ts';
 
 const MINUTE_MS = 60_000;
 
-interface Range extends Dimension {
-  readonly step: Step;
-  /** A larger amount is reduced to this one. */
-  readonly enough: number;
-}
-
 /** A dimension, and the test step that exercises it. A step runs only with an extreme value, so `usual` is unused. */
-function range(least: number, most: number, step: Step, enough = most): Range {
-  return { least, usual: least, most, step, enough };
+function range(least: number, most: number, step: Step): Dimension & { readonly step: Step } {
+  return { least, usual: least, most, step };
 }
-
-/** We cap the drawn sizes just above 1,024 items or 1 MiB, the highest limits that code is likely to hard-code. */
-const ENOUGH = 1100;
-const ENOUGH_BYTES = 1_100_000;
 
 /** The handout states the largest values. */
 const DIMENSIONS = {
   restarts: range(0, 24, counts.manyRestarts),
-  keys: range(0, 1400, counts.manyKeys, ENOUGH),
-  clerks: range(1, 1400, clerks.manyClerks, ENOUGH),
+  keys: range(0, 1400, counts.manyKeys),
+  clerks: range(1, 1400, clerks.manyClerks),
   visitors: range(1, 40, clerks.manyVisitors),
   inFlight: range(1, 1400, counts.manyInFlight),
   waiting: range(1, 400, counts.manyWaiting),
-  writes: range(0, 1400, counts.manyWrites, ENOUGH),
+  writes: range(0, 1400, counts.manyWrites),
   gets: range(0, 400, counts.manyReads),
-  fastGets: range(0, 1400, counts.manyReads, ENOUGH),
+  fastGets: range(0, 1400, counts.manyReads),
   rejections: range(0, 400, counts.manyRejections),
   idleMs: range(0, 15 * MINUTE_MS, durations.idleTime),
   outageMs: range(0, 8 * MINUTE_MS, durations.outage),
@@ -57,7 +47,7 @@ const DIMENSIONS = {
   turns: range(1, 350, locks.manyTurns),
   doubts: range(0, 150, locks.manyDoubts),
   keyBytes: range(1, 100_000, sizes.longKeys),
-  valueBytes: range(0, 1_400_000, sizes.largeValues, ENOUGH_BYTES),
+  valueBytes: range(0, 1_400_000, sizes.largeValues),
   together: range(1, 700, counts.manyOnSlowLink),
   gapMs: range(0, 15 * MINUTE_MS, counts.rareRequests),
 };
@@ -113,11 +103,7 @@ function drawSteps(draw: Draw, { cheap, costly, count }: Omit<Scope, 'part'>): P
   const rank = (name: Name): number => (FIRST.includes(name) ? -1 : LAST.indexOf(name) + 1);
   return chosen
     .toSorted((a, b) => rank(a) - rank(b))
-    .map((name) => ({
-      name,
-      amount: Math.min(amounts[name] ?? 0, DIMENSIONS[name].enough),
-      faults: drawEach(draw, FAULTS),
-    }));
+    .map((name) => ({ name, amount: amounts[name] ?? 0, faults: drawEach(draw, FAULTS) }));
 }
 
 /** Draws the options of part C. Only a small state can have a small `maxLogBytes`. */

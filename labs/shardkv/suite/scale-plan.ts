@@ -6,9 +6,6 @@ import * as N from '../src/numbers.ts';
 
 /** This is large enough to often exceed 1,024, a popular size for batches and caches. */
 const MANY = 1400;
-/** Larger draws are reduced to just above 1,024 items or 1 MiB. These are the highest popular limits in the ranges. */
-const ENOUGH = 1100;
-const ENOUGH_BYTES = 1_100_000;
 
 /** The dimensions of a round. The handout lists the largest values. */
 export const SCALES = {
@@ -125,7 +122,7 @@ export function drawPlan(draw: Draw, ranges: Ranges): Plan {
     ...drawEach(draw, CHOICES),
   }));
   const rounds = separated(drawn)
-    .map((round) => affordable(trimmed(withinLimits(round)), controllers, groupSize))
+    .map((round) => affordable(withinLimits(round), controllers, groupSize))
     // Each handover copies data, so many handovers come first and large data comes last.
     .toSorted((one, other) => (other.handovers >> 4) - (one.handovers >> 4) || bytesOf(one) - bytesOf(other));
   const bytes = rounds.reduce((sum, round) => sum + bytesOf(round), 0);
@@ -195,17 +192,6 @@ function withinLimits(round: Round): Round {
     peerMs: reduced(round.peerMs),
     diskMs: reduced(round.diskMs),
     transactionKeys: Math.min(round.transactionKeys, Math.floor(MOST_SLOW_STEPS_MS / slowness)),
-  };
-}
-
-function trimmed(round: Round): Round {
-  return {
-    ...round,
-    valueBytes: Math.min(round.valueBytes, ENOUGH_BYTES),
-    keys: Math.min(round.keys, ENOUGH),
-    clients: Math.min(round.clients, ENOUGH),
-    configurations: Math.min(round.configurations, ENOUGH),
-    transactionKeys: Math.min(round.transactionKeys, ENOUGH),
   };
 }
 
