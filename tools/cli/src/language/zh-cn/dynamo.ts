@@ -15,9 +15,9 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
   'durability/lost': '{node} 上的 {key} 缺少 {value}。这次写入已经确认，读到过它的客户端也都没有取代它。',
   'convergence/differs': '{node} 读 {key} 返回 {given}，{other} 却返回 {before}。此时各副本应当已经一致。',
   'counter/wrong':
-    '{node} 读计数器 {key} 返回了 {count}，但各次增量之和是 {expected}。请检查是否有增量同时算进了两台服务器的计数，或者一台服务器的更新覆盖了另一台的更新。',
+    '{node} 读计数器 {key} 返回了 {count}，但各次增量之和是 {expected}。请检查是否有增量被两台服务器重复计入，或者两台服务器的更新互相覆盖了。',
   'copies on disk':
-    '当前的值共 {size} 字节，每个值应当保存在 {copies} 台服务器上。请检查其他服务器交还数据后是否删除了自己的副本，以及被取代的版本是否已经删除。',
+    '当前的值共 {size} 字节，每个值应当保存在 {copies} 台服务器上。请检查其他服务器交还数据后，是否删除了自己的副本。被取代的版本也必须删除。',
   'announced to one server': [
     '测试只向 {node} 通知了成员变更，其他服务器要靠它转告。各服务器的成员列表不一致时，键会被反复传来传去。',
     '列表一致后，只应迁移归属有变化的键。',

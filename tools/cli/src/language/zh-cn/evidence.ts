@@ -42,7 +42,7 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'answered its rival': '{node} 自己也参加了选举，却答复了 {other}：{call}。',
   'restart between answers':
     '其间 {node} 在 {at} 重启过。请检查它是否先把自己的选择写入磁盘再回复，以及启动时是否读回了这个选择。',
-  'no restart between answers': '其间 {node} 没有重启，请查找哪段代码清除或忽略了它的第一次选择。',
+  'no restart between answers': '其间 {node} 没有重启。请检查是哪段代码清除或忽略了它第一次作出的选择。',
   'nobody answered both': '没有服务器同时答复过这两个当选者，请检查它们如何计算多数派：{parts；}。',
   'won with answers': '{node} 收到了 {nodes、} 的答复',
   'won without answers': '{node} 没有收到答复',
@@ -103,9 +103,9 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'read on a deposed leader':
     '{node} 仍以为自己是任期 {term} 的领导者，但 {other} 已在 {at} 赢得任期 {later} 的选举，取代了它。',
   'cut off since': '{node} 从 {at} 起就与 {nodes、} 失去了联系。',
-  'read without a majority': '它没有联系多数派就回复了。',
+  'read without a majority': '这台服务器没有联系多数派就回复了。',
   'read without a majority since':
-    '它没有联系多数派就回复了。最近一轮得到多数派回复的调用是在 {at} 发出的，已经过去了 {age}。',
+    '这台服务器没有联系多数派就回复了。它上一次成功联系多数派，是通过 {at} 发出的调用，距今已有 {age}。',
   carried: '服务器之间最后一次传递 {value} 是在 {at}，由 {from} 通过 {method} 发给 {to}{outcome}。',
   'with the reply': '，回复是 {reply}',
   'without a reply': '，处理函数一直没有返回',

@@ -71,7 +71,7 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'mapped again':
     '最先重复执行的任务来自 {path}：{first} 在 {firstMs} ms 执行过，{second} 在 {secondMs} ms 又执行了一次。{first} 目前仍在运行。',
   'mapped again, down':
-    '最先重复执行的任务来自 {path}：{first} 在 {firstMs} ms 执行过，{second} 在 {secondMs} ms 又执行了一次。{first} 目前已宕机。',
+    '最先重复执行的任务来自 {path}：{first} 在 {firstMs} ms 执行过，{second} 在 {secondMs} ms 又执行了一次。{first} 目前已停机。',
   held: [
     '在 {node} 上，map 连续产生了 {pairs} 个键值对（最后一个来自 {path}），其间没有写过 deps.local（此前写过 {writes} 次）。',
     '缓冲区一达到 deps.memoryBytes（这里是 {memoryBytes}）就应该写盘。',

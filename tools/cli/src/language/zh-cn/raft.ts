@@ -54,7 +54,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '任期 {term} 的领导者 {node} 把 {command} 放在了索引 {index}，',
     '但 {other} 在任期 {before} 已经应用了索引 {last}。领导者缺少已提交的条目。{cause}',
   ],
-  'short log': '接受这条命令之前，它的日志只到索引 {end}，而提交已经到了索引 {last}。',
+  'short log': '接受这条命令之前，领导者的日志只到索引 {end}，而集群已经提交到了索引 {last}。',
   'leader append-only/back':
     '任期 {term} 的领导者 {node} 已经用过索引 {last}，又把 {command} 放在了索引 {index}。领导者只能追加。',
   'apply order/twice': '{node} 把索引 {index} 应用了两次；每个条目只能按日志顺序应用一次',
@@ -83,7 +83,8 @@ export const RAFT: Translation<typeof ENGLISH> = {
   ],
   'state machine safety/snapshot of another index':
     '{node} 恢复快照时给出的索引是 {index}，但服务是在索引 {made} 生成这个快照的',
-  'state machine safety/snapshot without data': '{node} 恢复了索引 {index} 的快照，但其中没有服务的数据',
+  'state machine safety/snapshot without data':
+    '{node} 恢复了索引 {index} 的快照，但快照中没有上层服务的数据',
   'state machine safety/snapshot too early':
     '{node} 恢复了索引 {index} 的快照，但还没有服务器应用过索引 {missing}',
   'state machine safety/snapshot differs': [
@@ -131,10 +132,10 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'waited for laggards': '{lag}测试等待了 {waited} ms 仍未等到：{awaited}。{servers；}',
   behind: '{node} 落后了：它从 {at} 起一直停在索引 {index}，而 {other} 已应用到索引 {last}。',
   'behind from the start': '{node} 落后了：它还没有应用任何命令，而 {other} 已应用到索引 {last}。',
-  standstill: '从 {at} 起，连得上的服务器都没能超过索引 {index}。',
+  standstill: '从 {at} 起，连得上的服务器都没有应用索引 {index} 之后的命令。',
   'nothing applied': '连得上的服务器都还没有应用任何命令。',
   'accepted more': '领导者 {node} 接受的命令已经到了索引 {index}。',
-  'nobody leads': '它们之中没有领导者。',
+  'nobody leads': '这些服务器中没有领导者。',
   'restarted at': '{node} 在 {at} 重启过。',
   'restarted behind': '{node} 在 {at} 重启过，崩溃前已应用到索引 {index}。',
   'reconnected at': '{node} 在 {at} 恢复了连接。',
@@ -180,7 +181,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '在 {at} ms，领导者 {node} 发起了任期 {term} 的选举。领导者不应发起选举，只在发现更新的任期时退位。',
   'follower began a term':
     '在 {at} ms，{node} 发起了任期 {term} 的选举。领导者的心跳必须足够频繁。服务器每次收到心跳都要重置选举定时器，候选人还要转为跟随者。投出选票时，也要重置定时器。',
-  'without the snapshot': '服务最新的快照不计入这个上限。',
+  'without the snapshot': '上层服务的最新快照不计入这个上限。',
   'snapshot kept/gone': '服务器生成了快照，磁盘却几乎是空的；Raft 必须持久化快照',
   takes: '在任期 {term} 接受 {command}，索引为 {index}',
   'becomes leader': '成为任期 {term} 的领导者',

@@ -7,7 +7,7 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
   'only the owner serves/others': '分片 {shards、} 此时应当不可用，却有服务器作了回复：{why}',
   'answers need a majority/cut off': '{leader} 与控制器的其他服务器都已断开，却仍然作了回复',
   'all in reach': '所需的服务器都能连上',
-  'knows its groups': '只有控制器连不上，而且这个 clerk 之前已经用过每个分片',
+  'knows its groups': '只有控制器连不上，而这个 clerk 之前已经访问过所有分片',
   unanswered: '{why}。其中一个是 {shards、} 上的 {operation}{before}',
   'last answer': '。上一次有关这些键的回复是在 {at} ms 发给 {client} 的：{answer}',
   'lock holder': [
