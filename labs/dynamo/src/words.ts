@@ -35,6 +35,10 @@ const ENGLISH = {
     'about the membership keep sending each other keys. Once they agree, only keys that have a new owner may ',
     'move.',
   ],
+  'quiet during an outage': [
+    'The limit counts only the messages among {servers}, out of {all} bytes in all. These servers have had time ',
+    'to agree. Check whether they keep sending each other the hints or tombstones that wait for an absent server.',
+  ],
   range: '{least} to {most}',
   'set/lacking':
     '{node} is missing "{member}" from the set {key}, although that member was inserted and wasn\'t erased afterward.',

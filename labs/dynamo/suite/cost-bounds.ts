@@ -1,12 +1,12 @@
 /** The cost limits. Each entry lists the names that one limit has in different tests. See `Lab.costs`. */
 export const costBounds = [
   ['bytes sent to make ten keys equal', 'bytes sent to repair a difference'],
-  ['bytes sent by equal copies'],
+  ['bytes sent by equal copies', 'bytes sent during an outage'],
   ['bytes on all disks, by those of the values', 'bytes on all disks'],
   ['fullest disk, by the mean of all'],
   ['bytes sent when a sixth server joins'],
   ['bytes on disk after 200 keys were removed', 'bytes on disk after keys were removed'],
   ['bytes on disk for one key', 'bytes on disk for a counter, a register and a set'],
-  ['disk writes during reads'],
+  ['disk writes during reads', 'disk writes during an outage'],
   ['calls per second, waiting request and server'],
 ];

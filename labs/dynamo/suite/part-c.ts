@@ -3,7 +3,7 @@ import { uniformDelay } from '@lockstep/test-harness/faults';
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../src/cluster.ts';
 import { boundDisks, boundJoin, boundLeave, boundShares } from '../src/costs.ts';
-import { quorumWorlds, scaleWorlds } from './scale/index.ts';
+import { membershipWorlds, quorumWorlds, scaleWorlds } from './scale/index.ts';
 import { keyNames, QUORUMS, stormTest } from './storms.ts';
 import { manyKeys } from './worlds.ts';
 
@@ -196,6 +196,7 @@ export const partC = definePart<Cluster>({
     storms,
     manyKeys,
     quorumWorlds,
+    membershipWorlds,
     scaleWorlds.C,
   ],
 });

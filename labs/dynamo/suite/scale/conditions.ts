@@ -1,6 +1,7 @@
 import { ANSWER_MS, FORGET_MS, SETTLE_MS } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
 import { compose, disk, duplication, labrpc, promptDisk, slowLinks } from '@lockstep/test-harness/faults';
+import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { cut, noteScales } from '@lockstep/test-harness/services';
 import { PROMPT } from '../../src/cluster.ts';
 import type { Cluster, Patience } from '../../src/cluster.ts';
@@ -16,6 +17,8 @@ export interface Sides {
   readonly used: readonly NodeId[];
   /** The servers that are up but can't reach a quorum. */
   readonly stranded: readonly NodeId[];
+  /** True if messages from the other servers still reach `present`. */
+  readonly isLeaky?: boolean;
 }
 
 /** The contract's limit, for requests that are likely to wait for a timeout. */
@@ -82,19 +85,28 @@ export class Conditions {
   /** Sets up the round's links and disks. They aren't faults, so a repair keeps them. */
   apply(): void {
     const { cluster, round } = this;
-    const { linkMs, diskMs, duplicateMs } = round.scale;
-    const slow = round.isOneSlow ? [cluster.at(round.faults[1].first)] : cluster.servers;
-    cluster.network.use(
-      compose(
-        labrpc({ longDelays: round.isSilent }),
-        ...(linkMs === 0 ? [] : [slowLinks(slow, linkMs)]),
-        ...(duplicateMs === 0 ? [] : [duplication(0.2, duplicateMs)]),
-      ),
-    );
+    const { diskMs } = round.scale;
+    const slow = this.#slowServers();
+    cluster.network.use(this.#links());
     const slowDisk = disk({ writeMs: [diskMs, diskMs], survival: 0 });
     for (const server of cluster.servers)
       cluster.world.useDisk(server, diskMs > 0 && slow.includes(server) ? slowDisk : promptDisk());
     this.#expect(false);
+  }
+
+  /** Lets time pass without clients. Returns the bytes that these servers sent to each other meanwhile. */
+  async measureTraffic(servers: readonly NodeId[], ms: number): Promise<number> {
+    const { network, world } = this.cluster;
+    const links = this.#links();
+    let total = 0;
+    const count: NetworkModel['request'] = (_, { from, to, bytes }) => {
+      if (servers.includes(from) && servers.includes(to)) total += bytes;
+    };
+    const meter = { name: 'a traffic meter', request: count, reply: count, unreachable: () => undefined };
+    network.use(compose(links, meter));
+    await world.sleep(ms);
+    network.use(links);
+    return total;
   }
 
   /** Replaces the current fault with another, or with none. */
@@ -119,8 +131,14 @@ export class Conditions {
     this.#expect(true);
     if (kind === 'down') return { present, used: present, stranded: [] };
     const reached = kind === 'isolated' ? 1 : count + (kind === 'bridged' ? 1 : 0);
-    if (reached < quorum) return { present, used: present, stranded: away };
-    return { present, used: this.round.usesAllSides ? [...away, ...present] : present, stranded: [] };
+    const isLeaky = kind === 'deaf' || kind === 'bridged';
+    if (reached < quorum) return { present, used: present, stranded: away, isLeaky };
+    return {
+      present,
+      used: this.round.usesAllSides ? [...away, ...present] : present,
+      stranded: [],
+      isLeaky,
+    };
   }
 
   /** Partitions the servers into these groups, and isolates the rest. */
@@ -220,6 +238,20 @@ export class Conditions {
   pause(requests = 1): Promise<void> {
     const { world, servers } = this.cluster;
     return world.sleep(requests * (1 + servers.length * this.round.scale.diskMs));
+  }
+
+  #slowServers(): readonly NodeId[] {
+    const { cluster, round } = this;
+    return round.isOneSlow ? [cluster.at(round.faults[1].first)] : cluster.servers;
+  }
+
+  #links(): NetworkModel {
+    const { isSilent, scale } = this.round;
+    return compose(
+      labrpc({ longDelays: isSilent }),
+      ...(scale.linkMs === 0 ? [] : [slowLinks(this.#slowServers(), scale.linkMs)]),
+      ...(scale.duplicateMs === 0 ? [] : [duplication(0.2, scale.duplicateMs)]),
+    );
   }
 
   async #boot(servers: readonly NodeId[]): Promise<void> {

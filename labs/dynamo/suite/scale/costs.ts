@@ -2,7 +2,7 @@ import { ANSWER_MS } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '../../src/cluster.ts';
 import { broken, say } from '../../src/words.ts';
-import type { Conditions } from './conditions.ts';
+import type { Conditions, Sides } from './conditions.ts';
 import { below } from './workload.ts';
 import type { Workload } from './workload.ts';
 
@@ -12,6 +12,10 @@ import type { Workload } from './workload.ts';
 const USUAL_SERVERS = 5;
 /** How long the traffic between converged replicas is measured, in ms. */
 const REST_MS = 2000;
+/** During an outage, the servers that reach each other must be quiet this long after the last write or fault. */
+export const QUIET_MS = 20_000;
+/** How long the costs during an outage are measured, in ms. */
+const OUTAGE_REST_MS = 4000;
 
 /** Scales a limit on metadata to the size of the cluster. */
 export function forCluster({ world }: Cluster, bytes: number): number {
@@ -43,14 +47,50 @@ export async function boundRest(cluster: Cluster): Promise<void> {
 /** Reads from converged replicas must not write to disk. The limit leaves room for background work. */
 export async function boundReads(conditions: Conditions, workload: Workload): Promise<void> {
   const { cluster, round } = conditions;
-  const { world, servers } = cluster;
   if (round.scale.reads === 0) return;
+  await boundWrites(cluster, cluster.servers, 'disk writes during reads', () =>
+    conditions.each(below(round.scale.reads), (turn) => workload.read(cluster.at(round.busy), turn)),
+  );
+}
+
+/**
+ * The servers that reach each other must be almost idle, however many hints and tombstones wait for the others. Call
+ * this at least {@link QUIET_MS} after the last write or fault. Messages to unreachable servers don't count, because
+ * a correct server may keep resending its data to them. It may also turn to the reachable servers more often, so they
+ * get the whole cluster's budget.
+ */
+export async function boundOutage(conditions: Conditions, { present, isLeaky }: Sides): Promise<void> {
+  const { cluster, round, extraMs } = conditions;
+  const { world } = cluster;
+  if (present.length === 0 || isLeaky === true || extraMs > 0 || round.scale.duplicateMs > 0) return;
+  await world.sleep(ANSWER_MS);
+  await boundWrites(cluster, present, 'disk writes during an outage', async () => {
+    const before = world.counters().bytes;
+    const bytes = await conditions.measureTraffic(present, OUTAGE_REST_MS);
+    world.bound('bytes sent during an outage', bytes, {
+      atMost: restBytes(cluster, OUTAGE_REST_MS),
+      of: 'bytes',
+      why: say('quiet during an outage', {
+        servers: present.join(' '),
+        all: world.counters().bytes - before,
+      }),
+    });
+  });
+}
+
+/** Checks that these servers rarely write to disk while `work` runs. */
+async function boundWrites(
+  { world }: Cluster,
+  servers: readonly NodeId[],
+  name: string,
+  work: () => Promise<void>,
+): Promise<void> {
   const before = servers.map((server) => world.counters(server).diskWrites);
   const from = world.now;
-  await conditions.each(below(round.scale.reads), (turn) => workload.read(cluster.at(round.busy), turn));
+  await work();
   const atMost = 50 + Math.ceil((20 * (world.now - from)) / 1000);
   for (const [i, server] of servers.entries())
-    world.bound('disk writes during reads', world.counters(server).diskWrites - (before[i] ?? 0), {
+    world.bound(name, world.counters(server).diskWrites - (before[i] ?? 0), {
       atMost,
       of: 'writes',
     });

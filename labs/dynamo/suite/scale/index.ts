@@ -1,11 +1,13 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { QUIET_MS } from './costs.ts';
 import { DataWorkload } from './data.ts';
 import { KeyWorkload } from './keys.ts';
 import { drawPlan, MOST_SERVERS } from './plan.ts';
 import type { Plan, Scope, Stretch } from './plan.ts';
 import { playQuorums } from './quorums.ts';
+import { playResizing, shrinkToQuorum } from './resizing.ts';
 import { play, TIME_LIMIT_MS } from './rounds.ts';
 import { below } from './workload.ts';
 
@@ -98,8 +100,8 @@ const SINGLE: ScaleTest = {
   servers: [1],
   options: ['default'],
   rounds: [
-    { ...BUSY, oneOf: ['diskMs', 'idleMs', 'restarts', 'versions'], anyOf: ['stallMs'] },
-    { ...LARGE, oneOf: ['keys', 'valueBytes', 'none', 'none', 'none'] },
+    { ...BUSY, oneOf: ['diskMs', 'idleMs', 'restarts'], anyOf: ['stallMs', 'versions'] },
+    { ...LARGE, oneOf: ['keys', 'valueBytes', 'none', 'none', 'none'], anyOf: ['burst', 'versions'] },
   ],
   run: (cluster, plan) => play(cluster, plan, new KeyWorkload(cluster, plan, true)),
 };
@@ -143,9 +145,43 @@ const QUORUMS: ScaleTest = {
   mayAddServer: true,
   rounds: [
     { oneOf: ['outageMs'], anyOf: ['waiting'], usual: { keys: 0 } },
-    { oneOf: ['outageMs', 'outageMs', 'outageMs', 'keys'], anyOf: [], isNearMost: true, usual: { keys: 30 } },
+    {
+      oneOf: ['outageMs', 'outageMs', 'outageMs', 'keys'],
+      anyOf: [],
+      isNearMost: true,
+      usual: { keys: 220, keyBytes: 400, outageMs: QUIET_MS },
+    },
   ],
   run: playQuorums,
+};
+
+const RESIZING: ScaleTest = {
+  id: 'dynamo/C/membership-worlds',
+  title: 'A cluster that grows and shrinks',
+  about:
+    'The cluster starts with few members, often fewer than the number of copies. It grows during a long ' +
+    'outage, shrinks to as little as a quorum, and may grow again. After each change, every key must have ' +
+    'the right number of copies, and any quorum of members must answer.',
+  points: 0,
+  servers: [4, 5, 5, 6, 6, 6, 7, 7],
+  options: ['few members'],
+  changesMembers: true,
+  isMostlyDown: true,
+  rounds: [
+    {
+      oneOf: ['outageMs', 'none', 'none'],
+      anyOf: [],
+      usual: { outageMs: 70_000 },
+      changes: { change: ['join'], moving: [2, 3, 3, 4, MOST_SERVERS] },
+    },
+    {
+      oneOf: ['none'],
+      anyOf: [],
+      changes: { change: ['leave', 'leave', 'replace'], moving: [1, 2, MOST_SERVERS, MOST_SERVERS] },
+    },
+    { oneOf: ['none'], anyOf: [], changes: { change: ['join'], moving: [1, MOST_SERVERS] } },
+  ],
+  run: playResizing,
 };
 
 const D: ScaleTest = {
@@ -159,7 +195,11 @@ const D: ScaleTest = {
   servers: [1, 2, 2, 3, 3, 3, 4, 5],
   options: ['default', 'default', 'any'],
   rounds: [SLOW, BUSY_DATA, { oneOf: ['members', 'members', 'none'], anyOf: ['amountBits', 'burst'] }],
-  run: (cluster, plan) => play(cluster, plan, new DataWorkload(cluster, plan)),
+  async run(cluster, plan) {
+    const workload = new DataWorkload(cluster, plan);
+    await play(cluster, plan, workload);
+    await shrinkToQuorum(cluster, plan, workload);
+  },
 };
 
 /** The general tests that draw sizes, counts, durations and options, by part. */
@@ -173,6 +213,9 @@ export const singleServer = scaleTest(SINGLE);
  * for each request.
  */
 export const quorumWorlds = scaleTest(QUORUMS);
+
+/** The general test in which the number of members crosses the number of copies, in both directions. */
+export const membershipWorlds = scaleTest(RESIZING);
 
 /** Short versions with one round each; see `Lab.searched`. */
 export const searchedScales = [

@@ -10,9 +10,11 @@ import {
   boundBalance,
   boundContents,
   boundDifference,
+  boundOutage,
   boundRemaining,
   boundRest,
   holdsOnly,
+  QUIET_MS,
 } from './costs.ts';
 import type { Contents } from './costs.ts';
 import type { Plan } from './plan.ts';
@@ -25,6 +27,8 @@ const ROUND_BYTES = 1_000_000;
 const EVEN_BYTES = { least: 500, most: 4000 };
 /** A round has this many long keys, and removes this many of its short ones. */
 const FEW = 3;
+/** Only this many keys of a round are padded to `keyBytes`, because long keys are slow to simulate. */
+const PADDED_KEYS = 200;
 /** The traffic between converged replicas is measured only if no key is longer than this. */
 const LONG_KEY = 60;
 /**
@@ -70,11 +74,13 @@ export class KeyWorkload implements Workload {
 
   async begin(conditions: Conditions): Promise<void> {
     const { cluster, round, quorum, copies } = conditions;
-    const { keys, nameBytes } = round.scale;
+    const { keys, nameBytes, keyBytes } = round.scale;
     const number = ++this.#rounds;
-    this.#batch = below(keys).map((i) =>
-      this.#name(`${number}.${i}`.padStart(i < 2 * FEW && i % 2 === 0 ? nameBytes : 0, '_')),
-    );
+    const lengthAt = (i: number): number => {
+      if (i < 2 * FEW) return i % 2 === 0 ? nameBytes : 0;
+      return i < PADDED_KEYS ? keyBytes : 0;
+    };
+    this.#batch = below(keys).map((i) => this.#name(`${number}.${i}`.padStart(lengthAt(i), '_')));
     if (conditions.isLocal || 2 * quorum <= copies || conditions.extraMs > 0) return;
     // The quorums overlap, so without faults every read sees the last write (Dynamo §4.5).
     cluster.network.use(uniformDelay(0, 20));
@@ -221,7 +227,8 @@ export class KeyWorkload implements Workload {
     ].map((name) => this.#use(name));
     kept.push(...(await this.#writeMarkers(conditions)));
     const removed = [...this.#keys].filter(([key]) => !kept.includes(key));
-    const { used, present } = await conditions.cause(round.faults[0]);
+    const sides = await conditions.cause(round.faults[0]);
+    const { used, present } = sides;
     const serverFor = (i: number): NodeId => among(used, round.busy + (round.rotates ? i : 0));
     // Servers may rewrite each tombstone many times, which keeps their disks busy.
     await conditions.withPatience(LENIENT, async () => {
@@ -233,6 +240,11 @@ export class KeyWorkload implements Workload {
     });
     this.#equal = { count: 0 };
     if (round.losesPower) await conditions.reboot(present);
+    // In a round with long outages, the tombstones wait for the absent servers too.
+    if (round.scale.outageMs >= QUIET_MS && present.length < cluster.servers.length) {
+      await cluster.world.sleep(QUIET_MS);
+      await boundOutage(conditions, sides);
+    }
     await conditions.repair();
     await conditions.cleanUp(() => holdsOnly(cluster, kept));
     // Reading a sample is enough, because the disk check also catches removed keys that have reappeared.

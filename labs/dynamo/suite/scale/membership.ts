@@ -33,11 +33,15 @@ export class Membership {
     if (!this.#isFixed && this.#change > 1) await this.#announce(this.#cluster.at(0), this.#listed);
   }
 
-  /** Adds servers during a fault, if the round asks for it. The members that are away must learn of it later. */
-  async grow(conditions: Conditions, present: readonly NodeId[]): Promise<void> {
+  /**
+   * Adds servers during a fault, if the round asks for it. The members that are away must learn of it later.
+   * @param areDown if true, the new members crash before the change is announced.
+   */
+  async grow(conditions: Conditions, present: readonly NodeId[], areDown = false): Promise<void> {
     const { change, moving, busy } = conditions.round;
     if (this.#isFixed || change !== 'join' || this.#spare.length === 0) return;
     this.#joining = this.#spare.splice(0, moving);
+    if (areDown) this.#cluster.crash(...this.#joining);
     await this.#announce(among(present, busy), [...this.#joining, ...this.#cluster.servers]);
   }
 

@@ -30,6 +30,8 @@ export const DIMENSIONS = {
   valueBytes: { least: 0, usual: 0, most: 1_400_000 },
   /** The length of the longest keys, set members and register values. */
   nameBytes: { least: 0, usual: 0, most: 1400 },
+  /** The length of most keys in the round. With long keys, a server that keeps listing them causes visible traffic. */
+  keyBytes: { least: 0, usual: 0, most: 400 },
   /** Requests that clients send at the same moment. */
   burst: { least: 1, usual: 20, most: 350 },
   /** Requests that wait at a server without a quorum. */
@@ -58,6 +60,8 @@ export interface Stretch {
   readonly isNearMost?: true;
   /** Replaces the usual values. */
   readonly usual?: Partial<Scale>;
+  /** Replaces the choices for how the members change. */
+  readonly changes?: Pick<typeof SHAPE, 'change' | 'moving'>;
 }
 
 const FAULT = {
@@ -74,6 +78,8 @@ const FAULT = {
 
 /** Takes some servers away from the others. */
 export type Fault = Drawn<typeof FAULT>;
+
+type Change = 'none' | 'join' | 'leave' | 'replace';
 
 const SHAPE = {
   /** If true, a call to an unreachable server hangs until its timeout. */
@@ -98,9 +104,9 @@ const SHAPE = {
   /** The position of the server that gets the repeated writes. */
   busy: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11],
   /** How the members change, if the test changes them. */
-  change: ['none', 'join', 'join', 'leave', 'leave', 'replace'],
+  change: ['none', 'join', 'join', 'leave', 'leave', 'replace'] as readonly Change[],
   /** The maximum number of servers that join or leave at once. */
-  moving: [1, 1, 2, 12],
+  moving: [1, 1, 2, 12] as readonly number[],
 } as const;
 
 const TRAFFIC = {
@@ -154,7 +160,14 @@ export interface Scope {
    */
   readonly servers: readonly number[];
   /** The options for copies and quorums: the seed picks one of these kinds. */
-  readonly options: readonly ('default' | 'any' | 'one copy' | 'several replies' | 'many replies')[];
+  readonly options: readonly (
+    | 'default'
+    | 'any'
+    | 'one copy'
+    | 'several replies'
+    | 'many replies'
+    | 'few members'
+  )[];
   readonly changesMembers?: true;
   /** If true, half of the runs have one more server, which isn't a member at first. */
   readonly mayAddServer?: true;
@@ -194,7 +207,7 @@ export function drawPlan(draw: Draw, scope: Scope): Plan {
   const isCheap = scope.isMostlyDown === true && (options.quorum ?? 1) <= 5;
   const limitedAs = isCheap ? Math.min(servers, 6) : servers;
   const rounds = scope.rounds.map((stretch) => ({
-    ...drawEach(draw, SHAPE),
+    ...drawEach(draw, { ...SHAPE, ...stretch.changes }),
     scale: fit(drawScale(draw, stretch), limitedAs),
     faults: [drawEach(draw, FAULT), drawEach(draw, FAULT)] as const,
   }));
@@ -213,6 +226,7 @@ function namesOf(servers: number): string[] {
 
 function drawOptions(draw: Draw, servers: number, scope: Scope): DynamoOptions {
   const kind = draw.pick(scope.options);
+  if (kind === 'few members') return drawFewMembers(draw, servers);
   const spare = Math.min(draw.pick([0, 1, 1, servers >> 1]), servers - 1);
   // `sample` also shuffles. The members come in no particular order.
   const members = draw.sample(namesOf(servers), servers).slice(scope.changesMembers ? spare : 0);
@@ -231,6 +245,18 @@ function drawOptions(draw: Draw, servers: number, scope: Scope): DynamoOptions {
     ...(members.length === servers ? {} : { members }),
     ...(copies === undefined ? {} : { copies }),
     ...(quorum === undefined ? {} : { quorum }),
+  };
+}
+
+/** Draws options for a cluster that starts small. It usually has fewer members than `copies`. */
+function drawFewMembers(draw: Draw, servers: number): DynamoOptions {
+  const copies = draw.pick([1, 2, 3, 3, 4, 4, 5, 5, servers + 1, undefined]);
+  const quorum = Math.min(draw.pick([1, 1, 2, 2, 2, 3]), copies ?? servers, servers);
+  const count = Math.max(quorum, Math.min(quorum + draw.pick([0, 0, 1]), servers - 1));
+  return {
+    members: draw.sample(namesOf(servers), count),
+    quorum,
+    ...(copies === undefined ? {} : { copies }),
   };
 }
 

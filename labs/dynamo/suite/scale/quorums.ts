@@ -1,7 +1,7 @@
 import { SETTLE_MS } from '@lockstep/api';
 import type { Cluster } from '../../src/cluster.ts';
 import { among, Conditions } from './conditions.ts';
-import { boundRest } from './costs.ts';
+import { boundOutage, boundRest, QUIET_MS } from './costs.ts';
 import { KeyWorkload } from './keys.ts';
 import { Membership } from './membership.ts';
 import type { Plan } from './plan.ts';
@@ -58,7 +58,8 @@ async function lackOneServer(conditions: Conditions, workload: KeyWorkload): Pro
 /** Crashes all servers but a quorum. Until the others return, that quorum has the only copies of the new writes. */
 async function standIn(conditions: Conditions, workload: KeyWorkload, membership: Membership): Promise<void> {
   const { cluster, round } = conditions;
-  const { present } = await conditions.cause({ kind: 'down', size: 'most', first: round.faults[0].first });
+  const sides = await conditions.cause({ kind: 'down', size: 'most', first: round.faults[0].first });
+  const { present } = sides;
   await workload.fill(conditions, present);
   await workload.change(conditions, present);
   // Add members only if the store supports that, because the handout covers stand-ins before membership changes.
@@ -66,6 +67,7 @@ async function standIn(conditions: Conditions, workload: KeyWorkload, membership
     await membership.grow(conditions, present);
   if (round.losesPower) await conditions.reboot(present);
   await conditions.pass(round.scale.outageMs, []);
+  if (round.scale.outageMs >= QUIET_MS) await boundOutage(conditions, sides);
   membership.admit();
   await conditions.repair();
 }

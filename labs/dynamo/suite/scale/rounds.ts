@@ -5,7 +5,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { broken } from '../../src/words.ts';
 import { among, Conditions, LENIENT } from './conditions.ts';
 import type { Sides } from './conditions.ts';
-import { boundReads, boundWaiting } from './costs.ts';
+import { boundOutage, boundReads, boundWaiting, QUIET_MS } from './costs.ts';
 import { Membership } from './membership.ts';
 import type { Plan } from './plan.ts';
 import { below } from './workload.ts';
@@ -204,6 +204,7 @@ export async function outage(
   await conditions.pass(round.scale.outageMs - lateMs, sides.used);
   send(turns.slice(1, 2));
   await conditions.pass(lateMs, sides.used);
+  if (round.scale.outageMs >= QUIET_MS) await boundOutage(conditions, sides);
   // After a power failure, the servers may still be catching up.
   const patience = round.losesPower ? LENIENT : cluster.patience;
   if (!round.isQuiet)

@@ -22,6 +22,10 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
     '测试只向 {node} 通知了成员变更，其他服务器要靠它转告。各服务器的成员列表不一致时，键会被反复传来传去。',
     '列表一致后，只应迁移归属有变化的键。',
   ],
+  'quiet during an outage': [
+    '总流量为 {all} 字节，其中只有 {servers} 之间的消息计入上限。这些服务器此时应当已经一致。',
+    '请检查它们是否在反复互相发送那些等待失联服务器的代存键或墓碑。',
+  ],
   range: '{least} 到 {most}',
   'set/lacking': '{node} 上的集合 {key} 缺少 "{member}"，但该元素插入之后没有再被删除过。',
   'set/foreign':
