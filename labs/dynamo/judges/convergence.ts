@@ -29,7 +29,7 @@ export function convergence(): Judge<DynamoSeen> {
       const missing = [...versions, ...other.versions].find(
         (one) => versions.includes(one) !== other.versions.includes(one),
       );
-      const lead = missing === undefined ? {} : { lead: leadOf('lost', missing) };
+      const lead = missing === undefined ? {} : { lead: leadOf('lost', missing, seen.key) };
       const facts = { kind: 'liveness', events: [other], ...lead } as const;
       return broken('convergence/differs', { node, ...differing }, facts);
     },

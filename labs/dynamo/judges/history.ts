@@ -8,8 +8,8 @@ type Asked = Pick<Moment, 'node' | 'atMs'>;
 const SUSPECTS = 2;
 
 /** Returns the hint that lets a report find a value on the disks. It omits the value's padding. */
-export function leadOf(kind: 'lost' | 'stale', value: string): NonNullable<Violation['lead']> {
-  return { kind, text: value.replace(/\.+$/, '') };
+export function leadOf(kind: 'lost' | 'stale', value: string, key: string): NonNullable<Violation['lead']> {
+  return { kind, key, text: value.replace(/\.+$/, '') };
 }
 
 /** A write and its causal past. Sets of writes are bit masks, with one bit for each write to the key. */

@@ -43,7 +43,11 @@ function needlessConflicts(history: History): Judge<DynamoSeen> {
     for (const value of values) {
       const replaced = values.find((other) => history.knew(value, other));
       if (replaced !== undefined)
-        return broken('causality/seen', { node, replaced, value, key }, { lead: leadOf('stale', replaced) });
+        return broken(
+          'causality/seen',
+          { node, replaced, value, key },
+          { lead: leadOf('stale', replaced, key) },
+        );
     }
     return undefined;
   });
@@ -66,7 +70,9 @@ function removal(history: History): Judge<DynamoSeen> {
       if (successor === undefined) continue;
       // If the newer write is missing too, the question is why it didn't arrive.
       const missing = successor.isRemoval ? undefined : history.lost(key, values);
-      const facts = { lead: missing === undefined ? leadOf('stale', value) : leadOf('lost', missing) };
+      const facts = {
+        lead: missing === undefined ? leadOf('stale', value, key) : leadOf('lost', missing, key),
+      };
       return successor.isRemoval
         ? broken('no resurrection/removed', { node, value, key }, facts)
         : broken('no resurrection/replaced', { node, value, key, successor: successor.id }, facts);
@@ -84,7 +90,7 @@ function durability(history: History): Judge<DynamoSeen> {
     return broken(
       'durability/lost',
       { node, value, key },
-      { events: history.suspects(key, value), lead: leadOf('lost', value) },
+      { events: history.suspects(key, value), lead: leadOf('lost', value, key) },
     );
   });
 }

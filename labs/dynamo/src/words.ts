@@ -65,8 +65,8 @@ const ENGLISH = {
     'including {node} itself.',
   ],
   'replication/too few': [
-    'All disks together hold {total} bytes. That is too little for {copies} copies of the current values, which ',
-    'take {size} bytes. Each key must be stored on {copies} servers.',
+    'Each key must be stored on {copies} servers, but the disks hold only about {held} copies on average. One copy of ',
+    'all current values takes {size} bytes, and all disks together hold {total} bytes.',
   ],
   'integrity/equal values': [
     '{node} returned {given} for {key} instead of {expected}. Each write creates its own version, even if its ',

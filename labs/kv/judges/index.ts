@@ -1,6 +1,6 @@
 import { store } from '@lockstep/linearizability';
-import { exactlyOnce, linearizable, mutualExclusion } from '@lockstep/test-harness/judges';
-import type { AppendEvent, HistoryEvent, LockEvent } from '@lockstep/test-harness/judges';
+import { exactlyOnce, linearizable } from '@lockstep/test-harness/judges';
+import type { AppendEvent, HistoryEvent } from '@lockstep/test-harness/judges';
 import type { StoreInput, StoreOutput } from '@lockstep/linearizability';
 import { historyEventOf } from '@lockstep/test-harness/services';
 import type { Called, Returned } from '@lockstep/test-harness/services';
@@ -8,6 +8,7 @@ import type { Judge, WorldView } from '@lockstep/test-harness/suite';
 import type { KvSeen } from '../src/seen.ts';
 import type { KvSettings } from '../src/settings.ts';
 import { contract } from './contract.ts';
+import { locks } from './locks.ts';
 import { majorities } from './majorities.ts';
 import { reads } from './reads.ts';
 
@@ -18,7 +19,7 @@ export function judges(
   const { isDrawn, reads: way }: KvSettings = world.settings ?? {};
   return [
     contract(),
-    mutualExclusion(lockEventOf),
+    locks(),
     exactlyOnce(appendEventOf),
     linearizable(store, historyOf),
     majorities(world),
@@ -48,10 +49,4 @@ function callOf({ id, client, input }: Called<StoreInput>): AppendEvent | undefi
 
 function endOf({ id, output }: Returned<StoreOutput>): AppendEvent {
   return typeof output === 'object' ? { kind: 'read', id, value: output.value } : { kind: 'appended', id };
-}
-
-function lockEventOf(seen: KvSeen): LockEvent | undefined {
-  return seen.kind === 'acquired' || seen.kind === 'releasing'
-    ? { kind: seen.kind, lock: seen.lock, holder: seen.holder }
-    : undefined;
 }

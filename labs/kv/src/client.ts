@@ -105,7 +105,8 @@ export class Client extends ClientMachine {
   }
 }
 
-function describe(input: StoreInput, output?: StoreOutput): string | Sentence {
+/** Formats an operation, with its result if it has one. */
+export function describe(input: StoreInput, output?: StoreOutput): string | Sentence {
   const { op, key } = input;
   const value = op === 'get' ? '' : `, ${brief(input.value)}`;
   const asked = withKeys(

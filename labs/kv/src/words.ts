@@ -10,6 +10,9 @@ const ENGLISH = {
   'leader election/neither': 'Neither of {servers and } became leader within {limit} s',
   'progress/not saved': "{server} didn't finish saving its state",
   'progress/stalled': '{clients, } made no progress for {limit} s ({what}), although the store was reachable',
+  'mutual exclusion/last writes': '{what}. The last writes to the lock: {parts; }.',
+  write: '{client} called {operation} at {at} ms, which made version {version}',
+  'unanswered write': '{client} called {operation} at {at} ms and has no answer yet',
   'smaller drift':
     'the server passed the clockDriftBound {passed} to Raft, although it was configured with {given}',
   'unknown outcome':

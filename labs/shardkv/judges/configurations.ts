@@ -1,8 +1,9 @@
 import { NO_GROUP } from '@lockstep/api';
 import type { NodeId, ShardConfiguration } from '@lockstep/api';
-import type { Judge, Violation } from '@lockstep/test-harness/suite';
+import type { Sentence } from '@lockstep/linearizability';
+import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
 import type { Administration, Asked, ShardSeen, Told } from '../src/seen.ts';
-import { broken } from '../src/words.ts';
+import { broken, say } from '../src/words.ts';
 import { complaintAbout } from './assignment.ts';
 
 type Change = Exclude<Administration, { op: 'query' }>;
@@ -26,9 +27,9 @@ export function configurations(): Judge<ShardSeen> {
   };
   return {
     property: 'configurations',
-    observe(seen) {
+    observe(seen, moment) {
       if (seen.kind === 'asked') historyOf(seen.controller).asked(seen);
-      return seen.kind === 'told' ? historyOf(seen.controller).told(seen) : undefined;
+      return seen.kind === 'told' ? historyOf(seen.controller).told(seen, moment) : undefined;
     },
     finish() {
       for (const history of histories.values()) {
@@ -44,7 +45,7 @@ export function configurations(): Judge<ShardSeen> {
 class History {
   readonly #pending = new Map<string, Pending>();
   readonly #known = new Map<number, ShardConfiguration>();
-  readonly #made = new Map<number, Change>();
+  readonly #made = new Map<number, { readonly change: Change; readonly returned: Moment }>();
   /** The number of changes requested so far, which limits the number of configurations. */
   #changes = 0;
   /** The highest number that any operation has returned. */
@@ -55,7 +56,7 @@ class History {
     this.#pending.set(id, { input, floor: this.#highest });
   }
 
-  told({ id, output }: Told): Violation | undefined {
+  told({ id, output }: Told, moment: Moment): Violation | undefined {
     const pending = this.#pending.get(id);
     if (pending === undefined) return undefined;
     this.#pending.delete(id);
@@ -65,17 +66,17 @@ class History {
       return broken('configurations/too many', { number, changes: this.#changes });
     }
     this.#highest = Math.max(this.#highest, number);
-    if (typeof output === 'number') return this.#changed(input, output, floor);
+    if (typeof output === 'number') return this.#changed(input, output, floor, moment);
     return this.#queried(input.op === 'query' ? input.number : undefined, output, floor);
   }
 
-  #changed(input: Administration, number: number, floor: number): Violation | undefined {
+  #changed(input: Administration, number: number, floor: number, returned: Moment): Violation | undefined {
     if (input.op === 'query') return undefined;
     if (number <= floor) {
       return broken('configurations/known before', { operation: input.op, number, before: floor });
     }
     if (this.#made.has(number)) return broken('configurations/made twice', { number });
-    this.#made.set(number, input);
+    this.#made.set(number, { change: input, returned });
     return this.#check(number);
   }
 
@@ -105,10 +106,11 @@ class History {
       this.#made.get(number),
     ];
     if (before === undefined || after === undefined || made === undefined) return undefined;
-    const complaint = complaintAbout(before, after, made);
+    const complaint = complaintAbout(before, after, made.change);
     if (complaint === undefined) return undefined;
-    const change = { operation: made.op, before: show(before), complaint, after: show(after) };
-    return broken('configurations/wrong', { number, ...change });
+    const owners = { before: describeOwners(before), after: describeOwners(after) };
+    const values = { number, complaint, operation: nameOf(made.change), ...owners };
+    return broken('configurations/wrong', values, { events: [made.returned] });
   }
 
   /**
@@ -137,6 +139,23 @@ type Contents = Pick<ShardConfiguration, 'shards' | 'groups'>;
 
 function isSame(one: Contents, other: Contents): boolean {
   return show(one) === show(other);
+}
+
+function nameOf(change: Change): string {
+  if (change.op === 'move') return `move(${change.shard}, ${change.group})`;
+  return `${change.op}(${(change.op === 'join' ? Object.keys(change.groups) : change.groups).join(' ')})`;
+}
+
+/** Lists each group's shards. */
+function describeOwners({ shards, groups }: Contents): Sentence {
+  const owners = [...new Set(shards)].filter((group) => group !== NO_GROUP).sort((a, b) => a - b);
+  if (owners.length === 0) return say('no owners', {});
+  const parts = owners.map((group) => {
+    const own = [...shards.keys()].filter((shard) => shards[shard] === group);
+    return say(own.length === 1 ? 'group with a shard' : 'group with shards', { group, shards: own });
+  });
+  const count = Object.keys(groups).filter((group) => !owners.includes(Number(group))).length;
+  return say('owners', { parts: count === 0 ? parts : [...parts, say('groups without shards', { count })] });
 }
 
 function show({ shards, groups }: Contents): string {

@@ -35,7 +35,12 @@ const ENGLISH = {
     'Two queries disagree about configuration {number}: one got {one}, the other {other}',
   'configurations/not empty': 'Configuration 0 must be empty, but it is {content}',
   'configurations/wrong':
-    'Configuration {number}, created by a {operation} from {before}, {complaint}: {after}',
+    'Configuration {number} {complaint}. Before {operation}: {before}. After it: {after}.',
+  owners: '{parts; }',
+  'group with shards': 'group {group} has shards {shards, }',
+  'group with a shard': 'group {group} has shard {shards, }',
+  'groups without shards': 'groups without a shard: {count}',
+  'no owners': 'no shard is assigned',
   'configurations/made by none':
     'No operation could have produced configuration {number}: {before} became {after}',
   'past group': 'still has group {group}, which has left',

@@ -142,6 +142,26 @@ describe('configurations', () => {
     ).toBeUndefined();
   });
 
+  it("are shown with each group's shards before and after a wrong change", () => {
+    const upTo = (count: number): string => [...owned(count).keys()].join(', ');
+    const uneven = { ...configuration(2, owned(11, 1)), groups: join(1, 2, 3).groups };
+    expect(
+      verdictOf(
+        ['a', join(1)],
+        ['a', 1],
+        ['b', query],
+        ['b', one],
+        ['c', join(2, 3)],
+        ['c', 2],
+        ['d', query],
+        ['d', uneven],
+      ),
+    ).toContain(
+      `Before join(2 3): group 1 has shards ${upTo(12)}. After it: group 1 has shards ${upTo(11)}; ` +
+        'group 2 has shard 11; groups without a shard: 1.',
+    );
+  });
+
   it('may be the work of an operation that has not returned', () => {
     expect(
       verdictOf(['a', join(1)], ['b', query], ['b', one], ['c', { op: 'query', number: 0 }], ['c', EMPTY]),

@@ -10,6 +10,7 @@ export type { Explanation } from './explain/explain.ts';
 export type { ExplainOptions } from './explain/broken.ts';
 export { showSpan, spanOf } from './explain/names.ts';
 export type { Clock } from './explain/names.ts';
+export { explainCondition } from './explain/condition.ts';
 export { explainShortfall } from './explain/shortfall.ts';
 export { explainSkew, firstSkew } from './explain/skew.ts';
 export { findSuspects, type Suspects } from './explain/suspects.ts';

@@ -105,6 +105,12 @@ export interface Versions {
   readonly seen: readonly (readonly [key: string, version: number])[];
   /** The value that it writes to each key. */
   readonly values?: ReadonlyMap<string, string>;
+  /** The version that it requires of each key, and the version that the key had, if the response shows that. */
+  readonly conditions?: readonly {
+    readonly key: string;
+    readonly required: number;
+    readonly found: number | undefined;
+  }[];
 }
 
 /** A model with unknown types, for example in a table of all models. */

@@ -46,6 +46,19 @@ const ENGLISH = {
     'An operation saw {key} at version {version}, but {writes} had returned before it started. ',
     'The operation was {witness}. The last write was {last}.',
   ],
+  // A conditional write with the wrong outcome.
+  'false condition': [
+    'A write succeeded although it required {key} at version {required}, and its own result shows that {key} was ',
+    'at version {found}. The operation was {operation}.',
+  ],
+  'outdated condition': [
+    'A write succeeded although it required {key} at version {required}, and {key} had already reached version ',
+    '{count}. The operation was {operation}. The last write before it was {last}.',
+  ],
+  'true condition': [
+    'A write was refused although its own result shows that every condition held: {key} was at version ',
+    '{required}, as required. The operation was {operation}.',
+  ],
   // Versions of two keys that never existed together.
   skew: [
     '{witness} shows {one} and {other} in a state that never existed: {next} had returned before {write} started, but ',

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import {
+  explainCondition,
   explainShortfall,
   explainSkew,
   findSurplus,
@@ -169,5 +170,41 @@ describe('more versions than there were writes', () => {
     expect(findSurplus(transactions, [write, read(2)])).toMatch(
       /^l reached version 2, .* it took effect twice/,
     );
+  });
+});
+
+describe('a conditional write', () => {
+  type Transaction = Operation<TransactionsInput, TransactionsOutput>;
+  const written: Transaction = { ...put('a', 0, 1), output: 1 };
+  const explained = (version: number, reads: string[], hasCommitted: boolean): string | undefined => {
+    const input = { op: 'transact', reads, writes: [{ key: 'k', value: 'b', version }] } as const;
+    const output = { hasCommitted, entries: reads.map(() => ({ value: 'a', version: 1 })) };
+    return explainCondition(transactions, [
+      written,
+      { client: 'c2', call: 2, ret: 3, input, output },
+    ])?.toString();
+  };
+
+  test('is blamed if it succeeded with a false condition', () => {
+    expect(explained(0, ['k'], true)).toContain(
+      'required k at version 0, and its own result shows that k was at version 1',
+    );
+    expect(explained(0, [], true)).toContain('required k at version 0, and k had already reached version 1');
+    const input = { op: 'put-if', key: 'k', value: 'b', version: 7 } as const;
+    expect(String(explainCondition(store, [{ client: 'c1', call: 0, ret: 1, input, output: 1 }]))).toContain(
+      'k was at version 0',
+    );
+  });
+
+  test('is blamed if it was refused with a true condition', () => {
+    expect(explained(1, ['k'], false)).toContain('every condition held');
+  });
+
+  test('is not blamed if its outcome may be right', () => {
+    expect([explained(1, ['k'], true), explained(0, ['k'], false), explained(1, [], false)]).toEqual([
+      undefined,
+      undefined,
+      undefined,
+    ]);
   });
 });

@@ -1,6 +1,7 @@
 import { ANSWER_MS } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '../../src/cluster.ts';
+import { lengthOf } from '../../src/values.ts';
 import { broken, say } from '../../src/words.ts';
 import type { Conditions, Sides } from './conditions.ts';
 import { below } from './workload.ts';
@@ -10,6 +11,8 @@ import type { Workload } from './workload.ts';
 
 /** The limits on metadata hold for up to this many servers, and grow in proportion beyond that. */
 const USUAL_SERVERS = 5;
+/** How many of the largest values a report searches for, to name one with too few copies. */
+const SEARCHED_VALUES = 8;
 /** How long the traffic between converged replicas is measured, in ms. */
 const REST_MS = 2000;
 /** During an outage, the servers that reach each other must be quiet this long after the last write or fault. */
@@ -142,8 +145,8 @@ export async function boundDifference(
   });
 }
 
-/** A key and the lengths of its current values. */
-export type Contents = readonly [key: string, lengths: readonly number[]];
+/** A key and the ids of its current values. */
+export type Contents = readonly [key: string, ids: readonly string[]];
 
 /**
  * The disks must hold each value `copies` times, and may add metadata. Any server may hold a key's name and a
@@ -155,9 +158,9 @@ export async function boundContents(conditions: Conditions, contents: readonly C
   const metadata = forCluster(cluster, 300);
   let size = 0;
   let atMost = servers.length * forCluster(cluster, 2000);
-  for (const [key, lengths] of contents) {
-    atMost += servers.length * (2 * key.length + (lengths.length === 0 ? metadata : 0));
-    for (const length of lengths) {
+  for (const [key, ids] of contents) {
+    atMost += servers.length * (2 * key.length + (ids.length === 0 ? metadata : 0));
+    for (const length of ids.map(lengthOf)) {
       size += length;
       atMost += copies * (length + Math.max(length >> 1, metadata));
     }
@@ -172,8 +175,14 @@ export async function boundContents(conditions: Conditions, contents: readonly C
     of: 'disk',
     why: say('copies on disk', { size, copies }),
   });
-  if (total() < atLeast)
-    world.fail(broken('replication/too few', { total: total(), size, copies }, { kind: 'liveness' }));
+  if (total() >= atLeast) return;
+  const values = contents
+    .flatMap(([key, ids]) => ids.map((text) => ({ key, text })))
+    .sort((a, b) => lengthOf(b.text) - lengthOf(a.text))
+    .slice(0, SEARCHED_VALUES);
+  const held = Math.floor((10 * total()) / size) / 10;
+  const facts = { kind: 'liveness', lead: { kind: 'scarce', values, copies } } as const;
+  world.fail(broken('replication/too few', { total: total(), size, copies, held }, facts));
 }
 
 /**
@@ -200,9 +209,9 @@ export function holdsOnly(cluster: Cluster, keys: readonly string[]): boolean {
 
 function remainingBytes(remaining: readonly Contents[]): number {
   let bytes = remaining.length === 0 ? 1000 : 2000;
-  for (const [key, lengths] of remaining) {
+  for (const [key, ids] of remaining) {
     bytes += 2 * key.length;
-    for (const length of lengths) bytes += length + Math.max(length >> 1, 300);
+    for (const length of ids.map(lengthOf)) bytes += length + Math.max(length >> 1, 300);
   }
   return bytes;
 }

@@ -2,7 +2,6 @@ import type { NodeId } from '@lockstep/api';
 import { uniformDelay } from '@lockstep/test-harness/faults';
 import type { Look } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
-import { lengthOf } from '../../src/values.ts';
 import { broken } from '../../src/words.ts';
 import { among, LENIENT } from './conditions.ts';
 import type { Conditions } from './conditions.ts';
@@ -272,7 +271,7 @@ export class KeyWorkload implements Workload {
   }
 
   #contents(keys: readonly string[]): Contents[] {
-    return keys.map((key) => [key, this.#keys.get(key)?.values.map(lengthOf) ?? []]);
+    return keys.map((key) => [key, this.#keys.get(key)?.values ?? []]);
   }
 
   async #lookAtEqualValues(node: NodeId): Promise<void> {

@@ -66,12 +66,16 @@ function versions(input: TransactionsInput, output: TransactionsOutput | undefin
     return store.versions?.(input, isTransacted(output) ? undefined : output) ?? { writes: [], seen: [] };
   }
   const isRefused = isTransacted(output) && !output.hasCommitted;
+  const entries = isTransacted(output) ? output.entries : [];
   return {
     writes: isRefused ? [] : [...new Set(input.writes.map(({ key }) => key))],
     seen: isTransacted(output)
       ? input.reads.map((key, place) => [key, output.entries[place]?.version ?? 0] as const)
       : [],
     values: new Map(input.writes.map(({ key, value }) => [key, value])),
+    conditions: input.writes.flatMap(({ key, version: required }) =>
+      required === undefined ? [] : [{ key, required, found: entries[input.reads.indexOf(key)]?.version }],
+    ),
   };
 }
 

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
-import type { Occurrence } from '../suite/verdict.ts';
+import type { Lead, Occurrence } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
 import { detailOf } from '../trace/detail.ts';
@@ -32,6 +32,8 @@ interface Move {
 
 /** How much of a new value a sentence quotes. */
 const QUOTED_CHARACTERS = 160;
+/** How much of an entry a sentence quotes to compare two disks. The difference may be anywhere in it. */
+const COMPARED_CHARACTERS = 320;
 
 /**
  * The maximum total size of the writes that we keep. Without a limit, code that rewrites its whole state on every
@@ -216,20 +218,52 @@ export class DiskHistory {
     return first === undefined ? undefined : { key: first[0], write: first[1] };
   }
 
-  /** Finds the key that holds the text on another node's disk, and describes what this node stores under that key. */
-  describeDifference(node: NodeId, text: string): Sentence[] {
+  /** Returns what a key held on a node's disk just before a time. */
+  contentOf(node: NodeId, key: string, atMs = Infinity): unknown {
+    const writes = this.#durable.filter((write) => write.node === node && write.atMs < atMs);
+    return writes.flatMap(({ entries }) => entries).findLast(([name]) => name === key)?.[1];
+  }
+
+  /** Names the first value that has too few copies, and the disks that hold or held it. */
+  explainScarce({ values, copies }: Lead & { readonly kind: 'scarce' }, nowMs: number): Finding | undefined {
+    for (const { key, text: value } of values) {
+      const moves = this.#movesOf(value);
+      const nodes = holdersAfter(moves);
+      // If no disk has the text, the value may be stored in another encoding.
+      if (nodes.length === 0 || nodes.length >= copies) continue;
+      const drop = moves.findLast(({ write }) => !nodes.includes(write.node));
+      const parts = [
+        say('few copies', { key, value, nodes }),
+        drop === undefined
+          ? say('no other copy', {})
+          : say('copy dropped', { node: drop.write.node, write: describe(drop, false) }),
+      ];
+      const { sentence, events } = findingOf(parts, moves);
+      // The disks were measured at this instant, so the timeline doesn't need the latest calls.
+      return { sentence, events: [{ atMs: nowMs }, { atMs: nowMs }, ...events] };
+    }
+    return undefined;
+  }
+
+  /**
+   * Finds the key that holds the text on another node's disk, and describes what this node stores under that key.
+   *
+   * @param ifAbsent whether to say anything if this node doesn't have the key.
+   */
+  describeDifference(node: NodeId, text: string, ifAbsent = true): Sentence[] {
     const [other] = holdersAfter(this.#movesOf(text));
     const key = other === undefined ? undefined : this.copyOn(other, Infinity, text)?.key;
     if (other === undefined || key === undefined) return [];
     const [content, theirs] = [node, other].map((one) => {
-      const writes = this.#durable.filter((write) => write.node === one);
-      const value = writes.flatMap(({ entries }) => entries).findLast(([name]) => name === key)?.[1];
-      return value === undefined ? undefined : detailOf(value, QUOTED_CHARACTERS);
+      const value = this.contentOf(one, key);
+      return value === undefined ? undefined : detailOf(value, COMPARED_CHARACTERS);
     });
     if (theirs === undefined || content === theirs) return [];
     // If the key holds nothing but the value, quoting its contents adds no information.
     if (content === undefined)
-      return theirs === JSON.stringify(text) ? [] : [say('holds nothing', { key, node, other, theirs })];
+      return !ifAbsent || theirs === JSON.stringify(text)
+        ? []
+        : [say('holds nothing', { key, node, other, theirs })];
     return [say('holds instead', { key, node, content, other, theirs })];
   }
 

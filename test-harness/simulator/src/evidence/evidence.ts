@@ -155,13 +155,15 @@ export class Evidence {
     };
     switch (lead.kind) {
       case 'lost': {
-        const finding = explainMissing(records, lead.text, lead.name ?? lead.text, node, this.#nowMs);
+        const finding = explainMissing(records, lead, node, this.#nowMs);
         const wait =
           lead.awaited === undefined ? undefined : describeLaggard(records, lead.awaited, this.#nowMs);
         return joined([finding, explainElection(records, lead), wait]);
       }
       case 'stale':
         return this.#history.explainStale(lead.text, lead.name ?? lead.text, this.#boots);
+      case 'scarce':
+        return this.#history.explainScarce(lead, this.#nowMs);
       case 'unseen':
         return explainUnseen(records, lead.text, lead.read);
       case 'repeated':

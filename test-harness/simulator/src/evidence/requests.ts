@@ -1,8 +1,10 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
-import type { Occurrence } from '../suite/verdict.ts';
+import type { Lead, Occurrence } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
+import { cut } from '../trace/bounded.ts';
 import { quote, type CallHistory, type Exchange } from './call-history.ts';
+import { findClientRecord } from './client-record.ts';
 import type { Finding } from './disk-history.ts';
 import { NAMED_PARTS } from './footprint.ts';
 import { describeLeadership } from './leadership.ts';
@@ -20,14 +22,16 @@ const WRITE_MS = 100;
 /** Only the latest candidates are searched, because each search reads all disk writes. */
 const MAX_CANDIDATES = 8;
 
+/** How much of a key's data a sentence quotes. */
+const QUOTED_DATA = 240;
+
 /** This many other requests could push a request out of a table with a size limit. */
 const MANY_REQUESTS = 100;
 
 /** Explains which disks held a lost value, and whether it ever reached the node that is missing it. */
 export function explainMissing(
-  { calls, disks }: Records,
-  text: string,
-  value: string,
+  { calls, disks, crashes }: Records,
+  { text, name: value = text, key }: Extract<Lead, { readonly kind: 'lost' | 'stale' }>,
   node: NodeId | undefined,
   nowMs: number,
 ): Finding | undefined {
@@ -37,6 +41,14 @@ export function explainMissing(
   if (finding.events.length > 0 || node === undefined) return withReplies(calls, finding);
   const quoted = JSON.stringify(text);
   const copy = disks.copyOn(node, Infinity, text);
+  const merge =
+    copy === undefined && key !== undefined
+      ? describeMerge({ calls, crashes }, node, key, quoted)
+      : undefined;
+  if (merge !== undefined) {
+    const parts = [finding.sentence, merge.sentence, ...disks.describeDifference(node, text, false)];
+    return { sentence: say('sentences', { parts }), events: merge.events };
+  }
   const request = calls.exchanges.findLast(
     (one) => one.to === node && one.arrivalsMs.length > 0 && one.request.includes(quoted),
   );
@@ -69,6 +81,70 @@ export function explainMissing(
     sentence: say('sentences', { parts: [...parts, ...early, ...difference, ...last] }),
     events: gotMs === undefined ? [] : [{ node, atMs: gotMs }],
   };
+}
+
+/**
+ * Quotes what a node received for a key along with a value, and what it sent for that key afterward, without a crash
+ * in between. The difference shows what its merge kept.
+ */
+function describeMerge(
+  { calls: { exchanges }, crashes }: Pick<Records, 'calls' | 'crashes'>,
+  node: NodeId,
+  key: string,
+  quoted: string,
+): Finding | undefined {
+  const messages = exchanges.flatMap(({ from, to, request, sentMs, arrivalsMs, reply, returnedMs }) => [
+    { from, to, sentMs, arrivedMs: arrivalsMs[0] ?? Infinity, data: dataOf(request, key) },
+    ...(reply === undefined
+      ? []
+      : [
+          {
+            from: to,
+            to: from,
+            sentMs: reply.sentMs,
+            arrivedMs: returnedMs ?? Infinity,
+            data: dataOf(reply.text, key),
+          },
+        ]),
+  ]);
+  const arrivals = messages
+    .filter(({ to, arrivedMs, data }) => to === node && arrivedMs < Infinity && data.includes(quoted))
+    .sort((a, b) => a.arrivedMs - b.arrivedMs);
+  const sent = messages
+    .filter(({ from, data }) => from === node && data !== '')
+    .sort((a, b) => a.sentMs - b.sentMs)
+    .at(-1);
+  if (sent === undefined) return undefined;
+  const sinceMs = crashes.findLast((one) => one.node === node && one.atMs <= sent.sentMs)?.atMs ?? -1;
+  const got = arrivals.find(({ arrivedMs }) => arrivedMs > sinceMs && arrivedMs <= sent.sentMs);
+  if (got === undefined) return undefined;
+  const [received, answer] = [cut(got.data, QUOTED_DATA), cut(sent.data, QUOTED_DATA)];
+  const parts = [
+    say('got for a key', { node, key, from: got.from, at: formatMs(got.arrivedMs), data: received }),
+    say('sent for a key', { key, to: sent.to, at: formatMs(sent.sentMs), data: answer }),
+  ];
+  // A node needs some time to merge a value, and the end of a long message is unknown.
+  if (sent.data.includes(quoted)) parts.push(say('only in memory', { node }));
+  else if (sent.sentMs - got.arrivedMs >= WRITE_MS && !sent.data.includes('…'))
+    parts.push(say('not merged', { node }));
+  const events = [got.arrivedMs, sent.sentMs].map((atMs) => ({ node, atMs }));
+  return { sentence: say('sentences', { parts }), events };
+}
+
+/** Returns the object or array that follows a key in a message, with any later fields of the same record. */
+function dataOf(message: string, key: string): string {
+  const name = [`${JSON.stringify(key)}, `, `{${key}: `, ` ${key}: `].find((one) => message.includes(one));
+  if (name === undefined) return '';
+  const rest = message.slice(message.indexOf(name) + name.length);
+  let depth = 0;
+  for (const { 0: token, index } of rest.matchAll(/"(?:[^"\\]|\\.)*"|[[\]{}]/g)) {
+    if (token === '[' || token === '{') depth++;
+    if (token !== ']' && token !== '}') continue;
+    // A list of keys or digests has no nested data.
+    if (--depth < 0) return /[[{]/.test(rest.slice(0, index)) ? rest.slice(0, index) : '';
+    if (depth === 0 && name.endsWith(': ')) return rest.slice(0, index + 1);
+  }
+  return /[[{]/.test(rest) ? rest : '';
 }
 
 /** If a node dropped a value because of a reply, adds the replies that it had just received to the finding. */
@@ -275,8 +351,12 @@ function describeRetry(
   const boot = boots.findLast((one) => one.node === node && one.atMs > first.atMs && one.atMs <= atMs);
   if (copy !== undefined) parts.push(say('knew it', { node, key: copy.key }));
   if (again.request !== first.request) parts.push(describeChange(first.request, again.request));
-  if (boot !== undefined) parts.push(say('restarted between', { node, at: formatMs(boot.atMs) }));
-  else if (node === first.to)
+  if (boot !== undefined) {
+    // A retry that differs may look like a new write, whatever the server has saved.
+    const saved =
+      again.request === first.request ? describeSaved({ calls, disks }, again, value, boot.atMs) : [];
+    parts.push(...(saved.length > 0 ? saved : [say('restarted between', { node, at: formatMs(boot.atMs) })]));
+  } else if (node === first.to)
     parts.push(
       say((first.reply?.sentMs ?? Infinity) > atMs ? 'still pending' : 'already answered', { node }),
     );
@@ -297,6 +377,28 @@ function describeRetry(
     ...(boot === undefined ? [] : [boot]),
   ];
   return { sentence: say('sentences', { parts }), events };
+}
+
+/** Quotes what a restarted server had saved about a client, in the disk entry that also had the client's write. */
+function describeSaved(
+  { calls, disks }: Pick<Records, 'calls' | 'disks'>,
+  retry: Arrival,
+  value: string,
+  bootMs: number,
+): Sentence[] {
+  const { from, to: node, request } = retry;
+  const copy = disks.copyOn(node, bootMs, value);
+  if (copy === undefined) return [];
+  const { key, write } = copy;
+  const [found, earlier] = [bootMs, write.atMs].map((atMs) =>
+    findClientRecord(calls, retry, disks.contentOf(node, key, atMs)),
+  );
+  // A record with the value is the request itself, as in a log entry.
+  if (found === undefined || found.record.includes(value)) return [];
+  return [
+    say('saved record', { ...found, node, at: formatMs(bootMs), from, key, request: quote(request) }),
+    say(found.record === earlier?.record ? 'same record' : 'check the record', { key, value }),
+  ];
 }
 
 /** Quotes the first field in which a retry differs from the original request. */

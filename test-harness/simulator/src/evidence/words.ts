@@ -46,6 +46,16 @@ export const EVIDENCE = sentences('evidence', {
   'got it in a request':
     '{node} received the value at {at} in a {method} request from {from}, but has not stored it.',
   'got it just now': '{node} received the value at {at} in a {method} request from {from}.',
+  'got for a key': 'At {at}, {node} received this for {key} from {from}: {data}.',
+  'sent for a key': 'At {at}, it sent this for {key} to {to}: {data}.',
+  'only in memory': 'So {node} had the value in memory, but not on disk.',
+  'not merged': [
+    "{node} didn't restart in between. Check that its merge keeps both ",
+    'the new values and their metadata, such as clocks, and that it then saves the result.',
+  ],
+  'few copies': 'For example, the value {value} of "{key}" is on disk only on {nodes, }.',
+  'no other copy': 'No other server ever stored it.',
+  'copy dropped': '{node} dropped its copy: {write}.',
   'answered too early':
     "{from} answered the last {method} call at {at}, but didn't write {value} to disk until {stored}.",
   'rejected, then stored': [
@@ -78,6 +88,12 @@ export const EVIDENCE = sentences('evidence', {
   'knew it': 'By then, {node} had the first copy on disk in "{key}".',
   'restarted between':
     '{node} had restarted at {at}, so check that it still remembers earlier requests after a restart.',
+  'saved record':
+    'When {node} restarted at {at}, "{key}" had this for {from} (id {id}): {record}. The retry was {request}.',
+  'same record':
+    'That record was the same before "{key}" contained {value}. Check that you update it along with the data.',
+  'check the record':
+    'Check that the saved record includes the request for {value}, and that the server restores it from "{key}".',
   'received between': [
     'The server received that copy at {at}{trigger}. Check that your duplicate-detection state is transferred ',
     'along with the data.',

@@ -2,6 +2,7 @@ import { sizeOf } from '@lockstep/api';
 import {
   check,
   explain,
+  explainCondition,
   explainShortfall,
   explainSkew,
   explainSurplus,
@@ -91,6 +92,7 @@ function judge<State, Input, Output>(
     explainSurplus(model, history, { msAt }) ??
     explainShortfall(model, history, { msAt }) ??
     explainSkew(model, history, { msAt }) ??
+    explainCondition(model, history, { msAt }) ??
     inGeneral() ??
     say('linearizability/no order', {});
   const values = { count: history.length, key: verdict.partition, why };

@@ -41,10 +41,18 @@ export type Lead =
       readonly text: string;
       /** The value's name in sentences. Default: the text. */
       readonly name?: string;
+      /** The key that the value was written to, as it appears in messages. */
+      readonly key?: string;
       /** A node that has been waiting for the lost value, and since when. */
       readonly awaited?: { readonly node: NodeId; readonly sinceMs: number };
       /** The election of a leader that should have had the lost value. */
       readonly election?: Occurrence;
+    }
+  | {
+      /** Some of these values are on fewer disks than `copies`. */
+      readonly kind: 'scarce';
+      readonly values: readonly { readonly key: string; readonly text: string }[];
+      readonly copies: number;
     }
   | {
       /** A client's read missed a value that had been written. */

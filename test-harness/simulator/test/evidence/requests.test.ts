@@ -200,6 +200,29 @@ describe('a write that took effect twice', () => {
     );
   });
 
+  it.each([
+    ['an array', [[1, 'nonce-of-c1', 0]], '[1, "nonce-of-c1", 0]'],
+    ['a property', { 'nonce-of-c1': 0, 'nonce-of-c2': 5 }, '{nonce-of-c1: 0}'],
+    ['JSON', '[["nonce-of-c1",0]]', '…nonce-of-c1",0]]'],
+  ])("quotes the client's record from a snapshot that has it as %s", (_, sessions, record) => {
+    const request = { session: 1, sequence: 1, value: V };
+    const explain = (before: unknown, retry = request): string | undefined =>
+      new Run()
+        .call('c1 n1 kv.put', { nonce: 'nonce-of-c1' }, { reply: { session: 1 } })
+        .write('n1', 'snapshot', { sessions: before })
+        .call('c1 n1 kv.put', request)
+        .write('n1', 'snapshot', { data: V, sessions })
+        .boot('n1')
+        .call('c1 n1 kv.put', retry)
+        .explain(REPEATED);
+    expect(explain([])).toContain(
+      `"snapshot" had this for c1 (id nonce-of-c1): ${record}. The retry was ` +
+        '{session: 1, sequence: 1, value: "<v7>"}. Check',
+    );
+    expect(explain(sessions)).toContain('That record was the same before "snapshot" contained <v7>.');
+    expect(explain(sessions, { ...request, sequence: 2 })).not.toContain('record');
+  });
+
   it.each([99, 100])('counts the %d requests in between if they could fill a table', (count) => {
     const run = new Run().call('c1 n1 kv.put', V, { stores: 'k' });
     for (let i = 0; i < count; i++) run.call('c2 n1 kv.put', i, { reply: true });
@@ -348,6 +371,25 @@ describe('a node that is missing a value', () => {
     expect(run.wait(600).explain(LOST, 'n3')).not.toContain('answered');
   });
 
+  it('is shown with what it received for the key, and what it sent later', () => {
+    const lead = { ...LOST, key: 'k0' };
+    const received = (): Run =>
+      stored()
+        .call('n1 n3 sync', [
+          ['k0', { clock: [1], values: [V] }],
+          ['k1', {}],
+        ])
+        .wait(200);
+    const sent = (run: Run, values: string[]): string | undefined =>
+      run.call('n3 n1 sync', { k0: { clock: [], values }, k1: {} }).explain(lead, 'n3');
+    expect(sent(received(), [])).toContain(
+      'At 3.0 ms, n3 received this for k0 from n1: {clock: [1], values: ["<v7>"]}. At 204.0 ms, it sent this ' +
+        "for k0 to n1: {clock: [], values: []}. n3 didn't restart in between",
+    );
+    expect(sent(received(), [V])).toContain('had the value in memory, but not on disk');
+    expect(sent(received().crash('n3'), [])).not.toContain('it sent this');
+  });
+
   it('may have ignored it in a request or a reply', () => {
     expect(stored().call('n1 n3 raft.append', [V]).explain(LOST, 'n3')).toMatch(
       /in a raft.append request from n1\.$/,
@@ -361,6 +403,19 @@ describe('a node that is missing a value', () => {
         .explain(LOST, 'n3'),
     ).toContain('n3 received the value at 3.0 ms, when n1 replied to its raft.prepare call.');
   });
+});
+
+it('names a value with too few copies, and the disks that hold it', () => {
+  const values = ['<v1>', V].map((text) => ({ key: 'k', text }));
+  const lead = { kind: 'scarce', values, copies: 2 } as const;
+  const run = new Run().write('n1', 'a', '<v1>').write('n2', 'a', '<v1>').write('n1', 'b', V);
+  expect(run.explain(lead)).toBe(
+    'For example, the value <v7> of "k" is on disk only on n1. No other server ever stored it.',
+  );
+  expect(run.write('n2', 'b', V).explain(lead)).toBeUndefined();
+  expect(run.write('n1', 'b', undefined).explain(lead)).toContain(
+    'only on n2. n1 dropped its copy: at 5.0 ms',
+  );
 });
 
 it('names an old request that was repeated after the last transfer of a value', () => {

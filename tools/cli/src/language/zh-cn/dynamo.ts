@@ -41,7 +41,7 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
   'quorum/replies':
     '{node} 过早回复了对 {key} 的请求。法定人数是 {quorum}，但包括 {node} 自己在内，只有 {count} 台服务器作出了响应。',
   'replication/too few':
-    '所有磁盘合计只有 {total} 字节，而当前的值共 {size} 字节，不够 {copies} 份副本。每个键都必须保存在 {copies} 台服务器上。',
+    '每个键都必须保存在 {copies} 台服务器上，但磁盘上平均只有约 {held} 份副本。当前所有的值存一份需要 {size} 字节，而所有磁盘合计只有 {total} 字节。',
   'integrity/equal values':
     '{node} 读 {key} 返回了 {given}，而不是 {expected}。每次写入都产生自己的版本，即使值为空或与其他值相同。',
   'availability/still waiting':

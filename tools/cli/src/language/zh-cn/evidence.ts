@@ -52,6 +52,14 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'got it in a request':
     '{from} 发来的 {method} 请求中带有这个值。{node} 在 {at} 收到了该请求，却没有保存这个值。',
   'got it just now': '{node} 在 {at} 收到了 {from} 发来的 {method} 请求，其中带有这个值。',
+  'got for a key': '在 {at}，{node} 从 {from} 收到了 {key} 的数据：{data}。',
+  'sent for a key': '在 {at}，它发给 {to} 的 {key} 的数据是：{data}。',
+  'only in memory': '可见 {node} 的内存里有这个值，磁盘上却没有。',
+  'not merged':
+    '{node} 在此期间没有重启。请检查合并时是否同时保留了新值和时钟等元数据，以及之后是否保存了结果。',
+  'few copies': '例如，"{key}" 的值 {value} 只在 {nodes、} 的磁盘上。',
+  'no other copy': '其他服务器从未保存过这个值。',
+  'copy dropped': '{node} 丢弃了自己的副本：{write}。',
   'answered too early':
     '{from} 在 {at} 就回复了最后一次 {method} 调用，但直到 {stored} 才把 {value} 写入磁盘。',
   'rejected, then stored':
@@ -69,6 +77,11 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'arrived once': '带有 {value} 的请求只送达过一次（送到 {node}），可见是服务器自己重复执行了。',
   'knew it': '这时，{node} 已经把第一次请求的值写入了磁盘上的 "{key}"。',
   'restarted between': '{node} 在 {at} 重启过，请检查重启后是否恢复了已处理请求的记录。',
+  'saved record':
+    '{node} 在 {at} 重启时，"{key}" 中 {from}（id 为 {id}）的记录是：{record}。重试的请求是 {request}。',
+  'same record': '在 "{key}" 包含 {value} 之前，这条记录就是这样。请检查保存数据时是否也更新了这条记录。',
+  'check the record':
+    '请检查保存的记录是否已包含写入 {value} 的那个请求，以及服务器是否从 "{key}" 恢复了这条记录。',
   'received between': '该服务器是在 {at}{trigger} 得到这个值的。请检查传输数据时是否也带上了去重记录。',
   'retry differs': '第一次请求带的是 {before}，重试时却变成了 {after}，所以服务器可能把重试当成了新的写入。',
   'many between':

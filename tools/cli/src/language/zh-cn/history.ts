@@ -37,6 +37,12 @@ export const HISTORY: Translation<typeof ENGLISH> = {
   'changes under way': '与它并发的写入：{operations、}。',
   shortfall:
     '有一个操作读到 {key} 的版本是 {version}，但在该操作开始之前，这个键已经完成了{writes}。这个操作是 {witness}。最后一次写入是 {last}。',
+  'false condition':
+    '有一次写入要求 {key} 的版本是 {required}，它自己的结果却表明当时的版本是 {found}，但写入仍然成功了。这个操作是 {operation}。',
+  'outdated condition':
+    '有一次写入要求 {key} 的版本是 {required}，而这个键早已达到版本 {count}，但写入仍然成功了。这个操作是 {operation}。此前最后一次写入是 {last}。',
+  'true condition':
+    '有一次写入被拒绝了，但它自己的结果表明所有条件都成立：{key} 的版本正是所要求的 {required}。这个操作是 {operation}。',
   skew: [
     '{witness}读取了 {one} 和 {other}，但读到的两个值从未同时存在过。{next} 返回之后，{write} 才开始，而该事务只看到了后一次写入。',
     '可见该事务读完 {one} 之后没有一直持有锁，就去读了 {other}。',
