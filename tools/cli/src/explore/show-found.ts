@@ -19,7 +19,8 @@ export async function showFound(
     { ...jobBase(loaded), runs: [asked], record: true, inspect: true },
     () => undefined,
   );
-  const row = rows[0] ?? result;
+  // A recorded run gets more memory and time, so it may pass. The original failure still has to be shown.
+  const row = rows.find(({ verdict }) => verdict.status === 'fail') ?? result;
   const context = {
     ...(await failureContext(engine, loaded)),
     test: { id, title, about },
