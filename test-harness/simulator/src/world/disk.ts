@@ -45,6 +45,8 @@ interface PendingWrite {
   readonly bytes: number;
   /** When the write will finish. */
   endUs: number;
+  /** The result of `kindsOf` for the entries, once a search has asked for it. */
+  kinds?: ReadonlySet<string>;
   /** What the node knew when it submitted the batch; see `HappenedBefore`. */
   readonly past: Past | undefined;
   /** The record of this batch, if the run collects evidence. */
@@ -145,8 +147,12 @@ export class SimDisk {
     return this.#pending.length > 0;
   }
 
+  /** Lists the kinds of entries being written. A search asks at every event, so each write is examined only once. */
   get writing(): string {
-    return kindsOf(this.#pending.flatMap(({ entries }) => entries));
+    const all = new Set<string>();
+    for (const write of this.#pending)
+      for (const kind of (write.kinds ??= kindsOf(write.entries))) all.add(kind);
+    return listKinds(all);
   }
 
   /** Returns the bytes used by `scope` and its subscopes, or by all scopes if none is given. */
@@ -300,7 +306,7 @@ class DiskDone extends NodeWork {
   }
 
   override get kind(): string {
-    return `${this.code} ${kindsOf(this.#written)}`;
+    return `${this.code} ${listKinds(kindsOf(this.#written))}`;
   }
 
   execute(world: World): void {
@@ -310,9 +316,12 @@ class DiskDone extends NodeWork {
 }
 
 /** Returns the entries' names with the digits removed. */
-function kindsOf(entries: PendingWrite['entries']): string {
-  const names = new Set(entries.map(([name]) => name.replace(/\d+/g, '')));
-  return [...names].sort(byCodeUnits).join();
+function kindsOf(entries: PendingWrite['entries']): Set<string> {
+  return new Set(entries.map(([name]) => name.replace(/\d+/g, '')));
+}
+
+function listKinds(kinds: ReadonlySet<string>): string {
+  return [...kinds].sort(byCodeUnits).join();
 }
 
 /** How many entries of a batch an event lists, and how many characters of each value. */

@@ -408,7 +408,7 @@ export class SimNode {
     this.spend(work.bytes);
     world.onNodeEvent?.(this.id, world.nowUs / 1000);
     const isOverlap = world.looksForOverlaps && ARRIVALS.has(work.code) && this.#isBusy(incarnation);
-    const writing = isOverlap ? this.disk.writing : '';
+    const writing = isOverlap && world.recorder !== undefined ? this.disk.writing : '';
     const wasWriting = this.disk.isWriting;
     if (isOverlap) world.novelty?.overlapped(work.kind, this.#stepOf(incarnation));
     try {
