@@ -9,6 +9,7 @@ import { firstSteps } from './src/first-steps.ts';
 import { devices } from './src/lab-devices.ts';
 import type { Seen } from './src/seen.ts';
 import { Watch } from './src/watch.ts';
+import { MAPREDUCE } from './src/words.ts';
 import { costBounds } from './suite/cost-bounds.ts';
 import { partA } from './suite/part-a.ts';
 import { partB } from './suite/part-b.ts';
@@ -40,6 +41,7 @@ export default defineLab<Driver, Cluster, Seen>({
   firstSteps,
   parts: [partA, partB, partC],
   costs: costBounds,
+  words: MAPREDUCE,
   searched,
   common: { budget, devices },
   extraNodes: () => [{ id: COORDINATOR, role: 'coordinator' }],

@@ -8,6 +8,7 @@ import { Cluster } from './src/cluster.ts';
 import type { Driver } from './src/driver.ts';
 import { firstSteps } from './src/first-steps.ts';
 import type { Seen } from './src/seen.ts';
+import { PRIMARY_BACKUP } from './src/words.ts';
 import { costBounds } from './suite/cost-bounds.ts';
 import { partA } from './suite/part-a.ts';
 import { partB } from './suite/part-b.ts';
@@ -34,6 +35,7 @@ export default defineLab<Driver, Cluster, Seen>({
   firstSteps,
   parts: [withoutOutputRule(partA), partB, partC, partD],
   costs: costBounds,
+  words: PRIMARY_BACKUP,
   common: { devices, settings: { guest: 'kv', holdsOutputs: true } },
   scenarios,
   searched,

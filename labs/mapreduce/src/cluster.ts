@@ -18,6 +18,9 @@ import type { Input, Sequential } from './sequential.ts';
 import type { Watch } from './watch.ts';
 import { broken, say } from './words.ts';
 
+/** More attempts per task than backup tasks and a few crashes can explain. */
+const MANY_ATTEMPTS = 4;
+
 /** A test's job. Anything that most tests don't care about has a default. */
 export type JobOptions = Omit<Posting, 'job'> & {
   readonly inputs: readonly Input[];
@@ -373,7 +376,21 @@ export class Cluster {
       const { total, done, running, attempts } = progress[phase];
       return say('phase', { done, total, phase, running, attempts });
     });
-    return say('progress', { phases, workers: progress.workers, stuck: this.#describeStuck() });
+    return say('progress', {
+      phases,
+      workers: progress.workers,
+      stuck: this.#describeStuck() || this.#describeRepeats(),
+    });
+  }
+
+  /** Points out reduce tasks that keep being retried without an attempt to replace their input. */
+  #describeRepeats(): Sentence | '' {
+    const { progress, watch } = this;
+    if (progress === undefined || watch.again !== undefined) return '';
+    const { attempts, total, done } = progress.reduce;
+    // If reduce is being called again for the same key, the attempts do get their input.
+    const isFed = [...watch.reduced.values()].some((calls) => calls > 1);
+    return !isFed && done < total && attempts > MANY_ATTEMPTS * total ? say('reduce repeats', {}) : '';
   }
 
   /** Describes a map or reduce call that started long ago, never returned, and wasn't retried on another worker. */

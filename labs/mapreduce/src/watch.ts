@@ -78,6 +78,14 @@ export class Watch implements Judge<Seen> {
     this.mostMapping = Math.max(this.mostMapping, this.mapping.size);
   }
 
+  /** Returns the first map calls for a key of {@link mapped}, and for the next new record of the same file. */
+  firstCalls(record: string): MapCall[] {
+    const file = record.slice(0, record.indexOf(' ') + 1);
+    const calls = [...this.#first].filter(([key]) => key.startsWith(file));
+    const index = calls.findIndex(([key]) => key === record);
+    return index < 0 ? [] : calls.slice(index, index + 2).map(([, call]) => call);
+  }
+
   /** The total number of map calls. */
   get mapCalls(): number {
     return [...this.mapped.values()].reduce((sum, calls) => sum + calls, 0);

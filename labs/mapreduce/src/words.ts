@@ -140,6 +140,79 @@ const ENGLISH = {
   'bytes modified':
     'the bytes that were appended to {path} were modified afterward, but the store still refers to them',
   'shape of progress': 'progress(): {what}',
+  'bad record': [
+    '{node} first called map for "{record}" at {at}. A single failure may be the machine\'s fault, so skip a ',
+    'record after its second failure (§4.6).',
+  ],
+  'two jobs': [
+    'The first job took {without}. The test then restarted all nodes at {at}, and the second job took {took}. ',
+    '{slow} is the slow machine. The coordinator reports {maps} backup tasks for map and {reduces} for reduce.',
+  ],
+  'reduce repeats': [
+    " Reduce tasks keep starting over, but no map task has run twice. If a reducer can't fetch a map task's ",
+    'output, the coordinator must run that map task again (§3.3).',
+  ],
+  // Missed bounds, as `bound/LABEL/NAME`.
+  'bound/too much buffered data/bytes of intermediate data in memory between two writes':
+    'A worker held {value} bytes of intermediate data in memory. The limit is {limit}.',
+  'bound/repeated work/map calls for each record':
+    'Map was called {value} times per record on average. The limit is {limit}.',
+  'bound/repeated work/reduce calls for each key':
+    'Reduce was called {value} times per key on average. The limit is {limit}.',
+  'bound/repeated work/map calls after the loss of a machine':
+    'Map was called {value} times in a job that lost a machine. The limit is {limit}.',
+  'bound/repeated work/map calls beyond one for each record':
+    'Map was called more than once for the same record (extra calls: {value}).',
+  'bound/repeated work/reduce calls beyond one for each key':
+    'Reduce was called more than once for the same key (extra calls: {value}).',
+  'bound/repeated work/reduce calls on keys whose output was committed':
+    'Reduce was called again for keys whose output was already committed (extra calls: {value}).',
+  'bound/repeated work/backup tasks though none were needed':
+    'The coordinator started backup tasks that the job did not need ({value} in all).',
+  'bound/repeated work/backup tasks though none were asked for':
+    'The coordinator started backup tasks ({value} in all), although the job turns them off.',
+  'bound/repeated work/attempts beyond one for each task':
+    'The coordinator started tasks more than once (extra attempts: {value}). The limit is {limit}.',
+  'bound/too slow/ms of a job on several machines':
+    'The job took {value} ms on several machines. The limit is {limit} ms.',
+  'bound/too slow/map tasks of two workers, ms': [
+    'The job took {value} ms with two workers, which should run map tasks in parallel. ',
+    'The limit is {limit} ms.',
+  ],
+  'bound/too slow/reduce tasks of two workers, ms': [
+    'The job took {value} ms with two workers, which should run reduce tasks in parallel. ',
+    'The limit is {limit} ms.',
+  ],
+  'bound/too slow/time with backup tasks, % of that without':
+    'With backup tasks, the job took {value}% as long as without them. The limit is {limit}%.',
+  'bound/too much traffic/bytes with the combiner, % of those without':
+    'With the combiner, the job sent {value}% as many bytes as without it. The limit is {limit}%.',
+  'bound/too many calls/calls': 'The coordinator and the workers made {value} calls. The limit is {limit}.',
+  'bound/too many calls/calls in an idle second':
+    'The nodes made {value} calls in a second in which no task started or ended. The limit is {limit}.',
+  'bound/too many calls/calls while workers wait for one task':
+    'The nodes made {value} calls while the workers waited for a single task. The limit is {limit}.',
+  'bound/wrong count/calls on a bad record':
+    'The number of attempts at a bad record was {value}, but it must be exactly {limit}.',
+  'bound/wrong count/calls on a bad key':
+    'The number of attempts at a bad key was {value}, but it must be exactly {limit}.',
+  'bound/wrong count/workers': 'progress() reports workers = {value}, but it should be {limit}.',
+  'bound/wrong count/workers after a crash':
+    'progress() still counts crashed workers. It reports workers = {value}, but the limit is {limit}.',
+  'bound/wrong count/map tasks': 'progress() reports map.total = {value}, but it should be {limit}.',
+  'bound/wrong count/map tasks that run':
+    'progress() reports map.running = {value}, but it should be {limit}.',
+  'bound/wrong count/input bytes': 'progress() reports inputBytes.total = {value}, but it should be {limit}.',
+  'bound/wrong count/input bytes done':
+    'progress() reports inputBytes.done = {value}, but it should be {limit}.',
+  'bound/wrong count/input bytes done in the end':
+    'After the job, progress() reports inputBytes.done = {value}, but it should be {limit}.',
+  'bound/wrong count/records and keys skipped':
+    'progress() reports skipped = {value}, but the number of bad records and keys is {limit}.',
+  'bound/too little parallelism/workers that map at the same time':
+    'No more than {value} of the {limit} workers ran map at the same time.',
+  'bound/too little parallelism/workers that reduce at the same time':
+    'No more than {value} of the {limit} workers ran reduce at the same time.',
 } as const;
 
 /** This lab's sentences for violations and timelines. */

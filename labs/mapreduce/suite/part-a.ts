@@ -3,7 +3,7 @@ import type { Cluster } from '../src/cluster.ts';
 import { PER_FAILURE_MS, SLACK_MS } from '../src/numbers.ts';
 import type { Input } from '../src/sequential.ts';
 import { drawInputs } from '../src/text.ts';
-import { broken } from '../src/words.ts';
+import { say } from '../src/words.ts';
 import { reliable } from './networks.ts';
 import { shapes } from './part-a-shapes.ts';
 
@@ -130,8 +130,12 @@ function checkNotAgain({ world, watch: { again } }: Cluster, count: number): voi
   const { path, first, second } = again;
   const times = { firstMs: Math.round(first.atMs), secondMs: Math.round(second.atMs) };
   const values = { path, first: first.node, second: second.node, ...times, count };
-  const events = [first, second];
-  world.fail(broken('map calls beyond one for each record/again', values, { kind: 'budget', events }));
+  const why = say('map calls beyond one for each record/again', values);
+  world.bound('map calls beyond one for each record', Math.max(1, count), {
+    atMost: 0,
+    why,
+    events: [first, second],
+  });
 }
 
 const earlyExit = defineTest<Cluster, Input[]>({

@@ -1,9 +1,11 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Draw } from '@lockstep/test-harness/suite';
+import { formatMs } from '@lockstep/test-harness/text';
 import type { Cluster, Expected } from '../src/cluster.ts';
 import { PER_FAILURE_MS, SLACK_MS } from '../src/numbers.ts';
 import type { Input } from '../src/sequential.ts';
 import { drawInputs } from '../src/text.ts';
+import { say } from '../src/words.ts';
 import { checkCombiner } from './costs.ts';
 import { reliable } from './networks.ts';
 
@@ -50,11 +52,20 @@ const backups = defineTest<Cluster, Straggler>({
   async run(cluster, straggler) {
     const without = await withStraggler(cluster, straggler, false);
     cluster.world.bound('backup tasks though none were asked for', backupsOf(cluster), { atMost: 0 });
+    const renewedMs = cluster.world.now;
     cluster.renew();
     const withThem = await withStraggler(cluster, straggler, true);
     const percent = Math.round((100 * withThem.tookMs) / without.tookMs);
-    cluster.world.bound('time with backup tasks, % of that without', percent, { atMost: 66 });
     const { progress } = cluster;
+    const why = say('two jobs', {
+      without: formatMs(without.tookMs),
+      at: formatMs(renewedMs),
+      took: formatMs(withThem.tookMs),
+      slow: cluster.worker(straggler.place),
+      maps: progress?.map.backups ?? 0,
+      reduces: progress?.reduce.backups ?? 0,
+    });
+    cluster.world.bound('time with backup tasks, % of that without', percent, { atMost: 66, why });
     const attempts = (progress?.map.attempts ?? 0) + (progress?.reduce.attempts ?? 0);
     cluster.world.bound('attempts beyond one for each task', attempts - withThem.expected.mapTasks - 4, {
       atMost: 5,

@@ -1,9 +1,11 @@
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Draw } from '@lockstep/test-harness/suite';
+import { formatMs } from '@lockstep/test-harness/text';
 import type { Cluster } from '../src/cluster.ts';
 import { PER_FAILURE_MS, SLACK_MS } from '../src/numbers.ts';
 import type { Input } from '../src/sequential.ts';
 import { drawInputs } from '../src/text.ts';
+import { say } from '../src/words.ts';
 import { drawnJobs } from './any-job.ts';
 import { checkFailure } from './costs.ts';
 import { reliable, unreliable } from './networks.ts';
@@ -76,8 +78,15 @@ const badRecords = defineTest<Cluster, Poison>({
     const skipped = cluster.progress?.skipped ?? 0;
     cluster.world.bound('records and keys skipped', skipped, { atLeast: records + 1, atMost: records + 1 });
     for (const [record, calls] of cluster.watch.mapped) {
-      if (record.includes('poison'))
-        cluster.world.bound('calls on a bad record', calls, { atLeast: 2, atMost: 2 });
+      const events = record.includes('poison') ? cluster.watch.firstCalls(record) : [];
+      const [first] = events;
+      if (first === undefined) continue;
+      const why = say('bad record', {
+        node: first.node,
+        record: record.slice(record.indexOf(' ') + 1),
+        at: formatMs(first.atMs),
+      });
+      cluster.world.bound('calls on a bad record', calls, { atLeast: 2, atMost: 2, why, events });
     }
     cluster.world.bound('calls on a bad key', cluster.watch.reduced.get('venom') ?? 0, {
       atLeast: 2,

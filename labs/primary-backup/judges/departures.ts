@@ -1,9 +1,13 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Causality, Mark, Occurrence } from '@lockstep/test-harness/suite';
+import { formatMs } from '@lockstep/test-harness/text';
 import type { OutputMade } from '../src/seen.ts';
 import { say } from '../src/words.ts';
 import type { MachineRecord } from './record.ts';
+
+/** If a successor replays for this long and then stops early, a timeout may have stopped it. */
+const LONG_REPLAY_MS = 100;
 
 /** Records which machine sent a packet, and which servers could have acknowledged it by then. */
 interface Departure {
@@ -49,7 +53,11 @@ export class Departures {
     if (atMs > live.liveSinceMs) return say('sent by a past primary', between);
     if (heardFrom.has(live.node)) {
       const at = live.ownSince ?? live.count;
-      return say('left the log', { live: live.node, at, sent: count });
+      const why = say('left the log', { live: live.node, at, sent: count });
+      const { announced, liveSinceMs } = live;
+      if (announced === undefined || announced.atMs - liveSinceMs < LONG_REPLAY_MS) return why;
+      const times = { won: formatMs(liveSinceMs), gap: formatMs(announced.atMs - liveSinceMs) };
+      return say('replayed for', { why, live: live.node, ...times, count: announced.count });
     }
     return say(live.isCopy ? 'did not wait' : 'left before it was known', between);
   }

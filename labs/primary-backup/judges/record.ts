@@ -47,6 +47,8 @@ export class MachineRecord {
   readonly outputs = new Map<number, string>();
   /** The instruction count of the first input that it didn't replay from another machine, if any. */
   ownSince: number | undefined;
+  /** When it first took the service's address after it last went live, and its instruction count then. */
+  announced: { readonly atMs: number; readonly count: number } | undefined;
   /** True if its state was copied from another machine. */
   isCopy = false;
   /** When the guest produced each packet, in ms. */

@@ -106,6 +106,7 @@ export class Witness implements Judge<Seen> {
         for (const any of this.#machines.values()) any.heldUpMs = 0;
         return undefined;
       case 'announced':
+        machine.announced ??= { atMs: moment.atMs, count: machine.count };
         if (this.#winners.get(seen.epoch) === id) return undefined;
         return broken('one primary/address', { node: machine.node, epoch: seen.epoch });
       case 'sent':
@@ -161,6 +162,7 @@ export class Witness implements Judge<Seen> {
     machine.part = 'live';
     machine.lives++;
     machine.liveSinceMs = atMs;
+    machine.announced = undefined;
     this.#live = machine;
   }
 

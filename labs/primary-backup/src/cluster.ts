@@ -64,10 +64,17 @@ export class Cluster {
     readonly events: number;
     readonly eventBytes: number;
     readonly packets: number;
+    /** The size of the guest's own packets, which the log doesn't need. */
+    readonly outputBytes: number;
   } {
     const machine = this.world.driver(server)?.machine;
     const { inputs = 0, bytes = 0, packets = 0 } = machine?.injected ?? {};
-    return { events: inputs + (machine?.outputs ?? 0), eventBytes: bytes, packets };
+    return {
+      events: inputs + (machine?.outputs ?? 0),
+      eventBytes: bytes,
+      packets,
+      outputBytes: machine?.outputBytes ?? 0,
+    };
   }
 
   /** How many packets the live server has taken from its network card in this boot but not yet injected. */

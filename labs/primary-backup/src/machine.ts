@@ -36,6 +36,8 @@ export class MachineBoundary {
   #outputs = 0;
   /** The inputs injected so far, and their size in the canonical encoding. */
   readonly injected = { inputs: 0, bytes: 0, packets: 0 };
+  /** The total size of the packets that the guest has sent on this machine. */
+  outputBytes = 0;
 
   constructor(context: BootContext<Seen>, { guest, maxLag }: Settings) {
     this.#context = context;
@@ -172,6 +174,7 @@ export class MachineBoundary {
     switch (exit.kind) {
       case 'output': {
         const number = ++this.#outputs;
+        this.outputBytes += exit.packet.length;
         observe({ kind: 'output-made', count, number, packet: toHex(exit.packet) });
         show?.('guest/packets sent', number);
         return { kind: 'output', count, output: { number, packet: exit.packet } };

@@ -50,9 +50,13 @@ const ENGLISH = {
     'the packet was sent before the backup had the log entries that led to it (the Output Rule, §2.2)',
   'sent by a past primary': '{from} sent the packet after {live} had won the next epoch (§2.3)',
   'left the log': [
-    '{live} may have acknowledged that packet, but it stopped replaying at instruction {at}, and the guest ',
-    'sends the packet at {sent}. Before a backup goes live, it must replay everything that it has ',
+    'the primary sent it after a reply from {live}. The guest produces the packet at instruction {sent}, but ',
+    '{live} stopped replaying at {at}. Before a backup goes live, it must replay everything that it has ',
     'acknowledged. It must also stop acknowledging entries once it claims an epoch (§2.3)',
+  ],
+  'replayed for': [
+    "{why}. {live} won its epoch at {won}, and took the service's address {gap} later, when its guest had only ",
+    'reached instruction {count}',
   ],
   'did not wait': [
     "{from} didn't wait for {live}, which had a copy of the machine. If {live} was already the backup, it ",
@@ -181,6 +185,31 @@ const ENGLISH = {
   connected: '{server} is connected',
   'answered late': 'client {client} gets its answer after {waited} ms',
   'no replica': 'the factory in primary-backup.ts returned {given} instead of a replica',
+  'most waiting':
+    'The backlog on {live} reached that size at {at}. Once the limit is reached, leave further packets on the card.',
+  'guest traffic':
+    'During these requests, the guest received {inputs} bytes of input and sent {outputs} bytes in packets.',
+  'outputs in the log':
+    "{traffic} The backup's guest produces the same packets, so check that the log doesn't contain them (§2.1).",
+  // Missed bounds, as `bound/LABEL/NAME`.
+  'bound/too much buffered data/packets off the card that the guest did not have': [
+    'The primary took {value} packets from its network card without delivering them to the guest, but ',
+    'maxWaitingPackets is {limit}.',
+  ],
+  'bound/too slow/ms that a client waited during the copy': [
+    'A client waited {value} ms while the primary copied its machine to a new backup. ',
+    'The limit is {limit} ms.',
+  ],
+  'bound/too slow/ms to answer a client':
+    'A client request took {value} ms on average. The limit is {limit} ms.',
+  'bound/too much traffic/messages of an idle second':
+    'While the guest was idle, the servers sent {value} messages per second. The limit is {limit}.',
+  'bound/too much traffic/bytes of an idle second':
+    'While the guest was idle, the servers sent {value} bytes per second. The limit is {limit}.',
+  'bound/too much traffic/bytes on the channel for one of the log':
+    'The logging channel carried {value} bytes per byte of log. The limit is {limit}.',
+  'bound/too much traffic/bytes to make a new backup':
+    'The servers sent {value} bytes to create a new backup. The limit is {limit}.',
 } as const;
 
 /** This lab's sentences for violations and timelines. */

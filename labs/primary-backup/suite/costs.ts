@@ -1,6 +1,8 @@
 import type { NodeId } from '@lockstep/api';
 import { compose, duplication, labrpc, limitedBandwidth, uniformDelay } from '@lockstep/test-harness/faults';
+import type { Sentence } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../src/cluster.ts';
+import { describeGuestTraffic } from '../src/guest-traffic.ts';
 import { FAILOVER_MS, REDUNDANT_MS } from '../src/numbers.ts';
 import { broken } from '../src/words.ts';
 import { untilAnswered } from './asking.ts';
@@ -157,9 +159,9 @@ export async function checkIdleTraffic(
 
 /** Checks that an answer waits for only one round trip, and that the channel carries little more than the log. */
 async function checkAnswers(cluster: Cluster, request: () => Promise<void>): Promise<void> {
-  const { ms, ratio } = await measureRequests(cluster, REQUESTS, request);
+  const { ms, ratio, traffic } = await measureRequests(cluster, REQUESTS, request);
   checkAnswerTime(cluster, ms);
-  checkLogBytes(cluster, ratio);
+  checkLogBytes(cluster, ratio, traffic);
 }
 
 /** Checks the average time of a request that the guest answers at once. */
@@ -168,10 +170,11 @@ export function checkAnswerTime({ world }: Cluster, ms: number): void {
 }
 
 /** Checks the bytes on the channel, as a multiple of the log's minimum size. */
-export function checkLogBytes({ world }: Cluster, ratio: number): void {
+export function checkLogBytes({ world }: Cluster, ratio: number, why: Sentence): void {
   world.bound('bytes on the channel for one of the log', Math.round(100 * ratio) / 100, {
     atMost: 8,
     of: 'bytes',
+    why,
   });
 }
 
@@ -180,7 +183,7 @@ export async function measureRequests(
   cluster: Cluster,
   count: number,
   request: () => Promise<void>,
-): Promise<{ readonly ms: number; readonly ratio: number }> {
+): Promise<{ readonly ms: number; readonly ratio: number; readonly traffic: Sentence }> {
   const { world } = cluster;
   world.network.use(compose(labrpc(), uniformDelay(WIRE_MS, WIRE_MS)));
   const logged = (): number => {
@@ -188,11 +191,16 @@ export async function measureRequests(
     return eventBytes + 16 * events;
   };
   const before = { atMs: world.now, bytes: cluster.channelBytes, logged: logged() };
+  const recorded = cluster.recordedBy(cluster.live);
   for (let i = 0; i < count; i++) await request();
   const tookMs = world.now - before.atMs;
   const heartbeats = (tookMs / 1_000) * HEARTBEAT_BYTES * (world.servers.length - 1);
   const ratio = (cluster.channelBytes - before.bytes - heartbeats) / (logged() - before.logged);
-  return { ms: tookMs / count, ratio };
+  return {
+    ms: tookMs / count,
+    ratio,
+    traffic: describeGuestTraffic(recorded, cluster.recordedBy(cluster.live)),
+  };
 }
 
 /** Checks that the guest keeps running and receiving packets while its disk is busy. */

@@ -1,6 +1,7 @@
 import { compose, labrpc, slowDirection, uniformDelay } from '@lockstep/test-harness/faults';
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../src/cluster.ts';
+import { describeGuestTraffic } from '../src/guest-traffic.ts';
 import { MAX_WAITING_PACKETS } from '../src/numbers.ts';
 import { broken } from '../src/words.ts';
 import { channel } from './part-b-channel.ts';
@@ -170,7 +171,11 @@ const delay = defineTest<Cluster>({
     // Allow for heartbeats while the guest waits for the next request.
     const heartbeats = ((ended.atMs - began.atMs) / 1000) * 20_000;
     const ratio = (ended.bytes - began.bytes - heartbeats) / recorded;
-    world.bound('bytes on the channel for one of the log', round(ratio), { atMost: 8, of: 'bytes' });
+    world.bound('bytes on the channel for one of the log', round(ratio), {
+      atMost: 8,
+      of: 'bytes',
+      why: describeGuestTraffic(began, ended),
+    });
   },
 });
 

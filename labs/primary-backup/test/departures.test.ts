@@ -31,7 +31,7 @@ test.for<Case>([
     past: knownBy('n2'),
     liveSinceMs: 20,
     isCopy: false,
-    why: 'instruction 300, and the guest sends the packet at 500',
+    why: 'at instruction 500, but n2 stopped replaying at 300',
   },
   {
     past: knownBy(),
@@ -47,4 +47,17 @@ test.for<Case>([
   departures.made(first, { kind: 'output-made', count: 500, number: 1, packet: '01' });
   departures.left(first, 1, 10);
   expect(String(departures.whyGone(1, successor))).toContain(why);
+});
+
+test.for([
+  { atMs: 10_020, end: 'address 10.000 s later, when its guest had only reached instruction 250' },
+  { atMs: 21, end: '(§2.3)' },
+])('the time that a successor spent replaying is given only if it is long: $atMs', ({ atMs, end }) => {
+  const on = { kind: 'machine-on', guest: 'kv', maxLag: 1 } as const;
+  const [first, successor] = [new MachineRecord('n1.1', on), new MachineRecord('n2.1', on)];
+  Object.assign(successor, { liveSinceMs: 20, ownSince: 300, announced: { atMs, count: 250 } });
+  const departures = new Departures(['n1', 'n2'], knownBy('n2'));
+  departures.made(first, { kind: 'output-made', count: 500, number: 1, packet: '01' });
+  departures.left(first, 1, 10);
+  expect(String(departures.whyGone(1, successor)).slice(-end.length)).toBe(end);
 });

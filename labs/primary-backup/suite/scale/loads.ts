@@ -221,16 +221,16 @@ export async function checkPrices(service: Service, bytes: number): Promise<void
   const { cluster, setup } = service;
   const { epoch } = cluster.storage;
   const kinds = setup.guest === 'kv' ? KINDS : (['put', 'junk'] as const);
-  noteScales(cluster.world, { bytes });
+  noteScales(cluster.world, { payloadBytes: bytes });
   for (const kind of setup.maxLag < ROOMY_LAG ? [] : kinds) {
     const isPass = setup.guest === 'disk' && kind !== 'junk';
-    const { ms, ratio } = await measureRequests(cluster, isPass ? 2 : 12, async () => {
+    const { ms, ratio, traffic } = await measureRequests(cluster, isPass ? 2 : 12, async () => {
       if (kind !== 'junk') return service.ask({ ...SMALL, kind, bytes });
       service.send({ ...SMALL, kind, bytes });
       await cluster.world.sleep(4);
     });
     if (!isPass) checkAnswerTime(cluster, ms);
-    checkLogBytes(cluster, ratio);
+    checkLogBytes(cluster, ratio, traffic);
   }
   service.checkStable(epoch);
   service.speedUp();

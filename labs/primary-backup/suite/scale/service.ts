@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import { labrpc } from '@lockstep/test-harness/faults';
+import { formatMs } from '@lockstep/test-harness/text';
 import type { Cluster } from '../../src/cluster.ts';
 import type { MachineBoundary } from '../../src/machine.ts';
 import { FAILOVER_MS, INSTRUCTIONS_PER_MS } from '../../src/numbers.ts';
@@ -189,8 +190,11 @@ export class Service {
       // In a new epoch, a server may discard the packet that its earlier `receive` was waiting for.
       return cluster.waitingPackets - before - epochs;
     };
-    let most = 0;
-    this.#onPoll = () => (most = Math.max(most, waiting()));
+    let [most, atMs] = [0, 0];
+    this.#onPoll = () => {
+      const count = waiting();
+      if (count > most) [most, atMs] = [count, cluster.world.now];
+    };
     await body();
     this.#onPoll = undefined;
     if (isDrained) {
@@ -200,6 +204,8 @@ export class Service {
     }
     cluster.world.bound('packets off the card that the guest did not have', most, {
       atMost: this.setup.maxWaiting,
+      why: say('most waiting', { live, at: formatMs(atMs) }),
+      events: [{ atMs }],
     });
   }
 

@@ -3,8 +3,9 @@ import type { Sentence } from '@lockstep/linearizability';
 import type { NetworkModel } from '../faults/network-model.ts';
 import type { DiskModel } from '../faults/disk-model.ts';
 import type { TraceHints } from '../trace/hints.ts';
+import type { Bound, LabWords } from './bounds.ts';
 import type { Counters } from './counters.ts';
-import type { Unit, Violation } from './verdict.ts';
+import type { Violation } from './verdict.ts';
 
 /**
  * Everything that the runner needs to know about a lab. `Driver` is the lab's handle on one boot of one node.
@@ -50,6 +51,11 @@ export interface Lab<Driver = unknown, Script = unknown, Seen extends Observatio
    * wrong answer.
    */
   readonly costs?: readonly (readonly string[])[];
+  /**
+   * The lab's table of sentences. If it has the id `bound/LABEL/NAME`, reports show that label and sentence instead of
+   * the bound's name. The sentence can use `{value}` and `{limit}`, and `bounds.ts` lists the labels.
+   */
+  readonly words?: LabWords;
   /** Returns a test's machines other than its servers, such as clients. */
   extraNodes?(test: Test<Script>): readonly NodeSpec[];
   /** Starts the implementation on one node. It runs as an event of that node at each boot. */
@@ -440,16 +446,7 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
    * calls to `counters`, or the keys on the fullest disk. To supply your own breakdown, pass `why`, which is appended
    * to the failure's message.
    */
-  bound(
-    name: string,
-    value: number,
-    bound: {
-      readonly atLeast?: number;
-      readonly atMost?: number;
-      readonly of?: Unit;
-      readonly why?: Sentence;
-    },
-  ): void;
+  bound(name: string, value: number, bound: Bound): void;
 }
 
 /** See {@link ScriptWorld.event}. */

@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { Sentence, type Phrase } from '@lockstep/linearizability';
 import { cut, cutPhrase, MAX_NAME } from '../trace/bounded.ts';
+import { labelOfBound } from './bounds.ts';
 
 /**
  * How a run can fail.
@@ -127,15 +128,19 @@ export interface Violation {
 /** The parts of a violation that determine its label. */
 export interface Labeled {
   readonly property: string;
-  readonly phrase?: { readonly id: string } | undefined;
+  readonly phrase?: (Pick<Phrase, 'id'> & Partial<Phrase>) | undefined;
 }
 
 /**
  * Returns the name that reports show for a violation. It's the property, except that "exactly once" would suggest a
- * duplicate when a write is missing. Stored results and bug files keep the property.
+ * duplicate when a write is missing, and that most bounds have a plainer label. Stored results and bug files keep
+ * the property.
  */
 export function labelOf({ property, phrase }: Labeled): string {
-  return phrase?.id.endsWith('/exactly once/lacking') === true ? 'lost write or stale read' : property;
+  if (phrase === undefined) return property;
+  return phrase.id.endsWith('/exactly once/lacking')
+    ? 'lost write or stale read'
+    : (labelOfBound(phrase) ?? property);
 }
 
 /** Truncates a violation's texts, which may quote the code under test, so that it fits into a row. */

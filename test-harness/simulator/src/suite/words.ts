@@ -34,6 +34,11 @@ const ENGLISH = {
   'bounded traffic/storm': '{node} sent more than {limit} messages within a second',
   'bounded traffic/messages': '{node} sent more than {limit} messages in one run',
   'bounded traffic/bytes': '{node} sent more than {limit} bytes in one run',
+  'bound/missed': '{parts }',
+  'bound/minimum': 'The test measured {value}. The minimum is {limit}.',
+  'bound/maximum': 'The test measured {value}. The limit is {limit}.',
+  'bound/exact': 'The test measured {value}, but expected {limit}.',
+  // The next three are no longer produced, but stored failures contain them.
   'bound/at least': '{value}, but at least {limit} expected',
   'bound/at most': '{value}, but at most {limit} expected',
   'bound/explained': '{what}. {why}',

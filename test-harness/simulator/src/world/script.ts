@@ -2,7 +2,8 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Device, NetworkControl, ScriptWorld } from '../suite/types.ts';
 import { Interrupted, ViolationError } from '../suite/verdict.ts';
-import { broken, textOf, WORLD } from '../suite/words.ts';
+import { missedBound, type Bound, type LabWords } from '../suite/bounds.ts';
+import { textOf } from '../suite/words.ts';
 import type { BoundResult } from '../suite/run.ts';
 import { isScalesNote } from '../trace/hints.ts';
 import { say } from '../trace/words.ts';
@@ -34,6 +35,7 @@ export interface ScriptOptions {
   /** Boots a node that is down. */
   readonly boot: (node: SimNode) => void;
   readonly bounds: BoundResult[];
+  readonly words: LabWords | undefined;
   readonly cuts: Cuts;
 }
 
@@ -182,7 +184,7 @@ export function makeScriptWorld(
     fail: (violation) => {
       throw new ViolationError(violation);
     },
-    bound: (name, value, bound) => checkBound(options.bounds, name, value, bound),
+    bound: (name, value, bound) => checkBound(options, name, value, bound),
   };
 }
 
@@ -382,25 +384,10 @@ function eachThen<T extends Readonly<Record<string, (...args: never[]) => void>>
   return Object.fromEntries(entries) as T;
 }
 
-function checkBound(
-  bounds: BoundResult[],
-  name: string,
-  value: number,
-  { of: unit, why, ...bound }: Parameters<ScriptWorld['bound']>[2],
-): void {
-  // A ratio can be NaN or infinite, and a row can't store that. NaN fails every bound.
-  if (Number.isFinite(value)) bounds.push({ name, value, ...bound });
-  const isLow = bound.atLeast !== undefined && !(value >= bound.atLeast);
-  const isHigh = bound.atMost !== undefined && !(value <= bound.atMost);
-  if (!isLow && !isHigh) return;
-  const limit = (isLow ? bound.atLeast : bound.atMost) ?? 0;
-  const id = isLow ? 'bound/at least' : 'bound/at most';
-  const lead =
-    unit === undefined || isLow ? {} : ({ lead: { kind: 'amount', unit, measured: value } } as const);
-  const facts = { kind: 'budget', property: name, ...lead } as const;
-  // Round a long fraction, unless it would then seem to meet the bound.
-  const rounded = Math.round(value * 1000) / 1000;
-  const values = { value: (isLow ? rounded < limit : rounded > limit) ? rounded : value, limit };
-  if (why === undefined) throw new ViolationError(broken(id, values, facts));
-  throw new ViolationError(broken('bound/explained', { what: WORLD.say(id, values), why }, facts));
+function checkBound({ bounds, words }: ScriptOptions, name: string, value: number, bound: Bound): void {
+  const { of: _, why: __, events: ___, ...limits } = bound;
+  // A ratio can be NaN or infinite, and a row can't store that.
+  if (Number.isFinite(value)) bounds.push({ name, value, ...limits });
+  const violation = missedBound(words, name, value, bound);
+  if (violation !== undefined) throw new ViolationError(violation);
 }

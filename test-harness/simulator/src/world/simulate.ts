@@ -255,6 +255,7 @@ class Simulation {
       devices,
       boot,
       bounds: this.#bounds,
+      words: this.#lab.words,
       cuts,
     });
     world.whatIf = WhatIf.of(this.#options.overrides);

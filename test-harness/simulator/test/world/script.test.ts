@@ -67,7 +67,7 @@ describe('a script', () => {
     expect(result.verdict).toMatchObject({
       kind: 'budget',
       property: 'ms',
-      message: '472.4, but at most 30 expected',
+      message: 'The test measured 472.4. The limit is 30.',
     });
   });
 
@@ -80,7 +80,7 @@ describe('a script', () => {
     expect(bounds).toEqual([]);
     expect(verdict).toMatchObject({
       kind: 'budget',
-      message: `${value}, but at most 30 expected`,
+      message: `The test measured ${value}. The limit is 30.`,
     });
   });
 

@@ -90,6 +90,14 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   progress: '{phases；}；已知的 worker：{workers}。{stuck}',
   stuck: '{node} 在 {at} ms 对 "{of}" 调用了 {phase}。这次调用一直没有返回，也没有其他 worker 重做该任务。',
   'stuck, down': '{node} 在 {at} ms 对 "{of}" 调用了 {phase}，随后崩溃。没有其他 worker 重做这次调用。',
+  'bad record':
+    '{node} 在 {at} 第一次对 "{record}" 调用 map。只失败一次可能是机器的问题，所以应在第二次失败后跳过这条记录（§4.6）。',
+  'two jobs': [
+    '第一个作业耗时 {without}。测试随后在 {at} 重启了所有节点，第二个作业耗时 {took}。',
+    '慢的机器是 {slow}。协调者报告了 {maps} 个 map 备份任务和 {reduces} 个 reduce 备份任务。',
+  ],
+  'reduce repeats':
+    'reduce 任务不断重新开始，却没有任何 map 任务重新执行过。如果 reduce 取不到某个 map 任务的输出，协调者必须重新执行该 map 任务（§3.3）。',
   phase: '{total} 个 {phase} 任务中 {done} 个已完成，{running} 个在运行（共执行 {attempts} 次）',
   'another contract': 'mapreduce.ts 导出的契约不对，这个实验要求 "{contract}"',
   'no function': 'mapreduce.ts 的默认导出里没有函数 {role}',
@@ -101,4 +109,52 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   counts: '记下 {total} 个 {phase} 任务中已完成 {done} 个',
   'phase as held': '{total} 个中完成了 {done} 个，{running} 个在执行',
   finished: '已经结束',
+  'bound/too much buffered data/bytes of intermediate data in memory between two writes':
+    '一个 worker 在内存中缓存了 {value} 字节的中间数据。上限是 {limit}。',
+  'bound/repeated work/map calls for each record': '平均每条记录调用了 {value} 次 map。上限是 {limit}。',
+  'bound/repeated work/reduce calls for each key': '平均每个键调用了 {value} 次 reduce。上限是 {limit}。',
+  'bound/repeated work/map calls after the loss of a machine':
+    '作业损失了一台机器，总共调用了 {value} 次 map。上限是 {limit}。',
+  'bound/repeated work/map calls beyond one for each record':
+    '同一条记录被重复调用了 map（多出 {value} 次）。',
+  'bound/repeated work/reduce calls beyond one for each key':
+    '同一个键被重复调用了 reduce（多出 {value} 次）。',
+  'bound/repeated work/reduce calls on keys whose output was committed':
+    '输出已经提交，却又对其中的键调用了 reduce（多出 {value} 次）。',
+  'bound/repeated work/backup tasks though none were needed': '协调者启动了 {value} 个不必要的备份任务。',
+  'bound/repeated work/backup tasks though none were asked for':
+    '作业关闭了备份任务，协调者却启动了 {value} 个。',
+  'bound/repeated work/attempts beyond one for each task':
+    '协调者重复启动了任务（多出 {value} 次）。上限是 {limit}。',
+  'bound/too slow/ms of a job on several machines': '作业在多台机器上耗时 {value} ms。上限是 {limit} ms。',
+  'bound/too slow/map tasks of two workers, ms':
+    '两个 worker 应当并行执行 map 任务，但作业耗时 {value} ms。上限是 {limit} ms。',
+  'bound/too slow/reduce tasks of two workers, ms':
+    '两个 worker 应当并行执行 reduce 任务，但作业耗时 {value} ms。上限是 {limit} ms。',
+  'bound/too slow/time with backup tasks, % of that without':
+    '启用备份任务后，作业的耗时是未启用时的 {value}%。上限是 {limit}%。',
+  'bound/too much traffic/bytes with the combiner, % of those without':
+    '使用 combiner 后，作业的流量是不使用时的 {value}%。上限是 {limit}%。',
+  'bound/too many calls/calls': '协调者和 worker 共发起了 {value} 次调用。上限是 {limit}。',
+  'bound/too many calls/calls in an idle second':
+    '在没有任务开始或结束的一秒内，节点发起了 {value} 次调用。上限是 {limit}。',
+  'bound/too many calls/calls while workers wait for one task':
+    'worker 都在等同一个任务时，节点发起了 {value} 次调用。上限是 {limit}。',
+  'bound/wrong count/calls on a bad record': '一条坏记录被尝试了 {value} 次，应当恰好是 {limit} 次。',
+  'bound/wrong count/calls on a bad key': '一个坏键被尝试了 {value} 次，应当恰好是 {limit} 次。',
+  'bound/wrong count/workers': 'progress() 报告 workers = {value}，应为 {limit}。',
+  'bound/wrong count/workers after a crash':
+    'progress() 仍把已崩溃的 worker 计算在内。它报告 workers = {value}，上限是 {limit}。',
+  'bound/wrong count/map tasks': 'progress() 报告 map.total = {value}，应为 {limit}。',
+  'bound/wrong count/map tasks that run': 'progress() 报告 map.running = {value}，应为 {limit}。',
+  'bound/wrong count/input bytes': 'progress() 报告 inputBytes.total = {value}，应为 {limit}。',
+  'bound/wrong count/input bytes done': 'progress() 报告 inputBytes.done = {value}，应为 {limit}。',
+  'bound/wrong count/input bytes done in the end':
+    '作业结束后，progress() 报告 inputBytes.done = {value}，应为 {limit}。',
+  'bound/wrong count/records and keys skipped':
+    'progress() 报告 skipped = {value}，但坏记录和坏键共有 {limit} 个。',
+  'bound/too little parallelism/workers that map at the same time':
+    '{limit} 个 worker 中，最多只有 {value} 个同时执行 map。',
+  'bound/too little parallelism/workers that reduce at the same time':
+    '{limit} 个 worker 中，最多只有 {value} 个同时执行 reduce。',
 };

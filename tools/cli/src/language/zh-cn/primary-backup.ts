@@ -39,9 +39,14 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'left before the backup had it': '发包时，备节点还没有收到此前的日志（输出规则，§2.2）',
   'sent by a past primary': '{live} 赢得下一个纪元之后，{from} 才发出这个包（§2.3）',
   'left the log': [
-    '{live} 可能已经确认过这个包，却只重放到第 {at} 条指令。客户程序要到第 {sent} 条指令才发送这个包。备节点接管服务前，必须重放完已确认的全部日志。',
-    '一旦开始抢占纪元，备节点就不能再确认新的条目（§2.3）',
+    '主节点是收到 {live} 的回复之后才发包的。客户程序在第 {sent} 条指令产生这个包，{live} 却只重放到第 {at} 条。',
+    '备节点接管服务前，必须重放完已确认的全部日志。一旦开始抢占纪元，备节点就不能再确认新的条目（§2.3）',
   ],
+  'replayed for':
+    '{why}。{live} 在 {won} 赢得纪元，{gap} 后接管了服务地址，此时客户程序才执行到第 {count} 条指令',
+  'most waiting': '{live} 上积压的包在 {at} 达到这个数量。达到上限后，应把其余的包留在网卡上。',
+  'guest traffic': '在这些请求期间，客户程序收到了 {inputs} 字节的输入，发出了 {outputs} 字节的包。',
+  'outputs in the log': '{traffic}备节点的客户程序会产生同样的包，所以请检查日志里是否包含了这些包（§2.1）。',
   'did not wait':
     '{live} 已有虚拟机的副本，但 {from} 没有等它确认。如果 {live} 当时已是备节点，主节点就必须等它收到日志再发包（§2.2）。如果 {live} 还不是备节点，它就不应接管服务（§3.1）',
   'left before it was known':
@@ -152,4 +157,16 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'answers lost': '{server} 已断开：给它的回复会丢失',
   connected: '{server} 已连接',
   'answered late': '客户端 {client} 等了 {waited} ms 才收到回复',
+  'bound/too much buffered data/packets off the card that the guest did not have':
+    '主节点从网卡取出了 {value} 个包而没有交给客户程序，但 maxWaitingPackets 是 {limit}。',
+  'bound/too slow/ms that a client waited during the copy':
+    '主节点把机器复制给新备节点期间，客户端等待了 {value} ms。上限是 {limit} ms。',
+  'bound/too slow/ms to answer a client': '客户端的请求平均耗时 {value} ms。上限是 {limit} ms。',
+  'bound/too much traffic/messages of an idle second':
+    '客户程序空闲时，服务器每秒发送 {value} 条消息。上限是 {limit}。',
+  'bound/too much traffic/bytes of an idle second':
+    '客户程序空闲时，服务器每秒发送 {value} 字节。上限是 {limit}。',
+  'bound/too much traffic/bytes on the channel for one of the log':
+    '每个字节的日志在通道上产生了 {value} 字节的流量。上限是 {limit}。',
+  'bound/too much traffic/bytes to make a new backup': '建立新的备节点发送了 {value} 字节。上限是 {limit}。',
 };

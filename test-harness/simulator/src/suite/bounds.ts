@@ -1,0 +1,81 @@
+import type { Phrase, Sentence, Value } from '@lockstep/linearizability';
+import type { Occurrence, Unit, Violation } from './verdict.ts';
+import { broken, say } from './words.ts';
+
+/** The labels that reports show in place of a bound's name, by the side on which the bound was missed. */
+const LABELS = {
+  high: [
+    'too slow',
+    'too many calls',
+    'too much traffic',
+    'too many disk writes',
+    'too much stored data',
+    'too much buffered data',
+    'too many timers',
+    'repeated work',
+    'uneven load',
+    'wrong count',
+    'wrong result',
+  ],
+  low: ['too little parallelism', 'wrong count'],
+} as const;
+
+/** The limits of a measured value, and what to report if it misses them; see `ScriptWorld.bound`. */
+export interface Bound {
+  readonly atLeast?: number;
+  readonly atMost?: number;
+  readonly of?: Unit;
+  readonly why?: Sentence;
+  /** The events that the timeline should show. */
+  readonly events?: readonly Occurrence[];
+}
+
+/** A lab's table of sentences; see `Lab.words`. */
+export interface LabWords {
+  readonly english: object;
+  say(id: string, values: Readonly<Record<string, Value>>): Sentence;
+}
+
+/** Returns the violation if a value is outside its bound. NaN fails every bound. */
+export function missedBound(
+  words: LabWords | undefined,
+  name: string,
+  value: number,
+  { atLeast, atMost, of: unit, why, events }: Bound,
+): Violation | undefined {
+  const isLow = atLeast !== undefined && !(value >= atLeast);
+  const isHigh = atMost !== undefined && !(value <= atMost);
+  if (!isLow && !isHigh) return undefined;
+  const limit = (isLow ? atLeast : atMost) ?? 0;
+  // Round a long fraction, unless it would then seem to meet the bound.
+  const rounded = Math.round(value * 1000) / 1000;
+  const shown = (isLow ? rounded < limit : rounded > limit) ? rounded : value;
+  const isRange = atLeast !== undefined && atMost !== undefined && atLeast !== atMost;
+  const own = LABELS[isLow ? 'low' : 'high']
+    .map((label) => `bound/${label}/${name}`)
+    .find((id) => Object.hasOwn(words?.english ?? {}, id));
+  const values = { value: shown, limit: Number(limit.toPrecision(12)) };
+  const generic = atLeast === atMost ? 'bound/exact' : isLow ? 'bound/minimum' : 'bound/maximum';
+  const what =
+    words === undefined || own === undefined
+      ? say(generic, values)
+      : words.say(own, isRange ? { ...values, limit: `${atLeast}–${atMost}` } : values);
+  return broken(
+    'bound/missed',
+    { parts: why === undefined ? [what] : [what, why] },
+    {
+      kind: 'budget',
+      property: name,
+      ...(unit === undefined || isLow ? {} : { lead: { kind: 'amount', unit, measured: value } }),
+      ...(events === undefined ? {} : { events }),
+    },
+  );
+}
+
+/** Returns the label of a missed bound that has a sentence of its own. */
+export function labelOfBound({ id, values }: Pick<Phrase, 'id'> & Partial<Phrase>): string | undefined {
+  const parts = id === 'world/bound/missed' ? values?.['parts'] : undefined;
+  const [first] = typeof parts === 'object' && !('id' in parts) ? parts : [];
+  const own = typeof first === 'object' && 'id' in first ? first.id : '';
+  return [...LABELS.high, ...LABELS.low].find((label) => own.includes(`/bound/${label}/`));
+}
