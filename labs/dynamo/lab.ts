@@ -6,6 +6,7 @@ import type { Driver } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
 import { firstSteps } from './src/first-steps.ts';
 import type { DynamoSeen } from './src/seen.ts';
+import { DYNAMO } from './src/words.ts';
 import { costBounds } from './suite/cost-bounds.ts';
 import { partA } from './suite/part-a.ts';
 import { partB } from './suite/part-b.ts';
@@ -24,6 +25,7 @@ export default defineLab<Driver, Cluster, DynamoSeen>({
   place: 6,
   parts: [partA, partB, partC, partD],
   costs: costBounds,
+  words: DYNAMO,
   firstSteps,
   searched: [...searched, ...searchedScales],
   boot,

@@ -8,6 +8,7 @@ import { Cluster } from './src/cluster.ts';
 import { firstSteps } from './src/first-steps.ts';
 import type { KvSeen } from './src/seen.ts';
 import type { KvSettings } from './src/settings.ts';
+import { KV } from './src/words.ts';
 import { costBounds } from './suite/cost-bounds.ts';
 import { partA } from './suite/part-a.ts';
 import { partB } from './suite/part-b.ts';
@@ -35,6 +36,7 @@ export default defineLab<Driver, Cluster, KvSeen>({
   firstSteps,
   parts: [partA, partB, partC, partD],
   costs: costBounds,
+  words: KV,
   common: { budget },
   searched: [...searched, ...searchedScales],
   extraNodes: (test) =>

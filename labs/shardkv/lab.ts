@@ -9,6 +9,7 @@ import { firstSteps } from './src/first-steps.ts';
 import type { ShardSeen } from './src/seen.ts';
 import { topologyOf } from './src/settings.ts';
 import type { ShardSettings } from './src/settings.ts';
+import { SHARDKV } from './src/words.ts';
 import { costBounds } from './suite/cost-bounds.ts';
 import { partA } from './suite/part-a.ts';
 import { partB } from './suite/part-b.ts';
@@ -45,6 +46,7 @@ export default defineLab<Driver, Cluster, ShardSeen>({
   firstSteps,
   parts: [partA, partB, partC, partD, partE],
   costs: costBounds,
+  words: SHARDKV,
   common: { budget },
   scenarios,
   searched: [...searched, ...searchedScales],

@@ -85,6 +85,18 @@ const ENGLISH = {
   confirmed: '{operation}: confirmed',
   nothing: 'nothing',
   lacks: 'the object returned by the factory in dynamo.ts has no {method}() method',
+  // Missed bounds, as `bound/LABEL/NAME`.
+  'bound/too much traffic/bytes sent to make ten keys equal':
+    'The servers sent {value} bytes to synchronize ten keys. The limit is {limit}.',
+  'bound/too much traffic/bytes sent by equal copies':
+    'The servers sent {value} bytes, although their replicas were already in sync. The limit is {limit}.',
+  'bound/too much stored data/bytes on all disks, by those of the values':
+    'Together, the disks hold {value} times the size of the values. The limit is {limit}.',
+  'bound/uneven load/fullest disk, by the mean of all':
+    'The fullest disk holds {value} times as much as the average disk. The limit is {limit}.',
+  'bound/too many calls/calls per second, waiting request and server':
+    'Each waiting request caused {value} calls per second to each server. The limit is {limit}.',
+  'bound/wrong result/members that a set gives twice': 'A set returned duplicate members ({value} in all).',
 } as const;
 
 /** This lab's sentences for violations and timelines. */

@@ -65,6 +65,25 @@ const ENGLISH = {
     'the following balances have changed since {client} read the correct total {span}: {changes, }',
   change: '{account} from {before} to {now}',
   nothing: 'nothing',
+  // Missed bounds, as `bound/LABEL/NAME`.
+  'bound/too much stored data/bytes kept of what is over': [
+    'The data on disk grew by {value} bytes, although the requests had finished and should have left ',
+    'nothing behind. The limit is {limit}.',
+  ],
+  'bound/too much stored data/bytes on the disk of a server that has no shard':
+    'A server whose group owns no shards still stores {value} bytes. The limit is {limit}.',
+  'bound/too slow/ms for an operation on a shard that does not move':
+    "An operation took {value} ms, although its shard wasn't moving. The limit is {limit} ms.",
+  'bound/too many calls/calls a second of a server, while a group is down': [
+    "While a group was down, a server made {value} calls per second, not counting Raft's. ",
+    'The limit is {limit}.',
+  ],
+  'bound/too many calls/calls a second of a server, with everything in place': [
+    "With no shards left to move, a server made {value} calls per second, not counting Raft's. ",
+    'The limit is {limit}.',
+  ],
+  'bound/too many calls/calls of a server in a second at rest':
+    "An idle server made {value} calls per second, not counting Raft's. The limit is {limit}.",
 } as const;
 
 /** This lab's sentences for violations and timelines. */

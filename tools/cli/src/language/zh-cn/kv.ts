@@ -25,4 +25,47 @@ export const KV: Translation<typeof ENGLISH> = {
   value: '版本 {version} 的 {value}',
   acquired: '{holder} 获得锁 {lock}',
   releasing: '{holder} 释放锁 {lock}',
+  'bound/too many calls/Raft’s calls for a put, 64 at a time':
+    '64 个 put 并发时，Raft 平均为每个 put 发起 {value} 次调用。上限是 {limit}。',
+  'bound/too many calls/Raft’s calls for a get, 64 at a time':
+    '64 个 get 并发时，Raft 平均为每个 get 发起 {value} 次调用。上限是 {limit}。',
+  'bound/too many calls/Raft’s calls for a read, 64 at a time':
+    '64 个读操作并发时，Raft 平均为每次读取发起 {value} 次调用。上限是 {limit}。',
+  'bound/too many calls/Raft’s calls for a read, one at a time':
+    '逐个读取时，Raft 平均为每次读取发起 {value} 次调用。上限是 {limit}。',
+  'bound/too many calls/Raft’s calls for a read': 'Raft 平均为每次读取发起 {value} 次调用。上限是 {limit}。',
+  'bound/too many calls/Raft’s calls for a get': 'Raft 平均为每个 get 发起 {value} 次调用。上限是 {limit}。',
+  'bound/too many calls/calls of any kind for a read':
+    '每次读取平均用了 {value} 次调用（包括客户端的调用）。上限是 {limit}。',
+  'bound/too many calls/calls for a put': '每个 put 平均用了 {value} 次调用。上限是 {limit}。',
+  'bound/too many calls/calls for a put, one at a time':
+    '逐个写入时，每个 put 平均用了 {value} 次调用。上限是 {limit}。',
+  'bound/too many calls/calls for an operation': '每次操作平均用了 {value} 次调用。上限是 {limit}。',
+  'bound/too slow/ms for a put': '每个 put 平均耗时 {value} ms。上限是 {limit} ms。',
+  'bound/too slow/milliseconds for a put': '每个 put 平均耗时 {value} ms。上限是 {limit} ms。',
+  'bound/too slow/ms for an operation': '每次操作平均耗时 {value} ms。上限是 {limit} ms。',
+  'bound/too slow/round trips for operations that start together':
+    '同时发起的操作用了 {value} 次往返才完成。上限是 {limit}。',
+  'bound/too much traffic/bytes for an operation, outside Raft':
+    '不计 Raft 的消息，每次操作平均发送了 {value} 字节。上限是 {limit}。',
+  'bound/too many disk writes/writes to disks for a get': '平均每个 get 写盘 {value} 次。上限是 {limit}。',
+  'bound/too many disk writes/writes to disks for a read': '平均每次读取写盘 {value} 次。上限是 {limit}。',
+  'bound/too many disk writes/snapshots that a server took':
+    '一台服务器生成了 {value} 个快照。上限是 {limit}。',
+  'bound/too much stored data/bytes of the snapshot for 100 more puts':
+    '再执行 100 次 put 后，快照增大了 {value} 字节。上限是 {limit}。',
+  'bound/too much stored data/bytes of the snapshot for a past client':
+    '快照为每个已退出的客户端保留了 {value} 字节。上限是 {limit}。',
+  'bound/too much stored data/bytes kept of a past client':
+    '服务器为每个已退出的客户端保留了 {value} 字节。上限是 {limit}。',
+  'bound/too much stored data/bytes taken over a planned restart':
+    '服务器在计划内重启时保存了 {value} 字节。上限是 {limit}。',
+  'bound/too much stored data/more bytes taken over a planned restart after 50 puts':
+    '对同一个键再执行 50 次 put 后，计划内重启时保存的状态增大了 {value} 字节。上限是 {limit}。',
+  'bound/too many calls/calls of a waiting operation in a second':
+    '等待中的操作每秒发起 {value} 次调用。上限是 {limit}。',
+  'bound/too many calls/calls of a client that waits a second for a lock':
+    '客户端在等锁的一秒内发起了 {value} 次调用。上限是 {limit}。',
+  'bound/too many timers/timers of an idle server in a second':
+    '空闲的服务器每秒启动 {value} 个定时器。上限是 {limit}。',
 };
