@@ -7,6 +7,7 @@ export default replicatedLogLab({
   entry: 'zab.ts',
   reference: '../../libs/zab/src/index.ts',
   vocabulary,
+  keepsLog: true,
   libraries: {
     '@lockstep/consensus': '../../libs/consensus/src/index.ts',
     '@lockstep/raft': '../../libs/raft/src/index.ts',

@@ -25,13 +25,19 @@ export interface Algorithm {
   readonly libraries: Readonly<Record<string, string>>;
   /** The algorithm's own terms, which replace Raft's terms in messages. */
   readonly vocabulary?: Vocabulary;
+  /** True if a restarted server never needs its stored entries again. The cost limits then apply to restarts too. */
+  readonly keepsLog?: boolean;
 }
 
 /**
  * Defines the lab for an algorithm that implements the replicated-log contract. All such labs share one suite. They
  * use the Raft lab's service, script and judges, which rely only on that contract.
  */
-export function replicatedLogLab({ vocabulary, ...algorithm }: Algorithm): Lab<Driver, Cluster, RaftSeen> {
+export function replicatedLogLab({
+  vocabulary,
+  keepsLog = false,
+  ...algorithm
+}: Algorithm): Lab<Driver, Cluster, RaftSeen> {
   const parts = [leaders, agreement, durability, snapshots, mixture];
   // Copy only these fields. The others, such as the lab's position in the course, apply only to Raft.
   const {
@@ -50,7 +56,7 @@ export function replicatedLogLab({ vocabulary, ...algorithm }: Algorithm): Lab<D
     contract,
     layers,
     traceHints: { ...traceHints, ...(vocabulary === undefined ? {} : { vocabulary }) },
-    common: { ...common, settings: { ...common?.settings, isRaft: false } },
+    common: { ...common, settings: { ...common?.settings, isRaft: false, keepsLog } },
     ...(sample === undefined ? {} : { sample }),
     costs,
     judges,

@@ -23,7 +23,8 @@ export function boot(context: BootContext<RaftSeen>, entry = 'raft.ts'): Driver 
   const service = new Service(context);
   const { host, servers } = context;
   const peers = servers.filter((id) => id !== host.id);
-  const { omitsOnLeader = false, clockDriftBound } = context.settings as ServiceSettings;
+  const { omitsOnLeader = false, atBoot } = context.settings as ServiceSettings;
+  const clockDriftBound = atBoot?.clockDriftBound;
   const made = factory(host.scope(RAFT_SCOPE), peers, (message) => service.apply(message), {
     ...(omitsOnLeader ? {} : { onLeader: (term: number) => service.lead(term) }),
     ...(clockDriftBound === undefined ? {} : { clockDriftBound }),

@@ -51,14 +51,14 @@ export class Reader {
   }
 
   #report(method: 'readIndex' | 'leaseReadIndex', round: number, index: unknown, isLeader: boolean): void {
-    const { clockDriftBound } = this.#context.settings as ServiceSettings;
+    const { atBoot } = this.#context.settings as ServiceSettings;
     // Like a term, a read index may be 0.
     if (!isTerm(index)) {
       const what = say('answer of a read', { method, index: describe(index) });
       this.#context.observe({ kind: 'misused', what });
     } else if (!isLeader) {
       this.#context.observe({ kind: 'misused', what: say('read on a follower', { method, index }) });
-    } else if (method === 'leaseReadIndex' && clockDriftBound === undefined) {
+    } else if (method === 'leaseReadIndex' && atBoot?.clockDriftBound === undefined) {
       this.#context.observe({ kind: 'misused', what: say('lease without a bound', { index }) });
     } else {
       this.#context.observe({ kind: 'read', text: say('reads', { method, index }), method, round, index });

@@ -1,5 +1,5 @@
 import { sizeOf } from '@lockstep/api';
-import type { ApplyMessage, Raft } from '@lockstep/api';
+import type { ApplyMessage, NodeId, Raft } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import { RaftStates } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
@@ -28,6 +28,14 @@ export const UNKNOWN = makeCommand('unknown', '');
 /** The handout's limit on the length of a log. */
 const MOST_COMMANDS = 20_000;
 
+/** Settings that the script may change during a run. Each server reads them when it boots. */
+export interface BootSettings {
+  /** See `RaftOptions.clockDriftBound`. Change it only while all servers are down. */
+  clockDriftBound: number | undefined;
+  /** The servers whose service stalls on its first message; see {@link Service.stall}. */
+  stalled: readonly NodeId[];
+}
+
 /** The service settings that a test can choose; see `Test.settings`. */
 export interface ServiceSettings {
   /** Take snapshots at indexes 9, 19, 29, … */
@@ -53,6 +61,11 @@ export interface ServiceSettings {
    */
   readonly isRaft?: boolean;
   /**
+   * True if a restarted server never needs its stored entries again. The default is `isRaft`. In Paxos, such a server
+   * needn't know what was chosen, so its leader may send the whole log.
+   */
+  readonly keepsLog?: boolean;
+  /**
    * Turns on the commands in `payloads.ts`, reads, and the judges for the contract's finer points. With `changesData`,
    * the service also mutates what `apply` delivers. Older tests leave this off to keep their verdicts.
    */
@@ -63,8 +76,8 @@ export interface ServiceSettings {
   readonly falsyData?: null | 0 | '' | false;
   /** Leave `onLeader` out of the options. */
   readonly omitsOnLeader?: boolean;
-  /** See `RaftOptions.clockDriftBound`. */
-  readonly clockDriftBound?: number;
+  /** Each run needs its own object. */
+  readonly atBoot?: BootSettings;
   /** Keep sending reads, and commands for followers to reject, while the script waits. */
   readonly hasTraffic?: boolean;
 }
@@ -108,6 +121,7 @@ export class Service {
   constructor(context: BootContext<RaftSeen>) {
     this.#context = context;
     this.#settings = context.settings;
+    if (this.#settings.atBoot?.stalled.includes(context.host.id) === true) this.stall();
     this.boot = { number: context.boot, atMs: context.worldMs?.() ?? 0 };
     this.states =
       context.show === undefined

@@ -212,6 +212,7 @@ const ENGLISH = {
   'to apply': '{node} to apply index {index}',
   'to commit': '{count} of the servers {nodes, } to apply {command}',
   'a leader despite slow services': 'a new leader while the services were still busy with earlier commands',
+  'to boot': '{node} to finish booting while its service was busy (the factory must not wait for apply)',
   'to catch up': '{nodes, } to catch up to index {index}',
   'to restore': '{node} to deliver its stored snapshot for index {index} after a restart',
   'reads to settle': 'every readIndex() call on {node} to resolve or reject',

@@ -56,6 +56,36 @@ export function echoing(node: NodeId, afterMs: number): NetworkModel {
   };
 }
 
+/** Delivers each request from one server to another again at each of these times, in ms after the first delivery. */
+export function repeating(from: NodeId, to: NodeId, afterMs: readonly number[]): NetworkModel {
+  const prompt = reliable();
+  return {
+    ...prompt,
+    name: `requests of ${from} to ${to} come again ${afterMs.length} times`,
+    request(fate, draw) {
+      prompt.request(fate, draw);
+      if (draw.from !== from || draw.to !== to) return;
+      for (const ms of afterMs) fate.copies.push(fate.delayUs + ms * 1000);
+    },
+  };
+}
+
+/** Behaves like {@link reliable}, and reports the size of each message to `node`. */
+export function counting(node: NodeId, count: (bytes: number) => void): NetworkModel {
+  const prompt = reliable();
+  return {
+    ...prompt,
+    request(fate, draw) {
+      prompt.request(fate, draw);
+      if (draw.to === node) count(draw.bytes);
+    },
+    reply(fate, draw) {
+      prompt.reply(fate, draw);
+      if (draw.to === node) count(draw.bytes);
+    },
+  };
+}
+
 /** Drops requests to `node` that are larger than `bytes`. The call fails after `afterMs`. */
 export function losingLarge(node: NodeId, bytes: number, afterMs = 100): NetworkModel {
   const prompt = reliable();

@@ -25,7 +25,14 @@ import {
   timeCommands,
   watchCommands,
 } from './costs.ts';
-import { leaseCheaply, readCheaply, readSlowly, readWhileDeposed, refuseCheaply } from './requests.ts';
+import {
+  leaseCheaply,
+  leaseWithEach,
+  readCheaply,
+  readSlowly,
+  readWhileDeposed,
+  refuseCheaply,
+} from './requests.ts';
 import {
   commit,
   electWhileBehind,
@@ -84,6 +91,8 @@ export interface Conditions extends Scaled<typeof SCALES>, Drawn<typeof CHOICES>
   readonly round: MajorityRound;
   /** The positions in `EPISODES` of the episodes that this run includes. */
   readonly order: readonly number[];
+  /** More values of `driftPercent`, to try at the end of the run. */
+  readonly drifts: readonly number[];
 }
 
 /** The largest cluster has this many servers. */
@@ -118,6 +127,7 @@ export function drawConditions(draw: Draw, isSearched: boolean): Conditions {
     topologies: [true, draw.chance(0.5)].map(drawTopology),
     round: drawMajorityRound(draw),
     order: draw.sample([...EPISODES.keys()], isSearched ? 2 : EPISODES.length),
+    drifts: isSearched ? [] : [SCALES.driftPercent.least, SCALES.driftPercent.most],
   };
 }
 
@@ -135,6 +145,7 @@ export async function playConditions(cluster: Cluster, plan: Conditions): Promis
   await standInTurn(cluster);
   await checkIdle(cluster);
   if (plan.snapshots) await checkCompacted(cluster);
+  await leaseWithEach(cluster, plan.drifts, plan.place);
 }
 
 /**

@@ -6,7 +6,8 @@ import { snapshotting } from '../../src/payloads.ts';
 import type { ServiceSettings } from '../../src/service.ts';
 import { say } from '../../src/words.ts';
 import { IDLE } from '../bursts.ts';
-import { commit, expectWithin, leads, poll, powerCycle } from './steps.ts';
+import { counting, reliable } from '../networks.ts';
+import { commit, expectWithin, leads, poll, powerCycleStalled } from './steps.ts';
 import { pass } from './traffic.ts';
 
 /* The handout's cost limits, scaled to the size of the cluster and to the work that a test asks for. */
@@ -206,19 +207,38 @@ export function boundCatchingUp(
   });
 }
 
-/** A follower restarts after it has missed one command. It must not receive or rewrite what it already has. */
-export async function restartCheaply(cluster: Cluster, first: Start, withinMs: number): Promise<void> {
-  const follower = cluster.after(first.node, 1);
-  cluster.crash(follower);
-  const { index } = await commit(cluster, 'missed once', { among: cluster.connected, withinMs });
+/**
+ * A server misses one command. It must not receive or rewrite what it already has. If it was the leader, it also misses
+ * an election, so the next leader knows nothing about its log.
+ */
+export async function returnCheaply(
+  cluster: Cluster,
+  node: NodeId,
+  how: 'down' | 'paused',
+  withinMs: number,
+): Promise<void> {
+  const { world, network } = cluster;
+  const { isRaft = true, keepsLog = isRaft } = world.settings as ServiceSettings;
+  if (how === 'down') cluster.crash(node);
+  else {
+    // Disconnect it too, so that it doesn't wake up to the requests of the election.
+    cluster.disconnect(node);
+    world.pause(node);
+  }
+  const last = await commit(cluster, 'missed once', { among: cluster.connected, withinMs });
+  const { index } = last;
+  let received = 0;
+  network.use(counting(node, (bytes) => (received += bytes)));
   const spent = meter(cluster);
-  cluster.restart(follower);
-  const hasApplied = (): boolean => cluster.appliedBy(index).includes(follower);
-  await expectWithin(cluster, withinMs, say('to apply', { node: follower, index }), [follower], hasApplied);
-  // In Paxos, a restarted server needn't know what was chosen, so its leader may send the whole log again.
-  const { isRaft = true } = cluster.world.settings as ServiceSettings;
-  if (isRaft && leads(cluster, first))
-    boundCatchingUp(cluster, { followers: 1, commands: 1, bytes: 0 }, spent());
+  cluster.restart(node);
+  world.resume(node);
+  const hasApplied = (): boolean => cluster.appliedBy(index).includes(node);
+  await expectWithin(cluster, withinMs, say('to apply', { node, index }), [node], hasApplied);
+  network.use(reliable());
+  if ((how === 'down' && !keepsLog) || !leads(cluster, last)) return;
+  // In the papers on Paxos and Zab, a server reports its whole log to a new leader, so we count only what it receives.
+  const costs = isRaft ? spent() : { ...spent(), bytes: received };
+  boundCatchingUp(cluster, { followers: 1, commands: 1, bytes: 0 }, costs);
 }
 
 /** Enough for any design to store a snapshot and delete what it replaces. */
@@ -263,12 +283,11 @@ export async function boundDiskUse(cluster: Cluster, extraMs = 0): Promise<numbe
 export async function checkCompacted(cluster: Cluster): Promise<void> {
   const { servers } = cluster;
   const index = await boundDiskUse(cluster);
-  powerCycle(cluster);
-  cluster.disconnect(...servers);
-  for (const node of servers)
-    await expectWithin(cluster, 2 * ELECTION_MS, say('to restore', { node, index }), [], () =>
-      hasSnapshot(cluster, node, index),
-    );
-  cluster.connect(...servers);
+  await powerCycleStalled(cluster, AGREE_MS, async () => {
+    for (const node of servers)
+      await expectWithin(cluster, 2 * ELECTION_MS, say('to restore', { node, index }), [], () =>
+        hasSnapshot(cluster, node, index),
+      );
+  });
   await commit(cluster, 'restored');
 }

@@ -3,15 +3,16 @@ import { compose, disk } from '@lockstep/test-harness/faults';
 import { drawEach, drawScales, noteScales } from '@lockstep/test-harness/services';
 import type { Drawn, Scaled } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
-import type { Cluster } from '../../src/cluster.ts';
+import type { Cluster, Start } from '../../src/cluster.ts';
 import { AGREE_MS, ELECTION_MS } from '../../src/numbers.ts';
 import { carrying, snapshotting } from '../../src/payloads.ts';
 import { say } from '../../src/words.ts';
 import { recover } from '../faults.ts';
-import { losingLarge, reliable } from '../networks.ts';
+import { losingLarge, reliable, repeating } from '../networks.ts';
 import {
   boundCatchingUp,
   boundIdle,
+  boundQuietSecond,
   checkCompacted,
   checkIdle,
   meter,
@@ -19,7 +20,18 @@ import {
   watchCommands,
 } from './costs.ts';
 import type { CheckCommands, Spent } from './costs.ts';
-import { commit, expectWithin, leads, othersThan, poll, powerCycle, split } from './steps.ts';
+import {
+  commit,
+  expectWithin,
+  hurry,
+  leads,
+  othersThan,
+  PATIENCE_MS,
+  poll,
+  powerCycle,
+  restartStalled,
+  split,
+} from './steps.ts';
 import { onServer, pass, read } from './traffic.ts';
 
 /* Faults that last for minutes, and faults that happen over and over. */
@@ -147,14 +159,15 @@ export async function playOutages(cluster: Cluster, plan: Outages): Promise<void
   if (cluster.size < 3 || witnessMs === undefined) return;
   noteScales(cluster.world, { witnessMs });
   for (const how of CHOICES.blackout) await loneWitness(cluster, witnessMs, how, place);
+  await staleRequests(cluster, place);
 }
 
 /** Crashes as many servers as the cluster can lose, starting with `leader`. The rest must go on. */
-async function failOver(cluster: Cluster, leader: NodeId, needed: readonly NodeId[] = []): Promise<void> {
+async function failOver(cluster: Cluster, leader: NodeId, needed: readonly NodeId[] = []): Promise<Start> {
   const { minority } = split(cluster, leader, 0);
   const spare = [leader, ...othersThan(cluster, leader)].filter((node) => !needed.includes(node));
   cluster.crash(...spare.slice(0, minority.length));
-  await commit(cluster, 'failed over', { among: cluster.connected });
+  return commit(cluster, 'failed over', { among: cluster.connected });
 }
 
 /**
@@ -186,7 +199,9 @@ async function absence(cluster: Cluster, plan: Outages, checkCommands: CheckComm
   cluster.crash(...others);
   await checkCommands();
   cluster.restart(...others);
-  await failOver(cluster, (await commit(cluster, 'needed')).node, minority);
+  const successor = await failOver(cluster, (await commit(cluster, 'needed')).node, minority);
+  // This leader has never heard from the servers that are down.
+  await boundQuietSecond(cluster, successor);
 }
 
 /** Limits per second: for the calls from each server to each other one, and for each server's disk writes. */
@@ -308,6 +323,40 @@ async function loneWitness(
   await commit(cluster, 'remembered', { among: [...witnesses, ...minority] });
   recover(cluster);
   await commit(cluster, 'reunited');
+}
+
+/** When the copies of a request arrive. They come as often as heartbeats, and for longer than an election may take. */
+const COPIES_MS = Array.from({ length: 70 }, (_, i) => 2 * SECOND + 200 * i);
+
+/**
+ * On three servers, a follower with a stalled service needs a snapshot, and the leader needs that follower. The
+ * leader's requests then arrive again and again in later terms. In Raft, only that follower can win the last election,
+ * so they must not reset its timer. Copies are still in flight afterward, so this must be the last step of a run.
+ */
+async function staleRequests(cluster: Cluster, place: number): Promise<void> {
+  const { world, network } = cluster;
+  const { node: old } = await commit(cluster, 'together');
+  const [follower = old, third = old] = othersThan(cluster, old, place);
+  cluster.crash(follower);
+  await commit(cluster, snapshotting(0), { among: [old, third] });
+  await pass(cluster, ELECTION_MS / 10);
+  await commit(cluster, 'missed', { among: [old, third] });
+  cluster.crash(third);
+  network.use(repeating(old, follower, COPIES_MS));
+  await restartStalled(cluster, [follower]);
+  const among = [old, follower];
+  await commit(cluster, 'despite a stalled service', { among, by: 1 });
+  network.use(reliable());
+  const [copiesAt, oldTerm] = [world.now + Math.min(...COPIES_MS), cluster.termOf(old)];
+  await hurry(cluster);
+  powerCycle(cluster, [old]);
+  // Until the follower enters a later term, the copies count as heartbeats, and may delay an election.
+  const { term } = await commit(cluster, 'in a later term', { among, withinMs: PATIENCE_MS });
+  if (term <= oldTerm) return;
+  await cluster.sleep(Math.max(0, copiesAt - world.now));
+  cluster.crash(...among);
+  cluster.restart(follower, third);
+  await commit(cluster, 'despite old requests', { among: [follower, third] });
 }
 
 /**

@@ -1,12 +1,12 @@
 import { compose } from '@lockstep/test-harness/faults';
+import { cut, noteScales } from '@lockstep/test-harness/services';
 import type { Cluster, Start } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
-import type { ServiceSettings } from '../../src/service.ts';
 import { say } from '../../src/words.ts';
 import { recover } from '../faults.ts';
 import { lateReplies, noRequestsAcross } from '../networks.ts';
 import { awaitReads, boundIdle, heartbeats, idleWrites, meter, readCosts } from './costs.ts';
-import { commit, leads, PATIENCE_MS, powerCycle, split } from './steps.ts';
+import { atBoot, commit, leads, PATIENCE_MS, poll, powerCycle, split } from './steps.ts';
 import { onServer, read } from './traffic.ts';
 
 /* Requests that add nothing to the log: reads, and commands that a follower rejects. */
@@ -67,7 +67,7 @@ const LEASE_READS = 40;
 
 /** `leaseReadIndex` must cost nothing. */
 export async function leaseCheaply(cluster: Cluster): Promise<void> {
-  if ((cluster.world.settings as ServiceSettings).clockDriftBound === undefined) return;
+  if (atBoot(cluster).clockDriftBound === undefined) return;
   const first = await commit(cluster, 'together');
   if (cluster.world.driver(first.node)?.reader.hasLeases !== true) return;
   await cluster.sleep(QUIET_MS);
@@ -99,17 +99,19 @@ export async function readSlowly(cluster: Cluster, last: Start): Promise<void> {
 const LATE_MS = [0, 250, 700];
 /** A lease ends soon, so the script must notice the successor quickly. */
 const POLL_MS = 10;
+/** Long enough for a server that hears no leader to ask for votes. */
+const RIVAL_MS = 1100;
 
 /**
  * Replaces a leader, and then reads from it. Its clock is as slow as `clockDriftBound` allows, and the others are as
  * fast. Sometimes its followers restart, and so forget when they last heard from it.
  */
-export async function readWhileDeposed(cluster: Cluster, place: number): Promise<void> {
+export async function readWhileDeposed(cluster: Cluster, place: number, delays = LATE_MS): Promise<void> {
   const { world, network } = cluster;
   const reader = world.driver((await commit(cluster, 'together')).node)?.reader;
   if (cluster.size < 3 || reader === undefined || !(reader.hasReadIndex || reader.hasLeases)) return;
-  const { clockDriftBound = 0 } = world.settings as ServiceSettings;
-  for (const [round, lateMs] of LATE_MS.entries()) {
+  const { clockDriftBound = 0 } = atBoot(cluster);
+  for (const [round, lateMs] of delays.entries()) {
     const { node: old } = await commit(cluster, 'together');
     for (const node of cluster.servers)
       world.bendClock(node, { rate: node === old ? 1 - clockDriftBound : 1 + clockDriftBound });
@@ -117,9 +119,11 @@ export async function readWhileDeposed(cluster: Cluster, place: number): Promise
     const behind = majority.slice(0, minority.length);
     const among = cluster.servers.filter((node) => !behind.includes(node));
     // These servers time out early, and then ask for votes that the others must refuse while the lease lasts.
-    if (lateMs === 0) for (const node of minority) network.block(old, node);
+    if (lateMs === 0) cut(network, [old], minority);
     network.use(lateReplies(lateMs, { to: old }));
-    await cluster.sleep(lateMs === 0 ? world.draw.integer(200, 400) : QUIET_MS + 50);
+    const hasRival = (): boolean => cluster.claimants().some((node) => node !== old);
+    if (lateMs === 0) await poll(cluster, world.draw.integer(QUIET_MS, RIVAL_MS), hasRival, POLL_MS);
+    else await cluster.sleep(QUIET_MS + 50);
     await read(cluster, old);
     network.use(compose(lateReplies(lateMs, { to: old }), noRequestsAcross(behind)));
     if ((place + round) % 2 === 0 && lateMs === 0) powerCycle(cluster, majority.slice(minority.length));
@@ -128,5 +132,21 @@ export async function readWhileDeposed(cluster: Cluster, place: number): Promise
     await cluster.sleep(lateMs);
     recover(cluster);
     await awaitReads(cluster, old);
+  }
+}
+
+/** Restarts all servers with each `clockDriftBound`, in percent, and then reads from a deposed leader. */
+export async function leaseWithEach(
+  cluster: Cluster,
+  percents: readonly number[],
+  place: number,
+): Promise<void> {
+  if (cluster.size < 3 || cluster.world.driver(cluster.at(0))?.reader.hasLeases !== true) return;
+  for (const [i, driftPercent] of percents.entries()) {
+    noteScales(cluster.world, { driftPercent });
+    cluster.crash(...cluster.servers);
+    atBoot(cluster).clockDriftBound = driftPercent / 100;
+    cluster.restart(...cluster.servers);
+    await readWhileDeposed(cluster, place + i, [0]);
   }
 }

@@ -24,10 +24,19 @@ import {
   checkIdle,
   meter,
   PIECE_BYTES,
-  restartCheaply,
+  returnCheaply,
   watchCommands,
 } from './costs.ts';
-import { commit, electWhileBehind, expectWithin, leads, poll, powerCycle, split } from './steps.ts';
+import {
+  commit,
+  electWhileBehind,
+  expectWithin,
+  leads,
+  poll,
+  powerCycle,
+  powerCycleStalled,
+  split,
+} from './steps.ts';
 import { onServer, pass } from './traffic.ts';
 
 /* Long logs, large commands and large snapshots, which some servers miss. */
@@ -236,9 +245,15 @@ class SizeRun {
   async restart(): Promise<void> {
     const cluster = this.#cluster;
     const first = await this.#commit('before the restart');
-    if (cluster.size >= 3) await restartCheaply(cluster, first, this.#withinMs);
     // Replaying a long log is expensive, and one server is enough to show that it can be read back.
-    if (this.#items <= LONG_ITEMS) powerCycle(cluster);
+    const isShort = this.#items <= LONG_ITEMS;
+    if (cluster.size >= 3) {
+      await returnCheaply(cluster, cluster.after(first.node, 1), 'down', this.#withinMs);
+      const { node: leader } = await this.#commit('before the election');
+      const how = isShort && cluster.draw.chance(0.5) ? 'down' : 'paused';
+      await returnCheaply(cluster, leader, how, this.#withinMs + AGREE_MS);
+    }
+    if (isShort) await powerCycleStalled(cluster, this.#withinMs);
     await this.#commit('restarted');
   }
 

@@ -6,7 +6,7 @@ import type { Draw } from '@lockstep/test-harness/suite';
 import type { Cluster, Start } from '../../src/cluster.ts';
 import { AGREE_MS } from '../../src/numbers.ts';
 import { EVERY_TYPE, STARTS_ANOTHER } from '../../src/payloads.ts';
-import type { ServiceSettings } from '../../src/service.ts';
+import type { BootSettings, ServiceSettings } from '../../src/service.ts';
 import { say } from '../../src/words.ts';
 import { PLAIN } from '../part-e-boot.ts';
 import { onServer, read, sendTraffic, TRAFFIC_PAUSE_MS } from './traffic.ts';
@@ -165,8 +165,60 @@ export async function electWhileBehind(cluster: Cluster, leader: NodeId, withinM
   const from = world.now;
   if (!(await poll(cluster, withinMs, () => cluster.claimants().length > 0)))
     cluster.notLive('leader election', say('a leader despite slow services', {}), from);
+  await hurry(cluster);
+}
+
+/** Lets all stalled or slow services run at full speed again. */
+export async function hurry(cluster: Cluster): Promise<void> {
   for (const node of cluster.connected)
     await onServer(cluster, node, 'hurry', ({ service }) => service.hurry());
+}
+
+/** Returns the settings for the servers that boot from now on. */
+export function atBoot({ world }: Cluster): BootSettings {
+  const settings = (world.settings as ServiceSettings).atBoot;
+  if (settings === undefined) throw new Error('this test has no boot settings');
+  return settings;
+}
+
+/**
+ * Restarts servers whose services then stall on their first message, until {@link hurry} is called. The servers must
+ * finish booting anyway.
+ */
+export async function restartStalled(cluster: Cluster, nodes: readonly NodeId[]): Promise<void> {
+  const from = cluster.world.now;
+  atBoot(cluster).stalled = nodes;
+  cluster.restart(...nodes);
+  for (const node of nodes) {
+    if (!(await poll(cluster, AGREE_MS, () => cluster.world.driver(node) !== undefined)))
+      cluster.notLive('leader election', say('to boot', { node }), from);
+  }
+  atBoot(cluster).stalled = [];
+}
+
+/**
+ * Restarts all servers, and stalls all services but one from the start. The servers must still elect a leader and
+ * commit a command.
+ *
+ * @param meanwhile runs before the servers can reach each other.
+ */
+export async function powerCycleStalled(
+  cluster: Cluster,
+  withinMs: number,
+  meanwhile?: () => Promise<void>,
+): Promise<void> {
+  const { servers } = cluster;
+  const prompt = cluster.draw.pick(servers);
+  cluster.crash(...servers);
+  await restartStalled(cluster, othersThan(cluster, prompt));
+  cluster.restart(prompt);
+  if (meanwhile !== undefined) {
+    cluster.disconnect(...servers);
+    await meanwhile();
+    cluster.connect(...servers);
+  }
+  await commit(cluster, 'despite stalled services', { by: 1, withinMs });
+  await hurry(cluster);
 }
 
 /** Crashes servers and restarts them at once. */

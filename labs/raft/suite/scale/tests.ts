@@ -1,7 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import type { ServiceSettings } from '../../src/service.ts';
+import type { BootSettings } from '../../src/service.ts';
 import { reliable } from '../networks.ts';
 import { drawConditions, playConditions } from './clusters.ts';
 import type { Conditions } from './clusters.ts';
@@ -23,7 +23,7 @@ interface ScaledTest<Work> {
   /** The cluster sizes that a seed can pick. */
   readonly servers: readonly number[];
   draw(draw: Draw, isSearched: boolean, servers: number): Work;
-  settings?(work: Work): ServiceSettings;
+  clockDriftBound?(work: Work): number | undefined;
   play(cluster: Cluster, work: Work): Promise<void>;
 }
 
@@ -59,10 +59,10 @@ function scaledTest<Work>(test: ScaledTest<Work>): Readonly<Record<'graded' | 's
         const size = draw.pick(servers);
         return { service, servers: size, work: test.draw(draw, isSearched, size) };
       },
-      world: (plan) => ({
-        servers: plan.servers,
-        settings: { ...plan.service, ...test.settings?.(plan.work) },
-      }),
+      world: (plan) => {
+        const atBoot: BootSettings = { clockDriftBound: test.clockDriftBound?.(plan.work), stalled: [] };
+        return { servers: plan.servers, settings: { ...plan.service, atBoot } };
+      },
       async run(cluster, { work }) {
         await begin(cluster);
         await test.play(cluster, work);
@@ -74,8 +74,8 @@ function scaledTest<Work>(test: ScaledTest<Work>): Readonly<Record<'graded' | 's
 
 const CONDITIONS = {
   draw: drawConditions,
-  settings: ({ hasLeases, driftPercent }: Conditions): ServiceSettings =>
-    hasLeases ? { clockDriftBound: driftPercent / 100 } : {},
+  clockDriftBound: ({ hasLeases, driftPercent }: Conditions): number | undefined =>
+    hasLeases ? driftPercent / 100 : undefined,
   play: playConditions,
 };
 
@@ -163,7 +163,7 @@ const TESTS = [
     points: 1,
     servers: [1, 1, 2, 2, 3, 3],
     draw: drawSmallCluster,
-    settings: ({ conditions }) => CONDITIONS.settings(conditions),
+    clockDriftBound: ({ conditions }) => CONDITIONS.clockDriftBound(conditions),
     play: playSmallCluster,
   }),
 ];

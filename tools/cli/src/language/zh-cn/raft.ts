@@ -28,6 +28,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'to commit': '{nodes、} 中有 {count} 台服务器应用 {command}',
   'a leader despite slow services': '集群在上层服务仍忙于处理旧命令时选出新领导者',
   'to catch up': '{nodes、} 追赶到索引 {index}',
+  'to boot': '{node} 在上层服务忙碌时完成启动（工厂函数不能等待 apply）',
   'to restore': '{node} 重启后交付已保存的快照（索引 {index}）',
   'reads to settle': '{node} 上的每个 readIndex() 调用都有结果（成功或被拒绝）',
   'reads to succeed': '领导者 {node} 在没有故障时完成所有 readIndex() 调用（已有 {count} 个失败）',
