@@ -81,8 +81,8 @@ export const agreement: SharedPart = {
       from: 'raft/E/one-voter',
       title: 'Repeated replies from one server count once',
       about:
-        'In a cluster of five, a candidate reaches only one other server. The replies are slow, so the ' +
-        'candidate retries and receives the same reply several times. The duplicate replies must count as ' +
+        'In a cluster of five, a server that tries to lead reaches only one other. The replies are slow, so it ' +
+        'retries and receives the same reply several times. The duplicate replies must count as ' +
         'only one server. Then a leader reaches only one follower, which acknowledges the same entry several ' +
         "times. That isn't a majority either.",
       points: 2,

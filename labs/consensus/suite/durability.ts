@@ -36,8 +36,8 @@ export const durability: SharedPart = {
       title: 'A promise survives a crash',
       about:
         "Two of three servers can't reach each other. The third server backs one of them as leader, then " +
-        'crashes and restarts. The other candidate now asks for its support, possibly in the same term. If ' +
-        'the restarted server agrees, that term has two leaders.',
+        'crashes and restarts. The other one now asks for its support. The two must not become ' +
+        'leaders of the same ballot or epoch.',
       points: 2,
     },
     {

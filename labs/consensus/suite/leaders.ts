@@ -11,7 +11,7 @@ export const leaders: SharedPart = {
       title: 'A first leader',
       about:
         'Three servers start, and one becomes the leader. It must call onLeader, and all servers must agree ' +
-        'on the term. Nothing fails, so the same server must still lead the same term two seconds later.',
+        'on the ballot or epoch. Nothing fails, so neither it nor the leader may change in the next two seconds.',
       points: 4,
     },
     {
@@ -33,10 +33,10 @@ export const leaders: SharedPart = {
     },
     {
       from: 'raft/E/later-term',
-      title: 'A leader sees a higher term in a reply',
+      title: 'A leader learns from a reply that it was replaced',
       about:
         'The leader is disconnected and replaced. When it returns, it can reach the followers but not the ' +
-        'new leader. The followers reject its messages with a higher term, and that reply alone must make it ' +
+        'new leader. The followers reject its messages with a higher ballot or epoch, and that reply alone must make it ' +
         'step down.',
       points: 2,
     },
@@ -45,13 +45,13 @@ export const leaders: SharedPart = {
       title: 'A deposed leader keeps sending heartbeats',
       about:
         'The leader is disconnected and replaced. Then the old leader can send messages again, but still ' +
-        "can't receive any. Later the new leader crashes. The old leader's messages carry an outdated term, " +
+        "can't receive any. Later the new leader crashes. The old leader's messages are outdated, " +
         'so they must not stop the others from choosing another leader.',
       points: 2,
     },
     {
       from: 'raft/E/deaf-candidate',
-      title: "A candidate that can't receive",
+      title: "A server that can't receive",
       about:
         'One server can send but not receive, so it keeps trying to become the leader and never succeeds. It ' +
         'must not stop the others from replacing a failed leader.',

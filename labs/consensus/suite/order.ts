@@ -16,6 +16,7 @@ function losingRequestsOf(node: NodeId): NetworkModel {
   return {
     ...rest,
     name: `requests of ${node} get lost`,
+    effects: [`all requests from ${node} are lost`],
     request(fate, draw) {
       request(fate, draw);
       if (draw.from === node) fate.lost = true;
@@ -29,6 +30,7 @@ function losingRepliesTo(node: NodeId): NetworkModel {
   return {
     ...rest,
     name: `replies to ${node} get lost`,
+    effects: [`all replies to ${node} are lost`],
     reply(fate, draw) {
       reply(fate, draw);
       if (draw.to === node) fate.lost = true;

@@ -17,6 +17,7 @@ function twice(): NetworkModel {
   return {
     ...rest,
     name: `requests come again after ${AGAIN_MS} ms`,
+    effects: [`every request arrives again ${AGAIN_MS} ms later`],
     request(fate, draw) {
       request(fate, draw);
       fate.copies.push(fate.delayUs + AGAIN_MS * 1000);

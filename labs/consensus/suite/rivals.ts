@@ -15,6 +15,7 @@ function slow(): NetworkModel {
   return {
     ...rest,
     name: `requests take ${REQUEST_MS} ms`,
+    effects: [`requests take ${REQUEST_MS} ms`],
     request(fate, draw) {
       request(fate, draw);
       fate.delayUs += REQUEST_MS * 1000;
@@ -28,7 +29,7 @@ export const rivals = defineTest<Cluster>({
   title: 'All servers try to lead at once',
   about:
     'Five servers are isolated until each has tried to become the leader. Then they are all reconnected ' +
-    'at the same moment. One of them must win eventually, and no term may have two leaders.',
+    'at the same moment. One of them must win eventually, and no ballot or epoch may have two leaders.',
   points: 1,
   servers: 5,
   network: slow,

@@ -12,7 +12,9 @@ export const vocabulary: Vocabulary = {
     entries: 'commands',
     'an entry': 'a command',
     candidate: 'proposer',
-    'vote twice': 'support two proposers',
+    'has led it since': 'used the same ballot and has led it since',
+    'A term has at most one leader, so no server may vote twice in a term, even after a restart.':
+      'Each ballot must belong to one server, which may use it only once.',
     vote: 'promise',
     'granting a vote': 'making a promise',
     'votes for': 'promises to follow',

@@ -3,6 +3,7 @@ import type { Judge, Moment, Occurrence, Violation, WorldView } from '@lockstep/
 import { show } from '../src/commands.ts';
 import type { RaftSeen } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
+import { rounded } from './election-safety.ts';
 import { Terms } from './terms.ts';
 
 /** The server that applied an index while in the lowest term. */
@@ -25,6 +26,8 @@ export function leaderCompleteness(settings: WorldView['settings'] = {}): Judge<
   const terms = new Terms(settings);
   const committed: Witness[] = [];
   const sampled = new Map<NodeId, { readonly boot: number; readonly applied: number }>();
+  /** The last snapshot that each server took. */
+  const snapshots = new Map<NodeId, Occurrence & { readonly index: number }>();
   const lastStart = new Map<
     NodeId,
     Occurrence & { readonly boot: number; readonly term: number; readonly index: number }
@@ -55,14 +58,29 @@ export function leaderCompleteness(settings: WorldView['settings'] = {}): Judge<
       const entry = terms.at(i + 1);
       const last = committed.findLastIndex((one) => one !== undefined && one.term <= term) + 1;
       const reach = last > index ? say('short log', { end: index - 1, last }) : '';
-      const cause = [reach, entry === undefined ? '' : terms.blameOldTerm(entry)];
-      const facts = entry === undefined ? { events: [witness] } : terms.factsOfLoss(entry, node);
+      const cause =
+        entry === undefined
+          ? reach
+          : [
+              say('missing command', { command: terms.nameOf(entry.command, command) }),
+              reach,
+              terms.blameOldTerm(entry),
+            ];
+      const facts = entry === undefined ? { events: [witness] } : terms.factsOfLoss(entry, node, command);
       return broken('leader completeness/lacks', { ...place, ...applied, cause }, facts);
     }
     if (previous?.boot !== boot || previous.term !== term || index === previous.index + 1) return undefined;
-    return index > previous.index
-      ? broken('contract/gap', { ...place, last: previous.index }, { events: [previous] })
-      : broken('leader append-only/back', { ...place, last: previous.index }, { events: [previous] });
+    const values = { ...place, last: previous.index };
+    if (index > previous.index) return broken('contract/gap', values, { events: [previous] });
+    const snapshot = snapshots.get(node);
+    if (snapshot === undefined || snapshot.atMs < previous.atMs)
+      return broken('leader append-only/back', values, { events: [previous] });
+    const cause = index === snapshot.index + 1 ? say('tail dropped', {}) : '';
+    return broken(
+      'leader append-only/after a snapshot',
+      { ...values, at: rounded(snapshot.atMs), snapshot: snapshot.index, cause },
+      { events: [previous, snapshot] },
+    );
   }
 
   return {
@@ -70,6 +88,8 @@ export function leaderCompleteness(settings: WorldView['settings'] = {}): Judge<
     observe(seen, moment) {
       terms.observe(seen, moment);
       if (seen.kind === 'status') learn(seen, moment);
+      if (seen.kind === 'compacted')
+        snapshots.set(moment.node ?? '', { node: moment.node, atMs: moment.atMs, index: seen.index });
       return seen.kind === 'proposed' ? check(seen, moment) : undefined;
     },
   };

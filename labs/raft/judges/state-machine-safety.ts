@@ -25,7 +25,12 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
     const { node = '' } = moment;
     const first = terms.at(index);
     if (first === undefined || (first.command === command && first.term === term)) return undefined;
-    const entries = { command: show(command), index, other: first.node, before: show(first.command) };
+    const entries = {
+      command: terms.nameOf(command),
+      index,
+      other: first.node,
+      before: terms.nameOf(first.command, command),
+    };
     const values = { node, ...entries, since: rounded(first.atMs) };
     const events = { events: [first] };
     if (first.command !== command) {
@@ -33,7 +38,7 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
       if (moved !== undefined) return moved;
       const restarted = since(first, boots);
       const both = { ...values, term, first: first.term, restarted, cause: terms.blameOldTerm(first) };
-      return broken('state machine safety/different', both, terms.factsOfLoss(first, node));
+      return broken('state machine safety/different', both, terms.factsOfLoss(first, node, command));
     }
     return broken('state machine safety/term', { ...values, term, first: first.term }, events);
   }
@@ -52,12 +57,17 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
       if (entry === undefined)
         return broken('state machine safety/snapshot too early', { node, index, missing: place });
       if (entry.command === command) continue;
-      const entries = { command: show(command), place, other: entry.node, before: show(entry.command) };
+      const entries = {
+        command: terms.nameOf(command),
+        place,
+        other: entry.node,
+        before: terms.nameOf(entry.command, command),
+      };
       const restarted = since(entry, boots);
       return broken(
         'state machine safety/snapshot differs',
         { node, index, ...entries, restarted },
-        terms.factsOfLoss(entry, node),
+        terms.factsOfLoss(entry, node, command),
       );
     }
     const last = terms.at(index);

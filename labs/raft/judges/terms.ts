@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Value } from '@lockstep/linearizability';
 import type { Moment, Occurrence, Violation, WorldView } from '@lockstep/test-harness/suite';
-import { show } from '../src/commands.ts';
+import { showAmong } from '../src/commands.ts';
 import type { Command } from '../src/commands.ts';
 import type { RaftSeen } from '../src/seen.ts';
 import { say } from '../src/words.ts';
@@ -50,10 +50,24 @@ export class Terms {
     return this.#applied.findIndex((entry) => entry?.command === command && entry.term === term) + 1;
   }
 
+  /** Returns a name that tells a command apart from all applied commands, and from its rival for an index. */
+  nameOf(command: Command, rival: Command = command): string {
+    return showAmong(command, [rival, ...this.#applied.flatMap((entry) => entry.command)]);
+  }
+
   /** Returns the evidence for a lost entry: when it was first applied, and the election of `node`'s current leader. */
-  factsOfLoss(entry: FirstApplied, node: NodeId): Required<Pick<Violation, 'events' | 'lead'>> {
+  factsOfLoss(
+    entry: FirstApplied,
+    node: NodeId,
+    rival?: Command,
+  ): Required<Pick<Violation, 'events' | 'lead'>> {
     const election = this.#elections.get(this.#current.get(node) ?? 0);
-    const lead = { kind: 'lost', text: entry.command, name: show(entry.command) } as const;
+    const lead = {
+      kind: 'lost',
+      text: entry.command,
+      name: this.nameOf(entry.command, rival),
+      isInOneLog: true,
+    } as const;
     if (election === undefined) return { events: [entry], lead };
     // Don't blame an election that happened before the entry was applied, because that leader didn't need to have the
     // entry.

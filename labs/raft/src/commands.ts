@@ -19,6 +19,14 @@ export function show(command: Command): string {
     : `"${operation.slice(0, 12)}…" (${operation.length} characters)`;
 }
 
+/** Like {@link show}, but adds the start of the nonce if one of the other commands would look the same. */
+export function showAmong(command: Command, others: readonly Command[]): string {
+  const shown = show(command);
+  const end = command.lastIndexOf('#');
+  if (end < 0 || !others.some((other) => other !== command && show(other) === shown)) return shown;
+  return shown.replace(/"(?=[^"]*$)/, () => `${command.slice(end, end + 5)}"`);
+}
+
 /** A command wrapped in an object, so that the caller can mutate it later. */
 export interface Box {
   readonly text: Command;

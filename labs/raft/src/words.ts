@@ -38,7 +38,7 @@ const ENGLISH = {
     '{node} claims to lead term {term}, but {leader} has led it since {since} ms. A term has at most one ',
     'leader, so no server may vote twice in a term, even after a restart.{cause}',
   ],
-  'restarted in the term': ' {nodes and } restarted during term {term} and may have forgotten a vote.',
+  'restarted in the term': ' {nodes and } restarted during term {term}.',
   'election safety/kept': [
     '{node} led term {before} and still claims to be leader in term {term}, but {leader} leads that term. A ',
     'leader must step down when it moves to a later term.',
@@ -59,12 +59,19 @@ const ENGLISH = {
     '{node}, leader of term {term}, put {command} at index {index}, but {other} had already applied index ',
     '{last} in term {before}. The leader is missing committed entries.{cause}',
   ],
+  'missing command': ' One of them is the command {command}.',
   'short log':
-    ' Before that command, it had nothing after index {end}, while commits had reached index {last}.',
+    ' Before its new command, the leader had nothing after index {end}, while commits had reached index {last}.',
   'leader append-only/back': [
     '{node}, leader of term {term}, put {command} at index {index} after it had already used index {last}. A ',
     'leader may only append to its log.',
   ],
+  'leader append-only/after a snapshot': [
+    '{node}, leader of term {term}, put {command} at index {index} after it had already used index {last}. A ',
+    'leader may only append to its log. In between, at {at} ms, it took a snapshot up to index {snapshot}.{cause}',
+  ],
+  'tail dropped':
+    ' The new command comes right after that snapshot, so check that you keep the entries that follow it.',
   'apply order/twice': '{node} applied index {index} twice; apply each entry once, in log order',
   'apply order/again':
     '{node} applied index {index} again after index {last}; apply each entry once, in log order',

@@ -29,12 +29,15 @@ interface Late {
   readonly to?: NodeId;
 }
 
+const ANY = 'any server';
+
 /** Delivers requests promptly, and delays the selected replies by `ms`. */
 export function lateReplies(ms: number, { by, to }: Late): NetworkModel {
   const prompt = reliable();
   return {
     ...prompt,
     name: `replies of ${by ?? 'all'} to ${to ?? 'all'} after ${ms} ms`,
+    effects: [`replies from ${by ?? ANY} to ${to ?? ANY} are delayed by ${ms} ms`],
     reply(fate, draw) {
       prompt.reply(fate, draw);
       const isLate = (by === undefined || draw.from === by) && (to === undefined || draw.to === to);
@@ -49,6 +52,7 @@ export function echoing(node: NodeId, afterMs: number): NetworkModel {
   return {
     ...prompt,
     name: `requests to ${node} come again after ${afterMs} ms`,
+    effects: [`every request to ${node} arrives again ${afterMs} ms later`],
     request(fate, draw) {
       prompt.request(fate, draw);
       if (draw.to === node) fate.copies.push(fate.delayUs + afterMs * 1000);
@@ -92,6 +96,7 @@ export function losingLarge(node: NodeId, bytes: number, afterMs = 100): Network
   return {
     ...prompt,
     name: `requests to ${node} of more than ${bytes} bytes get lost`,
+    effects: [`requests to ${node} are lost if they exceed ${bytes} bytes`],
     request(fate, draw) {
       prompt.request(fate, draw);
       if (draw.to !== node || draw.bytes <= bytes) return;
@@ -105,6 +110,7 @@ export function losingLarge(node: NodeId, bytes: number, afterMs = 100): Network
 export function noRequestsAcross(nodes: readonly NodeId[]): NetworkModel {
   return {
     name: `requests between ${nodes.join(' ')} and the others get lost`,
+    effects: [`no requests pass between the group of ${nodes.join(', ')} and the other servers`],
     request(fate, draw) {
       if (nodes.includes(draw.from) !== nodes.includes(draw.to)) fate.lost = true;
     },

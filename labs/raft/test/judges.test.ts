@@ -317,6 +317,15 @@ describe('leader completeness, seen from outside (Raft, Figure 3)', () => {
     expect(verdict(...rows)).toMatchObject({ property: 'leader completeness' });
   });
 
+  it('names the snapshot that a leader took before it went back', () => {
+    const first = proposed('n1', 'a#1', { index: 50, term: 1 });
+    const snapshot = { ...offered('n1', ''), seen: { kind: 'compacted', text: '', index: 19 } } as const;
+    const explain = (index: number): string | undefined =>
+      verdict(first, snapshot, proposed('n1', 'b#2', { index, term: 1 }))?.message;
+    expect(explain(20)).toMatch(/took a snapshot up to index 19\. .* keep the entries that follow it/);
+    expect(explain(50)).toMatch(/took a snapshot up to index 19\.$/);
+  });
+
   it('fires as append-only when one leadership goes back, and as the contract when it leaves a gap', () => {
     const first = proposed('n1', 'a#1', { index: 1, term: 1 });
     expect(verdict(first, proposed('n1', 'b#2', { index: 1, term: 1 }))).toMatchObject({

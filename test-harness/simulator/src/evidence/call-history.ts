@@ -1,5 +1,9 @@
 import type { NodeId } from '@lockstep/api';
 import { cut } from '../trace/bounded.ts';
+import type { ContentText } from '../trace/content-texts.ts';
+
+/** The texts that describe a message. */
+export type MessageText = Pick<ContentText, 'start' | 'preview'>;
 
 /** The caller and the target of a call. */
 export interface CallHeader {
@@ -14,10 +18,12 @@ export interface Exchange extends CallHeader {
   readonly sentMs: number;
   /** The beginning of the request, as text. */
   readonly request: string;
+  /** The request in one line, with the lengths of its lists. */
+  readonly preview?: string;
   /** When the request reached the callee. The network may deliver it more than once. */
   readonly arrivalsMs: number[];
   /** The callee's first reply. */
-  reply?: { readonly text: string; readonly sentMs: number };
+  reply?: { readonly text: string; readonly preview?: string; readonly sentMs: number };
   /** When a reply first reached the caller. */
   returnedMs?: number;
 }
@@ -46,7 +52,12 @@ export class CallHistory {
   }
 
   /** Records a request. `call` identifies it in {@link arrived} and {@link answered}. */
-  sent(call: RecordedCall, { from, to, scope, method }: CallHeader, request: string, sentMs: number): void {
+  sent(
+    call: RecordedCall,
+    { from, to, scope, method }: CallHeader,
+    { start: request, preview }: MessageText,
+    sentMs: number,
+  ): void {
     const exchange = {
       from,
       to,
@@ -54,6 +65,7 @@ export class CallHistory {
       method,
       sentMs,
       request,
+      preview,
       arrivalsMs: [],
     };
     if (this.#exchanges.push(exchange) > MAX_CALLS) this.#exchanges = this.#exchanges.slice(MAX_CALLS / 2);
@@ -69,13 +81,16 @@ export class CallHistory {
   }
 
   /** Records that the callee has sent a reply. */
-  answered(call: RecordedCall, text: string, sentMs: number): void {
+  answered(call: RecordedCall, { start: text, preview }: MessageText, sentMs: number): void {
     const exchange = call.exchange;
-    if (exchange !== undefined) exchange.reply ??= { text, sentMs };
+    if (exchange !== undefined) exchange.reply ??= { text, preview, sentMs };
   }
 }
 
-/** Shortens a message for a sentence. */
-export function quote(text: string): string {
-  return cut(text, QUOTED_CHARACTERS);
+/** Matches a list of ten or more items in a preview. */
+const LONG_LIST = /\[\d{2,} items\]/;
+
+/** Shortens a message for a sentence. The length of a long list says more than its first item, so it's preferred. */
+export function quote(text: string, preview = ''): string {
+  return cut(text.length > QUOTED_CHARACTERS && LONG_LIST.test(preview) ? preview : text, QUOTED_CHARACTERS);
 }

@@ -188,6 +188,27 @@ export class DiskHistory {
     return say(lost === undefined ? 'crashed after a write' : 'crashed in a write', values);
   }
 
+  /**
+   * Returns the entries that a node wrote between two times, as it found them at a later boot. The result is empty if
+   * a crash discarded one of those writes.
+   */
+  survivors(node: NodeId, fromMs: number, toMs: number, bootMs: number): Write['entries'] {
+    const isDuring = (write: Write): boolean =>
+      write.node === node && write.atMs >= fromMs && write.atMs <= toMs;
+    if (this.#lost.some(([write]) => isDuring(write))) return [];
+    const keys = new Set(
+      this.#durable.filter(isDuring).flatMap(({ entries }) => entries.map(([key]) => key)),
+    );
+    const earlier = this.#durable.filter((write) => write.node === node && write.atMs < bootMs);
+    const disk = new Map(earlier.flatMap(({ entries }) => entries));
+    return [...disk].filter(([key, value]) => keys.has(key) && value !== undefined);
+  }
+
+  /** Returns the first write that removed a disk's last copy of the text. */
+  firstDrop(text: string): Write | undefined {
+    return this.#movesOf(text).find(({ isDrop }) => isDrop)?.write;
+  }
+
   /** True if the text has ever been on a disk. */
   wasStored(text: string): boolean {
     return this.#durable.some(({ entries }) => contains(entries, text));
@@ -344,7 +365,7 @@ function findingOf(parts: readonly Sentence[], moves: readonly Move[]): Finding 
 }
 
 /** True if the text occurs in plain data: in a string, in a key, or as ASCII in bytes. */
-function contains(value: unknown, text: string): boolean {
+export function contains(value: unknown, text: string): boolean {
   if (typeof value === 'string') return value.includes(text);
   if (typeof value !== 'object' || value === null) return false;
   if (Array.isArray(value)) return value.some((item) => contains(item, text));

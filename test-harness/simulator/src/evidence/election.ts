@@ -1,3 +1,4 @@
+import { inVocabulary, type Vocabulary } from '@lockstep/linearizability';
 import type { Lead } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
 import type { Finding } from './disk-history.ts';
@@ -36,4 +37,29 @@ export function explainElection(
   if (nodes.length > 0) parts.push(say('repliers had it', { value, nodes }));
   const events = replies.map(({ to, arrivalsMs: [arrivedMs = 0] }) => ({ node: to, atMs: arrivedMs }));
   return { sentence: say('sentences', { parts }), events };
+}
+
+/** Reports that the first server to drop a value did so at the request of a leader from an earlier term. */
+export function explainOldLeader(
+  { calls, disks, roles }: Records,
+  { text, isInOneLog }: Lead & { readonly kind: 'lost' | 'stale' },
+  vocabulary: Vocabulary | undefined,
+): Finding | undefined {
+  const { node, atMs = 0 } = (isInOneLog === true ? disks.firstDrop(text) : undefined) ?? {};
+  const request = calls.exchanges.find(({ to, arrivalsMs }) => to === node && arrivalsMs.includes(atMs));
+  if (node === undefined || request === undefined) return undefined;
+  const { from, method, sentMs } = request;
+  const sender = roles.findLast((role) => role.node === from && role.atMs <= sentMs);
+  const later = roles.findLast((role) => role.node === node && role.atMs < atMs)?.term ?? 0;
+  // A server that isn't leader yet may use a term that it hasn't reported.
+  if (sender?.isLeader !== true || sender.term >= later) return undefined;
+  const sentence = say('request of an old leader', {
+    from,
+    method,
+    term: sender.term,
+    node,
+    later,
+    at: formatMs(atMs),
+  });
+  return { sentence: vocabulary === undefined ? sentence : inVocabulary(sentence, vocabulary), events: [] };
 }

@@ -1,10 +1,10 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import type { Sentence, Vocabulary } from '@lockstep/linearizability';
 import type { Observation } from '../suite/types.ts';
 import type { Lead } from '../suite/verdict.ts';
-import { CallHistory, type CallHeader, type RecordedCall } from './call-history.ts';
+import { CallHistory, type CallHeader, type MessageText, type RecordedCall } from './call-history.ts';
 import { DiskHistory, type Finding, type Write } from './disk-history.ts';
-import { explainElection } from './election.ts';
+import { explainElection, explainOldLeader } from './election.ts';
 import { bytesOf, describeByNode, describeDisk, kindOfKey, nameOfKeys } from './footprint.ts';
 import type { Role } from './leadership.ts';
 import { explainMisplaced, explainTorn, explainUnprovoked } from './recent-calls.ts';
@@ -21,10 +21,11 @@ import type { PendingTimer } from './timers.ts';
 import { Traffic, type Item } from './traffic.ts';
 import { say } from './words.ts';
 
-/** The world's clock and its count of events. */
+/** The world's clock, its count of events, and the lab's own words. */
 interface Position {
   readonly nowUs: number;
   readonly sequence: number;
+  readonly vocabulary?: Vocabulary | undefined;
 }
 
 /**
@@ -50,14 +51,14 @@ export class Evidence {
     this.#world = world;
   }
 
-  /** A node sends a request that starts with `text`. `call` identifies it later. */
-  called(call: RecordedCall, header: CallHeader, text: string, bytes: number): void {
+  /** A node sends a request. `call` identifies it later. */
+  called(call: RecordedCall, header: CallHeader, text: MessageText, bytes: number): void {
     this.#count('request', header, bytes);
     this.#calls.sent(call, header, text, this.#nowMs);
   }
 
-  /** A node sends a reply that starts with `text`. */
-  answered(call: RecordedCall, header: CallHeader, text: string, bytes: number): void {
+  /** A node sends a reply. */
+  answered(call: RecordedCall, header: CallHeader, text: MessageText, bytes: number): void {
     this.#count('reply', header, bytes);
     this.#calls.answered(call, text, this.#nowMs);
   }
@@ -158,7 +159,8 @@ export class Evidence {
         const finding = explainMissing(records, lead, node, this.#nowMs);
         const wait =
           lead.awaited === undefined ? undefined : describeLaggard(records, lead.awaited, this.#nowMs);
-        return joined([finding, explainElection(records, lead), wait]);
+        const oldLeader = explainOldLeader(records, lead, this.#world.vocabulary);
+        return joined([finding, oldLeader, explainElection(records, lead), wait]);
       }
       case 'stale':
         return this.#history.explainStale(lead.text, lead.name ?? lead.text, this.#boots);

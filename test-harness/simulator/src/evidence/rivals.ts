@@ -2,14 +2,24 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Campaign, Lead } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
-import type { Exchange } from './call-history.ts';
-import type { Finding } from './disk-history.ts';
+import { detailOf } from '../trace/detail.ts';
+import { quote, type Exchange } from './call-history.ts';
+import { contains, type Finding } from './disk-history.ts';
 import type { Records } from './records.ts';
 import { describeExchange } from './stall.ts';
 import { say } from './words.ts';
 
 /** A report names this many servers that answered both winners. */
 const MOST_VOTERS = 2;
+
+/** A report quotes this many keys from a server's disk. */
+const MOST_KEYS = 2;
+
+/** The campaign that a server supported, and when it did so. */
+interface Choice {
+  readonly campaign: Campaign;
+  readonly atMs: number;
+}
 
 /** A server's answer to a candidate, and when it gave it. */
 interface Answer {
@@ -22,9 +32,10 @@ interface Answer {
  * supported both, unless a winner had no majority.
  */
 export function explainRivals(
-  { calls: { exchanges }, boots }: Records,
+  records: Records,
   { first, second }: Lead & { readonly kind: 'rivals' },
 ): Finding | undefined {
+  const { exchanges } = records.calls;
   const [early, late] = [answersTo(exchanges, first), answersTo(exchanges, second)];
   const both = [...late].flatMap(([node, two]) => {
     const one = early.get(node);
@@ -35,7 +46,13 @@ export function explainRivals(
   const parts = (alike.length > 0 ? alike : both).slice(0, MOST_VOTERS).flatMap(({ node, one, two }) => {
     const answers = [one, two].toSorted((a, b) => a.atMs - b.atMs);
     const values = { node, first: first.node, second: second.node, parts: answers.map(describeAnswer) };
-    return [say('answered both', values), describeRestart(boots, node, one.atMs, two.atMs)];
+    return [
+      say('answered both', values),
+      describeRestart(records, node, [
+        { campaign: first, atMs: one.atMs },
+        { campaign: second, atMs: two.atMs },
+      ]),
+    ];
   });
   // A candidate supports itself without a message.
   const own = alike.length > 0 ? undefined : late.get(first.node);
@@ -43,7 +60,10 @@ export function explainRivals(
     const values = { node: first.node, other: second.node, call: describeAnswer(own) };
     parts.push(
       say('answered its rival', values),
-      describeRestart(boots, first.node, first.sinceMs, own.atMs),
+      describeRestart(records, first.node, [
+        { campaign: first, atMs: first.sinceMs },
+        { campaign: second, atMs: own.atMs },
+      ]),
     );
   }
   if (parts.length === 0 && early.size + late.size > 0)
@@ -80,12 +100,25 @@ function describeAnswer({ exchange }: Answer): Sentence {
   return say('at a time', { at: formatMs(exchange.sentMs), what: describeExchange(exchange) });
 }
 
-function describeRestart(boots: Records['boots'], node: NodeId, oneMs: number, otherMs: number): Sentence {
-  const [fromMs, toMs] = [Math.min(oneMs, otherMs), Math.max(oneMs, otherMs)];
-  const boot = boots.find((one) => one.node === node && one.atMs > fromMs && one.atMs <= toMs);
-  return boot === undefined
-    ? say('no restart between answers', { node })
-    : say('restart between answers', { node, at: formatMs(boot.atMs) });
+/** Says whether a node restarted between its two choices. If so, it shows what was left of the first one on its disk. */
+function describeRestart(
+  { boots, disks }: Records,
+  node: NodeId,
+  choices: readonly [Choice, Choice],
+): Sentence {
+  const [early, late] = choices[0].atMs <= choices[1].atMs ? choices : [choices[1], choices[0]];
+  const boot = boots.find((one) => one.node === node && one.atMs > early.atMs && one.atMs <= late.atMs);
+  if (boot === undefined) return say('no restart between answers', { node });
+  const at = formatMs(boot.atMs);
+  const kept = disks.survivors(node, early.campaign.sinceMs, early.atMs, boot.atMs);
+  if (kept.length === 0) return say('restart between answers', { node, at });
+  const first = early.campaign.node;
+  const naming = kept.filter((entry) => contains(entry, first));
+  const parts = (naming.length > 0 ? naming : kept)
+    .slice(0, MOST_KEYS)
+    .map(([key, value]) => say('key with content', { key, content: quote(detailOf(value)) }));
+  const conclusion = say(naming.length > 0 ? 'choice on disk' : 'no name on disk', { node, first });
+  return say('restart with a disk', { node, at, parts, conclusion });
 }
 
 function listOf({ node }: Campaign, answers: ReadonlyMap<NodeId, Answer>): Sentence {

@@ -206,13 +206,19 @@ export function hasNews({ reply }: Exchange): boolean {
 
 /** Describes a call and how it ended. */
 export function describeExchange(exchange: Exchange): Sentence {
-  const { from, to, method, request } = exchange;
-  return say('exchange', { from, to, method, request: quote(request), outcome: describeOutcome(exchange) });
+  const { from, to, method, request, preview } = exchange;
+  return say('exchange', {
+    from,
+    to,
+    method,
+    request: quote(request, preview),
+    outcome: describeOutcome(exchange),
+  });
 }
 
 function describeOutcome(exchange: Exchange): Sentence {
   const { reply } = exchange;
-  if (reply !== undefined) return say('with the reply', { reply: quote(reply.text) });
+  if (reply !== undefined) return say('with the reply', { reply: quote(reply.text, reply.preview) });
   return say(isUnanswered(exchange) ? 'without a reply' : 'but lost', {});
 }
 

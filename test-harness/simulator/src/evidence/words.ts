@@ -39,7 +39,11 @@ export const EVIDENCE = sentences('evidence', {
   'being dropped': '{node} has started a disk write that will remove the value: {write}.',
   'last calls to': 'The last calls that {node} answered: {parts; }.',
   'elected without': '{node} became leader at {at} without {value} on its disk.',
-  'replies before': 'The last replies that {node} received before that: {parts; }.',
+  'replies before': 'Before that, {node} had received replies to these calls: {parts; }.',
+  'request of an old leader': [
+    '{node} was already in term {later} at {at}, but {from} had sent that {method} request as the leader of ',
+    'term {term}. Check that servers reject requests from earlier terms.',
+  ],
   'repliers had it': '{nodes, } already had {value} on disk when replying.',
   'never got it': '{node} never received the value in any request or reply.',
   'got it in a reply': '{node} received the value at {at}, when {from} replied to its {method} call.',
@@ -73,6 +77,12 @@ export const EVIDENCE = sentences('evidence', {
     '{node} restarted in between, at {at}. Check that it writes its choice to disk before it replies, and reads ',
     'that choice back when it boots.',
   ],
+  'restart with a disk':
+    '{node} restarted in between, at {at}, but its disk still had what it had written: {parts; }. {conclusion}',
+  'key with content': '"{key}" contained {content}',
+  'choice on disk':
+    'That data names {first}, so check that {node} loads it when it boots and checks it before it replies.',
+  'no name on disk': "That data doesn't name {first}, so {node} may be unable to tell the two servers apart.",
   'no restart between answers':
     "{node} didn't restart in between, so look for code that clears or ignores its first choice.",
   'nobody answered both': 'No server answered both winners, so check how they count a majority: {parts; }.',

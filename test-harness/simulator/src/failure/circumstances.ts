@@ -4,6 +4,8 @@ import { formatMs } from '../text/index.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { isScalesNote } from '../trace/hints.ts';
 import { upToStory } from '../trace/news.ts';
+import { visibleText } from '../trace/visible-text.ts';
+import { firstThrowOn } from '../trace/why/rules/throws.ts';
 import { toldBy, type Told } from './told.ts';
 
 /** An exception within this many ms of a restart is probably related to the restart. */
@@ -11,9 +13,9 @@ const SOON_MS = 2_000;
 
 type Failed = Pick<RunResult, 'verdict' | 'trace' | 'phrases'>;
 
-/** Returns facts that may explain a failed run: a recent restart, and the sizes that the test picked. */
+/** Returns facts that may explain a failed run: a recent restart, an exception, and the sizes that the test picked. */
 export function circumstancesOf(run: Failed): Told[] {
-  return [...describeRestart(run), ...describeScales(run)];
+  return [...describeRestart(run), ...describeThrow(run), ...describeScales(run)];
 }
 
 /** Points out that code threw soon after it had to restore its state from disk. */
@@ -28,6 +30,15 @@ function describeRestart({ verdict, trace = [] }: Failed): Told[] {
   const ageMs = atMs - (boot?.atUs ?? 0) / 1000;
   if (!hasWritten || ageMs <= 0 || ageMs > SOON_MS) return [];
   return [toldBy(say('soon after a restart', { node, age: formatMs(ageMs) }))];
+}
+
+/** Reports the failing node's first exception, unless it's also the first of the run, which is shown anyway. */
+function describeThrow({ verdict, trace = [] }: Failed): Told[] {
+  if (verdict.status === 'pass' || verdict.node === undefined) return [];
+  const { node } = verdict;
+  const own = firstThrowOn(trace, node);
+  if (own === undefined || own === trace.find(({ kind }) => kind === 'threw')) return [];
+  return [toldBy(say('threw here', { node, at: formatMs(own.atUs / 1000), error: visibleText(own.text) }))];
 }
 
 /** Repeats the last note of `noteScales`. */

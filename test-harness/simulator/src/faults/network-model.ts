@@ -5,6 +5,8 @@
 export interface NetworkModel {
   /** A name with the model's parameters, such as `labrpc(unreliable, longDelays)`. */
   readonly name: string;
+  /** What the model does, as clauses for a timeline. Unlike the name, they aren't part of the trace hash. */
+  readonly effects?: readonly string[];
   /** Decides the fate of one request. */
   request(fate: MessageFate, draw: MessageDraw): void;
   /** Decides the fate of one reply. */

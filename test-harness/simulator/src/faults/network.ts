@@ -7,6 +7,7 @@ import type { NetworkModel } from './network-model.ts';
 export function compose(...models: readonly NetworkModel[]): NetworkModel {
   return {
     name: models.map((model) => model.name).join(' + '),
+    effects: models.flatMap(({ name, effects }) => effects ?? name),
     request(fate, draw) {
       for (const model of models) model.request(fate, draw);
     },
@@ -25,13 +26,13 @@ export function compose(...models: readonly NetworkModel[]): NetworkModel {
 
 type Refine = NetworkModel['request'];
 
-function symmetric(name: string, refine: Refine): NetworkModel {
-  return { name, request: refine, reply: refine, unreachable: () => undefined };
+function symmetric(name: string, effect: string, refine: Refine): NetworkModel {
+  return { name, effects: [effect], request: refine, reply: refine, unreachable: () => undefined };
 }
 
 /** Silently drops each message with probability `p`, so that its call times out. */
 export function silentLoss(p: number): NetworkModel {
-  return symmetric(`silent loss ${p}`, (fate, draw) => {
+  return symmetric(`silent loss ${p}`, `messages are lost with probability ${p}`, (fate, draw) => {
     if (!draw.chance('loss', p)) return;
     fate.lost = true;
     fate.failAfterUs = undefined;
@@ -41,25 +42,37 @@ export function silentLoss(p: number): NetworkModel {
 /** Delivers each message a second time with probability `p`, up to `withinMs` after the first. */
 export function duplication(p: number, withinMs: number): NetworkModel {
   const span = Math.max(1, Math.round(withinMs * 1000));
-  return symmetric(`duplication ${p} within ${withinMs} ms`, (fate, draw) => {
-    if (draw.chance('duplicate', p)) fate.copies.push(fate.delayUs + draw.below('copy-latency', span));
-  });
+  return symmetric(
+    `duplication ${p} within ${withinMs} ms`,
+    `messages arrive again within ${withinMs} ms with probability ${p}`,
+    (fate, draw) => {
+      if (draw.chance('duplicate', p)) fate.copies.push(fate.delayUs + draw.below('copy-latency', span));
+    },
+  );
 }
 
 /** Delivers each message a second time, exactly `afterMs` after the first. */
 export function repetition(afterMs: number): NetworkModel {
-  return symmetric(`each message again after ${afterMs} ms`, (fate) => {
-    fate.copies.push(fate.delayUs + Math.round(afterMs * 1000));
-  });
+  return symmetric(
+    `each message again after ${afterMs} ms`,
+    `every message arrives again ${afterMs} ms later`,
+    (fate) => {
+      fate.copies.push(fate.delayUs + Math.round(afterMs * 1000));
+    },
+  );
 }
 
 /** Adds a uniformly distributed delay, in ms. A wide range reorders messages. */
 export function uniformDelay(loMs: number, hiMs: number): NetworkModel {
   const lo = Math.round(loMs * 1000);
   const span = Math.max(1, Math.round(hiMs * 1000) - lo + 1);
-  return symmetric(`delay ${loMs}-${hiMs} ms`, (fate, draw) => {
-    fate.delayUs += lo + draw.below('jitter', span);
-  });
+  return symmetric(
+    `delay ${loMs}-${hiMs} ms`,
+    `messages are delayed by ${loMs} to ${hiMs} ms`,
+    (fate, draw) => {
+      fate.delayUs += lo + draw.below('jitter', span);
+    },
+  );
 }
 
 /**
@@ -67,47 +80,63 @@ export function uniformDelay(loMs: number, hiMs: number): NetworkModel {
  * takes a hundred times. The tail comes from a table, because transcendental functions differ between machines.
  */
 export function longTailDelay(medianMs: number): NetworkModel {
-  return symmetric(`long-tailed delay, median ${medianMs} ms`, (fate, draw) => {
-    const quantile = draw.below('jitter', 1000);
-    const factor = quantile < 900 ? (2 * quantile) / 900 : quantile < 990 ? 10 : 100;
-    fate.delayUs += Math.round(medianMs * 1000 * factor);
-  });
+  return symmetric(
+    `long-tailed delay, median ${medianMs} ms`,
+    `most messages take about ${medianMs} ms, but some take much longer`,
+    (fate, draw) => {
+      const quantile = draw.below('jitter', 1000);
+      const factor = quantile < 900 ? (2 * quantile) / 900 : quantile < 990 ? 10 : 100;
+      fate.delayUs += Math.round(medianMs * 1000 * factor);
+    },
+  );
 }
 
 /** Delays a fraction `p` of the messages by up to `byMs`, so that later messages overtake them. */
 export function reordering(p: number, byMs: number): NetworkModel {
   const span = Math.max(1, Math.round(byMs * 1000));
-  return symmetric(`reordering ${p} by up to ${byMs} ms`, (fate, draw) => {
-    if (draw.chance('reorder', p)) fate.delayUs += draw.below('reorder-range', span);
-  });
+  return symmetric(
+    `reordering ${p} by up to ${byMs} ms`,
+    `messages arrive up to ${byMs} ms late with probability ${p}`,
+    (fate, draw) => {
+      if (draw.chance('reorder', p)) fate.delayUs += draw.below('reorder-range', span);
+    },
+  );
 }
 
 /** Adds `addMs` to every message to or from the named nodes. */
 export function slowLinks(nodes: readonly string[], addMs: number): NetworkModel {
   const slow = new Set(nodes);
-  return symmetric(`slow links of ${nodes.join(' ')}, +${addMs} ms`, (fate, draw) => {
-    if (slow.has(draw.from) || slow.has(draw.to)) fate.delayUs += Math.round(addMs * 1000);
-  });
+  return symmetric(
+    `slow links of ${nodes.join(' ')}, +${addMs} ms`,
+    `messages to and from ${nodes.join(', ')} are delayed by ${addMs} ms`,
+    (fate, draw) => {
+      if (slow.has(draw.from) || slow.has(draw.to)) fate.delayUs += Math.round(addMs * 1000);
+    },
+  );
 }
 
 /** Adds `addMs` to messages between machines with different numbers. For example, `c1` is next to `n1`. */
 export function farApart(addMs: number): NetworkModel {
   const numberOf = (node: string): string => node.replace(/^\D+/, '');
-  return symmetric(`${addMs} ms apart`, (fate, draw) => {
+  return symmetric(`${addMs} ms apart`, `messages between sites are delayed by ${addMs} ms`, (fate, draw) => {
     if (numberOf(draw.from) !== numberOf(draw.to)) fate.delayUs += Math.round(addMs * 1000);
   });
 }
 
 /** Delays each message by its size divided by `bytesPerMs`. */
 export function limitedBandwidth(bytesPerMs: number): NetworkModel {
-  return symmetric(`${bytesPerMs} bytes a ms`, (fate, draw) => {
+  return symmetric(`${bytesPerMs} bytes a ms`, `links carry ${bytesPerMs} bytes per ms`, (fate, draw) => {
     fate.delayUs += Math.ceil((draw.bytes * 1000) / bytesPerMs);
   });
 }
 
 /** Adds `addMs` to messages in one direction of one link. */
 export function slowDirection(from: string, to: string, addMs: number): NetworkModel {
-  return symmetric(`${from} to ${to}, +${addMs} ms`, (fate, draw) => {
-    if (draw.from === from && draw.to === to) fate.delayUs += Math.round(addMs * 1000);
-  });
+  return symmetric(
+    `${from} to ${to}, +${addMs} ms`,
+    `messages from ${from} to ${to} are delayed by ${addMs} ms`,
+    (fate, draw) => {
+      if (draw.from === from && draw.to === to) fate.delayUs += Math.round(addMs * 1000);
+    },
+  );
 }

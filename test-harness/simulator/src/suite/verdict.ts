@@ -48,6 +48,8 @@ export type Lead =
       readonly awaited?: { readonly node: NodeId; readonly sinceMs: number };
       /** The election of a leader that should have had the lost value. */
       readonly election?: Occurrence;
+      /** Set this if all servers replicate one log, so that their terms can be compared. */
+      readonly isInOneLog?: boolean;
     }
   | {
       /** Some of these values are on fewer disks than `copies`. */

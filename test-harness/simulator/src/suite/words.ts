@@ -12,6 +12,7 @@ const ENGLISH = {
   'first broken': 'First, at {at}: {property}: {what}',
   'a handler threw': 'A handler threw at {at} ms on {node}: {error}',
   'handlers threw': 'Handlers threw {times} times, first at {at} ms on {node}: {error}',
+  'threw here': 'The first exception on {node} since it booted was at {at}: {error}',
   'soon after a restart':
     '{node} had restarted {age} earlier. Check that your disk writes and snapshots hold all the state it needs.',
   scales: 'This part of the run used these randomly chosen values: {values, }.',

@@ -131,9 +131,9 @@ function transmit(
   scopeAccount.bytes += bytes;
   if (world.evidence !== undefined && world.recorder !== undefined) {
     const header = { from: from.id, to: to.id, scope: call.scope, method: call.name };
-    const { start } = message.textIn(world.recorder);
-    if (message.isRequest) world.evidence.called(call, header, start, bytes);
-    else world.evidence.answered(call, header, start, bytes);
+    const text = message.textIn(world.recorder);
+    if (message.isRequest) world.evidence.called(call, header, text, bytes);
+    else world.evidence.answered(call, header, text, bytes);
   }
   checkBudget(world, from);
   world.hash.add(from.index * MAX_NODES + to.index, CODE.send, message.hash ^ bytes);

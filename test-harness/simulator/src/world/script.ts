@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/linearizability';
+import { Sentence } from '@lockstep/linearizability';
 import type { Device, NetworkControl, ScriptWorld } from '../suite/types.ts';
 import { Interrupted, ViolationError } from '../suite/verdict.ts';
 import { missedBound, type Bound, type LabWords } from '../suite/bounds.ts';
@@ -11,6 +11,7 @@ import { Account } from './accounts.ts';
 import { SITE } from './chooser.ts';
 import { copyValue } from './copy.ts';
 import type { DiskModel } from '../faults/disk-model.ts';
+import type { NetworkModel } from '../faults/network-model.ts';
 import { makeDraw } from './draw.ts';
 import { HappenedBefore } from './happened-before.ts';
 import { NodeWork } from './node.ts';
@@ -322,6 +323,14 @@ function invoke<R>(
   });
 }
 
+/** Describes a model by its effects if it lists them. The trace hash always covers its name. */
+function describeNetwork({ name, effects }: NetworkModel): Sentence {
+  const named = say('network', { model: name.split(' + ').map(textOf) });
+  if (effects === undefined) return named;
+  const shown = say('network effects', { effects: effects.map(textOf) });
+  return new Sentence(shown, (isForHash) => (isForHash ? named.hashedText : String(shown)));
+}
+
 function makeNetworkControl(world: World, cuts: Cuts): NetworkControl {
   const { network } = world;
   const index = (id: NodeId): number => world.node(id).index;
@@ -329,7 +338,7 @@ function makeNetworkControl(world: World, cuts: Cuts): NetworkControl {
   const isConnected = (id: NodeId): boolean => network.isConnected(index(id));
   const faults = {
     use: (model) => {
-      fault(say('network', { model: model.name.split(' + ').map(textOf) }));
+      fault(describeNetwork(model));
       network.model = model;
     },
     disconnect: (id) => {

@@ -1,7 +1,7 @@
 import type { Host } from '@lockstep/api';
 import { describe, expect, it } from 'vitest';
 import { causesOf, describeExplanation } from '../../src/failure/index.ts';
-import { disk } from '../../src/faults/index.ts';
+import { compose, disk, silentLoss, slowDirection } from '../../src/faults/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
 import { inspector } from '../../src/services/index.ts';
 import type { RunResult, ScriptWorld, Violation } from '../../src/suite/index.ts';
@@ -65,6 +65,16 @@ it('labels an explanation as earlier only if it is another violation', () => {
   expect(String(describeExplanation({ property: 'durability', atMs: 12 }, found))).toMatch(
     /^First, at 9.0 ms/,
   );
+});
+
+it('describes a network by its effects, and hashes only its name', async () => {
+  const model = compose(silentLoss(0.1), slowDirection('n1', 'n2', 30));
+  const { effects: _, ...named } = model;
+  const shown = await run(async (world) => world.network.use(model));
+  expect(shown.trace?.find(({ kind }) => kind === 'fault')?.text).toBe(
+    'change the network (messages are lost with probability 0.1; messages from n1 to n2 are delayed by 30 ms)',
+  );
+  expect(shown.traceHash).toBe((await run(async (world) => world.network.use(named))).traceHash);
 });
 
 describe('a lost value', () => {

@@ -3,7 +3,7 @@ import { Evidence } from '../../src/evidence/evidence.ts';
 import type { Lead } from '../../src/suite/verdict.ts';
 import { ContentText } from '../../src/trace/content-texts.ts';
 
-const textOf = (content: unknown): string => new ContentText(content, 0).start;
+const textOf = (content: unknown): ContentText => new ContentText(content, 0);
 
 /** Feeds the evidence by hand. Every step takes one virtual millisecond. */
 class Run {
@@ -593,9 +593,29 @@ describe('a committed value that a new leader lacks', () => {
     const run = new Run().write('n1', 'log/2', V).call('n3 n1 raft.vote', 4, { reply: true });
     const election = { node: 'n3', atMs: run.now };
     expect(run.explain({ kind: 'lost', text: V, election })).toContain(
-      'n3 became leader at 2.0 ms without <v7> on its disk. The last replies that n3 received before that: ' +
+      'n3 became leader at 2.0 ms without <v7> on its disk. Before that, n3 had received replies to these calls: ' +
         'n3 sent raft.vote 4 to n1, and the reply was true. n1 already had <v7> on disk when replying.',
     );
+  });
+
+  it('gives the length of a long list in a reply', () => {
+    const reply = { after: 26, items: Array.from({ length: 1000 }, () => 'a long command') };
+    const run = new Run().write('n1', 'log/2', V).call('n3 n1 fetch', 1, { reply });
+    expect(run.explain({ kind: 'lost', text: V, election: { node: 'n3', atMs: run.now } })).toContain(
+      'the reply was {after: 26, items: [1000 items]}.',
+    );
+  });
+
+  it.each([
+    ['a leader of an earlier term', 35, true, true],
+    ['the current leader', 36, true, false],
+    ["a server that hasn't reported its new term", 35, false, false],
+  ])('compares terms if it was overwritten by %s', (_, term, isLeader, isBlamed) => {
+    const run = new Run().role('n1', term, isLeader).role('n3', 36, false).write('n3', 'log/2', V);
+    run.call('n1 n3 append', 'other', { stores: 'log/2' });
+    const blame = 'n3 was already in term 36 at 4.0 ms, but n1 had sent that append request as the leader';
+    expect(run.explain({ kind: 'lost', text: V, isInOneLog: true })?.includes(blame)).toBe(isBlamed);
+    expect(run.explain({ kind: 'lost', text: V })).not.toContain(blame);
   });
 
   it('quotes a reply from each phase of the election', () => {
@@ -662,6 +682,24 @@ describe('two winners of one election', () => {
     const text = run.explain(rivals(run));
     expect(text).toMatch(/^n3 answered both n1 and n2: .* n3 restarted in between, at 3\.0 ms/);
     expect(text).not.toContain('n4');
+  });
+
+  it.each([
+    [{ ballot: 3 }, `"head" contained {ballot: 3}. That data doesn't name n1`],
+    [{ votedFor: 'n1' }, '"head" contained {votedFor: "n1"}. That data names n1'],
+  ])('lead to the disk of a server that still had %o after its restart', (head, expected) => {
+    const run = new Run().call('n1 n3 vote', head, { ...yes, stores: 'head' }).boot('n3');
+    run.call('n2 n3 vote', 1, { ...yes, stores: 'head' });
+    const text = run.explain(rivals(run));
+    expect(text).toContain(expected);
+    expect(text).not.toContain('writes its choice to disk');
+  });
+
+  it('lead to advice about the disk if a crash discarded the choice', () => {
+    const run = new Run().write('n3', 'term', 3);
+    run.submit('n3', 'vote', 'n1').lose();
+    run.call('n1 n3 vote', 1, yes).boot('n3').call('n2 n3 vote', 1, yes);
+    expect(run.explain(rivals(run))).toContain('writes its choice to disk');
   });
 
   it('lead to answers that were sent as requests', () => {

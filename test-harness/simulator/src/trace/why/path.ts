@@ -9,6 +9,7 @@ import { handover, outdated, roles } from './rules/leaders.ts';
 import { acknowledgements, invariant, moments } from './rules/moments.ts';
 import { ownership, missingShards } from './rules/shards.ts';
 import { lastReceived, lastRound, network } from './rules/silence.ts';
+import { firstThrow } from './rules/throws.ts';
 import { copies, values } from './rules/values.ts';
 import { Renderer, stepAt, type WhyStep } from './step.ts';
 import { newsOf, storyOf, triggerOf, type Evidence, type Found, type Rule, type Story } from './story.ts';
@@ -37,6 +38,7 @@ const STAGES: readonly (readonly (readonly [weight: number, rule: Rule])[])[] = 
   [
     [7, crashes],
     [7, lastRestart],
+    [10, firstThrow],
     [5, ownership],
     [1, missingShards],
     [0.8, lastReceived],

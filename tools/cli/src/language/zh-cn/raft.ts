@@ -39,7 +39,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '{node} 自称任期 {term} 的领导者，但从 {since} ms 起，该任期的领导者是 {leader}。一个任期最多只有一个领导者，',
     '所以服务器在同一任期内不能投两次票，重启后也不行。{cause}',
   ],
-  'restarted in the term': '{nodes、} 在任期 {term} 内重启过，可能忘记了自己投过票。',
+  'restarted in the term': '{nodes、} 在任期 {term} 内重启过。',
   'election safety/kept':
     '任期 {before} 的领导者 {node} 进入任期 {term} 后仍自称领导者，但该任期的领导者是 {leader}。领导者进入更新的任期时必须退位。',
   'election safety/again': [
@@ -55,7 +55,13 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '任期 {term} 的领导者 {node} 把 {command} 放在了索引 {index}，',
     '但 {other} 在任期 {before} 已经应用了索引 {last}。领导者缺少已提交的条目。{cause}',
   ],
-  'short log': '接受这条命令之前，领导者的日志只到索引 {end}，而集群已经提交到了索引 {last}。',
+  'missing command': '其中包括命令 {command}。',
+  'leader append-only/after a snapshot': [
+    '任期 {term} 的领导者 {node} 已经用过索引 {last}，又把 {command} 放在了索引 {index}。领导者只能追加。',
+    '其间，它在 {at} ms 生成了截至索引 {snapshot} 的快照。{cause}',
+  ],
+  'tail dropped': '新命令紧跟在这个快照之后，请检查生成快照时是否保留了后面的条目。',
+  'short log': '接受新命令之前，领导者的日志只到索引 {end}，而集群已经提交到了索引 {last}。',
   'leader append-only/back':
     '任期 {term} 的领导者 {node} 已经用过索引 {last}，又把 {command} 放在了索引 {index}。领导者只能追加。',
   'apply order/twice': '{node} 把索引 {index} 应用了两次；每个条目只能按日志顺序应用一次',

@@ -1,7 +1,6 @@
 import type { Translations } from '../translations.ts';
 
 const PROMISES = {
-  忘记了自己投过票: '忘记了自己的承诺',
   给它投过票: '支持过它',
   投票给: '承诺跟随',
   投出选票: '作出承诺',
@@ -13,6 +12,9 @@ const PROMISES = {
 export const VOCABULARIES: Translations['vocabularies'] = {
   paxos: {
     ...PROMISES,
+    '一个任期最多只有一个领导者，所以服务器在同一任期内不能投两次票，重启后也不行。':
+      '每个提案编号只能属于一台服务器，而且只能使用一次。',
+    '该任期的领导者是 {leader}。': '{leader} 就已经用同一个提案编号当选。',
     任期: '提案编号',
     处于任期: '的提案编号是',
     同一任期内: '同一提案编号下',
