@@ -36,8 +36,8 @@ export const leaders: SharedPart = {
       title: 'A leader learns from a reply that it was replaced',
       about:
         'The leader is disconnected and replaced. When it returns, it can reach the followers but not the ' +
-        'new leader. The followers reject its messages with a higher ballot or epoch, and that reply alone must make it ' +
-        'step down.',
+        'new leader. The followers reject its messages with a higher ballot or epoch, and that reply alone ' +
+        'must make it step down.',
       points: 2,
     },
     {

@@ -12,6 +12,11 @@ interface Witness extends Occurrence {
   readonly term: number;
 }
 
+/** When a server took a snapshot, and its last index. */
+interface Snapshot extends Occurrence {
+  readonly index: number;
+}
+
 /**
  * Leader completeness (Raft, Figure 3), as seen from outside: a committed entry is in the log of every later leader,
  * so a leader must put new commands after it.
@@ -27,7 +32,7 @@ export function leaderCompleteness(settings: WorldView['settings'] = {}): Judge<
   const committed: Witness[] = [];
   const sampled = new Map<NodeId, { readonly boot: number; readonly applied: number }>();
   /** The last snapshot that each server took. */
-  const snapshots = new Map<NodeId, Occurrence & { readonly index: number }>();
+  const snapshots = new Map<NodeId, Snapshot>();
   const lastStart = new Map<
     NodeId,
     Occurrence & { readonly boot: number; readonly term: number; readonly index: number }
@@ -72,15 +77,7 @@ export function leaderCompleteness(settings: WorldView['settings'] = {}): Judge<
     if (previous?.boot !== boot || previous.term !== term || index === previous.index + 1) return undefined;
     const values = { ...place, last: previous.index };
     if (index > previous.index) return broken('contract/gap', values, { events: [previous] });
-    const snapshot = snapshots.get(node);
-    if (snapshot === undefined || snapshot.atMs < previous.atMs)
-      return broken('leader append-only/back', values, { events: [previous] });
-    const cause = index === snapshot.index + 1 ? say('tail dropped', {}) : '';
-    return broken(
-      'leader append-only/after a snapshot',
-      { ...values, at: rounded(snapshot.atMs), snapshot: snapshot.index, cause },
-      { events: [previous, snapshot] },
-    );
+    return wentBack(values, previous, snapshots.get(node));
   }
 
   return {
@@ -93,4 +90,20 @@ export function leaderCompleteness(settings: WorldView['settings'] = {}): Judge<
       return seen.kind === 'proposed' ? check(seen, moment) : undefined;
     },
   };
+}
+
+/** Reports a leader that reused an index, and the snapshot that it took since its previous command, if any. */
+function wentBack(
+  values: Readonly<Record<'node' | 'command', string> & Record<'term' | 'index' | 'last', number>>,
+  previous: Occurrence,
+  snapshot: Snapshot | undefined,
+): Violation {
+  if (snapshot === undefined || snapshot.atMs < previous.atMs)
+    return broken('leader append-only/back', values, { events: [previous] });
+  const cause = values.index === snapshot.index + 1 ? say('tail dropped', {}) : '';
+  return broken(
+    'leader append-only/after a snapshot',
+    { ...values, at: rounded(snapshot.atMs), snapshot: snapshot.index, cause },
+    { events: [previous, snapshot] },
+  );
 }

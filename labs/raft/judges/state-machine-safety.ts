@@ -25,12 +25,7 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
     const { node = '' } = moment;
     const first = terms.at(index);
     if (first === undefined || (first.command === command && first.term === term)) return undefined;
-    const entries = {
-      command: terms.nameOf(command),
-      index,
-      other: first.node,
-      before: terms.nameOf(first.command, command),
-    };
+    const entries = { ...rivalsOf(terms, command, first), index };
     const values = { node, ...entries, since: rounded(first.atMs) };
     const events = { events: [first] };
     if (first.command !== command) {
@@ -57,12 +52,7 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
       if (entry === undefined)
         return broken('state machine safety/snapshot too early', { node, index, missing: place });
       if (entry.command === command) continue;
-      const entries = {
-        command: terms.nameOf(command),
-        place,
-        other: entry.node,
-        before: terms.nameOf(entry.command, command),
-      };
+      const entries = { ...rivalsOf(terms, command, entry), place };
       const restarted = since(entry, boots);
       return broken(
         'state machine safety/snapshot differs',
@@ -87,6 +77,15 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
       return undefined;
     },
   };
+}
+
+/** Names a command, and the entry that another server applied at the same index. */
+function rivalsOf(
+  terms: Terms,
+  command: Command,
+  first: FirstApplied,
+): Readonly<Record<'command' | 'other' | 'before', string>> {
+  return { command: terms.nameOf(command), other: first.node, before: terms.nameOf(first.command, command) };
 }
 
 /**

@@ -100,7 +100,7 @@ function describeAnswer({ exchange }: Answer): Sentence {
   return say('at a time', { at: formatMs(exchange.sentMs), what: describeExchange(exchange) });
 }
 
-/** Says whether a node restarted between its two choices. If so, it shows what was left of the first one on its disk. */
+/** Says whether a node restarted between its two choices. If so, it shows what its disk kept of the first. */
 function describeRestart(
   { boots, disks }: Records,
   node: NodeId,
