@@ -7,6 +7,7 @@ import { Cluster } from './src/cluster.ts';
 import type { Driver } from './src/driver.ts';
 import { firstSteps } from './src/first-steps.ts';
 import type { RaftSeen } from './src/seen.ts';
+import { RAFT } from './src/words.ts';
 import { costBounds } from './suite/cost-bounds.ts';
 import { partA } from './suite/part-a.ts';
 import { partB } from './suite/part-b.ts';
@@ -44,6 +45,7 @@ export default defineLab<Driver, Cluster, RaftSeen>({
   firstSteps,
   parts: [partA, partB, partC, partD, partE].map(complete),
   costs: costBounds,
+  words: RAFT,
   common: { budget },
   scenarios,
   searched: [...searched, ...searchedScales],

@@ -59,6 +59,7 @@ export function replicatedLogLab({
     common: { ...common, settings: { ...common?.settings, isRaft: false, keepsLog } },
     ...(sample === undefined ? {} : { sample }),
     costs,
+    ...(raft.words === undefined ? {} : { words: raft.words }),
     judges,
     script,
     boot: (context) => boot(context, algorithm.entry),

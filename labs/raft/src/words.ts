@@ -268,6 +268,54 @@ const ENGLISH = {
   'without the snapshot': "The service's latest snapshot doesn't count toward this limit.",
   'snapshot kept/gone':
     'a server took a snapshot, but its disk is nearly empty; Raft must persist the snapshot',
+  // Missed bounds, as `bound/LABEL/NAME`.
+  'bound/too many calls/calls for a command':
+    'The servers made {value} calls per command. The limit is {limit}.',
+  'bound/too slow/ms for a command': 'A command took {value} ms on average. The limit is {limit} ms.',
+  'bound/too slow/ms for each command': 'A command took {value} ms on average. The limit is {limit} ms.',
+  'bound/too many calls/calls for a new leader':
+    'The servers made {value} calls to elect a new leader. The limit is {limit}.',
+  'bound/too slow/ms until a new leader takes commands':
+    'A new leader took over {value} ms after the old one crashed. The limit is {limit} ms.',
+  'bound/too slow/ms until it has committed one': [
+    'The new leader committed its first command {value} ms after the old leader crashed. ',
+    'The limit is {limit} ms.',
+  ],
+  'bound/too many calls/calls for a server that was away':
+    'The servers made {value} calls while a restarted server caught up. The limit is {limit}.',
+  'bound/too much traffic/bytes for a server that was away':
+    'The servers sent {value} bytes while a restarted server caught up. The limit is {limit}.',
+  'bound/too slow/ms until it is up to date':
+    'A restarted server took {value} ms to catch up. The limit is {limit} ms.',
+  'bound/too many calls/calls for each of many commands':
+    'During a burst of commands, the servers made {value} calls per command. The limit is {limit}.',
+  'bound/too many calls/calls to catch up':
+    'The servers made {value} calls while a follower caught up. The limit is {limit}.',
+  'bound/too many disk writes/disk writes to catch up':
+    'It took {value} disk writes for a follower to catch up. The limit is {limit}.',
+  'bound/too much traffic/bytes to catch up':
+    'The servers sent {value} bytes while a follower caught up. The limit is {limit}.',
+  'bound/too many calls/calls until the first leader is seen':
+    'The servers made {value} calls to elect the first leader. The limit is {limit}.',
+  'bound/too many calls/calls in an idle second':
+    'The idle cluster made {value} calls per second. The limit is {limit}.',
+  'bound/too many calls/more calls in an idle second than at first': [
+    'The idle cluster makes {value} more calls per second than it did at the start of the test. ',
+    'The limit is {limit}.',
+  ],
+  'bound/too many calls/calls in a second without a majority':
+    'While there was no majority, the servers made {value} calls per second. The limit is {limit}.',
+  'bound/too many disk writes/disk writes in a second without a majority':
+    'While there was no majority, the servers made {value} disk writes per second. The limit is {limit}.',
+  'bound/too much traffic/bytes after a follower has caught up, while late refusals come in': [
+    'The servers sent {value} bytes while delayed rejections arrived, although the follower had already ',
+    'caught up. The limit is {limit}.',
+  ],
+  'bound/too much traffic/bytes after thirty commands were acknowledged, while late acknowledgements come in':
+    [
+      'The servers sent {value} bytes while delayed replies arrived, although all thirty commands had ',
+      'already been acknowledged. The limit is {limit}.',
+    ],
 } as const;
 
 /** This lab's sentences for violations and timelines. Translations use the same ids. */

@@ -1,6 +1,6 @@
 import type { Sentence } from '@lockstep/linearizability';
 import { formatMs } from '../text/index.ts';
-import type { Exchange } from './call-history.ts';
+import { quote, type Exchange } from './call-history.ts';
 import { groupBy } from './footprint.ts';
 import { say } from './words.ts';
 
@@ -10,9 +10,13 @@ const MIN_ROUNDS = 3;
 /** Matches a numeric field in a message. */
 const FIELD = /(\w+): (\d+)(?=[,}])/g;
 
-/** Describes a transfer that keeps starting over: a number in its requests rises, then returns to its lowest value. */
+/**
+ * Describes a transfer that keeps starting over: a number in its requests rises, then returns to its lowest value. If
+ * none of the requests arrives, the number doesn't matter, so it describes the dead link instead.
+ */
 export function describeStartingOver(exchanges: readonly Exchange[]): Sentence | undefined {
-  for (const link of groupBy(exchanges, ({ from, to, method }) => `${from} ${to} ${method}`)) {
+  const links = groupBy(exchanges, ({ from, to, method }) => `${from} ${to} ${method}`);
+  for (const link of links.sort((a, b) => Number(isDead(b)) - Number(isDead(a)))) {
     const fields = link.flatMap((call) => {
       const all = [...call.request.matchAll(FIELD)];
       // Skip field names that occur more than once, because they belong to list items.
@@ -28,6 +32,7 @@ export function describeStartingOver(exchanges: readonly Exchange[]): Sentence |
         continue;
       const period = typical(gapsOf(drops.map(({ call }) => call)));
       if (period === undefined) continue;
+      if (isDead(link)) return describeDeadLink(exchanges, drop.call, link.length);
       const { from, to, method } = drop.call;
       const highest = values.reduce((a, b) => Math.max(a, b));
       return say('started over', {
@@ -43,6 +48,27 @@ export function describeStartingOver(exchanges: readonly Exchange[]): Sentence |
     }
   }
   return undefined;
+}
+
+/** True if there were several calls and none of them arrived. */
+export function isDead(link: readonly Exchange[]): boolean {
+  return link.length >= MIN_ROUNDS && link.every(({ arrivalsMs }) => arrivalsMs.length === 0);
+}
+
+/** Describes calls that never arrive, and the caller's requests that name the callee, since those may report it. */
+function describeDeadLink(
+  exchanges: readonly Exchange[],
+  { from, to, method }: Exchange,
+  count: number,
+): Sentence {
+  const lost = say('dead link', { from, to, method, count });
+  const reports = exchanges.filter(
+    (one) => one.from === from && one.arrivalsMs.length > 0 && one.request.includes(`"${to}"`),
+  );
+  const last = reports.at(-1);
+  if (last === undefined) return lost;
+  const values = { node: to, count: reports.length, to: last.to, method: last.method };
+  return say('sentences', { parts: [lost, say('named it', { ...values, request: quote(last.request) })] });
 }
 
 /** Describes a request that was always sent again before its reply arrived, as happens with a short timeout. */

@@ -6,7 +6,7 @@ import { quote, type Exchange } from './call-history.ts';
 import type { Finding } from './disk-history.ts';
 import { groupBy, NAMED_PARTS } from './footprint.ts';
 import type { Records } from './records.ts';
-import { describeEarlyRetries, describeStartingOver } from './retries.ts';
+import { describeEarlyRetries, describeStartingOver, isDead } from './retries.ts';
 import { describeTimers } from './timers.ts';
 import { say } from './words.ts';
 
@@ -312,6 +312,8 @@ function describeAbandoned(exchanges: readonly Exchange[], nowMs: number): Sente
   const [last] = groupBy(exchanges, ({ from, to, method }) => `${from} ${to} ${method}`)
     .flatMap((link) => (link.length < MIN_REPEATS ? link.slice(-1) : []))
     .filter((one) => !delivered.has(contentOf(one)) && one.sentMs <= nowMs - IN_FLIGHT_MS)
+    // If nothing gets through in the other direction either, a retry wouldn't have helped.
+    .filter((one) => !isDead(exchanges.filter(({ from, to }) => from === one.to && to === one.from)))
     .sort((a, b) => b.sentMs - a.sentMs);
   if (last === undefined) return undefined;
   const { from, to, method, request, sentMs } = last;

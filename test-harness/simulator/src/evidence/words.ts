@@ -176,6 +176,9 @@ export const EVIDENCE = sentences('evidence', {
     'The {method} calls from {from} to {to} started over {count} times, about every {period}. The field ',
     '"{field}" kept going back to {first} and never got past {highest}.',
   ],
+  'dead link': '{from} sent {count} × {method} to {to}, and none of them arrived.',
+  'named it':
+    'It mentioned {node} in {count} of its other requests. The last one went to {to}: {method} {request}.',
   'resent early': [
     '{from} resent the same {method} request to {to} {count} times, about every {period}, although a reply took ',
     'about {latency} to arrive.',

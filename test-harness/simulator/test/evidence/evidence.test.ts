@@ -157,7 +157,7 @@ describe('an exceeded bound', () => {
     [2.0001, '2.0001'],
   ])('rounds %d only if it still exceeds the bound', async (value, shown) => {
     const { verdict } = await run(async (world) => world.bound('ratio', value, { atMost: 2 }));
-    expect(verdict).toMatchObject({ message: expect.stringContaining(`${shown},`) as unknown });
+    expect(verdict).toMatchObject({ message: expect.stringContaining(`${shown}. The`) as unknown });
   });
 
   it('lists the keys that the measured server wrote, by folder if they are many', async () => {

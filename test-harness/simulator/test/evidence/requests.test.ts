@@ -663,6 +663,18 @@ describe('a transfer during a wait that timed out', () => {
     );
   });
 
+  it('is reported as a dead link if nothing arrives, along with the requests that name the callee', () => {
+    const run = new Run().call('n2 n1 copy', { at: 0 }, { isLost: true });
+    for (const at of [0, 8, 0, 8, 0, 8, 0]) run.wait(99).call('n1 n2 copy', { at, to: 1 }, { isLost: true });
+    run.call('n1 c report', { unreachable: 'n2' }, { reply: true });
+    const text = run.explain({ kind: 'stall', sinceMs: 0 });
+    expect(text).toContain(
+      'n1 sent 7 × copy to n2, and none of them arrived. It mentioned n2 in 1 of its other requests. The last ' +
+        'one went to c: report {unreachable: "n2"}.',
+    );
+    expect(text).not.toMatch(/started over|never resent/);
+  });
+
   it('is not reported if it advances', () => {
     expect(explain([0, 8, 4, 12, 8, 16, 12])).not.toContain('restarted');
   });

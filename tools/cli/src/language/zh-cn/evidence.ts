@@ -138,6 +138,8 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'futile calls': '{to} 从 {at} 起一直停机，{from、} 却不断向它发送 {method}（共 {count} 次）。',
   'started over':
     '{from} 发给 {to} 的一系列 {method} 调用从头重来了 {count} 次，每轮约 {period}。字段 "{field}" 每次都回到 {first}，从未超过 {highest}。',
+  'dead link': '{from} 向 {to} 发送了 {count} 次 {method}，没有一次送达。',
+  'named it': '它在另外 {count} 个请求里提到了 {node}，最后一个发给了 {to}：{method} {request}。',
   'resent early':
     '{from} 把同一个 {method} 请求向 {to} 重发了 {count} 次，间隔约 {period}。但回复大约需要 {latency} 才能到达，所以重发得太早了。',
   'not retried':

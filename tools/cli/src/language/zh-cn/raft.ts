@@ -200,4 +200,35 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'applies an entry': '在索引 {index} 应用 {command}（任期 {term}）',
   'hands over a snapshot': '生成截至索引 {index} 的快照',
   restores: '恢复截至索引 {index} 的快照（任期 {term}）',
+  'bound/too many calls/calls for a command': '平均每条命令用了 {value} 次调用。上限是 {limit}。',
+  'bound/too slow/ms for a command': '每条命令平均耗时 {value} ms。上限是 {limit} ms。',
+  'bound/too slow/ms for each command': '每条命令平均耗时 {value} ms。上限是 {limit} ms。',
+  'bound/too many calls/calls for a new leader': '选出新领导者用了 {value} 次调用。上限是 {limit}。',
+  'bound/too slow/ms until a new leader takes commands':
+    '旧领导者崩溃 {value} ms 后，新领导者才接任。上限是 {limit} ms。',
+  'bound/too slow/ms until it has committed one':
+    '旧领导者崩溃 {value} ms 后，新领导者才提交第一条命令。上限是 {limit} ms。',
+  'bound/too many calls/calls for a server that was away':
+    '重启的服务器追赶日志期间，共发起了 {value} 次调用。上限是 {limit}。',
+  'bound/too much traffic/bytes for a server that was away':
+    '重启的服务器追赶日志期间，共发送了 {value} 字节。上限是 {limit}。',
+  'bound/too slow/ms until it is up to date': '重启的服务器用了 {value} ms 才追上日志。上限是 {limit} ms。',
+  'bound/too many calls/calls for each of many commands':
+    '大量命令同时到达时，平均每条命令用了 {value} 次调用。上限是 {limit}。',
+  'bound/too many calls/calls to catch up': '跟随者追赶日志期间，共发起了 {value} 次调用。上限是 {limit}。',
+  'bound/too many disk writes/disk writes to catch up': '跟随者追赶日志用了 {value} 次写盘。上限是 {limit}。',
+  'bound/too much traffic/bytes to catch up': '跟随者追赶日志期间，共发送了 {value} 字节。上限是 {limit}。',
+  'bound/too many calls/calls until the first leader is seen':
+    '选出第一个领导者用了 {value} 次调用。上限是 {limit}。',
+  'bound/too many calls/calls in an idle second': '集群空闲时每秒发起 {value} 次调用。上限是 {limit}。',
+  'bound/too many calls/more calls in an idle second than at first':
+    '集群空闲时，每秒的调用比测试开始时多了 {value} 次。上限是 {limit}。',
+  'bound/too many calls/calls in a second without a majority':
+    '没有多数派时，服务器每秒发起 {value} 次调用。上限是 {limit}。',
+  'bound/too many disk writes/disk writes in a second without a majority':
+    '没有多数派时，服务器每秒写盘 {value} 次。上限是 {limit}。',
+  'bound/too much traffic/bytes after a follower has caught up, while late refusals come in':
+    '跟随者已经追上日志，但迟到的拒绝消息到达期间，服务器又发送了 {value} 字节。上限是 {limit}。',
+  'bound/too much traffic/bytes after thirty commands were acknowledged, while late acknowledgements come in':
+    '三十条命令都已确认，但迟到的回复到达期间，服务器又发送了 {value} 字节。上限是 {limit}。',
 };
