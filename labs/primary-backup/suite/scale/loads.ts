@@ -216,6 +216,12 @@ export async function runBacklog(service: Service, { packets, bytes, sender }: B
 /** Below this `maxLagInstructions`, the primary has to wait for its backup even during a small request. */
 const ROOMY_LAG = 200_000;
 
+/**
+ * Above this rate, many inputs are unacknowledged at once. A simple design repeats them all in every message, so we
+ * don't judge its traffic.
+ */
+const FEW_INPUTS_PER_MS = 1;
+
 /** Checks what each kind of request costs a healthy pair. */
 export async function checkPrices(service: Service, bytes: number): Promise<void> {
   const { cluster, setup } = service;
@@ -224,13 +230,16 @@ export async function checkPrices(service: Service, bytes: number): Promise<void
   noteScales(cluster.world, { payloadBytes: bytes });
   for (const kind of setup.maxLag < ROOMY_LAG ? [] : kinds) {
     const isPass = setup.guest === 'disk' && kind !== 'junk';
+    const before = { atMs: cluster.world.now, inputs: cluster.recordedBy(cluster.live).events };
     const { ms, ratio, traffic } = await measureRequests(cluster, isPass ? 2 : 12, async () => {
       if (kind !== 'junk') return service.ask({ ...SMALL, kind, bytes });
       service.send({ ...SMALL, kind, bytes });
       await cluster.world.sleep(4);
     });
     if (!isPass) checkAnswerTime(cluster, ms);
-    checkLogBytes(cluster, ratio, traffic);
+    const inputs = cluster.recordedBy(cluster.live).events - before.inputs;
+    if (inputs <= FEW_INPUTS_PER_MS * (cluster.world.now - before.atMs))
+      checkLogBytes(cluster, ratio, traffic);
   }
   service.checkStable(epoch);
   service.speedUp();
