@@ -36,7 +36,7 @@ export function isLate(command: Command): boolean {
   return command.startsWith(LATE);
 }
 
-/** The operation of a command that makes each service pass on the snapshot that it has held back. */
+/** This operation tells each service to release the snapshot that it has been holding back. */
 export const RELEASES_SNAPSHOT = 'release the snapshot';
 
 /** The operation of a command that makes each service take a snapshot whose data is a falsy value. */

@@ -144,7 +144,7 @@ const backup = defineTest<Cluster>({
     const lostToo = await startMany(cluster, second, 'never committed either');
     await cluster.sleep(ELECTION_MS / 2);
 
-    // The first leader and its follower have fifty wrong entries. They join the one server that has the right ones.
+    // The first leader and its follower have fifty wrong entries. Connect them to a server with the correct log.
     cluster.disconnect(...cluster.servers);
     cluster.connect(leader, cluster.after(leader, 1), spare);
     await agreeMany(cluster, 3);

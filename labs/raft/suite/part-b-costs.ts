@@ -52,7 +52,7 @@ const BETWEEN_TRIES_MS = 3000;
 
 const rpcCounts = defineTest<Cluster>({
   id: 'raft/B/count',
-  title: 'The number of RPCs to elect a leader, to commit and while idle',
+  title: 'RPC counts for an election, a commit and an idle period',
   about:
     'Three servers may make at most 30 RPCs to elect the first leader, 42 to commit twelve commands, and ' +
     '60 in an idle second. Send pending entries together, and send at most ten heartbeats a second (Raft ' +

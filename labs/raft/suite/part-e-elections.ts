@@ -15,8 +15,8 @@ const figure8 = defineTest<Cluster>({
     'This test builds the exact scenario from the paper. A leader replicates an entry to one follower, ' +
     'and the next leader accepts a different entry and crashes. The first leader is re-elected and ' +
     'copies its old entry to a majority, without adding one from its new term. Then the second leader ' +
-    'returns and overwrites the old entry. So the first leader must not have committed that entry just ' +
-    'because a majority had it (Raft §5.4.2, Figure 8).',
+    'returns and overwrites the old entry. So the first leader must not commit that entry just ' +
+    'because a majority has it (Raft §5.4.2, Figure 8).',
   points: 1,
   servers: 5,
   network: reliable,

@@ -41,7 +41,7 @@ export class Leadership<Entry> implements LeaderTerm {
   readonly #events: LeadershipEvents;
   readonly #streams: readonly Stream<Entry>[];
   readonly #followers: Followers;
-  /** The end of the log when this leadership started. */
+  /** The end of the log when this server became the leader. */
   readonly #inherited: number;
   /** The place of the last accepted command. Undefined until the leader is established. */
   #last: Place | undefined;

@@ -36,7 +36,7 @@ export interface GradeProgress {
   ran(submission: string): void;
   /** Called for each run that was executed rather than reused. */
   made?(): void;
-  /** @param spentMs wall time that the submission's runs took in this grading. */
+  /** @param spentMs the wall time spent running this submission. */
   finished(result: SubmissionResult, spentMs: number): void;
 }
 

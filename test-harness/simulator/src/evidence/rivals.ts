@@ -72,8 +72,8 @@ export function explainRivals(
 }
 
 /**
- * Returns each server's last answer to the candidate's first kind of request. If replies carry nothing, the
- * implementation sends its answers as requests.
+ * Returns each server's last answer to the candidate's first kind of request. If the replies are empty, we
+ * assume that the answers were sent as separate requests.
  */
 function answersTo(exchanges: readonly Exchange[], { node, sinceMs, atMs }: Campaign): Map<NodeId, Answer> {
   const during = exchanges.filter(({ sentMs }) => sentMs >= sinceMs && sentMs <= atMs);

@@ -42,7 +42,7 @@ export interface MessageDraw {
   chance(purpose: DrawPurpose, p: number): boolean;
 }
 
-/** The purpose of a draw about a message. It is part of the choice's site. */
+/** What a random choice about a message decides. The chooser uses this name to tell the choices apart. */
 export type DrawPurpose =
   | 'latency'
   | 'jitter'

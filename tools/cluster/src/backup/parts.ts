@@ -5,7 +5,7 @@ import { checkBackup, readGroup, type BackupHeader } from './file.ts';
 
 /*
  * A restored backup stays in the cluster's folder, and the servers read it at every start. It consists of one full
- * backup, followed by incremental ones if the folder was a standby.
+ * backup, followed by incremental ones if the folder belonged to a standby.
  */
 const PART = /^restored-(\d{9})\.backup$/;
 
