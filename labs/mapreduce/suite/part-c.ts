@@ -1,6 +1,5 @@
-import { definePart, defineTest } from '@lockstep/test-harness/suite';
+import { definePart, defineTest, formatMs } from '@lockstep/test-harness/suite';
 import type { Draw } from '@lockstep/test-harness/suite';
-import { formatMs } from '@lockstep/test-harness/text';
 import type { Cluster } from '../src/cluster.ts';
 import { PER_FAILURE_MS, SLACK_MS } from '../src/numbers.ts';
 import type { Input } from '../src/sequential.ts';

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Causality, Mark, Occurrence } from '@lockstep/test-harness/suite';
-import { formatMs } from '@lockstep/test-harness/text';
+import { formatMs } from '@lockstep/test-harness/suite';
 import type { OutputMade } from '../src/seen.ts';
 import { say } from '../src/words.ts';
 import type { MachineRecord } from './record.ts';

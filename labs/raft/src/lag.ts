@@ -1,7 +1,7 @@
 import type { NodeId, RaftStatus } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Violation } from '@lockstep/test-harness/suite';
-import { formatMs } from '@lockstep/test-harness/text';
+import { formatMs } from '@lockstep/test-harness/suite';
 import { show } from './commands.ts';
 import type { Command } from './commands.ts';
 import type { Accepted, TermChange } from './driver.ts';

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import { labrpc } from '@lockstep/test-harness/faults';
-import { formatMs } from '@lockstep/test-harness/text';
+import { formatMs } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import type { MachineBoundary } from '../../src/machine.ts';
 import { FAILOVER_MS, INSTRUCTIONS_PER_MS } from '../../src/numbers.ts';

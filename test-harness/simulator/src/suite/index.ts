@@ -3,8 +3,9 @@ export { avoidableSituations, defineLab, definePart, defineTest } from './define
 export { Interrupted, ViolationError } from './verdict.ts';
 export { violations } from './violations.ts';
 export { withKeys } from '@lockstep/linearizability';
-export type { Sentence, Value } from '@lockstep/linearizability';
+export type { Sentence, Value, Vocabulary } from '@lockstep/linearizability';
 export { misused, textOf } from './words.ts';
+export { formatMs } from '../text/index.ts';
 export type { Broken, Violations } from './violations.ts';
 export type { Counters } from './counters.ts';
 export type { BoundResult, Exploration, Implementation, RunOptions, RunPosition, RunResult } from './run.ts';
