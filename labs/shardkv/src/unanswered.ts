@@ -13,6 +13,8 @@ export interface Answer {
   readonly text: string | Sentence;
   /** What the operation did to the key. `locked` is for a transaction that aborted or only read it. */
   readonly effect?: 'wrote' | 'locked';
+  /** True for a transaction that committed and had no writes. */
+  readonly isReadOnly?: true;
 }
 
 /** Returns the keys that an operation reads or writes. */
@@ -27,9 +29,10 @@ export function effectOn(
   key: string,
   input: TransactionsInput,
   output: TransactionsOutput,
-): Pick<Answer, 'effect'> {
+): Pick<Answer, 'effect' | 'isReadOnly'> {
   if (input.op !== 'transact') return input.op === 'put' || input.op === 'append' ? { effect: 'wrote' } : {};
   const hasCommitted = typeof output === 'object' && 'hasCommitted' in output && output.hasCommitted;
+  if (hasCommitted && input.writes.length === 0) return { effect: 'locked', isReadOnly: true };
   return { effect: hasCommitted && input.writes.some((write) => write.key === key) ? 'wrote' : 'locked' };
 }
 
@@ -57,15 +60,21 @@ export function unanswered(
   const shards = [...new Set(keys.map(shardOf))].toSorted((a, b) => a - b);
   const [answer] = keys.flatMap(answersFor).sort((a, b) => b.atMs - a.atMs);
   const [holder] = keys.flatMap((key) => unreleased(answersFor(key))).sort((a, b) => b.atMs - a.atMs);
-  const describe = (id: 'last answer' | 'lock holder', { node, atMs, text }: Answer): Sentence =>
-    say(id, { client: node, at: atMs.toFixed(1), answer: text });
+  // Each call of `answersFor` creates new objects.
+  const isHolder = answer?.node === holder?.node && answer?.atMs === holder?.atMs;
+  const describe = (
+    id: 'last answer' | 'lock holder' | 'reading lock holder',
+    { node, atMs, text }: Answer,
+  ): Sentence => say(id, { client: node, at: atMs.toFixed(1), answer: text });
   return say('unanswered', {
     why,
     operation: `${last.op}(${keys.slice(0, MAX_KEYS).join(' ')}${keys.length > MAX_KEYS ? ' …' : ''})`,
     shards: shards.length > 1 ? [say('shards', { shards })] : shards.map((shard) => say('shard', { shard })),
     before: [
-      ...(answer === undefined || answer === holder ? [] : [describe('last answer', answer)]),
-      ...(holder === undefined ? [] : [describe('lock holder', holder)]),
+      ...(answer === undefined || isHolder ? [] : [describe('last answer', answer)]),
+      ...(holder === undefined
+        ? []
+        : [describe(holder.isReadOnly ? 'reading lock holder' : 'lock holder', holder)]),
     ],
   });
 }

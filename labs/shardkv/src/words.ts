@@ -15,6 +15,11 @@ const ENGLISH = {
     '. A key may still be locked by a transaction from {client}, which ended at {at} ms without writing that ',
     'key: {answer}. A transaction must also release its locks if it aborts or only reads.',
   ],
+  'reading lock holder': [
+    '. A key may still be locked by a read-only transaction from {client}, which ended at {at} ms: {answer}. ',
+    'The client sees "committed", but there is nothing to apply, so your servers may end it like an aborted ',
+    'transaction. Check that they release the locks both on an abort and when there are no writes.',
+  ],
   shard: 'shard {shard}',
   shards: 'shards {shards, }',
   told: 'gets an answer ({what})',

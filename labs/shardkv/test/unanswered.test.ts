@@ -31,3 +31,12 @@ test('a transaction that aborts or only reads may hold the lock until its key is
   );
   expect(told(ending(1, false), ending(2, true), read)).not.toContain('lock');
 });
+
+test('a read-only transaction is named once, with a hint that it may have ended like an abort', () => {
+  const input = { op: 'transact', reads: ['k1'], writes: [] } as const;
+  const effect = effectOn('k1', input, { hasCommitted: true, entries: [] });
+  const answers = (): Answer[] => [{ node: 'c1', atMs: 1, text: 'transact(reads k1)', ...effect }];
+  const told = String(unanswered(say('shard', { shard: 0 }), [input], answers));
+  expect(told).toContain('release the locks both on an abort and when there are no writes');
+  expect(told).not.toContain('The last answer');
+});

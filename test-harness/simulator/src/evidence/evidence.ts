@@ -7,6 +7,7 @@ import { DiskHistory, type Finding, type Write } from './disk-history.ts';
 import { explainElection, explainOldLeader } from './election.ts';
 import { bytesOf, describeByNode, describeDisk, kindOfKey, nameOfKeys } from './footprint.ts';
 import type { Role } from './leadership.ts';
+import { describeOutage } from './outage.ts';
 import { explainMisplaced, explainTorn, explainUnprovoked } from './recent-calls.ts';
 import {
   explainLateCopy,
@@ -156,11 +157,19 @@ export class Evidence {
     };
     switch (lead.kind) {
       case 'lost': {
-        const finding = explainMissing(records, lead, node, this.#nowMs);
+        const outage = lead.awaited && describeOutage(this.#calls.exchanges, lead.awaited);
+        // If the node was sent no data, comparing its disk with the others' would only mislead.
+        const finding = explainMissing(records, lead, outage?.isStarved ? undefined : node, this.#nowMs);
         const wait =
           lead.awaited === undefined ? undefined : describeLaggard(records, lead.awaited, this.#nowMs);
         const oldLeader = explainOldLeader(records, lead, this.#world.vocabulary);
-        return joined([finding, oldLeader, explainElection(records, lead), wait]);
+        return joined([
+          withoutEvents(outage?.sentence),
+          finding,
+          oldLeader,
+          explainElection(records, lead),
+          wait,
+        ]);
       }
       case 'stale':
         return this.#history.explainStale(lead.text, lead.name ?? lead.text, this.#boots);

@@ -30,8 +30,8 @@ const MANY_REQUESTS = 100;
 
 /** Explains which disks held a lost value, and whether it ever reached the node that is missing it. */
 export function explainMissing(
-  { calls, disks, crashes }: Records,
-  { text, name: value = text, key }: Extract<Lead, { readonly kind: 'lost' | 'stale' }>,
+  { calls, disks, boots, crashes }: Records,
+  { text, name: value = text, key, awaited }: Extract<Lead, { readonly kind: 'lost' | 'stale' }>,
   node: NodeId | undefined,
   nowMs: number,
 ): Finding | undefined {
@@ -57,6 +57,7 @@ export function explainMissing(
   );
   const parts = [finding.sentence];
   if (copy !== undefined) parts.push(say('has it', { node, key: copy.key }));
+  if (copy !== undefined && key !== undefined) parts.push(...describeHolders({ calls, disks, boots }, text));
   if (poll?.returnedMs !== undefined)
     parts.push(
       say('got it in a reply', { node, at: formatMs(poll.returnedMs), method: poll.method, from: poll.to }),
@@ -75,12 +76,32 @@ export function explainMissing(
   const early = hasGotIt ? [] : describeEarlyReply({ calls, disks }, { text, value }, node, nowMs);
   const difference = copy === undefined ? disks.describeDifference(node, text) : [];
   // If the node has different data under the same key, show its last calls, which reveal how it merged the two.
-  const last = hasGotIt || difference.length === 0 ? [] : describeLastCalls(calls, node);
+  // The report of a wait has its own list of calls.
+  const last =
+    hasGotIt || difference.length === 0 || awaited !== undefined ? [] : describeLastCalls(calls, node);
   const gotMs = poll?.returnedMs ?? (copy === undefined ? request?.arrivalsMs[0] : undefined);
   return {
     sentence: say('sentences', { parts: [...parts, ...early, ...difference, ...last] }),
     events: gotMs === undefined ? [] : [{ node, atMs: gotMs }],
   };
+}
+
+/** Names the servers that never got a value, and the holders that have restarted since they stored it. */
+function describeHolders(
+  { calls, disks, boots }: Pick<Records, 'calls' | 'disks' | 'boots'>,
+  text: string,
+): Sentence[] {
+  const servers = [...new Set(calls.exchanges.map(({ to }) => to))].sort();
+  const copies = new Map(servers.map((node) => [node, disks.copyOn(node, Infinity, text)]));
+  const holders = servers.filter((node) => copies.get(node) !== undefined);
+  const others = servers.filter((node) => !holders.includes(node));
+  if (holders.length === 0 || others.length === 0 || disks.firstDrop(text) !== undefined) return [];
+  const isUnsent = others.every((node) => neverReached(calls, text, node));
+  const parts = [say(isUnsent ? 'never sent on' : 'never stored elsewhere', { holders, others })];
+  const nodes = holders.filter((node) =>
+    boots.some((boot) => boot.node === node && boot.atMs > (copies.get(node)?.write.atMs ?? Infinity)),
+  );
+  return nodes.length === 0 ? parts : [...parts, say('holders restarted', { nodes })];
 }
 
 /**
@@ -161,10 +182,11 @@ function withReplies({ exchanges }: CallHistory, finding: Finding): Finding {
 
 function describeLastCalls({ exchanges }: CallHistory, node: NodeId): Sentence[] {
   const received = exchanges.filter(({ to, arrivalsMs }) => to === node && arrivalsMs.length > 0);
-  const parts = received
+  const last = received
     .filter(({ reply }) => reply !== undefined)
     .slice(-NAMED_PARTS)
     .map(describeExchange);
+  const parts = [...new Map(last.map((one) => [String(one), one])).values()];
   return parts.length === 0 ? [] : [say('last calls to', { node, parts })];
 }
 

@@ -2,6 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/linearizability';
 import type { Lead } from '../suite/verdict.ts';
 import { formatMs } from '../text/index.ts';
+import { cut } from '../trace/bounded.ts';
 import { quote, type Exchange } from './call-history.ts';
 import type { Finding } from './disk-history.ts';
 import { groupBy, NAMED_PARTS } from './footprint.ts';
@@ -15,6 +16,9 @@ const IN_FLIGHT_MS = 500;
 
 /** How many times a call must end the same way to count as a loop. */
 const MIN_REPEATS = 3;
+
+/** How much of a repeated call's last request and reply a sentence quotes. Any field may be the one that matters. */
+const LOOP_CHARACTERS = 320;
 
 /** Replies that carry no information, such as the reply to a poll when nothing has changed. */
 const EMPTY = new Set(['undefined', 'null', '[]', '{}']);
@@ -240,7 +244,11 @@ function describeLoop(loop: readonly Exchange[]): Sentence | undefined {
   if (last.reply !== undefined) {
     const { text } = last.reply;
     const areEqual = loop.every(({ reply }) => reply?.text === text);
-    return say(areEqual ? 'calls answered' : 'calls answered alike', { ...values, reply: quote(text) });
+    if (text !== quote(text)) {
+      const [request, reply] = [cut(last.request, LOOP_CHARACTERS), cut(text, LOOP_CHARACTERS)];
+      return say('calls answered at length', { ...values, request, reply });
+    }
+    return say(areEqual ? 'calls answered' : 'calls answered alike', { ...values, reply: text });
   }
   return say(isUnanswered(last) ? 'calls unanswered' : 'calls lost', values);
 }

@@ -34,6 +34,10 @@ export const EVIDENCE = sentences('evidence', {
   'on a reply': ', while handling the reply to {method} from {from}',
   'on an operation': ', during {operation}',
   'has it': '{node} does have the value on its own disk, under "{key}".',
+  'never sent on': 'The only copies are on {holders, }. {others, } never received the value.',
+  'never stored elsewhere': 'The only copies are on {holders, }. {others, } never stored the value.',
+  'holders restarted':
+    '{nodes, } restarted after storing it, so check that a server loads every key when it boots, and still sends it to the replicas.',
   'holds instead': 'The disk entry "{key}" contains {content} on {node}, but {theirs} on {other}.',
   'holds nothing': '{node} has no "{key}" on disk. On {other}, that key contains {theirs}.',
   'being dropped': '{node} has started a disk write that will remove the value: {write}.',
@@ -160,6 +164,9 @@ export const EVIDENCE = sentences('evidence', {
     '{node} crashed at {at}. Its last disk write before that, at {written}, had {what}.',
   'one key': 'the key "{first}"',
   'several keys': '{count} keys, from "{first}" to "{last}"',
+  unreachable: '{node} was unreachable for {length}, from {from} to {to}.',
+  'only empty requests':
+    'Since then, {node} has received only empty messages from {from, }. The list "{field}" was empty in all {count} requests.',
   'last calls during': 'The last calls to {node} while the test waited ({from} to {to}): {parts; }.',
   blocked: 'These calls between servers arrived, but their handlers never replied: {parts; }.',
   'request at': 'at {at}, {from} sent {method} {request} to {to}',
@@ -169,6 +176,8 @@ export const EVIDENCE = sentences('evidence', {
   'repeated calls': 'While the test waited ({from} to {to}): {parts; }.',
   'calls answered': '{from, } sent {count} × {method} to {to, }, and the reply was {reply}',
   'calls answered alike': '{from, } sent {count} × {method} to {to, }, and the last reply was {reply}',
+  'calls answered at length':
+    '{from, } sent {count} × {method} to {to, }, most recently {request}, and the reply was {reply}',
   'calls unanswered': '{from, } sent {count} × {method} to {to, }, and the handler never replied',
   'calls lost': '{from, } sent {count} × {method} to {to, } that never arrived',
   'futile calls': '{from, } kept sending {method} to {to} ({count} times), which has been down since {at}.',

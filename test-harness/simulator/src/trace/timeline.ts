@@ -123,7 +123,8 @@ const STYLES: Readonly<Record<RowKind, TimelineStyle>> = {
   fold: 'gap',
 };
 
-const TIME_COLUMNS = 11;
+/** The time column is wider than this only if a time needs the space. */
+const MIN_TIME_COLUMNS = 11;
 
 /** With more nodes than this, nodes without a row get no column. The text needs the space. */
 const MAX_IDLE_COLUMNS = 8;
@@ -143,7 +144,7 @@ export function renderTimeline(events: readonly TraceEvent[], options: TimelineO
   const rows = timelineRows(events, options.rows ?? 40, options.toEnd, phrases);
   const all = options.nodes ?? nodesOf(events);
   const nodes = all.length > MAX_IDLE_COLUMNS ? all.filter((node) => isIn(rows, node)) : all;
-  const canvas = new Canvas(nodes, { ...options, phrases });
+  const canvas = new Canvas(nodes, rows, { ...options, phrases });
   canvas.beginWith(rows);
   return [canvas.header(), ...rows.flatMap((row) => canvas.row(row))];
 }
@@ -158,6 +159,7 @@ export function renderWhy(
   const all = options.nodes ?? [];
   const canvas = new Canvas(
     all.filter((node) => isIn(rows, node)),
+    rows,
     { ...options, phrases },
   );
   return [canvas.header(), ...rows.flatMap((row) => canvas.row(row))];
@@ -210,12 +212,17 @@ class Canvas {
   readonly #glyphs: Glyphs;
   readonly #paint: (style: TimelineStyle, text: string) => string;
   readonly #say: (row: Row) => string;
+  readonly #timeColumns: number;
   readonly #lane: number;
   readonly #textColumns: number;
   /** The nodes that are down, and when each one crashed. */
   readonly #down = new Map<NodeId, number>();
 
-  constructor(nodes: readonly NodeId[], options: TimelineOptions & { readonly phrases: Phrases }) {
+  constructor(
+    nodes: readonly NodeId[],
+    rows: readonly Row[],
+    options: TimelineOptions & { readonly phrases: Phrases },
+  ) {
     const width = options.width ?? 120;
     this.#nodes = nodes;
     this.#glyphs = options.ascii === true ? ASCII : UNICODE;
@@ -228,9 +235,10 @@ class Canvas {
         ? String(said)
         : visibleText(say({ kind: row.kind, text: String(said), ...phrase }));
     };
-    const share = Math.floor((width * 0.42 - TIME_COLUMNS) / Math.max(1, nodes.length));
+    this.#timeColumns = rows.reduce((most, row) => Math.max(most, timeOf(row).length + 2), MIN_TIME_COLUMNS);
+    const share = Math.floor((width * 0.42 - this.#timeColumns) / Math.max(1, nodes.length));
     this.#lane = Math.max(4, Math.min(10, share));
-    this.#textColumns = Math.max(24, width - TIME_COLUMNS - this.#lane * nodes.length - 1);
+    this.#textColumns = Math.max(24, width - this.#timeColumns - this.#lane * nodes.length - 1);
   }
 
   /**
@@ -246,7 +254,7 @@ class Canvas {
 
   header(): string {
     const names = this.#nodes.map((node) => center(fit(node, this.#lane), this.#lane)).join('');
-    return this.#paint('time', `${'ms'.padStart(TIME_COLUMNS - 2)}  ${names}`.trimEnd());
+    return this.#paint('time', `${'ms'.padStart(this.#timeColumns - 2)}  ${names}`.trimEnd());
   }
 
   row(row: Row): string[] {
@@ -260,11 +268,11 @@ class Canvas {
     if (isAlive && actor !== undefined) this.#down.delete(actor);
     const lanes = this.#lanes(row);
     if (row.kind === 'crash' && row.node !== undefined) this.#down.set(row.node, row.atUs);
-    const time = isGap(row) ? '' : (row.atUs / 1000).toFixed(2);
+    const time = timeOf(row);
     const lines = this.#describe(row);
     const rest = this.#blankLanes();
     return lines.map((line, i) => {
-      const stamp = this.#paint('time', (i === 0 ? time : '').padStart(TIME_COLUMNS - 2));
+      const stamp = this.#paint('time', (i === 0 ? time : '').padStart(this.#timeColumns - 2));
       const text = this.#paint(STYLES[row.kind], line);
       return `${stamp}  ${i === 0 ? lanes : rest} ${text}`.trimEnd();
     });
@@ -346,6 +354,10 @@ class Canvas {
     const index = node === undefined ? -1 : this.#nodes.indexOf(node);
     return index < 0 ? undefined : index * this.#lane + Math.floor((this.#lane - 1) / 2);
   }
+}
+
+function timeOf(row: Row): string {
+  return isGap(row) ? '' : (row.atUs / 1000).toFixed(2);
 }
 
 /** Reports whether a row stands for hidden rows. */

@@ -724,3 +724,43 @@ describe('two winners of one election', () => {
     expect(run.explain(rivals(run))).toContain('n1 had answers from n3; n2 had answers from n4');
   });
 });
+
+describe('a node that is behind after an outage', () => {
+  const after = (values: readonly string[], sinceMs = 300_000): string | undefined => {
+    const run = new Run().write('n1', 'log', [V]).call('n1 n2 accept', { values: [] }, { reply: 0 });
+    for (const _ of [1, 2, 3]) run.call('n1 n2 accept', { values: [V] }, { isLost: true }).wait(100_000);
+    for (const _ of [1, 2, 3]) run.call('n1 n2 accept', { values }, { reply: 0 });
+    return run.wait(600).explain({ kind: 'lost', text: V, awaited: { node: 'n2', sinceMs } }, 'n2');
+  };
+
+  it('is shown with the length of the outage, and with the empty requests since', () => {
+    expect(after([])).toMatch(/^n2 was unreachable for 300.004 s, .* "values" was empty in all 3 requests\./);
+    expect(after([])).not.toContain('has no "log"');
+  });
+
+  it('is not said to get empty requests if they carry data', () => {
+    expect(after(['x'])).toContain('unreachable');
+    expect(after(['x'])).not.toContain('empty');
+    expect(after(['x'], 400_000)).not.toContain('unreachable');
+  });
+
+  it('has each call listed once', () => {
+    expect(after(['x'])?.match(/sent accept/g)).toHaveLength(1);
+  });
+});
+
+it('names the servers that never got a value, and the holders that restarted', () => {
+  const run = new Run().write('n1', 'k', V).call('n1 n2 put', V, { stores: 'k' }).boot('n1');
+  run.call('n3 n1 sync', 0).call('n1 n3 read', 'k', { reply: [] });
+  const explain = (): string | undefined => run.explain({ kind: 'lost', text: V, key: 'k' }, 'n1');
+  expect(explain()).toContain('The only copies are on n1, n2. n3 never received the value. n1 restarted');
+  run.call('n1 n3 put', V);
+  expect(explain()).toContain('n3 never stored the value.');
+});
+
+it('quotes the last fields of a long call that keeps repeating', () => {
+  const run = new Run();
+  const path = 'x'.repeat(115);
+  for (const _ of [1, 2, 3]) run.call('n1 c next', { path, message: 'bad' }, { reply: { path, skip: [] } });
+  expect(run.explain({ kind: 'stall', sinceMs: 0 })).toMatch(/message: "bad"\}, .* skip: \[\]\}/);
+});

@@ -317,3 +317,10 @@ describe('folding', () => {
     ]);
   });
 });
+
+test('the columns stay aligned when times have seven digits', () => {
+  const late = twoLeaders().events.map((event) => ({ ...event, atUs: event.atUs + 2_000_000_000 }));
+  const [header = '', ...rows] = renderTimeline(late);
+  const ends = rows.flatMap((row) => /^ *\d+\.\d\d/.exec(row)?.[0].length ?? []);
+  expect(new Set(ends)).toEqual(new Set([header.indexOf('ms') + 2]));
+});

@@ -32,6 +32,10 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'on a reply': ' 处理 {from} 对 {method} 的回复时',
   'on an operation': ' 执行“{operation}”时',
   'has it': '{node} 本地就有这个值，保存在 "{key}" 中。',
+  'never sent on': '只有 {holders、} 上有副本，{others、} 从未收到这个值。',
+  'never stored elsewhere': '只有 {holders、} 上有副本，{others、} 从未保存过这个值。',
+  'holders restarted':
+    '{nodes、} 保存这个值之后重启过。请检查服务器启动时是否加载了所有的键，并继续把它们发给各副本。',
   'holds instead': '磁盘上的 "{key}" 在 {node} 上是 {content}，在 {other} 上是 {theirs}。',
   'holds nothing': '{node} 的磁盘上没有 "{key}"。在 {other} 上，它的内容是 {theirs}。',
   'being dropped': '{node} 正在写盘，写完后这个值就会丢失：{write}。',
@@ -110,6 +114,9 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'crashed after a write': '{node} 在 {at} 崩溃。崩溃前的最后一次写盘是在 {written}，内容是{what}。',
   'one key': '键 "{first}"',
   'several keys': '从 "{first}" 到 "{last}" 的 {count} 个键',
+  unreachable: '{node} 从 {from} 到 {to} 一直不可达，持续了 {length}。',
+  'only empty requests':
+    '此后，{node} 从 {from、} 收到的都是空消息：全部 {count} 个请求中，列表 "{field}" 都是空的。',
   'last calls during': '测试等待期间（{from} 到 {to}），发给 {node} 的最后几次调用：{parts；}。',
   blocked: '服务器之间的这些调用已经送达，但处理函数一直没有返回：{parts；}。',
   'request at': '{from} 在 {at} 向 {to} 发送 {method} {request}',
@@ -133,6 +140,8 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
     '从 {from} 到 {to} 这段时间没有发出任何调用，请检查是否有循环提前退出，或有 promise 一直没有完成。',
   'repeated calls': '测试等待期间（{from} 到 {to}）：{parts；}。',
   'calls answered': '{from、} 向 {to、} 发了 {count} 次 {method}，回复是 {reply}',
+  'calls answered at length':
+    '{from、} 向 {to、} 发了 {count} 次 {method}，最后一次的请求是 {request}，回复是 {reply}',
   'calls unanswered': '{from、} 向 {to、} 发了 {count} 次 {method}，处理函数一直没有返回',
   'calls lost': '{from、} 向 {to、} 发了 {count} 次 {method}，都没有送达',
   'futile calls': '{to} 从 {at} 起一直停机，{from、} 却不断向它发送 {method}（共 {count} 次）。',

@@ -10,6 +10,10 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
   'knows its groups': '只有控制器连不上，而这个 clerk 之前已经访问过所有分片',
   unanswered: '{why}。其中一个是 {shards、} 上的 {operation}{before}',
   'last answer': '。上一次有关这些键的回复是在 {at} ms 发给 {client} 的：{answer}',
+  'reading lock holder': [
+    '。可能有键仍被 {client} 的只读事务锁住，该事务在 {at} ms 结束：{answer}。',
+    '客户端看到的是“已提交”，但没有写入需要应用，所以服务器可能按中止的流程结束它。请检查事务中止时和没有写入时是否都释放了锁。',
+  ],
   'lock holder': [
     '。如果有键一直被锁住，持锁的多半是 {client} 的事务。该事务在 {at} ms 结束，没有写入这个键：{answer}。',
     '事务即使中止或者只读，也必须释放锁。',

@@ -1,0 +1,58 @@
+import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/linearizability';
+import { formatMs } from '../text/index.ts';
+import type { Exchange } from './call-history.ts';
+import { say } from './words.ts';
+
+/** A shorter gap between two requests doesn't count as an outage. */
+const MIN_OUTAGE_MS = 1_000;
+
+/** How many calls it takes to tell a pattern from chance. */
+const MIN_CALLS = 3;
+
+/** Matches a list with items, binary data, or a truncated part that could hide either. */
+const PAYLOAD = /\[(?!\])| bytes|…/;
+
+/** A period in which no request reached a node, and what the node received afterward. */
+export interface Outage {
+  readonly sentence: Sentence;
+  /** True if the node has received only empty requests since. */
+  readonly isStarved: boolean;
+}
+
+/**
+ * Describes the last outage of a node that has been behind since `sinceMs`. An outage that ended long before that
+ * counts only if the node has received no data since.
+ */
+export function describeOutage(
+  exchanges: readonly Exchange[],
+  { node, sinceMs }: { readonly node: NodeId; readonly sinceMs: number },
+): Outage | undefined {
+  const sent = exchanges.filter(({ to }) => to === node);
+  const timeOf = ({ arrivalsMs: [atMs = 0] }: Exchange): number => atMs;
+  const arrived = sent
+    .filter(({ arrivalsMs }) => arrivalsMs.length > 0)
+    .sort((a, b) => timeOf(a) - timeOf(b));
+  const times = arrived.map(timeOf);
+  const end = times.findLastIndex((atMs, i) => atMs - (times[i - 1] ?? atMs) >= MIN_OUTAGE_MS);
+  const [fromMs, toMs] = [times[end - 1], times[end]];
+  if (fromMs === undefined || toMs === undefined) return undefined;
+  const lost = sent.filter((one) => one.arrivalsMs.length === 0 && one.sentMs > fromMs && one.sentMs < toMs);
+  if (lost.length < MIN_CALLS) return undefined;
+  const span = { length: formatMs(toMs - fromMs), from: formatMs(fromMs), to: formatMs(toMs) };
+  const outage = say('unreachable', { node, ...span });
+  const later = arrived.slice(end);
+  const field = emptyFieldOf(later);
+  if (field === undefined)
+    return toMs < sinceMs - MIN_OUTAGE_MS ? undefined : { sentence: outage, isStarved: false };
+  const from = [...new Set(later.map((one) => one.from))].sort();
+  const empty = say('only empty requests', { node, from, count: later.length, field });
+  return { sentence: say('sentences', { parts: [outage, empty] }), isStarved: true };
+}
+
+/** Returns the name of a list that is empty in every request, if no request carries other data. */
+function emptyFieldOf(calls: readonly Exchange[]): string | undefined {
+  const [empty, field] = /(\w+): \[\]/.exec(calls[0]?.request ?? '') ?? [];
+  if (empty === undefined || calls.length < MIN_CALLS) return undefined;
+  return calls.every(({ request }) => request.includes(empty) && !PAYLOAD.test(request)) ? field : undefined;
+}
