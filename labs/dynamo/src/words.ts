@@ -36,8 +36,8 @@ const ENGLISH = {
     'move.',
   ],
   'quiet during an outage': [
-    'The limit counts only the messages among {servers}, out of {all} bytes in all. These servers have had time ',
-    'to agree. Check whether they keep sending each other the hints or tombstones that wait for an absent server.',
+    'The total traffic was {all} bytes, but only the messages among {servers} count. These servers should be ',
+    'in sync by now. Check whether they keep sending each other hints or tombstones meant for an absent server.',
   ],
   range: '{least} to {most}',
   'set/lacking':
@@ -94,7 +94,7 @@ const ENGLISH = {
     'Together, the disks hold {value} times the size of the values. The limit is {limit}.',
   'bound/uneven load/fullest disk, by the mean of all':
     'The fullest disk holds {value} times as much as the average disk. The limit is {limit}.',
-  'bound/too many calls/calls per second, waiting request and server':
+  'bound/too many calls/calls per second to each server while a request waits':
     'Each waiting request caused {value} calls per second to each server. The limit is {limit}.',
   'bound/wrong result/members that a set gives twice': 'A set returned duplicate members ({value} in all).',
 } as const;

@@ -8,5 +8,5 @@ export const costBounds = [
   ['bytes on disk after 200 keys were removed', 'bytes on disk after keys were removed'],
   ['bytes on disk for one key', 'bytes on disk for a counter, a register and a set'],
   ['disk writes during reads', 'disk writes during an outage'],
-  ['calls per second, waiting request and server'],
+  ['calls per second to each server while a request waits'],
 ];

@@ -44,21 +44,20 @@ const ENGLISH = {
   'bound/too many calls/calls for a put': 'A put took {value} calls on average. The limit is {limit}.',
   'bound/too many calls/calls for a put, one at a time':
     'With one put at a time, a put took {value} calls on average. The limit is {limit}.',
-  'bound/too many calls/calls for an operation':
+  'bound/too many calls/calls per operation':
     'An operation took {value} calls on average. The limit is {limit}.',
   'bound/too slow/ms for a put': 'A put took {value} ms on average. The limit is {limit} ms.',
   'bound/too slow/milliseconds for a put': 'A put took {value} ms on average. The limit is {limit} ms.',
   'bound/too slow/ms for an operation': 'An operation took {value} ms on average. The limit is {limit} ms.',
-  'bound/too slow/round trips for operations that start together':
+  'bound/too slow/round trips for concurrent operations':
     'Operations that started together took {value} round trips to finish. The limit is {limit}.',
-  'bound/too much traffic/bytes for an operation, outside Raft':
+  'bound/too much traffic/non-Raft bytes per operation':
     "The store sent {value} bytes per operation, not counting Raft's messages. The limit is {limit}.",
   'bound/too many disk writes/writes to disks for a get':
     'The servers made {value} disk writes per get. The limit is {limit}.',
   'bound/too many disk writes/writes to disks for a read':
     'The servers made {value} disk writes per read. The limit is {limit}.',
-  'bound/too many disk writes/snapshots that a server took':
-    'A server took {value} snapshots. The limit is {limit}.',
+  'bound/too many disk writes/snapshots per server': 'A server took {value} snapshots. The limit is {limit}.',
   'bound/too much stored data/bytes of the snapshot for 100 more puts':
     'The snapshot grew by {value} bytes after 100 more puts. The limit is {limit}.',
   'bound/too much stored data/bytes of the snapshot for a past client':
@@ -67,15 +66,15 @@ const ENGLISH = {
     'The server keeps {value} bytes for each client that has finished. The limit is {limit}.',
   'bound/too much stored data/bytes taken over a planned restart':
     'The server saved {value} bytes for a planned restart. The limit is {limit}.',
-  'bound/too much stored data/more bytes taken over a planned restart after 50 puts': [
+  'bound/too much stored data/bytes added to the restart state by 50 puts': [
     'After 50 more puts to the same key, the state saved for a planned restart grew by {value} bytes. ',
     'The limit is {limit}.',
   ],
-  'bound/too many calls/calls of a waiting operation in a second':
+  'bound/too many calls/calls per second while an operation waits':
     'A waiting operation made {value} calls per second. The limit is {limit}.',
-  'bound/too many calls/calls of a client that waits a second for a lock':
+  'bound/too many calls/calls per second while waiting for a lock':
     'A client made {value} calls while it waited one second for a lock. The limit is {limit}.',
-  'bound/too many timers/timers of an idle server in a second':
+  'bound/too many timers/timers per second on an idle server':
     'An idle server started {value} timers per second. The limit is {limit}.',
 } as const;
 

@@ -1,7 +1,7 @@
 /** The cost limits. Each entry lists the names that one limit has in different tests. See `Lab.costs`. */
 export const costBounds = [
-  ['Raft’s calls for a put, 64 at a time', 'round trips for operations that start together'],
-  ['calls for a put, one at a time', 'calls for a put', 'calls for an operation'],
+  ['Raft’s calls for a put, 64 at a time', 'round trips for concurrent operations'],
+  ['calls for a put, one at a time', 'calls for a put', 'calls per operation'],
   ['milliseconds for a put', 'ms for a put', 'ms for an operation'],
   ['Raft’s calls for a read, 64 at a time', 'Raft’s calls for a get, 64 at a time'],
   ['Raft’s calls for a read, one at a time', 'Raft’s calls for a read', 'Raft’s calls for a get'],
@@ -13,14 +13,14 @@ export const costBounds = [
   ],
   [
     'bytes taken over a planned restart',
-    'more bytes taken over a planned restart after 50 puts',
+    'bytes added to the restart state by 50 puts',
     'bytes kept of a past client',
   ],
   ['bytes of Raft state on disk'],
   ['bytes added to the saved state'],
-  ['bytes for an operation, outside Raft'],
-  ['snapshots that a server took'],
-  ['timers of an idle server in a second'],
-  ['calls of a waiting operation in a second'],
-  ['calls of a client that waits a second for a lock'],
+  ['non-Raft bytes per operation'],
+  ['snapshots per server'],
+  ['timers per second on an idle server'],
+  ['calls per second while an operation waits'],
+  ['calls per second while waiting for a lock'],
 ];

@@ -90,7 +90,7 @@ async function boundSaved(cluster: Cluster, clients: DrawnClients): Promise<void
     return cluster.savedBytes(server);
   };
   const before = await puts();
-  cluster.world.bound(`more bytes taken over a planned restart after ${PUTS} puts`, (await puts()) - before, {
+  cluster.world.bound(`bytes added to the restart state by ${PUTS} puts`, (await puts()) - before, {
     atMost: GROWTH_BYTES,
     of: 'disk',
   });

@@ -18,7 +18,7 @@ import type { Input, Sequential } from './sequential.ts';
 import type { Watch } from './watch.ts';
 import { broken, say } from './words.ts';
 
-/** More attempts per task than backup tasks and a few crashes can explain. */
+/** Backup tasks and a few crashes can't explain this many attempts per task. */
 const MANY_ATTEMPTS = 4;
 
 /** A test's job. Anything that most tests don't care about has a default. */
@@ -383,7 +383,7 @@ export class Cluster {
     });
   }
 
-  /** Points out reduce tasks that keep being retried without an attempt to replace their input. */
+  /** Reports reduce tasks that keep being retried although no map task has run again. */
   #describeRepeats(): Sentence | '' {
     const { progress, watch } = this;
     if (progress === undefined || watch.again !== undefined) return '';

@@ -184,9 +184,9 @@ const ENGLISH = {
     'The limit is {limit} ms.',
   ],
   'bound/too slow/time with backup tasks, % of that without':
-    'With backup tasks, the job took {value}% as long as without them. The limit is {limit}%.',
+    'With backup tasks, the job took {value}% of the time that it took without them. The limit is {limit}%.',
   'bound/too much traffic/bytes with the combiner, % of those without':
-    'With the combiner, the job sent {value}% as many bytes as without it. The limit is {limit}%.',
+    'With the combiner, the job sent {value}% of the bytes that it sent without it. The limit is {limit}%.',
   'bound/too many calls/calls': 'The coordinator and the workers made {value} calls. The limit is {limit}.',
   'bound/too many calls/calls in an idle second':
     'The nodes made {value} calls in a second in which no task started or ended. The limit is {limit}.',
@@ -209,9 +209,9 @@ const ENGLISH = {
     'After the job, progress() reports inputBytes.done = {value}, but it should be {limit}.',
   'bound/wrong count/records and keys skipped':
     'progress() reports skipped = {value}, but the number of bad records and keys is {limit}.',
-  'bound/too little parallelism/workers that map at the same time':
+  'bound/too little parallelism/concurrent map workers':
     'No more than {value} of the {limit} workers ran map at the same time.',
-  'bound/too little parallelism/workers that reduce at the same time':
+  'bound/too little parallelism/concurrent reduce workers':
     'No more than {value} of the {limit} workers ran reduce at the same time.',
 } as const;
 

@@ -238,8 +238,8 @@ async function playCrowd(cluster: Cluster, workers: number): Promise<void> {
   const { mapMs, reduceMs } = cluster.launch(options, nodes, { workerTimeoutMs });
   await cluster.succeedEventually(mapMs + reduceMs + N.stretch(N.SLACK_MS, workerTimeoutMs));
   const { mostMapping, mostReducing } = cluster.watch;
-  cluster.world.bound('workers that map at the same time', mostMapping, { atLeast: workers });
-  cluster.world.bound('workers that reduce at the same time', mostReducing, { atLeast: workers });
+  cluster.world.bound('concurrent map workers', mostMapping, { atLeast: workers });
+  cluster.world.bound('concurrent reduce workers', mostReducing, { atLeast: workers });
 }
 
 /** A failing job makes at most this many calls: four attempts at each of two tasks with two records, and reduce. */

@@ -12,7 +12,7 @@ export const vocabulary: Vocabulary = {
     entries: 'commands',
     'an entry': 'a command',
     candidate: 'proposer',
-    'has led it since': 'used the same ballot and has led it since',
+    'already won that term': 'already won with the same ballot',
     'A term has at most one leader, so no server may vote twice in a term, even after a restart.':
       'Each ballot must belong to one server, which may use it only once.',
     vote: 'promise',

@@ -47,7 +47,7 @@ export class MachineRecord {
   readonly outputs = new Map<number, string>();
   /** The instruction count of the first input that it didn't replay from another machine, if any. */
   ownSince: number | undefined;
-  /** When it first took the service's address after it last went live, and its instruction count then. */
+  /** The time and instruction count at which it first took the service's address after last going live. */
   announced: { readonly atMs: number; readonly count: number } | undefined;
   /** True if its state was copied from another machine. */
   isCopy = false;

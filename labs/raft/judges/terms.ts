@@ -50,7 +50,7 @@ export class Terms {
     return this.#applied.findIndex((entry) => entry?.command === command && entry.term === term) + 1;
   }
 
-  /** Returns a name that tells a command apart from all applied commands, and from its rival for an index. */
+  /** Returns a name that distinguishes a command from all applied ones, and from the other one at its index. */
   nameOf(command: Command, rival: Command = command): string {
     return showAmong(command, [rival, ...this.#applied.flatMap((entry) => entry.command)]);
   }

@@ -9,9 +9,9 @@ const ENGLISH = {
     '{node} accepted {command} in term {term}, but its status() says it leads term {other}',
   'contract/accepts as no leader':
     "{node} accepted {command} in term {term}, but its status() says it's in term {other} and isn't the leader",
-  'contract/two leaders': '{node} claims to lead term {term}, but its leaderHint names {leader}',
+  'contract/two leaders': '{node} claims to be the leader of term {term}, but its leaderHint names {leader}',
   'contract/no onLeader':
-    "{node} claims to lead term {term}, but hasn't called options.onLeader for that term",
+    "{node} claims to be the leader of term {term}, but hasn't called options.onLeader for that term",
   'contract/wrong hint': [
     '{node} gave {hint} as its leaderHint in term {term}, but {leader} leads that term. Clear the hint when ',
     'the term changes.',
@@ -35,7 +35,7 @@ const ENGLISH = {
     'add entries of its own.',
   ],
   'election safety/two leaders': [
-    '{node} claims to lead term {term}, but {leader} has led it since {since} ms. A term has at most one ',
+    '{node} claims to be the leader of term {term}, but {leader} already won that term at {since} ms. A term has at most one ',
     'leader, so no server may vote twice in a term, even after a restart.{cause}',
   ],
   'restarted in the term': ' {nodes and } restarted during term {term}.',
@@ -61,7 +61,7 @@ const ENGLISH = {
   ],
   'missing command': ' One of them is the command {command}.',
   'short log':
-    ' Before its new command, the leader had nothing after index {end}, while commits had reached index {last}.',
+    " Before that command, the leader's log ended at index {end}, although index {last} was already committed.",
   'leader append-only/back': [
     '{node}, leader of term {term}, put {command} at index {index} after it had already used index {last}. A ',
     'leader may only append to its log.',
@@ -234,11 +234,11 @@ const ENGLISH = {
     '{node} to step down as leader of term {term} after seeing a later term in the replies to its heartbeats',
   'a quiet term': 'a leader that stays in term {term} while nothing fails',
   'election needs a majority/claims': [
-    '{node} claims to lead term {term} without a majority: only {count} of {size} servers are reachable. ',
+    '{node} claims to be the leader of term {term} without a majority: only {count} of {size} servers are reachable. ',
     '{servers; }',
   ],
   'election needs a majority/of four':
-    '{node} claims to lead term {term}, but it can reach only one other server out of four',
+    '{node} claims to be the leader of term {term}, but it can reach only one other server out of four',
   'commitment needs a majority/applied':
     '{node} applied index {index}, although no majority is reachable. {servers; }',
   'log indexes/elsewhere': [
@@ -276,7 +276,7 @@ const ENGLISH = {
   'bound/too many calls/calls for a new leader':
     'The servers made {value} calls to elect a new leader. The limit is {limit}.',
   'bound/too slow/ms until a new leader takes commands':
-    'A new leader took over {value} ms after the old one crashed. The limit is {limit} ms.',
+    'After the leader crashed, it took {value} ms for a new one to take over. The limit is {limit} ms.',
   'bound/too slow/ms until it has committed one': [
     'The new leader committed its first command {value} ms after the old leader crashed. ',
     'The limit is {limit} ms.',
@@ -303,9 +303,9 @@ const ENGLISH = {
     'The idle cluster makes {value} more calls per second than it did at the start of the test. ',
     'The limit is {limit}.',
   ],
-  'bound/too many calls/calls in a second without a majority':
+  'bound/too many calls/calls per second without a majority':
     'While there was no majority, the servers made {value} calls per second. The limit is {limit}.',
-  'bound/too many disk writes/disk writes in a second without a majority':
+  'bound/too many disk writes/disk writes per second without a majority':
     'While there was no majority, the servers made {value} disk writes per second. The limit is {limit}.',
   'bound/too much traffic/bytes after a follower has caught up, while late refusals come in': [
     'The servers sent {value} bytes while delayed rejections arrived, although the follower had already ',

@@ -11,8 +11,8 @@ export const costBounds = [
   ['disk writes to catch up'],
   ['bytes to catch up', 'bytes for a server that was away'],
   ['bytes of Raft state on disk'],
-  ['calls in a second without a majority'],
-  ['disk writes in a second without a majority'],
+  ['calls per second without a majority'],
+  ['disk writes per second without a majority'],
   ['calls for reads'],
   ['disk writes for reads'],
 ];

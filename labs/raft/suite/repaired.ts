@@ -18,7 +18,7 @@ const IDLE_WRITES = 5;
 const IN_A_ROW = 6;
 const PROMPT_MS = 33;
 const WRITES_PER_COMMAND = 4;
-/** Bytes on top of the commands, which may go to each server once. See `raft/B/rpc-bytes`. */
+/** The traffic allowed beyond one copy of each command per server, in bytes. See `raft/B/rpc-bytes`. */
 const OTHER_BYTES = 50_000;
 const LARGE_CHARACTERS = 10_000;
 /** Like `raft/E/rival-candidates`, with fewer rounds. */

@@ -41,7 +41,7 @@ describe('election safety (Raft, Figure 3)', () => {
     for (const claim of claims) {
       const violation = verdict(status('n1', 1, { isLeader: true }), claim);
       expect(violation).toMatchObject({ kind: 'safety', property: 'election safety', node: 'n2' });
-      expect(violation?.message).toContain('n1 has led it since');
+      expect(violation?.message).toContain('n1 already won that term at');
     }
   });
 

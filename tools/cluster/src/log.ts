@@ -47,7 +47,7 @@ interface ReadLines {
   readonly lines: readonly string[];
 }
 
-/** The methods of the log's servers. */
+/** The RPC methods that each log server provides. */
 interface LogRpc {
   append(entry: AppendInSession): Promise<Appended | NotLeader>;
   /** A linearizable read. */

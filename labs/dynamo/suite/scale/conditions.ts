@@ -74,7 +74,7 @@ export class Conditions {
     const { linkMs } = round.scale;
     // A timeout must outlast the round trip, so the report shows that too.
     const derived = linkMs === 0 ? {} : { roundTripMs: 2 * linkMs };
-    // A size of 0 means that the round leaves something out, so it can't explain a failure.
+    // A size of 0 turns a feature off for the round, so it can't explain a failure.
     const sizes = Object.fromEntries(Object.entries(round.scale).filter(([, size]) => size !== 0));
     noteScales(cluster.world, { servers: plan.servers, ...plan.options, ...sizes, ...derived }, DIMENSIONS);
     this.apply();

@@ -11,7 +11,7 @@ import type { Workload } from './workload.ts';
 
 /** The limits on metadata hold for up to this many servers, and grow in proportion beyond that. */
 const USUAL_SERVERS = 5;
-/** How many of the largest values a report searches for, to name one with too few copies. */
+/** A report searches this many of the largest values for one that has too few copies. */
 const SEARCHED_VALUES = 8;
 /** How long the traffic between converged replicas is measured, in ms. */
 const REST_MS = 2000;
@@ -114,7 +114,10 @@ export async function boundWaiting(
   await world.sleep(ms);
   const calls = world.counters(server).calls - before;
   const rate = (calls * 1000) / ms / (requests + 1) / world.servers.length;
-  world.bound('calls per second, waiting request and server', Math.round(rate), { atMost: 200, of: 'calls' });
+  world.bound('calls per second to each server while a request waits', Math.round(rate), {
+    atMost: 200,
+    of: 'calls',
+  });
 }
 
 /** The size of a difference between replicas, and the size of the whole store. */

@@ -214,7 +214,7 @@ export const singleServer = scaleTest(SINGLE);
  */
 export const quorumWorlds = scaleTest(QUORUMS);
 
-/** The general test in which the number of members crosses the number of copies, in both directions. */
+/** The general test in which the number of members rises above and falls below the number of copies. */
 export const membershipWorlds = scaleTest(RESIZING);
 
 /** Short versions with one round each; see `Lab.searched`. */

@@ -60,7 +60,7 @@ export interface Stretch {
   readonly isNearMost?: true;
   /** Replaces the usual values. */
   readonly usual?: Partial<Scale>;
-  /** Replaces the choices for how the members change. */
+  /** Overrides the possible membership changes. */
   readonly changes?: Pick<typeof SHAPE, 'change' | 'moving'>;
 }
 

@@ -79,8 +79,8 @@ export function boundOperation(
     const calls = rounded(1 + 4 * Math.max(2, peers) + heartbeats);
     const common: Measured[] = [
       ['ms for an operation', cost.ms, { atMost: N.PUT_MS }],
-      ['calls for an operation', cost.calls, { atMost: calls, of: 'calls' }],
-      ['bytes for an operation, outside Raft', cost.bytes, { atMost: servers * N.OPERATION_BYTES }],
+      ['calls per operation', cost.calls, { atMost: calls, of: 'calls' }],
+      ['non-Raft bytes per operation', cost.bytes, { atMost: servers * N.OPERATION_BYTES }],
     ];
     if (!isRead || reads === 'log' || stage.isAlone) return common;
     const isLeased = reads === 'lease' && clockDriftBound <= WORKING_DRIFT;
@@ -102,11 +102,7 @@ export function boundIdleTimers(stage: Stage): Promise<void> {
     await world.sleep(QUIET_MS);
     const most = Math.max(...started().map((timers, i) => timers - (before[i] ?? 0)));
     return [
-      [
-        'timers of an idle server in a second',
-        (most * 1000) / QUIET_MS,
-        { atMost: N.IDLE_TIMERS_PER_SECOND },
-      ],
+      ['timers per second on an idle server', (most * 1000) / QUIET_MS, { atMost: N.IDLE_TIMERS_PER_SECOND }],
     ];
   });
 }

@@ -78,7 +78,7 @@ export const manyOnSlowLink: Step = async (stage, count) => {
     await burst(stage, machine, keys, count);
     ms = world.now - from;
   });
-  world.bound('round trips for operations that start together', Math.floor(ms / ROUND_TRIP_MS), {
+  world.bound('round trips for concurrent operations', Math.floor(ms / ROUND_TRIP_MS), {
     atMost: ROUND_TRIPS,
   });
 };

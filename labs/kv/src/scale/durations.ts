@@ -108,7 +108,7 @@ export const noMajority: Step = async (stage, ms, { variation }) => {
     const before = world.counters(one, STORE_SCOPE).calls;
     await cluster.sleep(N.ELECTION_MS);
     const calls = (world.counters(one, STORE_SCOPE).calls - before) / WAITING;
-    world.bound('calls of a waiting operation in a second', calls, {
+    world.bound('calls per second while an operation waits', calls, {
       atMost: servers.length * N.RETRIES_PER_SECOND,
       of: 'calls',
     });

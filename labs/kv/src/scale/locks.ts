@@ -57,7 +57,7 @@ export const longHold: Step = async (stage, ms, faults) => {
   const before = cluster.world.counters(two, STORE_SCOPE).calls;
   await cluster.sleep(QUIET_MS);
   const calls = ((cluster.world.counters(two, STORE_SCOPE).calls - before) * 1000) / QUIET_MS;
-  cluster.world.bound('calls of a client that waits a second for a lock', calls, {
+  cluster.world.bound('calls per second while waiting for a lock', calls, {
     atMost: N.POLLS_PER_SECOND,
     of: 'calls',
   });

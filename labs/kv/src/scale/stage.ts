@@ -259,7 +259,7 @@ export class Stage {
       // Allow two extra snapshots: one for entries from before the count, and one for rounding.
       const atMost = before === undefined ? allowed : allowed - before.allowed + 2;
       if (taken > 0)
-        this.cluster.world.bound('snapshots that a server took', taken - (before?.taken ?? 0), { atMost });
+        this.cluster.world.bound('snapshots per server', taken - (before?.taken ?? 0), { atMost });
     }
   }
 }

@@ -221,7 +221,7 @@ export async function returnCheaply(
   const { isRaft = true, keepsLog = isRaft } = world.settings as ServiceSettings;
   if (how === 'down') cluster.crash(node);
   else {
-    // Disconnect it too, so that it doesn't wake up to the requests of the election.
+    // Disconnect it too, so that it doesn't receive the election's requests later.
     cluster.disconnect(node);
     world.pause(node);
   }

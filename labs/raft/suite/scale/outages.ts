@@ -211,14 +211,14 @@ function boundElections(cluster: Cluster, spent: Spent): void {
   const { world, size } = cluster;
   const each = (amount: number): number => Math.floor(Math.max(0, amount) / Math.max(1, spent.seconds));
   world.bound(
-    'calls in a second without a majority',
+    'calls per second without a majority',
     each(spent.calls - readCosts(cluster, spent.reads).calls),
     {
       atMost: WITHOUT_A_MAJORITY.calls * size * (size - 1),
       of: 'calls',
     },
   );
-  world.bound('disk writes in a second without a majority', each(spent.diskWrites), {
+  world.bound('disk writes per second without a majority', each(spent.diskWrites), {
     atMost: WITHOUT_A_MAJORITY.diskWrites * size,
     of: 'writes',
   });

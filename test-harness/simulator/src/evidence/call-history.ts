@@ -90,7 +90,7 @@ export class CallHistory {
 /** Matches a list of ten or more items in a preview. */
 const LONG_LIST = /\[\d{2,} items\]/;
 
-/** Shortens a message for a sentence. The length of a long list says more than its first item, so it's preferred. */
+/** Shortens a message to fit in a sentence. For a long list, it shows the length instead of the first item. */
 export function quote(text: string, preview = ''): string {
   return cut(text.length > QUOTED_CHARACTERS && LONG_LIST.test(preview) ? preview : text, QUOTED_CHARACTERS);
 }

@@ -189,7 +189,7 @@ export class DiskHistory {
   }
 
   /**
-   * Returns the entries that a node wrote between two times, as it found them at a later boot. The result is empty if
+   * Returns the entries that a node wrote in a period, with their contents at a later boot. The result is empty if
    * a crash discarded one of those writes.
    */
   survivors(node: NodeId, fromMs: number, toMs: number, bootMs: number): Write['entries'] {

@@ -415,7 +415,7 @@ function describeSaved(
   const [found, earlier] = [bootMs, write.atMs].map((atMs) =>
     findClientRecord(calls, retry, disks.contentOf(node, key, atMs)),
   );
-  // A record with the value is the request itself, as in a log entry.
+  // If the record contains the value, it's just a copy of the request, such as a log entry.
   if (found === undefined || found.record.includes(value)) return [];
   return [
     say('saved record', { ...found, node, at: formatMs(bootMs), from, key, request: quote(request) }),

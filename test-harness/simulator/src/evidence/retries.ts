@@ -55,7 +55,7 @@ export function isDead(link: readonly Exchange[]): boolean {
   return link.length >= MIN_ROUNDS && link.every(({ arrivalsMs }) => arrivalsMs.length === 0);
 }
 
-/** Describes calls that never arrive, and the caller's requests that name the callee, since those may report it. */
+/** Describes calls that never arrive. It also quotes the caller's other requests that mention the callee. */
 function describeDeadLink(
   exchanges: readonly Exchange[],
   { from, to, method }: Exchange,

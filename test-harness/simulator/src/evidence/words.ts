@@ -61,7 +61,7 @@ export const EVIDENCE = sentences('evidence', {
     "{node} didn't restart in between. Check that its merge keeps both ",
     'the new values and their metadata, such as clocks, and that it then saves the result.',
   ],
-  'few copies': 'For example, the value {value} of "{key}" is on disk only on {nodes, }.',
+  'few copies': 'For example, the value {value} of "{key}" is stored only on {nodes, }.',
   'no other copy': 'No other server ever stored it.',
   'copy dropped': '{node} dropped its copy: {write}.',
   'answered too early':
@@ -85,8 +85,9 @@ export const EVIDENCE = sentences('evidence', {
     '{node} restarted in between, at {at}, but its disk still had what it had written: {parts; }. {conclusion}',
   'key with content': '"{key}" contained {content}',
   'choice on disk':
-    'That data names {first}, so check that {node} loads it when it boots and checks it before it replies.',
-  'no name on disk': "That data doesn't name {first}, so {node} may be unable to tell the two servers apart.",
+    'That data mentions {first}. Make sure that {node} loads it at boot and checks it before replying.',
+  'no name on disk':
+    "That data doesn't mention {first}, so {node} may be unable to tell the two servers apart.",
   'no restart between answers':
     "{node} didn't restart in between, so look for code that clears or ignores its first choice.",
   'nobody answered both': 'No server answered both winners, so check how they count a majority: {parts; }.',

@@ -8,7 +8,7 @@ import { broken, say } from '../suite/words.ts';
 export type MajorityEvent =
   /** A server reports that it's in this term (or ballot, epoch or view). */
   | { readonly kind: 'term'; readonly term: number }
-  /** A server claims to lead this term. */
+  /** A server claims to be the leader of this term. */
   | { readonly kind: 'leads'; readonly term: number; readonly among?: readonly NodeId[] }
   /** A unique value is about to be proposed to a server, or sent by a client. */
   | { readonly kind: 'proposed'; readonly id: string }

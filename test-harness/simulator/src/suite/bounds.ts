@@ -2,7 +2,7 @@ import type { Phrase, Sentence, Value } from '@lockstep/linearizability';
 import type { Occurrence, Unit, Violation } from './verdict.ts';
 import { broken, say } from './words.ts';
 
-/** The labels that reports show in place of a bound's name, by the side on which the bound was missed. */
+/** The labels that reports show instead of a bound's name, for values that are too high or too low. */
 const LABELS = {
   high: [
     'too slow',

@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { Sentence, type Phrase } from '@lockstep/linearizability';
 import { cut, cutPhrase, MAX_NAME } from '../trace/bounded.ts';
+import { plainName } from '../text/plain-name.ts';
 import { labelOfBound } from './bounds.ts';
 
 /**
@@ -139,10 +140,10 @@ export interface Labeled {
  * the property.
  */
 export function labelOf({ property, phrase }: Labeled): string {
-  if (phrase === undefined) return property;
+  if (phrase === undefined) return plainName(property);
   return phrase.id.endsWith('/exactly once/lacking')
     ? 'lost write or stale read'
-    : (labelOfBound(phrase) ?? property);
+    : (labelOfBound(phrase) ?? plainName(property));
 }
 
 /** Truncates a violation's texts, which may quote the code under test, so that it fits into a row. */

@@ -410,7 +410,7 @@ it('names a value with too few copies, and the disks that hold it', () => {
   const lead = { kind: 'scarce', values, copies: 2 } as const;
   const run = new Run().write('n1', 'a', '<v1>').write('n2', 'a', '<v1>').write('n1', 'b', V);
   expect(run.explain(lead)).toBe(
-    'For example, the value <v7> of "k" is on disk only on n1. No other server ever stored it.',
+    'For example, the value <v7> of "k" is stored only on n1. No other server ever stored it.',
   );
   expect(run.write('n2', 'b', V).explain(lead)).toBeUndefined();
   expect(run.write('n1', 'b', undefined).explain(lead)).toContain(
@@ -697,8 +697,8 @@ describe('two winners of one election', () => {
   });
 
   it.each([
-    [{ ballot: 3 }, `"head" contained {ballot: 3}. That data doesn't name n1`],
-    [{ votedFor: 'n1' }, '"head" contained {votedFor: "n1"}. That data names n1'],
+    [{ ballot: 3 }, `"head" contained {ballot: 3}. That data doesn't mention n1`],
+    [{ votedFor: 'n1' }, '"head" contained {votedFor: "n1"}. That data mentions n1'],
   ])('lead to the disk of a server that still had %o after its restart', (head, expected) => {
     const run = new Run().call('n1 n3 vote', head, { ...yes, stores: 'head' }).boot('n3');
     run.call('n2 n3 vote', 1, { ...yes, stores: 'head' });

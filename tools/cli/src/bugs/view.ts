@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { fit, visibleText } from '@lockstep/test-harness/text';
+import { fit, plainName, visibleText } from '@lockstep/test-harness/text';
 import { said, saidVerdict, type Io } from '../shared/io.ts';
 import { GRADER_SEEDS } from '../shared/options.ts';
 import { count, outOf, renderTable } from '../shared/table.ts';
@@ -55,7 +55,7 @@ function testsOf(io: Io, { caughtBy }: BugReport): string[][] {
   return caughtBy.map((caught) => {
     const { test, seeds, furtherSeeds, property, isStated } = caught;
     const further = furtherSeeds === 0 ? '' : ` + ${furtherSeeds}`;
-    const reason = fit(visibleText(`${said(io, property)}: ${saidVerdict(io, caught)}`), room);
+    const reason = fit(visibleText(`${said(io, plainName(property))}: ${saidVerdict(io, caught)}`), room);
     const remark = isStated
       ? reason
       : io.colors.yellow(`${said(io, 'not declared in the bug file')}: ${reason}`);

@@ -8,6 +8,7 @@ import {
   type Loaded,
 } from '@lockstep/grader';
 import { hasReference, type LabInfo, type Row } from '@lockstep/test-harness/runner';
+import { plainName } from '@lockstep/test-harness/text';
 import { wrap } from '@lockstep/test-harness/trace';
 import { renderRunPage } from '@lockstep/viewer';
 import { existsSync } from 'node:fs';
@@ -153,7 +154,7 @@ function show(io: Io, titles: readonly string[], figures: readonly Figure[], { l
     ...titles.map((title) => ({ title: said(io, title), align: 'right' as const })),
   ];
   const rows = figures.map(({ name, values }) => [
-    said(io, name),
+    said(io, plainName(name)),
     ...values.map((value) => value?.toString() ?? '–'),
   ]);
   io.out(renderTable(io, columns, rows));
@@ -192,7 +193,8 @@ async function writePages(
     runs.push({ title: lab.title, page });
   }
   const index = join(folder, 'index.html');
-  writeWhole(resolve(index), renderComparisonPage({ figures, runs, about }));
+  const named = figures.map(({ name, values }) => ({ name: plainName(name), values }));
+  writeWhole(resolve(index), renderComparisonPage({ figures: named, runs, about }));
   const report = json === true ? io.err : io.out;
   report(said(io, `To see the pages, open ${shortPath(resolve(index))}`));
 }

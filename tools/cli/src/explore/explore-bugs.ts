@@ -1,6 +1,6 @@
 import type { ExploreReport } from '@lockstep/test-harness/explore';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
-import { fit, visibleText } from '@lockstep/test-harness/text';
+import { fit, plainName, visibleText } from '@lockstep/test-harness/text';
 import { readCatalogue, type CataloguedBug } from '../bugs/catalogue.ts';
 import { isStated } from '../bugs/kill-rate.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
@@ -76,7 +76,7 @@ async function findBug(
     const stated = report.found.find(({ result }) => isStated(bug, result));
     if (stated?.result.verdict.status !== 'fail') continue;
     const { property, message } = stated.result.verdict;
-    return { scenario, report, message: `${property}: ${message}` };
+    return { scenario, report, message: `${plainName(property)}: ${message}` };
   }
   return undefined;
 }

@@ -6,6 +6,7 @@ import {
   type ShrinkProgress,
   type Shrunk,
 } from '@lockstep/test-harness/shrink';
+import { plainName } from '@lockstep/test-harness/text';
 import { makeFailure, visibleText, type Failure } from '@lockstep/test-harness/trace';
 import { resolve } from 'node:path';
 import { EXIT, UsageError } from '../shared/exit.ts';
@@ -59,7 +60,7 @@ export async function shrinkAndShow(
     return EXIT.failed;
   }
   if (shrunk === undefined) {
-    const what = visibleText(failure.verdict.property);
+    const what = visibleText(plainName(failure.verdict.property));
     io.out(said(io, `The run no longer violates "${what}", so there is nothing to shrink.`));
     return EXIT.ok;
   }

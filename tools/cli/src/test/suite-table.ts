@@ -1,4 +1,5 @@
 import type { LabInfo } from '@lockstep/test-harness/runner';
+import { plainName } from '@lockstep/test-harness/text';
 import { displayWidth, fit, headline, visibleText, wrap, type Failure } from '@lockstep/test-harness/trace';
 import { stripVTControlCharacters } from 'node:util';
 import { said, type Io } from '../shared/io.ts';
@@ -135,7 +136,7 @@ function boundsOf(io: Io, test: TestReport): string {
       if (atMost === undefined || atMost === 0) continue;
       const share = value / atMost;
       if (tightest === undefined || share > tightest.share) {
-        tightest = { text: outOf(io, formatPoints(value), formatPoints(atMost), name), share };
+        tightest = { text: outOf(io, formatPoints(value), formatPoints(atMost), plainName(name)), share };
       }
     }
   }

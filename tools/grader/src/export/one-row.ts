@@ -1,4 +1,4 @@
-import { formatMs } from '@lockstep/test-harness/text';
+import { formatMs, plainName } from '@lockstep/test-harness/text';
 import { BadGrading } from '../config/bad-grading.ts';
 import { isSearch } from '../config/search-plan.ts';
 import { hasScore } from '../points/settle.ts';
@@ -99,7 +99,7 @@ function explainShown(result: TestResult): string {
   const { failure, note, override, passed, runs, skipped } = result;
   const lines = [
     ...(override === undefined ? [] : [`Your teacher set these points: ${override.reason}`]),
-    ...(failure === undefined ? [] : [`${failure.property}: ${failure.message}`]),
+    ...(failure === undefined ? [] : [`${plainName(failure.property)}: ${failure.message}`]),
     ...(failure?.explanation === undefined
       ? []
       : [
@@ -118,5 +118,9 @@ function explainHidden({ failure, override, passed, runs, skipped }: TestResult)
   const byHand = override === undefined ? [] : [`Your teacher set these points: ${override.reason}`];
   if (failure === undefined) return byHand.join('\n');
   const when = failure.atMs === undefined ? '' : `, at ${formatMs(failure.atMs)}`;
-  return [...byHand, `${failure.property}${when}`, `${passed} of ${runs + skipped} seeds passed.`].join('\n');
+  return [
+    ...byHand,
+    `${plainName(failure.property)}${when}`,
+    `${passed} of ${runs + skipped} seeds passed.`,
+  ].join('\n');
 }

@@ -1,3 +1,4 @@
+import { plainName } from '@lockstep/test-harness/text';
 import { visibleText, worded } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
@@ -192,7 +193,9 @@ function Cell({ test, result, isFirst }: CellProps): VNode {
   const title =
     failure === undefined
       ? share
-      : visibleText(`${share}. ${say(failure.property)}: ${say(worded(failure.message, failure.phrase))}`);
+      : visibleText(
+          `${share}. ${say(plainName(failure.property))}: ${say(worded(failure.message, failure.phrase))}`,
+        );
   const text = cellText(score);
   return (
     <td class={`${place} ${score.passed > 0 ? 'part-way' : 'fail'}`} title={title}>

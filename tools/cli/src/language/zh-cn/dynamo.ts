@@ -17,14 +17,14 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
   'counter/wrong':
     '{node} 读计数器 {key} 返回了 {count}，但各次增量之和是 {expected}。请检查是否有增量被两台服务器重复计入，或者两台服务器的更新互相覆盖了。',
   'copies on disk':
-    '当前的值共 {size} 字节，每个值应当保存在 {copies} 台服务器上。请检查其他服务器交还数据后，是否删除了自己的副本。被取代的版本也必须删除。',
+    '当前的值共 {size} 字节，每个值应当保存在 {copies} 台服务器上。请检查其他服务器交还数据后是否删除了自己的副本。被取代的版本也必须删除。',
   'announced to one server': [
     '测试只向 {node} 通知了成员变更，其他服务器要靠它转告。各服务器的成员列表不一致时，键会被反复传来传去。',
     '列表一致后，只应迁移归属有变化的键。',
   ],
   'quiet during an outage': [
     '总流量为 {all} 字节，其中只有 {servers} 之间的消息计入上限。这些服务器此时应当已经一致。',
-    '请检查它们是否在反复互相发送那些等待失联服务器的代存键或墓碑。',
+    '请检查它们是否在反复互发本应交给失联服务器的代存键或墓碑。',
   ],
   range: '{least} 到 {most}',
   'set/lacking': '{node} 上的集合 {key} 缺少 "{member}"，但该元素插入之后没有再被删除过。',
@@ -56,14 +56,14 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
   confirmed: '{operation}：已确认',
   nothing: '无',
   'bound/too much traffic/bytes sent to make ten keys equal':
-    '同步十个键发送了 {value} 字节。上限是 {limit}。',
+    '为了同步十个键，服务器发送了 {value} 字节。上限是 {limit}。',
   'bound/too much traffic/bytes sent by equal copies':
     '副本已经一致，服务器却发送了 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes on all disks, by those of the values':
     '磁盘总占用是值的总大小的 {value} 倍。上限是 {limit}。',
   'bound/uneven load/fullest disk, by the mean of all':
-    '最满的磁盘的占用是平均值的 {value} 倍。上限是 {limit}。',
-  'bound/too many calls/calls per second, waiting request and server':
+    '占用最高的磁盘达到了平均值的 {value} 倍。上限是 {limit}。',
+  'bound/too many calls/calls per second to each server while a request waits':
     '每个等待中的请求每秒向每台服务器发起 {value} 次调用。上限是 {limit}。',
   'bound/wrong result/members that a set gives twice': '集合返回了 {value} 个重复的元素。',
 };

@@ -63,7 +63,7 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
     '{from} 发来的 {method} 请求中带有这个值。{node} 在 {at} 收到了该请求，却没有保存这个值。',
   'got it just now': '{node} 在 {at} 收到了 {from} 发来的 {method} 请求，其中带有这个值。',
   'got for a key': '在 {at}，{node} 从 {from} 收到了 {key} 的数据：{data}。',
-  'sent for a key': '在 {at}，它发给 {to} 的 {key} 的数据是：{data}。',
+  'sent for a key': '在 {at}，它把 {key} 的数据发给了 {to}：{data}。',
   'only in memory': '可见 {node} 的内存里有这个值，磁盘上却没有。',
   'not merged':
     '{node} 在此期间没有重启。请检查合并时是否同时保留了新值和时钟等元数据，以及之后是否保存了结果。',

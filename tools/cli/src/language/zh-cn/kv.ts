@@ -40,18 +40,17 @@ export const KV: Translation<typeof ENGLISH> = {
   'bound/too many calls/calls for a put': '每个 put 平均用了 {value} 次调用。上限是 {limit}。',
   'bound/too many calls/calls for a put, one at a time':
     '逐个写入时，每个 put 平均用了 {value} 次调用。上限是 {limit}。',
-  'bound/too many calls/calls for an operation': '每次操作平均用了 {value} 次调用。上限是 {limit}。',
+  'bound/too many calls/calls per operation': '每次操作平均用了 {value} 次调用。上限是 {limit}。',
   'bound/too slow/ms for a put': '每个 put 平均耗时 {value} ms。上限是 {limit} ms。',
   'bound/too slow/milliseconds for a put': '每个 put 平均耗时 {value} ms。上限是 {limit} ms。',
   'bound/too slow/ms for an operation': '每次操作平均耗时 {value} ms。上限是 {limit} ms。',
-  'bound/too slow/round trips for operations that start together':
+  'bound/too slow/round trips for concurrent operations':
     '同时发起的操作用了 {value} 次往返才完成。上限是 {limit}。',
-  'bound/too much traffic/bytes for an operation, outside Raft':
+  'bound/too much traffic/non-Raft bytes per operation':
     '不计 Raft 的消息，每次操作平均发送了 {value} 字节。上限是 {limit}。',
   'bound/too many disk writes/writes to disks for a get': '平均每个 get 写盘 {value} 次。上限是 {limit}。',
   'bound/too many disk writes/writes to disks for a read': '平均每次读取写盘 {value} 次。上限是 {limit}。',
-  'bound/too many disk writes/snapshots that a server took':
-    '一台服务器生成了 {value} 个快照。上限是 {limit}。',
+  'bound/too many disk writes/snapshots per server': '一台服务器生成了 {value} 个快照。上限是 {limit}。',
   'bound/too much stored data/bytes of the snapshot for 100 more puts':
     '再执行 100 次 put 后，快照增大了 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes of the snapshot for a past client':
@@ -60,12 +59,12 @@ export const KV: Translation<typeof ENGLISH> = {
     '服务器为每个已退出的客户端保留了 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes taken over a planned restart':
     '服务器在计划内重启时保存了 {value} 字节。上限是 {limit}。',
-  'bound/too much stored data/more bytes taken over a planned restart after 50 puts':
+  'bound/too much stored data/bytes added to the restart state by 50 puts':
     '对同一个键再执行 50 次 put 后，计划内重启时保存的状态增大了 {value} 字节。上限是 {limit}。',
-  'bound/too many calls/calls of a waiting operation in a second':
+  'bound/too many calls/calls per second while an operation waits':
     '等待中的操作每秒发起 {value} 次调用。上限是 {limit}。',
-  'bound/too many calls/calls of a client that waits a second for a lock':
+  'bound/too many calls/calls per second while waiting for a lock':
     '客户端在等锁的一秒内发起了 {value} 次调用。上限是 {limit}。',
-  'bound/too many timers/timers of an idle server in a second':
+  'bound/too many timers/timers per second on an idle server':
     '空闲的服务器每秒启动 {value} 个定时器。上限是 {limit}。',
 };

@@ -114,11 +114,11 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'bound/repeated work/map calls for each record': '平均每条记录调用了 {value} 次 map。上限是 {limit}。',
   'bound/repeated work/reduce calls for each key': '平均每个键调用了 {value} 次 reduce。上限是 {limit}。',
   'bound/repeated work/map calls after the loss of a machine':
-    '作业损失了一台机器，总共调用了 {value} 次 map。上限是 {limit}。',
+    '作业期间有一台机器损坏，总共调用了 {value} 次 map。上限是 {limit}。',
   'bound/repeated work/map calls beyond one for each record':
-    '同一条记录被重复调用了 map（多出 {value} 次）。',
+    '对同一条记录重复调用了 map（多出 {value} 次）。',
   'bound/repeated work/reduce calls beyond one for each key':
-    '同一个键被重复调用了 reduce（多出 {value} 次）。',
+    '对同一个键重复调用了 reduce（多出 {value} 次）。',
   'bound/repeated work/reduce calls on keys whose output was committed':
     '输出已经提交，却又对其中的键调用了 reduce（多出 {value} 次）。',
   'bound/repeated work/backup tasks though none were needed': '协调者启动了 {value} 个不必要的备份任务。',
@@ -153,8 +153,8 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     '作业结束后，progress() 报告 inputBytes.done = {value}，应为 {limit}。',
   'bound/wrong count/records and keys skipped':
     'progress() 报告 skipped = {value}，但坏记录和坏键共有 {limit} 个。',
-  'bound/too little parallelism/workers that map at the same time':
+  'bound/too little parallelism/concurrent map workers':
     '{limit} 个 worker 中，最多只有 {value} 个同时执行 map。',
-  'bound/too little parallelism/workers that reduce at the same time':
+  'bound/too little parallelism/concurrent reduce workers':
     '{limit} 个 worker 中，最多只有 {value} 个同时执行 reduce。',
 };

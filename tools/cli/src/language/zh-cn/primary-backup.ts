@@ -168,5 +168,6 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
     '客户程序空闲时，服务器每秒发送 {value} 字节。上限是 {limit}。',
   'bound/too much traffic/bytes on the channel for one of the log':
     '每个字节的日志在通道上产生了 {value} 字节的流量。上限是 {limit}。',
-  'bound/too much traffic/bytes to make a new backup': '建立新的备节点发送了 {value} 字节。上限是 {limit}。',
+  'bound/too much traffic/bytes to make a new backup':
+    '为了建立新的备节点，服务器发送了 {value} 字节。上限是 {limit}。',
 };

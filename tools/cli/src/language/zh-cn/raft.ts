@@ -223,9 +223,9 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'bound/too many calls/calls in an idle second': '集群空闲时每秒发起 {value} 次调用。上限是 {limit}。',
   'bound/too many calls/more calls in an idle second than at first':
     '集群空闲时，每秒的调用比测试开始时多了 {value} 次。上限是 {limit}。',
-  'bound/too many calls/calls in a second without a majority':
+  'bound/too many calls/calls per second without a majority':
     '没有多数派时，服务器每秒发起 {value} 次调用。上限是 {limit}。',
-  'bound/too many disk writes/disk writes in a second without a majority':
+  'bound/too many disk writes/disk writes per second without a majority':
     '没有多数派时，服务器每秒写盘 {value} 次。上限是 {limit}。',
   'bound/too much traffic/bytes after a follower has caught up, while late refusals come in':
     '跟随者已经追上日志，但迟到的拒绝消息到达期间，服务器又发送了 {value} 字节。上限是 {limit}。',

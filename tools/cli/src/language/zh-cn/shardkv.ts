@@ -58,7 +58,7 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
   'bound/too much stored data/bytes kept of what is over':
     '请求已经结束，不应留下任何数据，但磁盘占用增加了 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes on the disk of a server that has no shard':
-    '所在的组已不负责任何分片，服务器却仍存有 {value} 字节。上限是 {limit}。',
+    '服务器所在的组已不负责任何分片，它却仍存有 {value} 字节。上限是 {limit}。',
   'bound/too slow/ms for an operation on a shard that does not move':
     '分片并未迁移，对它的一次操作却耗时 {value} ms。上限是 {limit} ms。',
   'bound/too many calls/calls a second of a server, while a group is down':

@@ -4,7 +4,7 @@ import { say } from '../../words.ts';
 import { firstOfEach, type Clue, type Story } from '../story.ts';
 import { messageOf } from '../works.ts';
 
-/** How many of the messages before an exception we look at, and how many different kinds of them we show. */
+/** How many messages we examine before an exception, and how many kinds of message we show. */
 const RECENT_MESSAGES = 10;
 const MAX_KINDS = 2;
 
