@@ -35,8 +35,8 @@ const ENGLISH = {
     'add entries of its own.',
   ],
   'election safety/two leaders': [
-    '{node} claims to be the leader of term {term}, but {leader} already won that term at {since} ms. A term has at most one ',
-    'leader, so no server may vote twice in a term, even after a restart.{cause}',
+    '{node} claims to be the leader of term {term}, but {leader} already won that term at {since} ms. ',
+    'A term has at most one leader, so no server may vote twice in a term, even after a restart.{cause}',
   ],
   'restarted in the term': ' {nodes and } restarted during term {term}.',
   'election safety/kept': [
