@@ -22,6 +22,11 @@ const ENGLISH = {
   ],
   'convergence/differs':
     '{node} returned {given} for {key}, but {other} returned {before}. The replicas should have converged by now.',
+  'convergence/no overlap': [
+    '{node} returned {given} for {key}, but {other} returned {before}. The last write to that key was confirmed ',
+    'at {at} ms. Some replicas may not have it yet, but every read quorum includes one that does, so both reads ',
+    'must reflect it.',
+  ],
   'counter/wrong': [
     '{node} returned {count} for the counter {key}, but the increments add up to {expected}. Check whether an ',
     "increment is counted in two subtotals, or whether one server's update overwrites another's.",

@@ -9,6 +9,7 @@ import { COORDINATOR } from './boot.ts';
 import type { Driver } from './driver.ts';
 import { BLOCK_BYTES } from './file-stores.ts';
 import type { Held } from './held-bytes.ts';
+import { describeIdle } from './idle-workers.ts';
 import type { Posting } from './job-board.ts';
 import { asLabDevices } from './lab-devices.ts';
 import type { LabDevices } from './lab-devices.ts';
@@ -160,6 +161,8 @@ export class Cluster {
     noteScales(this.#world, { ...Object.fromEntries(unusual), workers: workers.length });
     const expected = this.post({ usesDefaults: true, ...options, job: { id, output, ...options.job } });
     for (const node of [COORDINATOR, ...workers]) this.restart(node);
+    // A job's first boots don't count as restarts.
+    this.watch.forgetRestarts();
     return expected;
   }
 
@@ -343,7 +346,9 @@ export class Cluster {
   }
 
   restart(node: NodeId): void {
-    if (!this.#world.isUp(node)) this.#world.restart(node);
+    if (this.#world.isUp(node)) return;
+    this.watch.restarted(node);
+    this.#world.restart(node);
   }
 
   /** Slows the application down on one machine. */
@@ -376,10 +381,12 @@ export class Cluster {
       const { total, done, running, attempts } = progress[phase];
       return say('phase', { done, total, phase, running, attempts });
     });
+    const up = this.workers.filter((node) => this.#world.isUp(node));
+    const isRunning = progress.map.running + progress.reduce.running > 0;
     return say('progress', {
       phases,
       workers: progress.workers,
-      stuck: this.#describeStuck() || this.#describeRepeats(),
+      stuck: (!isRunning && describeIdle(this.watch, up)) || this.#describeStuck() || this.#describeRepeats(),
     });
   }
 
@@ -398,7 +405,8 @@ export class Cluster {
     const calls = [...this.watch.unfinished.values()];
     const call = calls.find(({ atMs }) => this.#world.now - atMs > N.PER_FAILURE_MS + this.#slowestMs);
     if (call === undefined) return '';
-    const { node, phase, of, atMs } = call;
-    return say(this.#world.isUp(node) ? 'stuck' : 'stuck, down', { node, phase, of, at: atMs.toFixed(1) });
+    const { node, phase, of, atMs, restarts } = call;
+    const hasCrashed = !this.#world.isUp(node) || this.watch.restartsOf(node) > restarts;
+    return say(hasCrashed ? 'stuck, down' : 'stuck', { node, phase, of, at: atMs.toFixed(1) });
   }
 }

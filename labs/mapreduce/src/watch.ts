@@ -1,11 +1,14 @@
 import type { NodeId } from '@lockstep/api';
 import type { Judge, Moment } from '@lockstep/test-harness/suite';
 import { ReduceInput } from '../judges/reduce-input.ts';
+import { COORDINATOR } from './boot.ts';
 import type { Mapping, Seen } from './seen.ts';
 
 interface MapCall {
   readonly node: NodeId;
   readonly atMs: number;
+  /** How often the machine had restarted during the job. */
+  readonly restarts: number;
 }
 
 /**
@@ -36,20 +39,30 @@ export class Watch implements Judge<Seen> {
     string,
     MapCall & { readonly phase: 'map' | 'reduce'; readonly of: string }
   >();
+  /** How often each machine has restarted during the job. */
+  readonly restarts = new Map<NodeId, number>();
+  /** The values of {@link restarts} when the coordinator last restarted. */
+  readonly earlierRestarts = new Map<NodeId, number>();
+  /** Each machine's last call of map or reduce. */
+  readonly lastCalls = new Map<NodeId, MapCall>();
 
   observe(seen: Seen, { node = '', atMs }: Pick<Moment, 'node' | 'atMs'>): undefined {
     switch (seen.kind) {
       case 'job-posted':
         return this.#reset();
       case 'mapping':
-        return this.#mapping(seen, { node, atMs });
+        return this.#mapping(seen, this.#called(node, atMs));
       case 'mapped':
         this.unfinished.delete(`map ${seen.path} ${seen.line}`);
         this.mapping.delete(node);
         return undefined;
       case 'reducing':
         this.reduced.set(seen.key, (this.reduced.get(seen.key) ?? 0) + 1);
-        this.unfinished.set(`reduce ${seen.key}`, { node, atMs, phase: 'reduce', of: seen.key });
+        this.unfinished.set(`reduce ${seen.key}`, {
+          ...this.#called(node, atMs),
+          phase: 'reduce',
+          of: seen.key,
+        });
         this.reducing.add(node);
         this.mostReducing = Math.max(this.mostReducing, this.reducing.size);
         return undefined;
@@ -65,14 +78,36 @@ export class Watch implements Judge<Seen> {
     }
   }
 
+  #called(node: NodeId, atMs: number): MapCall {
+    const call = { node, atMs, restarts: this.restartsOf(node) };
+    this.lastCalls.set(node, call);
+    return call;
+  }
+
+  /** Counts a restart. */
+  restarted(node: NodeId): void {
+    this.restarts.set(node, this.restartsOf(node) + 1);
+    if (node === COORDINATOR)
+      for (const [other, count] of this.restarts) this.earlierRestarts.set(other, count);
+  }
+
+  forgetRestarts(): void {
+    this.restarts.clear();
+    this.earlierRestarts.clear();
+  }
+
+  restartsOf(node: NodeId): number {
+    return this.restarts.get(node) ?? 0;
+  }
+
   #mapping({ path, line }: Mapping, call: MapCall): undefined {
-    const { node, atMs } = call;
+    const { node, atMs, restarts } = call;
     const record = `${path} ${line}`;
     const first = this.#first.get(record);
     if (first === undefined) this.#first.set(record, call);
     else this.again ??= { path, first, second: call };
     this.mapped.set(record, first === undefined ? 1 : (this.mapped.get(record) ?? 0) + 1);
-    this.unfinished.set(`map ${record}`, { node, atMs, phase: 'map', of: path });
+    this.unfinished.set(`map ${record}`, { node, atMs, restarts, phase: 'map', of: path });
     this.mapping.add(node);
     this.mappers.set(node, (this.mappers.get(node) ?? 0) + 1);
     this.mostMapping = Math.max(this.mostMapping, this.mapping.size);
@@ -106,5 +141,7 @@ export class Watch implements Judge<Seen> {
     this.reducing.clear();
     this.mostMapping = this.mostReducing = 0;
     this.committed.clear();
+    this.forgetRestarts();
+    this.lastCalls.clear();
   }
 }

@@ -124,6 +124,14 @@ const ENGLISH = {
   progress: '{phases; }; known workers: {workers}.{stuck}',
   stuck:
     ' {node} called {phase} for "{of}" at {at} ms. That call never returned, and no worker has repeated it.',
+  'idle workers': [
+    ' No running worker has called map or reduce since its last restart. Check that a worker still gets tasks, ',
+    'however often it restarts. During this job: {parts; }.{recent}',
+  ],
+  'recent restarts': ' Restarts since the coordinator last booted: {counts, }.',
+  'restarts of': '{count} on {node}',
+  'last worked': '{node} last ran a task at {at} ms, before restart {next} of {count}',
+  'never worked': '{node} never ran a task (restarts: {count})',
   'stuck, down':
     ' {node} called {phase} for "{of}" at {at} ms and then crashed. No other worker has repeated that call.',
   phase: '{done} of {total} {phase} tasks done, {running} running ({attempts} attempts)',

@@ -45,6 +45,8 @@ export function configurations(): Judge<ShardSeen> {
 class History {
   readonly #pending = new Map<string, Pending>();
   readonly #known = new Map<number, ShardConfiguration>();
+  /** Where and when a query first returned each configuration. */
+  readonly #returned = new Map<number, Moment>();
   readonly #made = new Map<number, { readonly change: Change; readonly returned: Moment }>();
   /** The number of changes requested so far, which limits the number of configurations. */
   #changes = 0;
@@ -67,7 +69,7 @@ class History {
     }
     this.#highest = Math.max(this.#highest, number);
     if (typeof output === 'number') return this.#changed(input, output, floor, moment);
-    return this.#queried(input.op === 'query' ? input.number : undefined, output, floor);
+    return this.#queried(input.op === 'query' ? input.number : undefined, output, floor, moment);
   }
 
   #changed(input: Administration, number: number, floor: number, returned: Moment): Violation | undefined {
@@ -80,7 +82,12 @@ class History {
     return this.#check(number);
   }
 
-  #queried(asked: number | undefined, found: ShardConfiguration, floor: number): Violation | undefined {
+  #queried(
+    asked: number | undefined,
+    found: ShardConfiguration,
+    floor: number,
+    moment: Moment,
+  ): Violation | undefined {
     const { number } = found;
     if (asked !== undefined && number > asked)
       return broken('configurations/later than asked', { asked, number });
@@ -90,8 +97,10 @@ class History {
     }
     const known = this.#known.get(number);
     this.#known.set(number, known ?? found);
+    if (known === undefined) this.#returned.set(number, moment);
     if (known !== undefined && !isSame(known, found)) {
-      return broken('configurations/two contents', { number, one: show(known), other: show(found) });
+      const facts = this.#compare(number, number, moment);
+      return broken('configurations/two contents', { number, one: show(known), other: show(found) }, facts);
     }
     if (number === 0 && !isSame(found, EMPTY))
       return broken('configurations/not empty', { content: show(found) });
@@ -110,7 +119,21 @@ class History {
     if (complaint === undefined) return undefined;
     const owners = { before: describeOwners(before), after: describeOwners(after) };
     const values = { number, complaint, operation: nameOf(made.change), ...owners };
-    return broken('configurations/wrong', values, { events: [made.returned] });
+    const facts = this.#compare(number - 1, number, this.#returned.get(number));
+    return broken('configurations/wrong', values, { events: [made.returned], ...facts });
+  }
+
+  /** Asks the report to name the servers that returned two configurations. */
+  #compare(before: number, after: number, second: Moment | undefined): Pick<Violation, 'lead'> {
+    const first = this.#returned.get(before);
+    if (first === undefined || second === undefined) return {};
+    return {
+      lead: {
+        kind: 'answers',
+        first: { ...first, name: say('configuration', { number: before }) },
+        second: { ...second, name: say('configuration', { number: after }) },
+      },
+    };
   }
 
   /**

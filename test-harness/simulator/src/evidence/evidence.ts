@@ -8,7 +8,7 @@ import { explainElection, explainOldLeader } from './election.ts';
 import { bytesOf, describeByNode, describeDisk, kindOfKey, nameOfKeys } from './footprint.ts';
 import type { Role } from './leadership.ts';
 import { describeOutage } from './outage.ts';
-import { explainMisplaced, explainTorn, explainUnprovoked } from './recent-calls.ts';
+import { explainAnswers, explainMisplaced, explainTorn, explainUnprovoked } from './recent-calls.ts';
 import {
   explainLateCopy,
   explainMissing,
@@ -193,6 +193,8 @@ export class Evidence {
         return node === undefined ? undefined : explainMisplaced(records, lead, node);
       case 'torn':
         return explainTorn(records, lead);
+      case 'answers':
+        return explainAnswers(records, lead);
       case 'amount':
         return this.#breakDown(lead);
     }

@@ -87,6 +87,25 @@ export function explainTorn(
   };
 }
 
+/** Names the servers that gave two answers, and says whether both answers came from the same copy of the state. */
+export function explainAnswers(
+  { calls: { exchanges }, boots }: Records,
+  { first, second }: Lead & { readonly kind: 'answers' },
+): Finding | undefined {
+  const [node, other] = [first, second].map(
+    (answer) => exchanges.findLast((one) => one.from === answer.node && one.returnedMs === answer.atMs)?.to,
+  );
+  if (node === undefined || other === undefined) return undefined;
+  const names = { first: first.name, second: second.name };
+  const times = { firstAt: formatMs(first.atMs), secondAt: formatMs(second.atMs) };
+  const [fromMs, toMs] = [Math.min(first.atMs, second.atMs), Math.max(first.atMs, second.atMs)];
+  const boot = boots.findLast((one) => one.node === node && one.atMs > fromMs && one.atMs < toMs);
+  const parts = [say('answers from', { node, other, ...names, ...times })];
+  if (node !== other) parts.push(say('replicas may differ', {}));
+  else if (boot !== undefined) parts.push(say('replay may differ', { node, at: formatMs(boot.atMs) }));
+  return { sentence: say('sentences', { parts }), events: [] };
+}
+
 function describeAt(atMs: number, exchange: Exchange): Sentence {
   return say('at a time', { at: formatMs(atMs), what: describeExchange(exchange) });
 }

@@ -34,10 +34,10 @@ export const EVIDENCE = sentences('evidence', {
   'on a reply': ', while handling the reply to {method} from {from}',
   'on an operation': ', during {operation}',
   'has it': '{node} does have the value on its own disk, under "{key}".',
-  'never sent on': 'The only copies are on {holders, }. {others, } never received the value.',
-  'never stored elsewhere': 'The only copies are on {holders, }. {others, } never stored the value.',
+  'never sent on': '{others, } never received the value, so the only copies are on {holders, }.',
+  'never stored elsewhere': '{others, } never stored the value, so the only copies are on {holders, }.',
   'holders restarted':
-    '{nodes, } restarted after storing it, so check that a server loads every key when it boots, and still sends it to the replicas.',
+    '{nodes, } restarted after storing it, so check that a server loads all of its keys when it boots, including those that it must hand off.',
   'holds instead': 'The disk entry "{key}" contains {content} on {node}, but {theirs} on {other}.',
   'holds nothing': '{node} has no "{key}" on disk. On {other}, that key contains {theirs}.',
   'being dropped': '{node} has started a disk write that will remove the value: {write}.',
@@ -143,6 +143,12 @@ export const EVIDENCE = sentences('evidence', {
   ],
   exchange: '{from} sent {method} {request} to {to}{outcome}',
   'between write and read': 'Between the write and the read: {parts; }.',
+  // Two answers that contradict each other.
+  'answers from': '{node} returned {first} at {firstAt}, and {other} returned {second} at {secondAt}.',
+  'replicas may differ':
+    'These are different servers, so check that they compute the same state from the same log.',
+  'replay may differ':
+    '{node} restarted in between, at {at}, so check that it computes the same state when it replays its log.',
   // The calls around an event.
   'at a time': 'at {at}, {what}',
   'calls before': 'The last calls to and from {node} before that: {parts; }.',

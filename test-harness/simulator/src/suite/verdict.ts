@@ -107,6 +107,12 @@ export type Lead =
       readonly returnedMs: number;
     }
   | {
+      /** Two answers to clients contradict each other. Each has a name, and the place and time at which it returned. */
+      readonly kind: 'answers';
+      readonly first: Occurrence & { readonly name: string | Sentence };
+      readonly second: Occurrence & { readonly name: string | Sentence };
+    }
+  | {
       readonly kind: 'amount';
       readonly unit: Unit;
       /** The result of the test's latest measurement. Without it, the whole run counts. */

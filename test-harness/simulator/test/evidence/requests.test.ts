@@ -753,9 +753,9 @@ it('names the servers that never got a value, and the holders that restarted', (
   const run = new Run().write('n1', 'k', V).call('n1 n2 put', V, { stores: 'k' }).boot('n1');
   run.call('n3 n1 sync', 0).call('n1 n3 read', 'k', { reply: [] });
   const explain = (): string | undefined => run.explain({ kind: 'lost', text: V, key: 'k' }, 'n1');
-  expect(explain()).toContain('The only copies are on n1, n2. n3 never received the value. n1 restarted');
+  expect(explain()).toContain('n3 never received the value, so the only copies are on n1, n2. n1 restarted');
   run.call('n1 n3 put', V);
-  expect(explain()).toContain('n3 never stored the value.');
+  expect(explain()).toContain('n3 never stored the value,');
 });
 
 it('quotes the last fields of a long call that keeps repeating', () => {
@@ -763,4 +763,18 @@ it('quotes the last fields of a long call that keeps repeating', () => {
   const path = 'x'.repeat(115);
   for (const _ of [1, 2, 3]) run.call('n1 c next', { path, message: 'bad' }, { reply: { path, skip: [] } });
   expect(run.explain({ kind: 'stall', sinceMs: 0 })).toMatch(/message: "bad"\}, .* skip: \[\]\}/);
+});
+
+it.each([
+  ['n2', 'n1 returned 7 at 1.0 ms, and n2 returned 8 at 3.0 ms. These are different servers'],
+  ['n1', 'n1 restarted in between, at 2.0 ms'],
+])('names the servers that gave two contradicting answers: n1 and %s', (other, sentence) => {
+  const run = new Run()
+    .call('c1 n1 query', 7, { reply: 7 })
+    .boot('n1')
+    .call(`c1 ${other} query`, 8, { reply: 8 });
+  const first = { node: 'c1', atMs: 1, name: '7' };
+  expect(run.explain({ kind: 'answers', first, second: { node: 'c1', atMs: 3, name: '8' } })).toContain(
+    sentence,
+  );
 });

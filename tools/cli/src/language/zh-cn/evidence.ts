@@ -35,7 +35,7 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   'never sent on': '只有 {holders、} 上有副本，{others、} 从未收到这个值。',
   'never stored elsewhere': '只有 {holders、} 上有副本，{others、} 从未保存过这个值。',
   'holders restarted':
-    '{nodes、} 保存这个值之后重启过。请检查服务器启动时是否加载了所有的键，并继续把它们发给各副本。',
+    '{nodes、} 保存这个值之后重启过。请检查服务器启动时是否加载了所有的键，包括需要移交的键。',
   'holds instead': '磁盘上的 "{key}" 在 {node} 上是 {content}，在 {other} 上是 {theirs}。',
   'holds nothing': '{node} 的磁盘上没有 "{key}"。在 {other} 上，它的内容是 {theirs}。',
   'being dropped': '{node} 正在写盘，写完后这个值就会丢失：{write}。',
@@ -117,6 +117,9 @@ export const EVIDENCE: Translation<typeof ENGLISH> = {
   unreachable: '{node} 从 {from} 到 {to} 一直不可达，持续了 {length}。',
   'only empty requests':
     '此后，{node} 从 {from、} 收到的都是空消息：全部 {count} 个请求中，列表 "{field}" 都是空的。',
+  'answers from': '{node} 在 {firstAt} 返回了{first}，{other} 在 {secondAt} 返回了{second}。',
+  'replicas may differ': '这是两台不同的服务器，请检查它们能否从相同的日志算出相同的状态。',
+  'replay may differ': '{node} 在此期间（{at}）重启过，请检查它重放日志时能否算出相同的状态。',
   'last calls during': '测试等待期间（{from} 到 {to}），发给 {node} 的最后几次调用：{parts；}。',
   blocked: '服务器之间的这些调用已经送达，但处理函数一直没有返回：{parts；}。',
   'request at': '{from} 在 {at} 向 {to} 发送 {method} {request}',

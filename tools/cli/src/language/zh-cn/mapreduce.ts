@@ -89,6 +89,12 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'no answer': '协调者没有在运行。',
   progress: '{phases；}；已知的 worker：{workers}。{stuck}',
   stuck: '{node} 在 {at} ms 对 "{of}" 调用了 {phase}。这次调用一直没有返回，也没有其他 worker 重做该任务。',
+  'idle workers':
+    '所有正在运行的 worker 在最近一次重启后都没有调用过 map 或 reduce。请检查 worker 无论重启多少次都仍能分到任务。本次作业期间：{parts；}。{recent}',
+  'recent restarts': '协调者最近一次启动以来的重启次数：{counts，}。',
+  'restarts of': '{node} {count} 次',
+  'last worked': '{node} 已重启 {count} 次，最后一次执行任务是在第 {next} 次重启之前（{at} ms）',
+  'never worked': '{node} 已重启 {count} 次，从未执行过任务',
   'stuck, down': '{node} 在 {at} ms 对 "{of}" 调用了 {phase}，随后崩溃。没有其他 worker 重做这次调用。',
   'bad record':
     '{node} 在 {at} 第一次对 "{record}" 调用 map。只失败一次可能是机器的问题，所以应在第二次失败后跳过这条记录（§4.6）。',
