@@ -36,8 +36,10 @@ export const EVIDENCE = sentences('evidence', {
   'has it': '{node} does have the value on its own disk, under "{key}".',
   'never sent on': '{others, } never received the value, so the only copies are on {holders, }.',
   'never stored elsewhere': '{others, } never stored the value, so the only copies are on {holders, }.',
-  'holders restarted':
-    '{nodes, } restarted after storing it, so check that a server loads all of its keys when it boots, including those that it must hand off.',
+  'holders restarted': [
+    '{nodes, } restarted after storing it, so check that a server loads all of its keys when it boots, ',
+    'including those that it must hand off.',
+  ],
   'holds instead': 'The disk entry "{key}" contains {content} on {node}, but {theirs} on {other}.',
   'holds nothing': '{node} has no "{key}" on disk. On {other}, that key contains {theirs}.',
   'being dropped': '{node} has started a disk write that will remove the value: {write}.',
@@ -172,8 +174,10 @@ export const EVIDENCE = sentences('evidence', {
   'one key': 'the key "{first}"',
   'several keys': '{count} keys, from "{first}" to "{last}"',
   unreachable: '{node} was unreachable for {length}, from {from} to {to}.',
-  'only empty requests':
-    'Since then, {node} has received only empty messages from {from, }. The list "{field}" was empty in all {count} requests.',
+  'only empty requests': [
+    'Since then, {node} has received only empty messages from {from, }. ',
+    'The list "{field}" was empty in all {count} requests.',
+  ],
   'last calls during': 'The last calls to {node} while the test waited ({from} to {to}): {parts; }.',
   blocked: 'These calls between servers arrived, but their handlers never replied: {parts; }.',
   'request at': 'at {at}, {from} sent {method} {request} to {to}',

@@ -14,8 +14,10 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
     '{node} 读 {key} 返回了 {value}，但客户端已经读到这个值，并用 {successor} 取代了它。',
   'durability/lost': '{node} 上的 {key} 缺少 {value}。这次写入已经确认，读到过它的客户端也都没有取代它。',
   'convergence/differs': '{node} 读 {key} 返回 {given}，{other} 却返回 {before}。此时各副本应当已经一致。',
-  'convergence/no overlap':
-    '{node} 读 {key} 返回 {given}，{other} 却返回 {before}。对这个键的最后一次写入已在 {at} ms 得到确认。有的副本可能还没有收到它，但任何一组达到法定人数的副本中都至少有一个副本已经收到，所以两次读取都必须反映这次写入。',
+  'convergence/no overlap': [
+    '{node} 读 {key} 返回 {given}，{other} 却返回 {before}。对这个键的最后一次写入已在 {at} ms 得到确认。',
+    '有的副本可能还没有收到它，但任何一组达到法定人数的副本中都至少有一个副本已经收到，所以两次读取都必须反映这次写入。',
+  ],
   'counter/wrong':
     '{node} 读计数器 {key} 返回了 {count}，但各次增量之和是 {expected}。请检查是否有增量被两台服务器重复计入，或者两台服务器的更新互相覆盖了。',
   'copies on disk':
