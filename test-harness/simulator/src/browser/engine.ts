@@ -1,6 +1,8 @@
+import { Evidence } from '../evidence/evidence.ts';
 import type { RunOptions, RunResult } from '../suite/run.ts';
 import type { Engine } from '../world/engine.ts';
 import { simulate } from '../world/simulate.ts';
+import type { MakeEvidence } from '../world/world.ts';
 import { divertRejections, drain, SimPromise } from './promise.ts';
 
 /**
@@ -8,6 +10,15 @@ import { divertRejections, drain, SimPromise } from './promise.ts';
  * {@link SimPromise}, and all async functions must have been lowered.
  */
 export function runSimulation(options: RunOptions): RunResult {
+  return run(options, (world) => new Evidence(world));
+}
+
+/** Like {@link runSimulation}, but it never explains a failure. A program that uses only this is much smaller. */
+export function runUnexplained(options: RunOptions): RunResult {
+  return run(options);
+}
+
+function run(options: RunOptions, makeEvidence?: MakeEvidence): RunResult {
   // Nothing else runs between two slices, so a plain loop can stand in for macrotasks.
   const tasks: (() => void)[] = [];
   const engine: Engine = {
@@ -17,7 +28,7 @@ export function runSimulation(options: RunOptions): RunResult {
     // JavaScript can't detect a proxy by itself. Only a grader needs this check, to protect itself.
     isProxy: () => false,
   };
-  const running: unknown = simulate(options, engine);
+  const running: unknown = simulate(options, engine, makeEvidence);
   if (!(running instanceof SimPromise)) throw new Error('the simulator is using the native Promise');
   const outcome: { result?: RunResult; error?: unknown } = {};
   void running.then(

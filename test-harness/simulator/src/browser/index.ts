@@ -3,5 +3,5 @@
  *
  * @packageDocumentation
  */
-export { runSimulation } from './engine.ts';
+export { runSimulation, runUnexplained } from './engine.ts';
 export { SimPromise } from './promise.ts';

@@ -41,7 +41,7 @@ import { Rejections } from './rejections.ts';
 import { makeScriptWorld, reach, ScriptScheduler } from './script.ts';
 import { Cuts, isCutShort } from './cuts.ts';
 import { WhatIf } from './what-if.ts';
-import { CODE, DEFAULT_LIMITS, World } from './world.ts';
+import { CODE, DEFAULT_LIMITS, World, type MakeEvidence } from './world.ts';
 import type { WorldLimits } from './world.ts';
 
 /**
@@ -60,8 +60,12 @@ const DEFAULT_TIME_LIMIT_MS = 120_000;
  * Runs one test with one seed in a new world and returns the result. It rejects only if the harness or the suite has
  * a bug, never because of the code under test.
  */
-export async function simulate(options: RunOptions, engine: Engine): Promise<RunResult> {
-  const simulation = new Simulation(options, engine);
+export async function simulate(
+  options: RunOptions,
+  engine: Engine,
+  makeEvidence?: MakeEvidence,
+): Promise<RunResult> {
+  const simulation = new Simulation(options, engine, makeEvidence);
   await new Promise<void>((resolve, reject) => {
     const proceed = (): void => {
       try {
@@ -79,6 +83,7 @@ export async function simulate(options: RunOptions, engine: Engine): Promise<Run
 class Simulation {
   readonly #options: RunOptions;
   readonly #engine: Engine;
+  readonly #makeEvidence: MakeEvidence | undefined;
   readonly #lab: Lab;
   readonly #test: Test<unknown>;
   readonly #recording: RecordingChooser | undefined;
@@ -100,9 +105,10 @@ class Simulation {
   /** True if the verdict is final, and the run continues only to see whether a rejection gets handled. */
   #isVerdictFinal = false;
 
-  constructor(options: RunOptions, engine: Engine) {
+  constructor(options: RunOptions, engine: Engine, makeEvidence: MakeEvidence | undefined) {
     this.#options = options;
     this.#engine = engine;
+    this.#makeEvidence = makeEvidence;
     this.#lab = options.lab;
     const test = findTest(options.lab, options.test);
     const seeded = new SeedChooser(options.seed);
@@ -192,7 +198,7 @@ class Simulation {
       chooser: this.#chooser,
       engine: this.#engine,
       recorder: this.#options.record === true ? new Recorder() : undefined,
-      explains: this.#options.inspect === true,
+      makeEvidence: this.#options.inspect === true ? this.#makeEvidence : undefined,
       limits: this.#limits(),
       vocabulary: this.#lab.traceHints?.vocabulary,
       onNodeEvent: this.#options.onNodeEvent,

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence, Vocabulary } from '@lockstep/linearizability';
-import { Evidence } from '../evidence/evidence.ts';
+import type { Evidence } from '../evidence/evidence.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import { StateRecorder } from '../trace/states.ts';
 import { cut } from '../trace/bounded.ts';
@@ -98,6 +98,9 @@ export const DEFAULT_LIMITS: WorldLimits = {
   logLines: 10_000,
 };
 
+/** Creates a world's evidence. It's passed in, so that a program that explains no failures can leave the code out. */
+export type MakeEvidence = (world: World) => Evidence;
+
 /**
  * The simulated world: virtual time, the event queue and the run's totals. It only orders events. Other classes
  * handle messages, nodes and disks.
@@ -160,7 +163,8 @@ export class World {
     chooser: Chooser;
     engine: Engine;
     recorder?: Recorder | undefined;
-    explains?: boolean;
+    /** Only a recorded run collects evidence. */
+    makeEvidence?: MakeEvidence | undefined;
     limits: WorldLimits;
     vocabulary?: Vocabulary | undefined;
     onNodeEvent?: ((node: NodeId, atMs: number) => void) | undefined;
@@ -173,8 +177,7 @@ export class World {
     this.recorder = options.recorder;
     this.states =
       options.recorder === undefined ? undefined : new StateRecorder(options.recorder, () => this.nowUs);
-    this.evidence =
-      options.recorder !== undefined && options.explains === true ? new Evidence(this) : undefined;
+    this.evidence = options.recorder && options.makeEvidence?.(this);
     this.limits = options.limits;
     this.onNodeEvent = options.onNodeEvent;
     this.onNodeLook = options.onNodeLook;

@@ -1,6 +1,6 @@
 import { onConnect } from './platform.ts';
 import * as api from '@lockstep/api';
-import { runSimulation } from '@lockstep/simulator/browser';
+import { runUnexplained } from '@lockstep/simulator/browser';
 import type { Implementation } from '@lockstep/simulator/suite';
 import { serve } from '../channel.ts';
 import type { Code } from '../formats.ts';
@@ -28,7 +28,7 @@ onConnect(([calls]) => {
   serve<PlaygroundWorker>(calls, {
     play: (raft, steps) => {
       const scenes: Scene[] = [];
-      checkPassed(runSimulation(playgroundRun(referenceOf(raft), steps, scenes)));
+      checkPassed(runUnexplained(playgroundRun(referenceOf(raft), steps, scenes)));
       return scenes;
     },
   });
