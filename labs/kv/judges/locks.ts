@@ -4,7 +4,7 @@ import type { LockEvent } from '@lockstep/test-harness/judges';
 import type { Judge, Violation } from '@lockstep/test-harness/suite';
 import { describe } from '../src/client.ts';
 import type { KvSeen } from '../src/seen.ts';
-import { say } from '../src/words.ts';
+import { broken, say } from '../src/words.ts';
 
 /** A write that hasn't been rejected. It has a version and a return time once it has returned. */
 interface Write {
@@ -74,7 +74,7 @@ function withWrites(violation: Violation, writes: readonly Write[]): Violation {
     return version === undefined ? say('unanswered write', values) : say('write', { ...values, version });
   });
   const what = violation.phrase ?? violation.message;
-  const phrase = say('mutual exclusion/last writes', { what, parts });
   const events = writes.map(({ node, callMs, returnMs = callMs }) => ({ node, atMs: returnMs }));
-  return { ...violation, message: String(phrase), phrase, events: [...(violation.events ?? []), ...events] };
+  const facts = { property: violation.property, events: [...(violation.events ?? []), ...events] };
+  return { ...violation, ...broken('mutual exclusion/last writes', { what, parts }, facts) };
 }
