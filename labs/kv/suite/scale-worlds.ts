@@ -204,7 +204,7 @@ function scaleTest(id: string, title: string, points: number, scope: Scope): Tes
 
 const A: Scope = {
   part: 'A',
-  cheap: ['gets', 'rejections', 'idleMs', 'roundTripMs', 'doubts', 'keyBytes', 'holdMs', 'gapMs'],
+  cheap: ['gets', 'rejections', 'idleMs', 'roundTripMs', 'doubts', 'keyBytes', 'holdMs', 'outageMs', 'gapMs'],
   costly: [
     'restarts',
     'clerks',
@@ -212,13 +212,12 @@ const A: Scope = {
     'inFlight',
     'together',
     'writes',
-    'outageMs',
     'valueBytes',
     'contenders',
     'locks',
     'turns',
   ],
-  count: 6,
+  count: 5,
 };
 const B: Scope = {
   part: 'B',
