@@ -100,6 +100,8 @@ export function explainAnswers(
   const times = { firstAt: formatMs(first.atMs), secondAt: formatMs(second.atMs) };
   const [fromMs, toMs] = [Math.min(first.atMs, second.atMs), Math.max(first.atMs, second.atMs)];
   const boot = boots.findLast((one) => one.node === node && one.atMs > fromMs && one.atMs < toMs);
+  // Two answers from one running server reveal nothing that the violation hasn't said.
+  if (node === other && boot === undefined) return undefined;
   const parts = [say('answers from', { node, other, ...names, ...times })];
   if (node !== other) parts.push(say('replicas may differ', {}));
   else if (boot !== undefined) parts.push(say('replay may differ', { node, at: formatMs(boot.atMs) }));
