@@ -41,9 +41,9 @@ async function failedRun(id: string, bug: string): Promise<{ readonly row: Row; 
   return { row, failure };
 }
 
-/** Every English sentence has one of these words, and no call or file name does. */
+/** Every English sentence has one of these words. No call, file name or truncated field name does. */
 const WORDS =
-  /(?<![\w/.'-])(an?|the|of|at|in|on|to|by|for|with|from|and|or|is|are|was|has|not|its?|that)(?![\w/.':-])/;
+  /(?<![\w/.'-])(an?|the|of|at|in|on|to|by|for|with|from|and|or|is|are|was|has|not|its?|that)(?![\w/.':…-])/;
 
 /**
  * Finds the first English word in a text, ignoring values.
