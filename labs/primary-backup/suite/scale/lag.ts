@@ -41,7 +41,7 @@ export async function runLag(service: Service, { packets, slowMs, victim }: Lag)
   const { epoch } = storage;
   service.slow(service.others, SLOWNESS);
   await service.watchingPackets(victim !== 'live', async () => {
-    // The gauge can use up the permitted lag, so that the packets have to wait.
+    // The gauge guest can run ahead until it hits the lag limit, which forces the packets to wait.
     if (victim !== 'live' && setup.guest === 'gauge' && setup.maxLag <= MAX_LAG_INSTRUCTIONS) {
       service.send({ ...SMALL, work: setup.maxLag });
       await service.within(BOTH_UP_MS, () => service.lag > 0.9 * setup.maxLag);

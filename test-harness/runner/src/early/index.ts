@@ -12,7 +12,7 @@ import { childOptions } from '../run/child-options.ts';
  */
 
 /**
- * Starts run children for labs that will soon have jobs. The caller must close them. Errors are ignored here: the job
+ * Starts child processes early, for upcoming jobs. The caller must close them. Errors are ignored here: the job
  * then starts its own child, and reports the error.
  *
  * @param suites the extra suite files that the jobs will have.
