@@ -1,9 +1,9 @@
 import type { MapReduce } from '@lockstep/api';
 
-/** Assumes that the job has an input file ending in `.txt`. */
+/** Assumes that the job has an input file named `input.txt`. */
 const mapReduce: MapReduce = {
   coordinator(_host, job) {
-    const first = job.inputs.find((path) => path.endsWith('.txt')) as string;
+    const first = job.inputs.find((path) => path === 'input.txt') as string;
     return { progress: () => ({ state: first.length > 0 ? 'running' : 'failed' }) } as never;
   },
   worker(_host, _coordinator, app) {
