@@ -5,7 +5,7 @@ import type { DynamoSeen } from '../src/seen.ts';
 it.each([
   [50, 'every read quorum includes one'],
   [6_000, 'should have converged'],
-])('reads that differ %d ms after a write are told: %s', (readMs, sentence) => {
+])('the report on reads that differ %d ms after a write says: %s', (readMs, sentence) => {
   const judge = convergence();
   const observe = (seen: DynamoSeen, atMs: number): string | undefined =>
     judge.observe(seen, { node: 'n1', boot: 1, atMs, sequence: 0 })?.message;

@@ -22,7 +22,7 @@ export class RaftUsage {
   }
 
   /**
-   * Starts Raft, and checks its drift bound. A bound below the one that the server was given would make leases too
+   * Starts Raft, and checks its drift bound. If it's below the server's own bound, leases would last too
    * long.
    */
   readonly start: StartRaft = (apply, options: RaftOptions | undefined) => {

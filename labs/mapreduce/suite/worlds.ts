@@ -45,7 +45,7 @@ const FAILURE = {
   at: ['worker', 'worker', 'coordinator'],
   overlap: [1, 1, 2, 3, 5, 9, 33],
   afterMs: [0, 0.2, 1, 5, 40, 300],
-  /** The machines that fail: the one that was in the middle of a step, another one, or several. */
+  /** Which machines fail. `it` is the machine that was in the middle of a step. */
   struck: ['it', 'it', 'it', 'another', 'coordinator', 'workers', 'all'],
   fault: ['crash', 'lost disk', 'pause', 'cut', 'apart', 'slow', 'unheard', 'unheard'],
   /** Downtimes both shorter and longer than the worker timeout. */

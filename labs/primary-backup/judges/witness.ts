@@ -198,8 +198,7 @@ export class Witness implements Judge<Seen> {
   }
 
   /**
-   * True if any machine that has been live had the same input, even if it isn't the one that this machine is
-   * replaying.
+   * True if any current or former live machine had the same input. It needn't be the machine being replayed.
    */
   #isOfTheLog(machine: MachineRecord, made: Recorded, index: number): boolean {
     if (machine.model?.inputs[index]?.key === made.key) return true;

@@ -26,7 +26,7 @@ export class Cluster {
   /** A client of the guest that counts arriving packets. */
   readonly gauge: GaugeClient;
 
-  /** Says why a server's machine is behind the one that it follows. */
+  /** Says why a server's machine lags behind the machine that it replays. */
   readonly whyBehind: (server: NodeId) => Sentence | '';
 
   constructor(world: ScriptWorld<Driver>, whyBehind: Cluster['whyBehind']) {

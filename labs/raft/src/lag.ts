@@ -71,7 +71,7 @@ function describeLaggard(server: ServerProgress, front: ServerProgress): Sentenc
   return [lag, ...describePast(server)];
 }
 
-/** Nobody is behind, so the leader's last command shows whether replication, a disk write or the commit is missing. */
+/** With no server behind, the leader's last command shows which step is missing: replication, write or commit. */
 function explainStandstill(servers: readonly ServerProgress[], front: ServerProgress, wait: Wait): Lag {
   const index = front.commands.length;
   const times = servers.filter(({ commands }) => commands.length === index).map((one) => one.appliedAtMs);

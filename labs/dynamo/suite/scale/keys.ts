@@ -254,8 +254,8 @@ export class KeyWorkload implements Workload {
   }
 
   /**
-   * Writes the marker keys and reads them back. Returns those that the read missed, which can happen if quorums don't
-   * overlap.
+   * Writes the marker keys and reads them back. Returns the keys whose writes a read missed. That can happen if
+   * quorums don't overlap.
    */
   async #writeMarkers(conditions: Conditions): Promise<string[]> {
     const { cluster, round } = conditions;

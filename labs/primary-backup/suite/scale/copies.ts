@@ -164,7 +164,7 @@ export function drawChurns(draw: Draw): Churn[] {
 
 /**
  * The round-trip time while backups keep failing, in ms. It gives the script time to act on a finished copy before
- * the primary hears of it.
+ * the primary gets the acknowledgement.
  */
 const CHURN_TRIP_MS = 10;
 

@@ -70,8 +70,8 @@ export function describeStall(
 }
 
 /**
- * Returns the waiting nodes that sent nothing during the wait. If nobody sent anything, it returns the servers too,
- * but not the clients that had nothing to do.
+ * Returns the waiting nodes that sent nothing during the wait. If no node sent anything, it also returns the
+ * servers, but not the idle clients.
  */
 function silentAmong(
   all: readonly Exchange[],
