@@ -45,8 +45,8 @@ export const agreement: SharedPart = {
       title: 'No agreement without a majority',
       about:
         'Three of four followers are disconnected, so the leader must not commit the command that it ' +
-        'accepts. After the followers reconnect, the next command either follows the uncommitted command or ' +
-        'replaces it. All five servers must then agree again.',
+        'accepts. After the followers reconnect, the cluster may keep or discard that command, and must ' +
+        'commit the next one. All five servers must then agree again.',
       points: 3,
     },
     {

@@ -36,8 +36,8 @@ export const durability: SharedPart = {
       title: 'A promise survives a crash',
       about:
         "Two of three servers can't reach each other. The third server backs one of them as leader, then " +
-        'crashes and restarts. The other one now asks for its support. The two must not become ' +
-        'leaders of the same ballot or epoch.',
+        'crashes and restarts. After the restart, the other candidate asks for its support too. The two must ' +
+        'not become leaders of the same ballot or epoch.',
       points: 2,
     },
     {
@@ -64,8 +64,8 @@ export const durability: SharedPart = {
       about:
         'A leader and one follower are cut off while they hold three uncommitted commands. The old leader ' +
         'rejoins, and a new leader overwrites those commands with one of its own. The old leader helps to ' +
-        'commit that command and then crashes. If it reloads the old commands from disk, the committed ' +
-        'command is lost.',
+        'commit that command and then crashes. If it reloads the overwritten commands when it restarts, the ' +
+        'cluster will lose the committed command.',
       points: 2,
     },
     {

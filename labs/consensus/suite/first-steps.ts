@@ -18,7 +18,7 @@ export const firstSteps: SharedPart = {
       title: 'Three servers agree on a leader',
       about:
         'After a while without a leader, a server asks the other two for support. The server becomes the ' +
-        "leader as soon as one of the others agrees. In this test, it doesn't have to remain the leader.",
+        "leader as soon as one of the others agrees. This test doesn't require the server to stay the leader.",
       points: 0,
     },
   ],

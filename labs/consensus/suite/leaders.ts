@@ -11,7 +11,8 @@ export const leaders: SharedPart = {
       title: 'A first leader',
       about:
         'Three servers start, and one becomes the leader. It must call onLeader, and all servers must agree ' +
-        'on the ballot or epoch. Nothing fails, so the leader and that number must not change for two seconds.',
+        'on the ballot or epoch. Nothing fails, so the leader and its ballot or epoch must stay the same for ' +
+        'two seconds.',
       points: 4,
     },
     {

@@ -20,8 +20,8 @@ export const mixture: SharedPart = {
       title: 'Churn',
       about:
         'Three clients keep submitting commands over an unreliable network, while servers are disconnected, ' +
-        'crashed and restarted at random. At the end, every server must have all the commands that clients ' +
-        'saw being applied.',
+        'crashed and restarted at random. If a client saw that a command was applied, every server must have ' +
+        'that command at the end.',
       points: 2,
       replacedBy: 'E/cluster-worlds',
     },
@@ -131,8 +131,8 @@ export const mixture: SharedPart = {
       about:
         'All disks are slow. The leader is disconnected and replaced fifteen times, so some servers lead ' +
         'more than once. Then the cluster is idle for a second. In that second, the cluster may make up to ' +
-        '120 calls and hardly any disk writes. It may also make at most ten more calls than in an idle ' +
-        'second at the start.',
+        '120 calls and hardly any disk writes. The test also counts the calls in an idle second before the ' +
+        'failures, and that count must not grow by more than ten.',
       points: 1,
       replacedBy: 'E/outage-worlds',
     },

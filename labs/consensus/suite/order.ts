@@ -45,8 +45,8 @@ export const order = defineTest<Cluster>({
   about:
     'The leader accepts two commands. The first command is lost in the network, but the second arrives. ' +
     'Then the leader crashes. The next leader finds only the second command. It must not apply the ' +
-    'second command without the first, and no command may be applied at a different index than start() ' +
-    'returned. The log must still continue past the gap.',
+    'second command without the first. A command may be applied only at the index that start() returned. ' +
+    'The cluster must still commit new commands after the gap.',
   points: 3,
   servers: 3,
   network: prompt,

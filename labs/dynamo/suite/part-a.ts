@@ -77,7 +77,7 @@ const unseen = defineTest<Cluster>({
 
 const carried = defineTest<Cluster>({
   id: 'dynamo/A/carried-context',
-  title: 'A client knows more than its server',
+  title: "A client has seen a version that its server hasn't",
   about:
     "A client reads from one server, then writes or removes the key on another server that doesn't have " +
     'that version yet. After the partition heals, the version that the client read must be gone for good.',
@@ -99,7 +99,8 @@ const shown = defineTest<Cluster>({
   title: 'A version is durable before anyone sees it',
   about:
     'A server crashes while writing a version that a client or another server may already have seen. If ' +
-    'it reuses that version number after the restart, a client can replace a write that it never saw.',
+    'the server reuses that version number after the restart, a client could overwrite a value that it ' +
+    'never saw.',
   points: 4,
   servers: 2,
   disk: slowDisk,

@@ -81,7 +81,7 @@ const twice = defineTest<Cluster>({
 
 const forgotten = defineTest<Cluster>({
   id: 'dynamo/B/nothing-left',
-  title: 'Nothing is left of removed keys',
+  title: 'Removed keys leave no data on disk',
   about:
     'Clients write 200 keys and remove them. Once all servers know about the removals, the tombstones ' +
     'must disappear from their disks. This must also work if one server missed the removals.',

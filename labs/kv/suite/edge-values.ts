@@ -46,10 +46,10 @@ export const savedValues = defineTest<Cluster>({
   id: 'kv/A/saved-values',
   title: 'Empty values survive a planned restart',
   about:
-    'The server restarts with several edge cases in its state. There are empty strings, a key that was ' +
-    'read but never written, a rejected put, and a clerk that has made just one write. Then every ' +
-    "request arrives again. Each key must keep its version, including version 0, and that clerk's write " +
-    'must not be applied again. The rejected put must stay rejected, even though the key has since ' +
+    'The server restarts with several edge cases in its state. The state includes empty strings, a key ' +
+    'that was read but never written, a rejected put, and a clerk that has made just one write. Then ' +
+    "every request arrives again. Each key must keep its version, including version 0, and that clerk's " +
+    'write must not be applied again. The rejected put must stay rejected, even though the key has since ' +
     'reached the expected version.',
   points: 1,
   servers: 1,

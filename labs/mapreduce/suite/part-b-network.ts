@@ -60,9 +60,9 @@ const twice = defineTest<Cluster, Input[]>({
   id: 'mapreduce/B/everything-twice',
   title: 'Every message arrives twice',
   about:
-    'Every message is delivered again within 30 ms, when the worker has already sent its next request or ' +
-    'started a task. The coordinator must assign at most one task per request, and mark only one task as ' +
-    'done per report.',
+    'Every message is delivered again within 30 ms. By then, the worker has already sent its next ' +
+    'request or started a task. The coordinator must assign at most one task per request, and mark only ' +
+    'one task as done per report.',
   points: 1,
   servers: 3,
   network: () => compose(labrpc({ longDelays: true }), duplication(1, COPY_MS)),
@@ -100,8 +100,8 @@ const returning = defineTest<Cluster, Cut>({
   about:
     'One worker is disconnected during the map phase and another during the reduce phase, long enough ' +
     'for their tasks to be reassigned. Both keep working and report their results when they return. The ' +
-    'coordinator may use or ignore these results, but must not count them twice. It also must not go ' +
-    'back to map output that has been replaced (paper §3.3).',
+    "coordinator may use or ignore these results, but must not count them twice. Once a map task's " +
+    'output has been replaced, the coordinator must not switch back to the old output (paper §3.3).',
   points: 3,
   servers: 4,
   network: reliable,

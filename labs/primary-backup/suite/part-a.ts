@@ -101,8 +101,8 @@ const reordered = defineTest<Cluster>({
   title: 'The channel reorders messages',
   about:
     'No messages are lost, but most arrive out of order. Each message reports how far the primary has ' +
-    'run. The backup can rely on that only after all earlier log entries have arrived. The backup must ' +
-    'not run past a gap in its log.',
+    'run. The backup can trust that report only after all earlier log entries have arrived. The backup ' +
+    'must not run past a gap in its log.',
   points: 1,
   servers: 2,
   network: () => reordering(0.6, 20),

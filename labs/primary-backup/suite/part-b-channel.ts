@@ -53,8 +53,8 @@ const burst = defineTest<Cluster>({
   title: 'The log has to be resent',
   about:
     "For 50 ms, all of the primary's messages are lost while its guest computes and receives many " +
-    'packets. The primary then has to resend the log in several messages. No message may allow the ' +
-    'backup to run past a log entry that comes in a later message (§2.1).',
+    'packets. The primary then has to resend the log in several messages. A message must not tell the ' +
+    'backup to run beyond a log entry that is still to be sent (§2.1).',
   points: 1,
   servers: 2,
   network: () => labrpc(),

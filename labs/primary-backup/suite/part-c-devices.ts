@@ -106,8 +106,8 @@ export const pause = defineTest<Cluster>({
   id: 'primary-backup/C/pause',
   title: 'A paused primary wakes up',
   about:
-    'The primary pauses for so long that its backup goes live. When the old primary wakes up, it must ' +
-    "not produce any packet or disk write that the new primary doesn't also produce (§2.3).",
+    'The primary pauses for so long that its backup goes live. When the old primary wakes up, any packet ' +
+    'or disk write that it produces must match one from the new primary (§2.3).',
   points: 2,
   servers: 2,
   network: () => labrpc(),

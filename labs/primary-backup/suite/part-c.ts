@@ -39,8 +39,9 @@ const inDoubt = defineTest<Cluster>({
   title: 'Packets in doubt',
   about:
     'The backup receives the inputs that led to an answer, but its acknowledgement is lost. The primary ' +
-    "crashes while it is holding back that answer. The backup can't know whether the answer was sent, so " +
-    'it must send it (§2.2, end). However, it must not resend packets that were sent long ago.',
+    "crashes while it is holding back that answer. The backup can't know whether the primary sent the " +
+    'answer, so the backup must send it (§2.2, end). However, it must not resend packets that were sent ' +
+    'long ago.',
   points: 4,
   servers: 2,
   network: () => labrpc(),

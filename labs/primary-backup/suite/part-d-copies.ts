@@ -10,8 +10,8 @@ const justCopied = defineTest<Cluster>({
   about:
     'The spare receives a copy of the machine and then loses contact with the primary. The primary keeps ' +
     "serving clients for a while, and then crashes. The spare's state may now contradict what clients " +
-    'have seen. So the spare may go live only if the primary had already begun to hold back ' +
-    'outputs until the spare acknowledged them.',
+    'have seen. So the spare may go live only if the primary was already waiting for its ' +
+    'acknowledgements before sending outputs.',
   points: 3,
   servers: 3,
   network: () => labrpc(),
@@ -40,7 +40,7 @@ const justCopied = defineTest<Cluster>({
 
 const wholeState = defineTest<Cluster>({
   id: 'primary-backup/D/whole-state',
-  title: 'A copy includes more than the machine',
+  title: "A new backup needs more than the machine's snapshot",
   about:
     "A primary has no backup, and its clock is ahead. It also has a packet that it can't send, because " +
     'the switch is unreachable. A spare boots, receives a copy and goes live. The spare must send the ' +
@@ -114,7 +114,7 @@ const last = defineTest<Cluster>({
 
 const unheard = defineTest<Cluster>({
   id: 'primary-backup/D/unheard',
-  title: "An answer that the new backup doesn't know about",
+  title: 'The guest answers while the new backup is cut off',
   about:
     "The Output Rule also applies to a spare that has become the backup (§2.2). The primary's messages " +
     'to the new backup are lost. The guest then answers a client, and the primary crashes.',
@@ -153,8 +153,8 @@ const oldLog = defineTest<Cluster>({
   title: 'An old log arrives late',
   about:
     "A primary's last messages are delayed for a long time. By the time they arrive, two epochs have " +
-    'passed. The receiver now has a new copy of the machine and backs up a different primary. It must ' +
-    'ignore the old messages.',
+    'passed. The receiver has since become the backup of a different primary, with a new copy of the ' +
+    'machine. It must ignore the old messages.',
   points: 2,
   servers: 3,
   network: () => labrpc(),

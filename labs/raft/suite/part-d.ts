@@ -143,8 +143,8 @@ const snapshotInit = defineTest<Cluster>({
   title: "The next write doesn't erase the snapshot",
   about:
     'All servers restart from a snapshot, commit one entry, and restart again. Committing the entry ' +
-    'makes Raft write to disk. That write loses the snapshot if Raft restored the snapshot only partly, ' +
-    'or leaves it out when saving its state (Raft §7).',
+    "makes Raft write to disk. This write will erase the snapshot if Raft didn't restore all of it, or " +
+    "doesn't include it in the saved state (Raft §7).",
   points: 2,
   servers: 3,
   course: ['TestSnapshotInit2D', 'TestSnapshotInit3D'],

@@ -42,9 +42,9 @@ const sentAgain = defineTest<Cluster>({
     'A follower misses commands, and the entries or snapshots sent to it are lost for 700 ms. Meanwhile ' +
     'the leader accepts more commands and takes new snapshots. Each time the leader retries, the index ' +
     'and term in its request must match the entries or snapshot that it sends (Raft §5.3, §7). Next, a ' +
-    'disconnected leader learns of a higher term during a disk write, and must not act as leader in that ' +
-    'term (§5.1, §5.2). Finally, a leader is deposed while a message is in flight, and is then ' +
-    're-elected. The old call must not block replication in the new term.',
+    'disconnected leader learns of a higher term while it is writing to disk. It must not act as the ' +
+    'leader of the new term (§5.1, §5.2). Finally, a leader is deposed while a message is in flight, and ' +
+    'is then re-elected. The old call must not block replication in the new term.',
   points: 0.5,
   servers: 3,
   network: reliable,

@@ -27,8 +27,9 @@ const idleCosts = defineTest<Cluster>({
     'The leader is disconnected and replaced fifteen times, so some servers lead more than once. All ' +
     'five disks are slow, and on one of them a write takes longer than an election. Then the cluster is ' +
     'idle for a second. In that second, the cluster may make up to 120 RPCs (30 per follower, as in part ' +
-    'B) and hardly any disk writes. It may also make at most ten more RPCs than in an idle second at the ' +
-    'start. Cancel your timers when a leader or candidate steps down (Raft §5.2).',
+    'B) and hardly any disk writes. The test also counts the RPCs in an idle second before the failures, ' +
+    'and that count must not grow by more than ten. Cancel your timers when a leader or candidate steps ' +
+    'down (Raft §5.2).',
   points: 0.5,
   replacedBy: 'raft/E/outage-worlds',
   servers: 5,

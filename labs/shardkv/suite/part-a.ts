@@ -95,8 +95,8 @@ const transfers = defineTest<Cluster>({
   title: 'No shard moves needlessly',
   about:
     'Groups join until there are more groups than shards, and then leave again. A single call may add or ' +
-    'remove several groups. No shard may move between two groups that are members both before and after ' +
-    'a change.',
+    'remove several groups. A change must not move shards between two groups if neither of them is ' +
+    'joining or leaving.',
   points: 2,
   servers: 3,
   course: ['TestMulti', 'TestMinimalAgain'],

@@ -122,7 +122,7 @@ const thereAndBack = defineTest<Cluster, number[]>({
 
 const quickReturn = defineTest<Cluster, number[]>({
   id: 'shardkv/B/quick-return',
-  title: 'A shard is moved back before it has left',
+  title: "A shard's move is reversed before the handover",
   about:
     'Shards are moved to another group and back so quickly that the groups learn of both changes at ' +
     'once. Clients keep appending, while individual servers crash and restart.',

@@ -189,8 +189,8 @@ const rejection = defineTest<Cluster>({
   id: 'shardkv/B/rejection',
   title: 'Clients have the wrong configuration',
   about:
-    'A second controller assigns all shards to group 1, and some clients use that controller. Groups ' +
-    'must follow their own controller. Group 1 must serve the shards that it owns and reject requests ' +
+    'A second controller assigns all shards to group 1, and some clients use that controller. Each group ' +
+    'must obey only its own controller. Group 1 must serve the shards that it owns and reject requests ' +
     'for the rest.',
   points: 2,
   servers: 3,

@@ -63,8 +63,8 @@ const nothingLeft = defineTest<Cluster>({
   title: 'A group without shards keeps nothing',
   about:
     'A group that owns all shards leaves. Meanwhile one of its servers is down, and the next owner ' +
-    "restarts. Afterwards, the old owner's disk usage must not depend on what the shards held or on how " +
-    'many clients it had.',
+    'restarts. Afterwards, the old owner must use little disk space, no matter how much data or how many ' +
+    'clients it had.',
   points: 2,
   servers: 3,
   network: unreliable,
@@ -172,9 +172,9 @@ const deadNewOwner = defineTest<Cluster>({
   id: 'shardkv/C/dead-heir',
   title: 'A new owner is down',
   about:
-    "Two groups join at once, and one of them is down. Only that group's shards may be unavailable; " +
-    'those that move to the other group must be served. Meanwhile the old owner compacts its log and ' +
-    'restarts. It must keep the shards that it still has to hand over.',
+    'Two groups join at once, and one of them is down. The shards assigned to that group may be ' +
+    'unavailable, but the other new group must serve its shards. Meanwhile the old owner compacts its ' +
+    'log and restarts. It must keep the shards that it still has to hand over.',
   points: 2,
   servers: 3,
   course: ['TestJoinLeave5B'],

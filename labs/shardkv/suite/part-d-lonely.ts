@@ -12,8 +12,8 @@ export const lonelyLeader = defineTest<Cluster>({
   title: 'A partitioned leader keeps answering',
   about:
     "A group's leader is cut off from the rest of its group, but can still reach everyone else. The " +
-    'group then gains new shards. The old leader never learns about them, so it rejects requests for ' +
-    'them. A clerk that has always used this server must still find the new leader.',
+    'group then gains new shards. The old leader never learns about the new shards, so it rejects ' +
+    'requests for them. A clerk that has always used this server must still find the new leader.',
   points: 1,
   servers: 3,
   network: reliable,

@@ -170,8 +170,8 @@ const cutOff = defineTest<Cluster, DriverPlan>({
   id: 'shardkv/D/cut-off-drivers',
   title: 'A leader is partitioned from its group during a handover',
   about:
-    "The leader that drives a handover can reach every server except those in its own group. It can't " +
-    'commit anything, so nothing that it sends or receives may be treated as committed.',
+    'The leader that drives a handover can reach every server except those in its own group. That leader ' +
+    "can't commit anything, so no server may assume that its steps of the handover were committed.",
   points: 2,
   replacedBy: 'shardkv/D/worlds',
   servers: 3,

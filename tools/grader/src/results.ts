@@ -10,7 +10,8 @@ const failure = z
     kind: z
       .enum(['safety', 'liveness', 'budget', 'crash', 'hang', 'not-reached'])
       .describe(
-        "`not-reached`: every run passed, but the situation that the test is meant to check didn't occur.",
+        'The kind of failure. `not-reached` means that every run passed, but the situation that the test is ' +
+          "meant to check didn't occur.",
       ),
     property: z.string().describe('The name of the violated property.'),
     message: z.string(),
@@ -57,9 +58,10 @@ const test = z.strictObject({
   status: z
     .enum(['pass', 'fail', 'suite-fault'])
     .describe(
-      '`pass`: the test earns all its points. `fail`: a run failed, or too few runs counted; the test may ' +
-        "still earn some points. `suite-fault`: the test is faulty, so it doesn't count for anyone. Even " +
-        'with the reference solution, it throws an error or fails to create its required situations.',
+      '`pass`: the test earns all its points. `fail`: a run failed, or too few runs reached a required ' +
+        'situation. A failed test may still earn some points. `suite-fault`: the test is faulty, so it ' +
+        "doesn't count for anyone. A test is faulty if it throws an error or misses a required situation " +
+        'even on the reference solution.',
     ),
   points: z.number(),
   possible: z.number().describe("The test's points, or 0 for `suite-fault`."),
@@ -212,13 +214,13 @@ export const resultsSchema = z.strictObject({
       edition: z
         .int()
         .exactOptional()
-        .describe("Which release's set of tests the class is graded on. Default: 1."),
+        .describe('The release whose tests are used to grade the class. Default: 1.'),
       laterTests: z
         .array(z.string())
         .exactOptional()
         .describe(
-          'Tests that were added in a later release. They count for this class only if `grading.yaml` lists ' +
-            'them.',
+          'Tests that were added in a later release. These tests count for this class only if `grading.yaml` ' +
+            'lists them.',
         ),
     }),
   ),

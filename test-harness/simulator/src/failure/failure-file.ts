@@ -188,8 +188,8 @@ export const failureSchema = z.strictObject({
     .exactOptional()
     .describe(
       "Changes in the nodes' states. Each change starts with the sequence number and virtual time (in µs) " +
-        'of its event. Then come the node, the name of the state, its new value (null if removed) and a ' +
-        'description. Absent in older files, or if there are none.',
+        'of its event. The remaining elements are the node, the name of the state, its new value (null if ' +
+        'removed) and a description. Absent in older files, or if there are none.',
     ),
   phrases: z
     .array(z.tuple([z.string(), phraseSchemaOf(MAX_OLD_DEPTH)]).readonly())

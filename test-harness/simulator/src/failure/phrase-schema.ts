@@ -6,7 +6,7 @@ import { isPhrase, MAX_DEPTH, MAX_NAME, MAX_TEXT } from '../trace/bounded.ts';
 export function phraseSchemaOf(depth: number): z.ZodType<Phrase> {
   return z
     .strictObject({
-      id: z.string().max(MAX_NAME).describe('The id under which the translation tables list this message.'),
+      id: z.string().max(MAX_NAME).describe("The message's id in the translation tables."),
       values: z
         .record(z.string(), z.unknown())
         .refine((values) => isValue(Object.values(values), depth))
@@ -37,13 +37,13 @@ export const contradictsSchema = z
         .strictObject({ from: z.string().max(MAX_NAME), sinceUs: z.number() })
         .exactOptional()
         .describe(
-          'The acknowledgement that this node failed to wait for. `from` is the node that should have sent it, ' +
-            'and `sinceUs` is the time of the event to be acknowledged.',
+          'The acknowledgement that this node failed to wait for. `from` is the node that should have sent the ' +
+            'acknowledgement. `sinceUs` is the time of the event that needed it.',
         ),
     }),
   )
   .readonly()
-  .describe('For a violation: the node and time (µs) of each earlier event that it contradicts.');
+  .describe('The earlier events that a violation contradicts, each with its node and time (µs).');
 
 function isValue(value: unknown, depth: number): boolean {
   if (typeof value !== 'object' || value === null)

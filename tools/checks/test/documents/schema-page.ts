@@ -142,7 +142,7 @@ function childrenOf(field: Node, depth: number): string[] {
 function typeOf(field: Node): string {
   if (field.const !== undefined) return `\`${JSON.stringify(field.const)}\``;
   if (field.enum !== undefined) return field.enum.map((value) => `\`${JSON.stringify(value)}\``).join(' or ');
-  if (field.anyOf !== undefined) return field.anyOf.map(typeOf).join(' or ');
+  if (field.anyOf !== undefined) return [...new Set(field.anyOf.map(typeOf))].join(' or ');
   if (field.items !== undefined) return `list of ${pluralOf(field.items)}`;
   if (field.properties === undefined && typeof field.additionalProperties === 'object') {
     return `map of ${pluralOf(field.additionalProperties)}`;

@@ -13,17 +13,14 @@ export function addBugs(program: Command, io: Io, settle: (status: number) => vo
     .addOption(new Option('--seeds <n>', 'run every test with seeds 1 to n').default(3).argParser(parseCount))
     .option(
       '--rate <n>',
-      'use n seeds to estimate how likely the grader is to catch each bug (on the extra seeds, stop at the ' +
-        'first failing test)',
+      'estimate from n seeds how likely the grader is to catch each bug; the extra seeds stop at the first ' +
+        'failing test',
       parseCount,
     )
     .option('--general', "run only the general tests, which aren't written for a specific bug")
     .option('--jobs <n>', 'number of parallel processes (default: one per core)', parseCount)
     .option('--json', 'print JSON (lockstep-bugs/2, see docs/results-schema.md)')
-    .option(
-      '--refresh',
-      'merge recent changes to the reference into the bug files, without running any tests',
-    )
+    .option('--refresh', 'update the bug files to match the current reference, without running any tests')
     .action(async (lab: string, options: BugsOptions) => {
       const { bugs } = await import('./bugs.ts');
       settle(await bugs(io, lab, options));

@@ -50,9 +50,7 @@ export const bugsSchema = z.strictObject({
   matrixSeeds: z.array(z.string()).describe('The seeds on which every test ran.'),
   seeds: z
     .array(z.string())
-    .describe(
-      "All seeds. For seeds that aren't in `matrixSeeds`, testing stopped at the first failing test.",
-    ),
+    .describe("All seeds. If a seed isn't in `matrixSeeds`, its tests ran only until one of them failed."),
   graderSeeds: z.int(),
   bugs: z.array(bugReport),
 });

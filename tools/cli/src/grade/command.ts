@@ -77,7 +77,8 @@ function addResultOptions(command: Command): Command {
     .addOption(
       new Option(
         '--below <which>',
-        "whether the lower layers use the reference or the student's own code; grading.yaml takes precedence",
+        "whose code to use for the labs that a lab builds on, ours or the student's; grading.yaml overrides " +
+          'this',
       )
         .choices(['reference', 'own'])
         .default('reference'),

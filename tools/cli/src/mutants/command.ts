@@ -8,7 +8,7 @@ export function addMutants(program: Command, io: Io, settle: (status: number) =>
   const closing = said(
     io,
     "The command exits with 1 if a mutant survives and labs/<lab>/mutants.json doesn't explain it.\n" +
-      "Mutants that are explained there run with only the first seed. Mutants that don't compile\n" +
+      "Mutants listed in that file are tested with only the first seed. Mutants that don't compile\n" +
       "aren't counted.",
   );
   program

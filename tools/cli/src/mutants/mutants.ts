@@ -45,8 +45,8 @@ const mutantReport = z.strictObject({
   fate: z
     .enum(['killed', 'survived', 'unreached', 'unbuilt'])
     .describe(
-      "`unreached`: no run calls the function. `unbuilt`: the mutant doesn't build, or its bundle is " +
-        'unchanged.',
+      'What happened to the mutant. `unreached`: no run calls the mutated function. `unbuilt`: the mutant ' +
+        "doesn't build, or its bundle is unchanged.",
     ),
   runs: z.int(),
   changed: z

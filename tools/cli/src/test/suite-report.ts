@@ -51,7 +51,7 @@ const testReport = z.strictObject({
   passed: z.int().describe('The number of runs that passed, not counting void runs.'),
   missing: z
     .array(z.string())
-    .describe('The required situations that some runs never reached, which made those runs void.'),
+    .describe("The required situations that at least one run didn't reach. Such a run is void."),
   rare: z
     .array(z.strictObject({ name: z.string(), reached: z.int(), atLeast: z.int(), of: z.int() }))
     .describe('Situations that occurred in fewer runs than the grader requires.'),

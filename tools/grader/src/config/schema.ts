@@ -67,10 +67,7 @@ const labConfig = z.strictObject({
   layers: z
     .enum(['reference', 'own'])
     .exactOptional()
-    .describe(
-      "Which code to use for the labs that this one builds on: the reference (default) or the student's " +
-        'own.',
-    ),
+    .describe("Whose code to use for the underlying labs: the reference (default) or the student's own."),
   late: late.exactOptional().describe('A due date for this lab, which overrides the one for the class.'),
 });
 
