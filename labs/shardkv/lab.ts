@@ -23,7 +23,7 @@ import { searched } from './suite/worlds.ts';
 /** A correct implementation needs only a fraction of this budget. */
 const budget: Partial<Budget> = { events: 1_000_000, messages: 300_000, bytes: 100_000_000 };
 
-/** Every machine except the controller's servers, which the test declares itself. */
+/** Returns all machines except the controller's servers. The test declares those itself. */
 function machinesOf({ settings = {} }: Test<Cluster>): NodeSpec[] {
   const { otherControllers, groups, clients, administrators } = topologyOf([], settings as ShardSettings);
   const servers = [...otherControllers, ...groups.flatMap((group) => group.servers)];

@@ -15,7 +15,7 @@ import { partOf } from './shared.ts';
 
 export type { Vocabulary };
 
-/** What differs from one algorithm's lab to another's. */
+/** The settings that differ between the labs of different algorithms. */
 export interface Algorithm {
   readonly id: string;
   readonly title: string;

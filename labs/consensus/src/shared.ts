@@ -4,7 +4,7 @@ import type { Part, Test } from '@lockstep/test-harness/suite';
 
 /** A test from the Raft lab, with a title and points that suit any algorithm. */
 export interface Shared {
-  /** Its id in the Raft lab. The last segment is also its name here. */
+  /** Its id in the Raft lab. The last segment of that id is also the test's name here. */
   readonly from: string;
   readonly title: string;
   /** The test's purpose, without any mention of Raft. */

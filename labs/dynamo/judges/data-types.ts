@@ -5,7 +5,7 @@ import { broken, say } from '../src/words.ts';
 /** An update that a client has requested. `began` and `ended` count observations. */
 interface Change extends Pick<Updating, 'key' | 'update'>, Pick<Moment, 'node' | 'atMs'> {
   readonly began: number;
-  /** How many times the replicas had converged before it began. */
+  /** How many times the replicas had converged before this update began. */
   readonly settled: number;
   ended: number;
 }
@@ -62,7 +62,7 @@ function present(
   return undefined;
 }
 
-/** A member must be absent if a server that knew of all its inserts erased it. */
+/** Checks that a member is absent if it was erased by a server that had seen all of its inserts. */
 function absent(
   { data: { members } }: ReadData,
   changes: readonly Change[],
@@ -84,7 +84,7 @@ function absent(
     : broken('set/foreign', { ...place, member: foreign }, against(changes));
 }
 
-/** A register must hold an assigned value. It must not hold one that a server has seen and then overwritten. */
+/** A register must hold an assigned value. The value must not be one that a server has seen and then overwritten. */
 function assigned({ data }: ReadData, changes: readonly Change[], place: Place): Violation | undefined {
   const assigns = changes.filter(({ update }) => update.kind === 'assign');
   const confirmed = assigns.filter(({ ended }) => ended < Infinity);
@@ -104,8 +104,8 @@ function isErase({ update }: Change, member: string): boolean {
 }
 
 /**
- * True if the server that made the later update must have seen the earlier one. That is the case if the same server
- * made both, or if the replicas converged in between.
+ * True if the earlier update must have been visible to the server that made the later one. That is the case if the
+ * same server made both updates, or if the replicas converged between them.
  */
 function isKnownTo(earlier: Change, later: Change): boolean {
   return earlier.ended < later.began && (earlier.node === later.node || earlier.settled < later.settled);

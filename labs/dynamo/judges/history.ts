@@ -33,7 +33,7 @@ export class History {
   readonly #entries = new Map<string, Entry>();
   readonly #keys = new Map<string, KeyHistory>();
 
-  /** Records an observation. Several judges share one history, so repeated calls change nothing. */
+  /** Records an observation. Recording it again has no effect, because several judges share one history. */
   add(seen: DynamoSeen, { node, atMs }: Asked): void {
     const confirmed = seen.kind === 'written' ? this.#entries.get(seen.id) : undefined;
     if (confirmed !== undefined) this.#of(confirmed.write.key).confirmed.add(confirmed);
@@ -58,8 +58,8 @@ export class History {
   }
 
   /**
-   * Returns the latest writes to a key that replaced other versions without having seen `id`. One of them may have
-   * dropped `id` by mistake.
+   * Returns the latest writes to a key that replaced other versions but whose clients hadn't seen `id`. One of them
+   * may have dropped `id` by mistake.
    */
   suspects(key: string, id: string): Asked[] {
     const others = this.#of(key).entries.filter(

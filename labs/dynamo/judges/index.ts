@@ -68,7 +68,7 @@ function removal(history: History): Judge<DynamoSeen> {
     for (const value of values) {
       const successor = history.confirmedSuccessor(key, value);
       if (successor === undefined) continue;
-      // If the newer write is missing too, the question is why it didn't arrive.
+      // If the newer write is missing too, the report should explain that loss instead.
       const missing = successor.isRemoval ? undefined : history.lost(key, values);
       const facts = {
         lead: missing === undefined ? leadOf('stale', value, key) : leadOf('lost', missing, key),

@@ -13,9 +13,9 @@ interface Change extends Pick<Moment, 'node' | 'atMs'> {
 /** An erase cancels only the inserts that its server has seen, so a concurrent insert survives. */
 export function unseenInserts(world: WorldView): Judge<DynamoSeen> {
   const causality = world.causality();
-  /** The inserts that no confirmed erase could have seen. */
+  /** The inserts that weren't visible to any confirmed erase. */
   const inserts = new Map<string, Change>();
-  /** The erases that aren't confirmed. They may still cancel any insert of their member. */
+  /** The erases that aren't confirmed. Until then, an erase may still cancel any insert of the same member. */
   const erases = new Map<string, Change>();
   const confirm = (id: string, node: string): void => {
     const [insert, erase] = [inserts.get(id), erases.get(id)];

@@ -96,7 +96,10 @@ export class Driver extends ClientMachine {
     );
   }
 
-  /** Reads a key whose values aren't unique. The judges can't tell its versions apart, so they don't see it. */
+  /**
+   * Reads a key whose values aren't unique. The read isn't reported to the judges, because they can't tell the
+   * versions apart.
+   */
   async readText(key: string): Promise<Look> {
     const given: unknown = await this.#ask(call('get', key), () => this.#store.get(key));
     return readVersions(this.#context.copy(given, 'what get() gave'));

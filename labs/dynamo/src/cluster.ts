@@ -172,7 +172,7 @@ export class Cluster {
   }
 
   /**
-   * Returns a new id for a moment at which the replicas must have converged. Reads made at that moment pass the id as
+   * Returns a new id for a point at which the replicas must have converged. Reads made at that point pass this id as
    * `settled`.
    */
   nextSettled(): number {

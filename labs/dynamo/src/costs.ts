@@ -126,8 +126,7 @@ export async function boundRemains(cluster: Cluster, filling: Filling): Promise<
 const REST_MS = 1000;
 
 /**
- * Checks the idle traffic of converged replicas. With only a few keys, it must stay within the limit that applies to
- * 400 keys.
+ * Checks the idle traffic of converged replicas. The limit is meant for 400 keys, and also applies to smaller stores.
  */
 export async function boundRest({ world, servers }: Cluster): Promise<void> {
   const before = world.counters().bytes;
@@ -146,7 +145,7 @@ export function boundNothing({ world, servers }: Cluster): void {
     });
 }
 
-/** The number of updates in {@link boundData}. As with ordinary keys, their history must not take up space. */
+/** The number of updates in {@link boundData}. As with ordinary keys, old updates must not take up disk space. */
 const CHANGES = 100;
 
 /** The size of a key that merges automatically may grow with its contents, but not with the number of updates. */

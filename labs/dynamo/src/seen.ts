@@ -50,7 +50,7 @@ export interface Updating {
   readonly id: string;
   readonly key: string;
   readonly update: DynamoUpdate;
-  /** Replaces the test's quorum for a store without part C. */
+  /** Overrides the test's quorum if the store doesn't implement part C. */
   readonly quorum?: 1;
 }
 

@@ -69,12 +69,15 @@ const ROUND = {
 const STEP = {
   looksAgo: [0, 0, 0, 1, 5],
   restMs: [0, 1, 5, 40, 150],
-  /** The number of clients that write at once with the same context. On slow disks, only one writes. */
+  /** The number of clients that write at once with the same context. With slow disks, only one client writes. */
   atOnce: [1, 1, 1, 2],
 };
 const FAULTS = 4;
 const OVERLAP_MS = 400;
-/** Crash at the n-th event that arrives in the middle of a step. With 0, crash right after a reply. */
+/**
+ * The crash happens at the nth event that reaches a server in the middle of a step. With 0, crash right after a
+ * reply.
+ */
 const FAULT = {
   overlap: [0, 0, 0, 1, 2, 4, 9],
   afterMs: [0, 0.3, 2],
@@ -235,7 +238,7 @@ async function lookAtData(cluster: Cluster, wear: DynamoUpdate | undefined): Pro
 class Looks {
   readonly #all = new Map<string, Look[]>();
 
-  /** Records a read, and returns it or the one `ago` reads before it. */
+  /** Records a read. Returns the read from `ago` reads earlier, or this read if `ago` is 0. */
   add(key: string, look: Look, ago: number): Look {
     const all = this.#all.get(key) ?? [];
     this.#all.set(key, [...all, look]);

@@ -18,7 +18,7 @@ const WORLD = {
   ...LINKS,
   /** How many servers are members at first. With 3, every server holds every key; otherwise there are quorums. */
   members: [3, 5, 5, 6],
-  /** Bit masks of the servers that are away while keys are written, and while they are removed. */
+  /** Bit masks that select the absent servers: one for when keys are written, and one for when they are removed. */
   away: [0, 1, 7, 7, 7],
   awayLater: [0, 0, 1, 2, 4],
   absence: ['down', 'cut'],
@@ -75,7 +75,7 @@ const WORN = 'worn';
 
 /**
  * Writes one key many times. The judges check that contexts grow only with the number of servers. With quorums, the
- * writes also go through servers that hand the key off.
+ * writes also go through servers that don't hold the key and have to hand it off.
  */
 async function wear(cluster: Cluster): Promise<void> {
   const { servers } = cluster;

@@ -5,8 +5,8 @@ import type { KvSeen } from '../src/seen.ts';
 import { say } from '../src/words.ts';
 
 /**
- * A write must not be acknowledged before a majority of the servers can have it on disk (Raft §5.3, §8). A lone
- * server needs no disk. Reads aren't checked, because a leader with a lease answers them on its own.
+ * Checks that a write isn't acknowledged until a majority of the servers could have stored it on disk (Raft §5.3,
+ * §8). A lone server needs no disk. Reads aren't checked, because a leader with a lease answers them on its own.
  */
 export function majorities(world: Pick<WorldView, 'servers' | 'causality'>): Judge<KvSeen> {
   const isDurable = world.servers.length > 1;

@@ -98,8 +98,7 @@ async function checkPuts(cluster: Cluster, meter: Meter, isCompacted: boolean): 
   if (!isCompacted) return;
   const before = cluster.largestSnapshot;
   await meter.put(WIDTH, 80);
-  // Force another snapshot. It holds no more unacknowledged results than the previous one, so we can compare their
-  // sizes.
+  // Force another snapshot. Both snapshots hold equally few unacknowledged results, so we can compare their sizes.
   await meter.put(1, 20);
   const growth = cluster.largestSnapshot - before;
   world.bound('bytes of the snapshot for 100 more puts', growth, { atMost: GROWTH_BYTES, of: 'disk' });

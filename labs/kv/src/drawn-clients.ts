@@ -101,7 +101,7 @@ export class DrawnClients {
     return clerk;
   }
 
-  /** Reads the key of {@link news} with a clerk that has read before. */
+  /** Reads the key that {@link news} writes, using a clerk that has already made a read. */
   readonly glance: Task = async (machine) => {
     await this.staying(machine).get(`news ${this.#news}`);
   };

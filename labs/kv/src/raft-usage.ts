@@ -21,10 +21,7 @@ export class RaftUsage {
     this.#options = options;
   }
 
-  /**
-   * Starts Raft, and checks its drift bound. If it's below the server's own bound, leases would last too
-   * long.
-   */
+  /** Starts Raft, and checks its drift bound. If Raft gets a lower bound than the server did, leases last too long. */
   readonly start: StartRaft = (apply, options: RaftOptions | undefined) => {
     const { reads, clockDriftBound: given = 0, maxLogBytes } = this.#options;
     const passed = options?.clockDriftBound;

@@ -42,7 +42,7 @@ class Recent {
     this.#count = count;
   }
 
-  /** Makes the least recent clerk write and then a new clerk, and repeats that `count` times. */
+  /** Repeats `count` times: the least recently used clerk writes, and then a new clerk writes. */
   readonly write: Task = async (machine) => {
     for (let i = 0; i < this.#count; i++) {
       const oldest = this.#clerks.shift();
@@ -58,7 +58,7 @@ class Recent {
     await Promise.all(Array.from({ length: PUTS }, (_, i) => clerk.put('filled', `${i}`)));
   };
 
-  /** A clerk that learns it was forgotten counts as a new clerk from then on. */
+  /** Once a clerk learns that the servers have forgotten it, it counts as a new clerk. */
   readonly comeBack: Task = async (machine) => {
     const clerk = this.#gone ?? this.#clients.make(machine);
     await forgiving(() => this.#clients.append(clerk));

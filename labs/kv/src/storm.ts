@@ -26,7 +26,7 @@ export interface StormPlan {
 interface Round {
   /** The partitions in order: a bit mask of the servers on the left side, and a duration. */
   readonly partitions: readonly { readonly left: number; readonly ms: number }[];
-  /** The power fails after this many effects of one server. */
+  /** The power fails once one server has made this many sends and writes. */
   readonly effects: number;
 }
 

@@ -69,10 +69,10 @@ async function begin(
   return begun;
 }
 
-/** The number of measured puts, and how much the saved state may grow with them. */
+/** How many puts are measured, and how much they may add to the saved state. */
 const PUTS = 50;
 const GROWTH_BYTES = 100;
-/** The number of one-time clerks. The server must still remember an earlier clerk after them. */
+/** The number of one-time clerks. After all of them have written, the server must still remember an earlier clerk. */
 const VISITORS = 70;
 
 /**

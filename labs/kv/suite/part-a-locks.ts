@@ -11,8 +11,8 @@ import { reliable, unreliable } from './networks.ts';
 /** How long a lock is held. This is long enough to notice a second holder. */
 export const HOLD_MS = 10;
 /**
- * A longer hold time, for tests with unknown outcomes. A buggy client takes many round trips to release someone
- * else's lock, and the lock must still be held when it does.
+ * A longer hold time, for tests with unknown outcomes. A buggy client needs many round trips to release another
+ * client's lock, so that client must hold it for long enough.
  */
 export const LONG_HOLD_MS = 150;
 

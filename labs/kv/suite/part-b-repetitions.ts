@@ -60,8 +60,8 @@ const VOTER_WRITE_MS = [20, 30] as const;
  */
 const STUCK_MS = 900;
 /**
- * Some replicated logs commit the previous leader's entries before they start to lead. We delay applying those
- * entries until the retries have arrived, even if the new leader's clock runs fast.
+ * Some replicated logs commit the previous leader's entries before they start to lead. We delay those entries until
+ * the retries have arrived. The delay is long enough even if the new leader's clock runs fast.
  */
 const LAG_MS = 2 * STUCK_MS;
 const INHERITED = 'another server led, and could commit nothing, while appends were under way';
@@ -80,8 +80,9 @@ function appends(
 }
 
 /**
- * Waits for the next leader and blocks its incoming messages, so that its log stays uncommitted for a while. We soon
- * reset the clocks, because a fast server with an outdated log can't win and would keep disrupting the election.
+ * Waits for the next leader and blocks its incoming messages, so that its log stays uncommitted for a while. The
+ * clocks are reset early, because a server with a fast clock and an outdated log would keep starting elections that
+ * it can't win.
  */
 async function stuck(cluster: Cluster, { others, restore }: Succession): Promise<void> {
   let looks = 0;

@@ -16,7 +16,7 @@ const COPY_MS = 3000;
 const SLOW = 0.3;
 const COMPACTED = 'the leader took a snapshot that has the appends, and leads again after its restart';
 
-/** Tests duplicates of requests that were finished before the servers restarted from their snapshots. */
+/** Tests late duplicates of finished requests, which arrive after the servers have restarted from snapshots. */
 export const lateCopies = defineTest<Cluster>({
   id: 'kv/C/late-copies',
   title: 'Duplicates of requests that are older than the snapshot',

@@ -56,7 +56,7 @@ export const sessions = defineTest<Cluster, number[]>({
     for (const [round, place] of places.entries()) {
       const away = cluster.at(place);
       await unheard(cluster, round, async () => {
-        // The absent server learns of the appends only from a snapshot, and is then needed for the majority.
+        // The absent server gets the appends only through a snapshot. After that, the majority depends on it.
         cluster.network.disconnect(away);
         await cluster.run(cluster.client(1), 'enough for snapshots', fill(cluster));
         cluster.crash(...cluster.servers.filter((server) => server !== away));
@@ -129,7 +129,7 @@ const VISITORS = 16;
 const VISITORS_IN_A_TERM = 4;
 const SUCCEEDED = 'those who write again and again did so under a leader that had not opened their sessions';
 
-/** Clerks that write regularly. There is one fewer than the servers must remember. */
+/** Clerks that write regularly. Their number is one less than the number of clerks that the servers must remember. */
 class Regulars {
   readonly #token: () => string;
   #clerks: readonly KvClerk[] | undefined;
@@ -162,7 +162,7 @@ async function remembered(
   }
 }
 
-/** Tests sessions that every server has to remember. */
+/** Tests that no server forgets a client that writes regularly. */
 export const regulars = defineTest<Cluster>({
   id: 'kv/C/remembered-clients',
   title: 'Regular clients are never forgotten',

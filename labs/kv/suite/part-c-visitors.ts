@@ -72,7 +72,8 @@ export const visiting = defineTest<Cluster, Plan>({
     const came = { clerks: 0 };
     const generators = seeds.map((seed) => new Lcg(seed));
     let wasSent = false;
-    // In a few runs out of a thousand, no server has missed enough yet. Those runs get more rounds.
+    // In a few runs out of a thousand, no server has missed enough entries to need a snapshot yet. Those runs get
+    // more rounds.
     for (const [round, absence] of [absences, absences, absences].flat().entries()) {
       if (round >= ROUNDS && wasSent) break;
       const begun = [];

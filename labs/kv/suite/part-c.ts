@@ -41,8 +41,8 @@ const lagging = defineTest<Cluster>({
     await cluster.run(client, 'a first append', async (machine) => {
       await machine.makeClerk().append('k0', cluster.token());
     });
-    // Let the server apply that append first. Otherwise we could mistake a snapshot from the leader for one that it
-    // took itself.
+    // Let the server apply that append first. Otherwise we could mistake the server's own snapshot for one from the
+    // leader.
     await cluster.sleep(ELECTION_MS / 2);
     cluster.network.disconnect(away);
     const append: Task = async (machine) => {

@@ -18,7 +18,10 @@ const READERS = 5;
 const SLUGGISH_MS = [120, 160] as const;
 const LEARNT_LATE = 'a put was answered that the next leader did not know to be committed';
 
-/** Has the leader answer a put, and silences it before it can announce the commit. Returns whether it answered. */
+/**
+ * Waits for the leader to answer a put, and then drops its messages before it can announce the commit. Returns
+ * whether it answered.
+ */
 async function silence(cluster: Cluster, put: Task, leader: NodeId, successor: NodeId): Promise<boolean> {
   const begun = await cluster.begin(cluster.client(0), 'a put', put);
   await nextRaftMessage(cluster, successor);
@@ -161,17 +164,20 @@ const secondTerm = defineTest<Cluster, number>({
 /** The interval between reads sent to the old leader, whether or not earlier ones were answered. */
 const READ_EVERY_MS = 20;
 /**
- * The clock rate of the old leader and its one remaining follower. It's so slow that they barely notice the
- * partition.
+ * The clock rate of the old leader and its one remaining follower. Their clocks are so slow that they barely notice
+ * the partition.
  */
 const ASLEEP = 0.05;
 /** Long enough for the leader to start confirming a read or two, and to get one reply. */
 const HALF_ASKED_MS = 50;
-/** Long enough for the old leader, once it's reconnected, to retry and get a reply from another server. */
+/** Long enough for the reconnected old leader to retry and get a reply from another server. */
 const AWAKE_MS = ELECTION_MS / 3;
 const REPLACED = 'another leader took a put while the old one slept, and reads came for that one afterwards';
 
-/** A reader whose clerk has found the leader, and keeps reading there without waiting for answers. */
+/**
+ * A reader whose clerk has already found the leader. It keeps sending reads to that server without waiting for
+ * answers.
+ */
 class FaithfulReader {
   #clerk: KvClerk | undefined;
 

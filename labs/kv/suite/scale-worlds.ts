@@ -17,7 +17,10 @@ import { reliable } from './networks.ts';
 
 const MINUTE_MS = 60_000;
 
-/** A dimension, and the test step that exercises it. A step runs only with an extreme value, so `usual` is unused. */
+/**
+ * Pairs a dimension with the test step that exercises it. The step runs only when the dimension has an extreme value,
+ * so `usual` is never used.
+ */
 function range(least: number, most: number, step: Step): Dimension & { readonly step: Step } {
   return { least, usual: least, most, step };
 }
@@ -87,12 +90,12 @@ interface Scope {
   readonly reads?: 'index' | 'lease';
   /** The steps of every run. They cost little, even at their largest. */
   readonly cheap: readonly Name[];
-  /** The other steps, and how many of them a run has. */
+  /** The expensive steps, and how many of them to include in one run. */
   readonly costly: readonly Name[];
   readonly count: number;
 }
 
-/** Every step of a run is extreme, because other tests cover the usual amounts. */
+/** Every step uses an extreme amount, because other tests cover the usual amounts. */
 function drawSteps(draw: Draw, { cheap, costly, count }: Omit<Scope, 'part'>): Planned[] {
   const chosen = draw.sample([...cheap, ...draw.sample(costly, count)], cheap.length + count);
   const amounts = drawScales(
@@ -130,8 +133,8 @@ function drawLimits(draw: Draw, drawn: readonly Planned[]): Pick<Plan, 'settings
 }
 
 /**
- * Draws the options of part D. A server may be given a drift bound without `reads: 'lease'`, and must not use leases
- * in that case.
+ * Draws the options of part D. A server may get a drift bound without `reads: 'lease'`. It must not use leases in
+ * that case.
  */
 function drawReads(draw: Draw, reads: 'index' | 'lease'): KvSettings {
   const clockDriftBound = draw.pick([0.8, 0.4, 0.1, 0.0001, 0, 0, 0]);
@@ -255,7 +258,7 @@ export const scaleWorlds = {
   lease: scaleTest('kv/D/lease-scale-worlds', 'Reads under a lease at any scale', 4, LEASE),
 };
 
-/** A run of two steps, from either scope. */
+/** Returns a scope whose runs have two steps, drawn from either of these scopes. */
 function short(scope: Scope, other: Scope = scope): Scope {
   const names = new Set([scope, other].flatMap(({ cheap, costly }) => [...cheap, ...costly]));
   return { ...scope, cheap: [], costly: [...names], count: 2 };

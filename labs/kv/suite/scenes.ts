@@ -28,8 +28,9 @@ export function delayApply(cluster: Cluster, servers: readonly NodeId[], lagMs: 
 const MAX_ELECTIONS = 10;
 
 /**
- * Makes a server the leader by speeding up its clock and disconnecting each other leader in turn. Another server may
- * still win an election, by chance or because it refuses to vote so soon after hearing from a leader.
+ * Makes a server the leader. It speeds up that server's clock, and disconnects any other server that gets elected.
+ * Another server may still win an election, by chance or because it refuses to vote so soon after hearing from a
+ * leader.
  */
 export async function bringToLead(cluster: Cluster, server: NodeId): Promise<boolean> {
   for (let election = 0; election < MAX_ELECTIONS; election++) {
@@ -48,8 +49,8 @@ export async function bringToLead(cluster: Cluster, server: NodeId): Promise<boo
 }
 
 /**
- * Returns true if a server becomes the leader after a full restart in which the other clocks are slow. It may lose if
- * its last write didn't survive, or if too many of its messages are dropped.
+ * Returns whether this server is elected after all servers have restarted, the others with slow clocks. It may lose
+ * if its last write didn't survive, or if too many of its messages are dropped.
  */
 export async function leadsAgain(cluster: Cluster, server: NodeId): Promise<boolean> {
   for (let waitedMs = 0; waitedMs < LEADER_MS; waitedMs += LOOK_MS) {

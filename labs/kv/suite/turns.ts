@@ -12,7 +12,7 @@ import { delayApply } from './scenes.ts';
 
 const HEARTBEATS_MS = 200;
 
-/** One turn deposes the leader while all other servers are healthy. Over several turns, some servers lead again. */
+/** A turn deposes the leader while all other servers are healthy. Over several turns, some servers lead again. */
 const TURN = {
   /**
    * The server that should become the next leader, and so gets a fast clock. It's either a former leader or the
@@ -33,8 +33,8 @@ const TURN = {
   /** The client that crashes and restarts before the turn, so that its clerks are new. -1 means none. */
   victim: [-1, -1, 0, 1],
   /**
-   * Start the turn at the n-th event that reaches the leader in the middle of a step. With 0, start right after a
-   * client has been answered.
+   * The turn starts at the nth event that reaches the leader in the middle of a step. With 0, it starts right after a
+   * client gets an answer.
    */
   overlap: [0, 0, 0, 1, 3, 9],
   /** If true, the leader's replies are dropped, so clients retry applied requests at the next leader. */
@@ -52,12 +52,12 @@ const TURN = {
   /** The time that clients get to find the leader before the turn. */
   calmMs: [HEARTBEATS_MS, HEARTBEATS_MS, 500],
   /**
-   * Every second client, starting at this index, reaches only the old leader. The rest reach only the other servers.
+   * Starting at this index, every other client can reach only the old leader. The rest reach only the other servers.
    */
   faithful: [0, 0, 1],
 } as const;
 
-/** A turn in which the leader is partitioned and nothing else goes wrong. */
+/** A turn whose only fault is a partitioned leader. */
 const PLAIN_TURN = {
   ...TURN,
   lagMs: [0],
@@ -85,7 +85,7 @@ const CLOCKS_TURN = {
   faithful: [0],
 } as const;
 
-/** A turn that tests only a re-elected leader that hasn't committed anything in its new term. */
+/** A turn that tests one case: a re-elected leader that hasn't committed anything in its new term. */
 const RETURN_TURN = {
   ...PLAIN_TURN,
   heir: ['former'],
@@ -98,7 +98,7 @@ const RETURN_TURN = {
 /** See {@link TURN}. */
 export type Turn = Drawn<typeof TURN>;
 
-/** Draws a turn. If reads bypass the log, many turns target them. */
+/** Draws a turn. If reads bypass the log, many of the turns test reads. */
 export function drawTurn(draw: Draw, reads: KvSettings['reads'] = 'log'): Turn {
   const tables = {
     log: [TURN],

@@ -7,7 +7,7 @@ import { broken } from '../src/words.ts';
  * equal them when the job succeeds. A coordinator that has restarted may have lost earlier counts.
  *
  * @param isWhole if false, counters are checked only on success, and only in the coordinator's first boot.
- * @param isEveryJob if true, the first boot in each job counts as a first boot.
+ * @param isEveryJob if true, "first boot" means the first in each job rather than the first in the run.
  */
 export function counters(isWhole: boolean, isEveryJob = false): Judge<Seen> {
   let job: JobPosted | undefined;

@@ -17,7 +17,7 @@ export class MappedRecords {
     this.#byPath.set(path, (this.#byPath.get(path) ?? new Set<string>()).add(line));
   }
 
-  /** If map got some records but not all, blames a wrong output on the first record that it missed. */
+  /** If map was called for only some of the records, blames the wrong output on the first record that was missed. */
   blame(job: JobPosted, { path, by }: Pick<FileChanged, 'path' | 'by'>): Violation | undefined {
     // An empty line produces no pairs, so skipping it can't be the cause.
     const missed = Object.entries(job.records).flatMap(([file, lines]) =>

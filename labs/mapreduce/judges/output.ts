@@ -74,7 +74,7 @@ function misplaced(
   return broken('output/misplaced', { path, line: at + 1, given: line.slice(0, SHOWN), home }, { node: by });
 }
 
-/** Reports the first key that a sequential run writes only to a different output. */
+/** Reports the first key that is in the wrong output file, compared with a sequential run. */
 function misplacedKey(
   { path, by }: FileChanged,
   { output: folder }: JobPosted,
@@ -84,7 +84,7 @@ function misplacedKey(
   const homes = new Map<string, string>();
   for (const [task, text] of parts.entries())
     for (const key of countKeys(text).keys()) {
-      // If the same word starts lines in two correct outputs, the first word isn't the key, so skip this check.
+      // Skip this check if lines in two correct outputs start with the same word, because that word can't be the key.
       if (homes.has(key)) return undefined;
       homes.set(key, outputPath(folder, task));
     }
@@ -134,7 +134,10 @@ function difference(file: { path: string; node: string }, actual: string, expect
   return broken(id, { ...file, ...found, ...counts });
 }
 
-/** True if the lines have only expected keys, in the expected order. Then partitioning and sorting are not at fault. */
+/**
+ * True if the lines contain only the expected keys, in the expected order. Then partitioning and sorting are not at
+ * fault.
+ */
 function hasKeysInOrder(lines: readonly string[], wanted: readonly string[]): boolean {
   const keys = wanted.map(keyOf);
   let next = 0;

@@ -25,7 +25,7 @@ export function validity(): Judge<Seen> {
   };
 }
 
-/** Says at which end a line was cut, if it's a piece of a real one. */
+/** If the text is part of a real line, says which end of the line is missing. */
 function blameCut(piece: string, lines: readonly string[]): Value {
   if (piece === '') return say('cut to nothing', {});
   if (lines.some((line) => line.endsWith(piece))) return say('cut at the start', {});

@@ -78,7 +78,7 @@ const poisoned = (): Application<number> => {
 /** Values that are easy to mistake for missing: the empty string, 0, `false`, `null` and an empty list. */
 const EMPTY_VALUES: readonly Json[] = ['', 0, false, null, []];
 
-/** Emits the empty key for each record, and for each word one of the {@link EMPTY_VALUES}. */
+/** Emits the empty key once per record, and one of the {@link EMPTY_VALUES} for each word. */
 const corners = (): Application => ({
   map(line, { emit, count }) {
     const number = Number(line.split(' ')[0]);
@@ -102,8 +102,8 @@ const uncombined = (value: Json): readonly Json[] =>
   typeof value === 'object' && value !== null && 'all' in value ? (value['all'] as readonly Json[]) : [value];
 
 /**
- * {@link corners} with every optional function: a combiner that collects values in a list, a partition by key length,
- * and an order that puts the empty key last. Reduce writes an empty line for that key.
+ * Like {@link corners}, but with every optional function. The combiner collects values in a list, keys are
+ * partitioned by length, and the empty key sorts last. Reduce writes an empty line for that key.
  */
 const orderedCorners = (): Application => {
   const app = corners();
@@ -135,8 +135,8 @@ const poisonedCorners = (): Application => {
 };
 
 /**
- * A nondeterministic application: each execution of map gives a record a different tag. The tags of a file's records
- * share a key, so an output reveals which executions it came from.
+ * A nondeterministic application: each execution of map gives a record a different tag. All tags from one file go
+ * under the same key, so an output shows which executions produced it.
  */
 const tagged = (machine: Machine): Application<readonly string[]> => ({
   map(line, { emit, path }) {

@@ -39,7 +39,10 @@ export interface Expected extends Sequential {
   readonly reduceMs: number;
 }
 
-/** Returns the output folder of a run's `job`th job. Some names are easy to mistake for other parts of a path. */
+/**
+ * Returns the output folder of a run's `job`th job. Some of the names contain dots, spaces or `part-`, to catch code
+ * that parses paths carelessly.
+ */
 function outputFolder(job: number): string {
   return [`out-${job}`, `results/v1.2/part-${job}`, `my output (${job}) été+${job}`][job % 3] ?? '';
 }
@@ -56,7 +59,7 @@ export class Cluster {
   #jobs = 0;
   /** The keys in each output of the latest job. */
   #keys: Sequential['keys'] = [];
-  /** How long the latest job's slowest call of the application should take. */
+  /** The expected duration of the slowest map or reduce call in the latest job. */
   #slowestMs = 0;
 
   constructor(world: ScriptWorld<Driver>, watch: Watch) {
@@ -251,8 +254,8 @@ export class Cluster {
   /**
    * Waits until the job has succeeded. Unlike {@link succeed}, it polls rarely and doesn't wait for the workers.
    *
-   * The time counts from `sinceMs`, which is now by default. After `mostAttempts`, the job counts as stuck in a loop,
-   * because such a loop would take minutes of real time to reach the deadline.
+   * The time counts from `sinceMs`, which is now by default. After `mostAttempts` attempts, we declare the job stuck
+   * in a loop. Waiting for the deadline would take minutes of real time.
    */
   async succeedEventually(
     withinMs: number,
@@ -395,7 +398,7 @@ export class Cluster {
     const { progress, watch } = this;
     if (progress === undefined || watch.again !== undefined) return '';
     const { attempts, total, done } = progress.reduce;
-    // If reduce is being called again for the same key, the attempts do get their input.
+    // Repeated reduce calls for one key show that the attempts are receiving their input.
     const isFed = [...watch.reduced.values()].some((calls) => calls > 1);
     return !isFed && done < total && attempts > MANY_ATTEMPTS * total ? say('reduce repeats', {}) : '';
   }

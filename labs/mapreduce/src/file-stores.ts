@@ -216,7 +216,7 @@ export class LocalFiles implements Device {
       const { from, boot } = context;
       const run = (): unknown => {
         if (operation !== this.#failing || this.#errors === 0) return handler(this.#disk(from), request);
-        // The outcome of a failed call is unknown, so we let every other failed call take effect.
+        // Half of the failed calls still take effect, because the contract leaves their outcome unknown.
         if (this.#errors-- % 2 === 0) handler(this.#disk(from), request);
         throw new FileError('failed', `the disk failed to ${operation} ${request.path}`);
       };

@@ -13,7 +13,7 @@ export interface Held {
 
 /**
  * Tracks how many bytes a worker has emitted since its last write to the local disk. This is a lower bound on its
- * intermediate data in memory. For a buffer that is flushed when full, it's the buffer's peak size.
+ * intermediate data in memory. If the worker flushes its buffer only when it's full, this is the buffer's peak size.
  */
 export class HeldBytes {
   #sinceWrite = 0;

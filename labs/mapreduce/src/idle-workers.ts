@@ -7,8 +7,8 @@ import { say } from './words.ts';
 const MAX_WORKERS = 5;
 
 /**
- * Lists the workers' restarts if all of them have restarted, and none has called map or reduce since. The coordinator
- * may have stopped giving them tasks.
+ * Lists the workers' restarts, if every worker has restarted and has made no map or reduce call since. The
+ * coordinator may have stopped giving them tasks.
  */
 export function describeIdle(watch: Watch, workers: readonly NodeId[]): Sentence | '' {
   const isIdle = (node: NodeId): boolean =>
@@ -20,7 +20,7 @@ export function describeIdle(watch: Watch, workers: readonly NodeId[]): Sentence
     if (last === undefined) return say('never worked', { node, count });
     return say('last worked', { node, count, next: last.restarts + 1, at: last.atMs.toFixed(1) });
   });
-  // A coordinator that keeps its state in memory knows only about the restarts since its own.
+  // If the coordinator keeps its state in memory, it knows only about worker restarts since its own last restart.
   const counts = named.map((node) =>
     say('restarts of', { node, count: watch.restartsOf(node) - (watch.earlierRestarts.get(node) ?? 0) }),
   );

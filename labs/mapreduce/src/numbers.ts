@@ -28,5 +28,5 @@ export function steadyCalls(workers: number, ms: number, timeoutMs: number): num
 /** The limits on a run of a scale test. They leave room for code that polls ten times a second for an hour. */
 export const SCALE_BUDGET = { events: 1_500_000, messages: 400_000, bytes: 200_000_000 };
 
-/** The virtual time limit of a scale test. The deadlines of its jobs come earlier. */
+/** The virtual time limit of a scale test. Each job in the test has its own, earlier deadline. */
 export const SCALE_TIME_LIMIT_MS = 500_000_000;

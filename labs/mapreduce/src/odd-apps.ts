@@ -11,8 +11,8 @@ export interface Machine {
 }
 
 /**
- * Keys that are easy to mistake for missing keys, numbers, two keys or object members. Some sort differently by code
- * unit than by character, by byte or in a dictionary.
+ * Keys that are easy to mistake for missing keys, numbers, two keys or object members. Some of them sort differently
+ * depending on whether code units, characters, bytes or dictionary order are used.
  */
 const KEYS: readonly string[] = [
   '',

@@ -24,7 +24,7 @@ export const LISTED = '[';
 /** This value doesn't fit in 32 bits, and its fraction catches code that rounds. */
 const LARGE_COUNT = 5_000_000_000.5;
 
-/** Several values in one: how many there were, the sum of the numbers, and the texts. */
+/** A summary of several values: their count, the sum of the numbers, and the texts. */
 type Summary = readonly [count: number, sum: number, ...texts: string[]];
 
 function summarize(values: readonly Json[]): Summary {
@@ -73,7 +73,10 @@ export const scaled = ({ failures }: Machine): Application => {
   };
 };
 
-/** {@link scaled} with a combiner, a partition function that starts at the last task, and the reverse order. */
+/**
+ * Like {@link scaled}, but with a combiner, a partition function that starts at the last task, and keys in reverse
+ * order.
+ */
 export const scaledWithAll = (machine: Machine): Application => ({
   ...scaled(machine),
   combine: (_, values) => summarize(values),

@@ -17,7 +17,7 @@ interface MapCall {
  */
 export class Watch implements Judge<Seen> {
   readonly property = 'bookkeeping';
-  /** A judge that gets the expected number of values for each key from the script before each job. */
+  /** A judge of reduce's input. Before each job, the script tells it how many values to expect for each key. */
   readonly reduceInput = new ReduceInput();
   /** The number of map calls per record, and of reduce calls per key. */
   readonly mapped = new Map<string, number>();
@@ -25,10 +25,10 @@ export class Watch implements Judge<Seen> {
   /** The first map call for each record, and the first call that repeated a record. */
   readonly #first = new Map<string, MapCall>();
   again: { readonly path: string; readonly first: MapCall; readonly second: MapCall } | undefined;
-  /** The machines that are inside a map or reduce call, as far as we know. */
+  /** The machines that are currently running a map or reduce call, as far as we know. */
   readonly mapping = new Set<NodeId>();
   readonly reducing = new Set<NodeId>();
-  /** The most machines that were inside such calls at once. */
+  /** The largest number of machines that ran map or reduce calls at the same time. */
   mostMapping = 0;
   mostReducing = 0;
   readonly committed = new Set<string>();
@@ -41,7 +41,7 @@ export class Watch implements Judge<Seen> {
   >();
   /** How often each machine has restarted during the job. */
   readonly restarts = new Map<NodeId, number>();
-  /** The values of {@link restarts} when the coordinator last restarted. */
+  /** A copy of {@link restarts}, taken at the coordinator's latest restart. */
   readonly earlierRestarts = new Map<NodeId, number>();
   /** Each machine's last call of map or reduce. */
   readonly lastCalls = new Map<NodeId, MapCall>();
@@ -113,7 +113,10 @@ export class Watch implements Judge<Seen> {
     this.mostMapping = Math.max(this.mostMapping, this.mapping.size);
   }
 
-  /** Returns the first map calls for a key of {@link mapped}, and for the next new record of the same file. */
+  /**
+   * Returns the first map call for `record` (a key of {@link mapped}), and the first call for the next record in that
+   * file.
+   */
   firstCalls(record: string): MapCall[] {
     const file = record.slice(0, record.indexOf(' ') + 1);
     const calls = [...this.#first].filter(([key]) => key.startsWith(file));

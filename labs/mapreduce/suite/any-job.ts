@@ -183,7 +183,7 @@ async function playJob(cluster: Cluster, world: Plan['world'], drawn: OneJob): P
   // (paper §3.6).
   if (posted.backupTasks && (strike === 'paused' || strike === 'apart')) return;
   if (isStuck && isPlain && longest(posted).map <= LEAST_BACKUP_MS) {
-    // Each task on the stuck machine gets one backup, not two (paper §3.6).
+    // Each task on the stuck machine should get exactly one backup (paper §3.6).
     const { watch, progress } = cluster;
     const needed = watch.mappers.get(cluster.worker(0)) ?? 0;
     const more = (progress?.map.backups ?? 0) - needed;
@@ -218,7 +218,7 @@ function longest({
 
 /**
  * Checks that without failures, each task starts once, plus any backups. We skip the check if the network duplicates
- * requests, because the reply to a duplicate may assign a task that no worker receives.
+ * requests. The coordinator may answer a duplicate with a task, and no worker ever receives that reply.
  */
 function checkAttempts(
   { world, progress }: Cluster,
@@ -239,8 +239,8 @@ function checkWork(cluster: Cluster, links: Plan['world'], posted: Posted): void
   const keys = expected.keys.map(({ length }) => length);
   const atMost = links.loses ? 1.6 + (3 * Math.max(0, ...records)) / Math.max(1, expected.records) : 1.2;
   const longestMs = longest(posted);
-  // Only stragglers should get backup tasks (paper §3.6). But we allow them if links are slow, or if there is no
-  // other task to compare with.
+  // Only stragglers should get backup tasks (paper §3.6). We still allow backup tasks if links are slow, or if there
+  // is no other task to compare with.
   const areEven = (sizes: readonly number[]): boolean =>
     sizes.length > 1 && Math.max(...sizes) <= EVEN * Math.min(...sizes);
   const isShort = (ms: number, sizes: readonly number[]): boolean =>

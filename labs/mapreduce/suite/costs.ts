@@ -27,7 +27,10 @@ export async function checkFailure(cluster: Cluster, withinMs: number, thrown = 
   await cluster.exit();
 }
 
-/** How long the coordinator gets to hear from all workers, and how long the script then counts their calls, in ms. */
+/**
+ * How long the script waits for all workers to contact the coordinator, and how long it then counts their calls, in
+ * ms.
+ */
 const KNOWN_MS = 1_000;
 const LISTENING_MS = 1_000;
 
@@ -72,8 +75,8 @@ export function checkCalls({ world, workers }: Cluster, job: Expected, calls: nu
 }
 
 /**
- * Checks how often the application is called on a record that always fails (paper §4.6). The records before it in the
- * same task are repeated too.
+ * Checks how often the application is called on a record that always fails (paper §4.6). Each retry also repeats the
+ * earlier records of the same task.
  */
 export function checkTries(
   { world, watch }: Cluster,
@@ -135,7 +138,10 @@ export async function loseOne(
   return cluster.watch.mappers.get(victim) ?? 0;
 }
 
-/** Pauses a worker or the coordinator for half the worker timeout. This should cost only that time. */
+/**
+ * Pauses a worker or the coordinator for half the worker timeout. The job should be delayed by no more than the
+ * pause.
+ */
 export async function pauseOne(
   cluster: Cluster,
   since: (typeof STRIKE.since)[number],

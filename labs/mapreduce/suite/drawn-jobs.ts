@@ -94,8 +94,8 @@ function withPoison(text: string, number: number, draw: Draw): string {
 export type Trouble = 'skipped' | 'at first' | 'map' | 'reduce' | 'partition' | 'no input';
 
 /**
- * The approximate limit on the number of map tasks, and the largest split size for which we align lines with split
- * boundaries.
+ * The approximate limit on the number of map tasks. Lines are aligned with split boundaries only up to a split size
+ * of `LONGEST_FORM`.
  */
 const MOST_TASKS = 40;
 const LONGEST_FORM = 800;

@@ -99,7 +99,7 @@ interface AnyPoint {
   }[];
 }
 
-/** A worker that hasn't made enough sends and writes by this time is mostly idle. */
+/** If a worker hasn't made enough sends and writes by this time, we treat it as idle. */
 const AT_WORK_MS = 500;
 
 /** Crashes a worker right after `effects` messages and writes. Returns whether it got that far. */

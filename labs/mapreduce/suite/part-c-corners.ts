@@ -6,8 +6,8 @@ import { drawInputs } from '../src/text.ts';
 import { reliable } from './networks.ts';
 
 /**
- * With this many reduce tasks, the empty key's default partition isn't 0. The second job's custom partition function
- * puts it in 0.
+ * With this many reduce tasks, the default partition function doesn't send the empty key to task 0. The second job's
+ * custom partition function does.
  */
 const REDUCE_TASKS = 3;
 

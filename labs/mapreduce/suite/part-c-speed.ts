@@ -123,7 +123,10 @@ const combiner = defineTest<Cluster, Input[]>({
   },
 });
 
-/** A small memory limit. The contract makes it approximate, and doesn't say how a worker must count its overhead. */
+/**
+ * A small memory limit. The contract treats the limit as approximate, and doesn't say how a worker must count its
+ * overhead.
+ */
 const SMALL_MEMORY_BYTES = 1_024;
 
 const spills = defineTest<Cluster, Input[]>({

@@ -25,7 +25,10 @@ const THROWING = { callMs: { least: 0, usual: 0, most: 80_000 } } as const;
 
 const CROWD = { crowd: { least: 3, usual: 3, most: MOST_WORKERS } } as const;
 
-/** A job whose application throws. The app `scaled` has a bad record and a bad key to skip, and the others fail. */
+/**
+ * A job whose application throws. With `scaled`, the job skips one bad record and one bad key. With the other
+ * applications, it fails.
+ */
 interface FailingJob {
   readonly app: AppName;
   readonly callMs: number;
@@ -66,7 +69,7 @@ const TASK_MS = 50;
 const FAILED_ATTEMPT_MS = 1_000;
 const KILOBYTE_MS = 20;
 
-/** A job is stuck in a loop if it needs this many times the expected attempts. */
+/** A job counts as stuck in a loop once it has made this many times the expected number of attempts. */
 const MOST_REPEATS = 10;
 
 /** The extra time, beyond two worker timeouts, that a coordinator gets to notice a silent worker. */
@@ -123,7 +126,7 @@ async function playSized(cluster: Cluster, drawn: SizedJob): Promise<void> {
   await checkRestart(cluster, nodes, workerTimeoutMs, expected);
 }
 
-/** While a single reduce call is the only work left, earlier attempts must not cause any more traffic. */
+/** Checks that earlier attempts cause no traffic while the only work left is one reduce call. */
 async function checkIdle(cluster: Cluster, workers: number, timeoutMs: number): Promise<void> {
   // With a shorter timeout, the fetches might still be running when we measure.
   if (timeoutMs < N.WORKER_TIMEOUT_MS) return;
@@ -242,10 +245,16 @@ async function playCrowd(cluster: Cluster, workers: number): Promise<void> {
   cluster.world.bound('concurrent reduce workers', mostReducing, { atLeast: workers });
 }
 
-/** A failing job makes at most this many calls: four attempts at each of two tasks with two records, and reduce. */
+/**
+ * The most calls that a failing job makes: four attempts at each of two map tasks with two records each, plus the
+ * reduce calls.
+ */
 const MOST_CALLS = 24;
 
-/** Any function of the application may throw, and it may throw any value. Failures count however far apart they are. */
+/**
+ * Any function of the application may throw, and it may throw any value. Every failure counts toward the limit, no
+ * matter how much time passes between failures.
+ */
 async function playFailing(cluster: Cluster, { app, callMs, workers }: FailingJob): Promise<void> {
   const nodes = cluster.workers.slice(0, workers);
   const workerTimeoutMs = Math.max(N.WORKER_TIMEOUT_MS, Math.ceil(callMs / 2));

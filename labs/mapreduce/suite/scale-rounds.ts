@@ -92,7 +92,7 @@ const FAST: Omit<Round['conditions'], 'workerTimeoutMs'> = {
   coordinatorLinkMs: 0,
 };
 
-/** Draws the rounds of a graded run. Every dimension is extreme in one of them. */
+/** Draws the rounds of a graded run. Each dimension takes an extreme value in one of the rounds. */
 export function drawRounds(draw: Draw): Round[] {
   const fast = (timeouts: readonly number[]): Round['conditions'] => ({
     ...FAST,
@@ -131,7 +131,10 @@ export function drawSearchedRounds(draw: Draw): Round[] {
   ];
 }
 
-/** A call to the application lasts longer than this many worker timeouts, so its worker has to send heartbeats. */
+/**
+ * A long map or reduce call lasts more than this many worker timeouts, so the worker has to send heartbeats during
+ * it.
+ */
 const LONG_CALL_TIMEOUTS = 1.5;
 
 /** The approximate limit on the total duration of repeated faults. */
@@ -171,7 +174,10 @@ function makeRound(
   };
 }
 
-/** Raises the worker timeout to four round trips. Long waits raise it too, because each heartbeat costs events. */
+/**
+ * Raises the worker timeout to four round trips. Long waits also raise the timeout, because every heartbeat takes
+ * time to simulate.
+ */
 function fitTimeout(conditions: Round['conditions'], faults: Round['faults']): number {
   const { workerTimeoutMs, mapMs, reduceMs, sharedMs, diskReadMs, diskWriteMs } = conditions;
   // A worker may look up a file's size before it reads a block.

@@ -133,7 +133,7 @@ async function keepAway(running: Running, nodes: readonly NodeId[], ms: number):
   bringBack(running, nodes);
 }
 
-/** Restarts machines whenever the long call has started again. By default, only the call's worker restarts. */
+/** Restarts machines each time the long map or reduce call starts over. By default, only the call's worker restarts. */
 async function interrupt(running: Running, times: number, victims?: readonly NodeId[]): Promise<void> {
   const { cluster } = running;
   for (let i = 0, sinceMs = 0; i < times; i++, sinceMs = cluster.world.now) {
@@ -213,12 +213,12 @@ async function playLost(running: Running): Promise<void> {
 /** Extra time to find the worker that the others can't reach, and to work around it. */
 const APART_MS = 30_000;
 
-/** How long a coordinator may go on avoiding a worker that is the only one left. */
+/** How long a coordinator may keep avoiding the only remaining worker. */
 const AVOIDED_MS = 120_000;
 
 /**
  * Cuts one worker off from the others. The job must still finish, because either side could complete it alone. In a
- * `needed` round, the other workers are lost once the coordinator has started to work around the victim.
+ * `needed` round, the other workers fail permanently once the coordinator has begun to avoid the isolated one.
  */
 async function playApart({ cluster, kind, nodes, conditions, workMs, failureMs }: Running): Promise<void> {
   const { workerTimeoutMs } = conditions;
@@ -241,7 +241,7 @@ async function playWaiting(running: Running): Promise<void> {
   const { world } = cluster;
   await untilLongCall(running);
   const { calls } = world.counters();
-  // Measure for one timeout less, because the script may take that long to notice the slow call.
+  // Shorten the measurement by one timeout, because the script may take that long to notice the slow call.
   const ms = (WAITING_TIMEOUTS - 1) * conditions.workerTimeoutMs;
   await cluster.sleep(ms);
   world.bound('calls while workers wait for one task', world.counters().calls - calls, {

@@ -20,10 +20,10 @@ const DATA = {
   counters: { least: 0, usual: 0, most: 350 },
 } as const;
 
-/** The amounts that a coordinator or worker has to keep track of. */
+/** The numbers of items that a coordinator or worker has to keep track of. */
 const TASKS = {
   files: { least: 0, usual: 0, most: 180 },
-  /** The number of splits in one file. No line starts in most of them. */
+  /** The number of splits in one file. Most of these splits don't contain the start of a line. */
   splits: { least: 0, usual: 0, most: 1_400 },
   reduceTasks: { least: 1, usual: 2, most: 350 },
   /** How often one map task fills its memory. */
@@ -39,14 +39,14 @@ const STYLE = {
   /** Which part of each pair is large: the key, a text value or a list. */
   bulk: ['key', 'text', 'list'],
   /**
-   * For a job with large data: how many splits its largest file has, and how many times the data fills a worker's
-   * memory.
+   * For a job with a lot of data: the number of splits in its largest file, and the data's size as a multiple of a
+   * worker's memory.
    */
   pieces: [0, 0, 3],
   fills: [0, 0, 6],
   /**
-   * `flaky` makes many tasks fail a few times each. `late` puts a bad record far into a split. `lost` wipes a machine
-   * in the reduce phase.
+   * `flaky` makes many tasks fail a few times each. `late` puts a bad record far into a split. `lost` erases one
+   * machine's disk during the reduce phase.
    */
   trouble: ['none', 'flaky', 'late', 'lost'],
 } as const;
@@ -79,8 +79,8 @@ export function drawSizedJobs(draw: Draw, dataExtremes: number, taskJobs: number
 const MANY_SPLITS = 1_030;
 
 /**
- * Trims the number of splits. A simple coordinator looks at every task for each request and in each `progress()`, so
- * its real time grows with the square of that number.
+ * Trims the number of splits. A simple coordinator scans all tasks on every request and every `progress()` call, so
+ * its CPU time is quadratic in the number of splits.
  */
 function withFewerSplits(sizes: SizedJob['sizes']): SizedJob['sizes'] {
   const { splits = 0 } = sizes;
@@ -89,7 +89,10 @@ function withFewerSplits(sizes: SizedJob['sizes']): SizedJob['sizes'] {
     : sizes;
 }
 
-/** Adds a few spills to a job if they are cheap, so that most runs check the memory limit. */
+/**
+ * Enlarges a job so that workers spill to disk a few times, if that is cheap to simulate. Most runs then check the
+ * memory limit.
+ */
 function withSpills(sizes: SizedJob['sizes'], { trouble }: SizedJob['style']): SizedJob['sizes'] {
   const { spills, splits, badRecords, reduceTasks = 0 } = sizes;
   const isCheap = spills === 0 && splits === 0 && badRecords === 0 && reduceTasks < 100;
@@ -103,13 +106,13 @@ export function lastKeyOf({ style }: SizedJob): string {
 
 const MOST_BAD_KEYS = 34;
 
-/** The position of a late bad record. Every attempt maps the records before it again. */
+/** The position of a late bad record. Every attempt has to map the earlier records again. */
 const LATE_RECORD = 1_100;
 
 /** The memory limit of a job with many spills. Each of its large records emits about this much. */
 const SPILL_BYTES = 256;
 
-/** The approximate limit on the blocks of a job's data, and on its pieces of map output. */
+/** Approximate limits on the number of data blocks in a job, and on the number of pieces of map output. */
 const MOST_BLOCKS = 150;
 const MOST_PIECES = 3_000;
 
@@ -136,7 +139,8 @@ function filesOf(drawn: SizedJob): (readonly Line[])[] {
   const { sizes, style } = drawn;
   const { records = 0, values = 0, recordBytes = 0, keyBytes = 0, counters = 0 } = sizes;
   const { files = 0, splits = 0, reduceTasks = 2, spills = 0, badRecords = 0 } = sizes;
-  // With skipping on, a record that fails on two machines would be skipped.
+  // Don't use flaky records if bad records are skipped, because a record that failed on two machines would be skipped
+  // too.
   const flaky = style.trouble === 'flaky' && badRecords === 0 && splits === 0 ? FLAKY : '';
   const late = style.trouble === 'late' ? Math.min(records - 1, LATE_RECORD) : -1;
   return [

@@ -23,7 +23,10 @@ const WORLD = {
   backupTasks: [false, true],
   /** How much later than the workers the coordinator boots. */
   lateMs: [0, 0, 0, 12_000],
-  /** The number of faults. After them, `leaving` workers leave for good in the middle of their tasks. */
+  /**
+   * The number of faults. After these faults, `leaving` is the number of workers that stop permanently in the middle
+   * of a task.
+   */
   blows: [0, 1, 1, 2, 3, 5],
   leaving: [0, 1, 1, 6],
   leavingMs: [50, 150, 400],
@@ -39,13 +42,13 @@ const FAILURE = {
   /** How far the job has progressed by then. */
   since: ['now', 'now', 'all mapped', 'half written', 'one committed'],
   /**
-   * The fault happens `afterMs` after the n-th event that reaches a worker or the coordinator in the middle of a
-   * step.
+   * The fault happens `afterMs` after the nth event that reaches a machine in the middle of a step. That machine is a
+   * worker or the coordinator.
    */
   at: ['worker', 'worker', 'coordinator'],
   overlap: [1, 1, 2, 3, 5, 9, 33],
   afterMs: [0, 0.2, 1, 5, 40, 300],
-  /** Which machines fail. `it` is the machine that was in the middle of a step. */
+  /** Which machines fail. The value `it` selects the machine that was interrupted in the middle of a step. */
   struck: ['it', 'it', 'it', 'another', 'coordinator', 'workers', 'all'],
   fault: ['crash', 'lost disk', 'pause', 'cut', 'apart', 'slow', 'unheard', 'unheard'],
   /** Downtimes both shorter and longer than the worker timeout. */
@@ -70,7 +73,7 @@ function drawPlan(draw: Draw, blows: number): Plan {
   };
 }
 
-/** How long the script waits for a phase of the job, and for an event that can trigger the fault, in ms. */
+/** How long the script waits for a phase of the job, and how long for an event that can trigger the fault, in ms. */
 const PATIENCE_MS = 2_000;
 const STEP_MS = 200;
 /** The polling interval. */

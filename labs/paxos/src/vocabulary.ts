@@ -1,6 +1,6 @@
 import type { Vocabulary } from '@lockstep/lab-consensus';
 
-/** The handout's terms, which replace Raft's terms in messages. */
+/** Replaces Raft's vocabulary in messages with the words that the handout uses. */
 export const vocabulary: Vocabulary = {
   name: 'paxos',
   words: {

@@ -6,7 +6,7 @@ import type { OutputMade } from '../src/seen.ts';
 import { say } from '../src/words.ts';
 import type { MachineRecord } from './record.ts';
 
-/** If a successor replays for this long and then stops early, a timeout may have stopped it. */
+/** If a new primary stops replaying early after this many ms, the cause may be a timeout. */
 const LONG_REPLAY_MS = 100;
 
 /** Records which machine sent a packet, and which servers could have acknowledged it by then. */
@@ -18,7 +18,9 @@ interface Departure {
   readonly heardFrom: ReadonlySet<NodeId>;
 }
 
-/** Records when packets were sent and who knew about them, to explain why a new primary lacks one. */
+/**
+ * Records when each packet was sent and which servers knew about it. This explains why a new primary lacks a packet.
+ */
 export class Departures {
   readonly #servers: readonly NodeId[];
   readonly #past: Causality | undefined;
@@ -70,7 +72,7 @@ export class Departures {
   }
 }
 
-/** Points to the moment when an output was released before the successor had acknowledged it. */
+/** Points to the moment when the primary released an output that its successor hadn't acknowledged yet. */
 export function unacknowledged(
   {
     from,

@@ -13,7 +13,8 @@ const SLACK_MS = 1;
 
 /**
  * Checks that a live machine's inputs are genuine. Packets, random words and disk completions must come from the
- * hardware, and timers must be due. The clock must be about right and never go back, even across a failover.
+ * hardware, and a timer may fire only when it's due. The clock must be about right and never go back, even across a
+ * failover.
  */
 export class GenuineInputs {
   readonly #ledger = new Ledger();

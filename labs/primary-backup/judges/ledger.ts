@@ -1,4 +1,4 @@
-/** Counts the inputs that each server's hardware has produced. The guest may get each of them once. */
+/** Counts the inputs that each server's hardware has produced. Each input may be delivered to the guest only once. */
 export class Ledger {
   readonly #left = new Map<string, number>();
 

@@ -16,7 +16,7 @@ export interface Lineage {
 }
 
 /**
- * Replays the inputs of the last live machine and its predecessors on a fresh machine. That way the judge doesn't
+ * Replays the inputs of every machine that has been live, in order, on a fresh machine. That way the judge doesn't
  * have to trust any server's account of what the guest did.
  */
 export function replayLineage(live: MachineRecord): Lineage {
@@ -56,7 +56,8 @@ class Replay {
   }
 
   /**
-   * Runs up to a count, or until the guest stops there for input. Compares the state at each checkpoint on the way.
+   * Runs to an instruction count, or until the guest waits for input at that count. Compares the state at each
+   * checkpoint on the way.
    */
   #runTo(target: number, until: number): Sentence | undefined {
     const machine = this.#machine;

@@ -5,8 +5,8 @@ import { broken, say } from '../src/words.ts';
 import type { MachineRecord, Recorded } from './record.ts';
 
 /**
- * Explains why a backup's machine lags behind the machine that it replays. Either it lacks an input, or its server
- * isn't running it.
+ * Explains why a backup's machine lags behind the machine that it replays. Either the machine is missing an input, or
+ * its server isn't running the machine.
  */
 export function whyBehind(machine: MachineRecord | undefined): Sentence | '' {
   if (machine === undefined) return '';
@@ -19,14 +19,14 @@ export function whyBehind(machine: MachineRecord | undefined): Sentence | '' {
 /** If a backup's machine got an input too early, this names the input that it skipped. */
 export function skippedInput(machine: MachineRecord, made: Recorded): Sentence | undefined {
   const [skipped, ...later] = machine.model?.inputs.slice(machine.inputs.length - 1) ?? [];
-  // A key is the count, a colon and the input.
+  // Each key has the form `count:input`.
   const isSame = ({ key }: Recorded): boolean => key.endsWith(made.key.slice(made.key.indexOf(':')));
   return skipped !== undefined && !isSame(skipped) && later.some(isSame)
     ? neverGot(machine, skipped)
     : undefined;
 }
 
-/** Names the input that a follower's machine needed when it rejected an input of this kind. */
+/** Names the input that a backup's machine was waiting for when it rejected an input of this kind. */
 function neededFirst(machine: MachineRecord, kind: string): Sentence | undefined {
   const next = machine.model?.inputs[machine.inputs.length];
   const isOther = next !== undefined && next.count <= machine.count && next.input.kind !== kind;

@@ -19,11 +19,11 @@ interface Bound {
 }
 
 /**
- * Checks the Output Rule (§2.2), as far as messages reveal it. A primary must not send a packet or write to the disk
- * (§4.1) until its backup could have acknowledged the last client packet that the guest received. This catches a
- * primary that doesn't wait, even if nothing crashes.
+ * Checks the Output Rule (§2.2), using only what the messages between servers reveal. Before a primary sends a packet
+ * or writes to the disk (§4.1), its backup must have had time to acknowledge the guest's latest client packet. This
+ * catches a primary that doesn't wait, even if nothing crashes.
  *
- * The winner of a new epoch may have no backup, so we check it only after the script has seen it get one.
+ * The winner of a new epoch may have no backup yet, so the check starts only once the script has seen a backup join.
  */
 export function outputRule({
   servers,

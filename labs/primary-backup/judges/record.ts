@@ -22,7 +22,7 @@ export interface Requested {
 /** A machine's role: following a log (or still unused), live, or no longer live. */
 export type Part = 'follower' | 'live' | 'dead';
 
-/** Everything that the boundary has observed of one machine. */
+/** Everything that the wrapper around one virtual machine has observed. */
 export class MachineRecord {
   /** The server and its boot: `n1.1`. */
   readonly id: string;
@@ -33,7 +33,7 @@ export class MachineRecord {
   lives = 0;
   /** When it last went live, in ms. */
   liveSinceMs = 0;
-  /** How long the script's faults have prevented its server from taking over since the last epoch began, in ms. */
+  /** How long the script's faults have kept this machine's server from taking over in the current epoch, in ms. */
   heldUpMs = 0;
   /** The machine whose inputs it replays. */
   model: MachineRecord | undefined;
@@ -45,9 +45,9 @@ export class MachineRecord {
   readonly inputs: Recorded[] = [];
   /** Packets by number, in hex. */
   readonly outputs = new Map<number, string>();
-  /** The instruction count of the first input that it didn't replay from another machine, if any. */
+  /** The instruction count of this machine's first input that wasn't replayed from another machine, if there is one. */
   ownSince: number | undefined;
-  /** The time and instruction count at which it first took the service's address after last going live. */
+  /** The time and instruction count at which this machine first took the service's address since it last went live. */
   announced: { readonly atMs: number; readonly count: number } | undefined;
   /** True if its state was copied from another machine. */
   isCopy = false;
@@ -70,7 +70,7 @@ export class MachineRecord {
     return this.id.slice(0, this.id.lastIndexOf('.'));
   }
 
-  /** Like `count`, plus one if the last input completed a clock or entropy read. */
+  /** Equals `count`, or `count` + 1 if the last input completed a read of the clock or of a random word. */
   get retired(): number {
     const last = this.inputs.at(-1);
     const isRead = last?.input.kind === 'clock' || last?.input.kind === 'entropy';
@@ -92,7 +92,10 @@ export class MachineRecord {
     return 0;
   }
 
-  /** Records a timer. If this machine is replaying another, the timer is due no later than it was on that machine. */
+  /**
+   * Records a timer. If this machine is replaying another machine, the timer is due no later than the original timer
+   * was.
+   */
   armed(count: number, dueMs: number): void {
     this.armedAt = count;
     const before = this.isFollowing ? this.model?.timersDueMs.get(count) : undefined;

@@ -4,8 +4,9 @@ import { digest } from './digest.ts';
 import type { Recorded, Requested } from './record.ts';
 
 /**
- * Checks that the shared disk holds what a single machine would have written: the lineage's writes, in order. While a
- * write is in flight, its sectors may hold the old or the new data. A failed write changes nothing.
+ * Checks that the shared disk holds what a single machine would have written. That machine is the lineage (see
+ * `Witness`), and its writes apply in order. While a write is in flight, its sectors may hold the old or the new
+ * data. A failed write changes nothing.
  */
 export class SharedDisk {
   readonly #sectors = new Map<number, string>();

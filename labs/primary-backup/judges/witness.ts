@@ -15,7 +15,10 @@ import { SharedDisk } from './shared-disk.ts';
 /** A packet that has gone out to the clients. */
 interface SentPacket {
   readonly packet: string;
-  /** When the packet was sent, in ms, for each period in which a machine was live. The latest comes last. */
+  /**
+   * When each live machine sent the packet, in ms, with one entry for each period in which it was live. The latest
+   * comes last.
+   */
   readonly sentAtMs: Map<string, number>;
 }
 
@@ -29,10 +32,11 @@ interface Written {
 
 /**
  * Checks single-machine equivalence: clients must not be able to tell the servers from one machine. We call that
- * machine the *lineage*. It belongs to the winner of the newest epoch, and its inputs are the log entries that it
- * replayed, followed by its own inputs. Clients must see all of its packets (O*) and no others.
+ * machine the *lineage*. It runs on the winner of the newest epoch. Its inputs are the log entries that it replayed,
+ * followed by the inputs that it got while live. Clients must see every packet that the lineage sends (O*), and no
+ * other packets.
  *
- * Most violations are reported as they happen. At the end, the lineage is replayed to find the rest.
+ * Most violations are reported as they happen. To find the rest, the judge replays the lineage at the end of the run.
  */
 export class Witness implements Judge<Seen> {
   readonly property = 'single-machine equivalence';
@@ -50,7 +54,10 @@ export class Witness implements Judge<Seen> {
   readonly #endedMs = new Map<string, number>();
   readonly #departures: Departures;
   #live: MachineRecord | undefined;
-  /** The time from which no server may have had the machine's state, or `undefined` if one still does. */
+  /**
+   * The time at which the machine's state may have been lost from all servers, or `undefined` if a server still has
+   * it.
+   */
   #lostMs: number | undefined;
   /** How long the script keeps a successor from going live, in ms. */
   #delayedMs = 0;
@@ -176,7 +183,7 @@ export class Witness implements Judge<Seen> {
   }
 
   /**
-   * An input must either match the replayed machine's input at the same position, or be a new input from the
+   * Checks that an input either matches the input at the same position in the replayed machine, or is new from the
    * hardware.
    */
   #input(machine: MachineRecord, made: Recorded, { atMs }: Moment): Violation | undefined {
@@ -239,8 +246,8 @@ export class Witness implements Judge<Seen> {
     const [sender = '', beforeMs = atMs] = [...spoken.sentAtMs].at(-1) ?? [];
     spoken.sentAtMs.set(life, atMs);
     if (spoken.packet === packet) this.#departures.left(machine, number, atMs);
-    // Only the original sender knew that the packet had gone out. Resending is an error only if that sender had
-    // enough time to tell its backup.
+    // Only the original sender knew that the packet had gone out. So a resend is an error only if the original sender
+    // had enough time to tell its backup.
     const ageMs = machine.liveSinceMs - beforeMs;
     if (ageMs > IN_DOUBT_MS && (this.#endedMs.get(sender) ?? 0) - beforeMs > IN_DOUBT_MS)
       return broken('no packet twice/late', { node, number, age: Math.round(ageMs) });

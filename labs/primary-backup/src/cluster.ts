@@ -59,7 +59,10 @@ export class Cluster {
     return this.storage.describeRequests(server, this.world.driver(server)?.machine.pendingDisk ?? []);
   }
 
-  /** Returns the number and size of the inputs to a server's machine. Its log must contain at least these. */
+  /**
+   * Returns the number and size of the inputs to a server's machine. The server's log must contain at least these
+   * inputs.
+   */
   recordedBy(server: NodeId): {
     readonly events: number;
     readonly eventBytes: number;

@@ -7,7 +7,10 @@ interface Totals {
   readonly outputBytes: number;
 }
 
-/** Compares what a guest received and sent in a period. Its packets are a suspect only if they outweigh its inputs. */
+/**
+ * Compares what a guest received and sent in a period. The guest's packets are blamed only if they add up to more
+ * bytes than its inputs.
+ */
 export function describeGuestTraffic(before: Totals, after: Totals): Sentence {
   const inputs = after.eventBytes - before.eventBytes;
   const outputs = after.outputBytes - before.outputBytes;

@@ -18,7 +18,7 @@ const SOON_MS = 20;
 
 /** Thrown for an unanswered request that doesn't need an answer; see {@link KvClients.mayBeLost}. */
 export class NoAnswer extends Error {
-  /** The violation to report if it turns out that an answer was required. */
+  /** The violation to report if this request turns out to have needed an answer. */
   readonly violation: Violation;
 
   constructor(violation: Violation) {

@@ -29,7 +29,7 @@ export class MachineBoundary {
   readonly #host: Host;
   /** The factor by which the machine is slowed down. */
   slowness = 1;
-  /** The number of snapshots that have been restored, and the size of the latest. */
+  /** How many times a snapshot has been restored, and the size of the latest snapshot. */
   readonly restored = { times: 0, bytes: 0 };
   #finish: Finish | undefined;
   #isStopWanted = false;

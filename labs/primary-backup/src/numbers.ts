@@ -30,7 +30,7 @@ export const BROKEN_MS = FAILOVER_MS + 300;
 
 /**
  * A new primary may resend packets that its predecessor sent less than this many ms before it went live. The limit
- * allows for a whole outage in which it heard nothing from the old primary, plus the time to go live.
+ * covers a whole outage without messages from the old primary, plus the time to go live.
  */
 export const IN_DOUBT_MS = 5_000;
 

@@ -4,7 +4,7 @@ import type { Sentence } from '@lockstep/linearizability';
 
 /**
  * What this lab's judges observe. Some observations come from the wrapper around each virtual machine, and the rest
- * from the devices. Nothing comes from inside an implementation.
+ * from the devices. The judges never look inside an implementation.
  */
 export type Seen =
   | MachineSeen
@@ -42,7 +42,7 @@ export interface InputSeen {
   readonly input: Input;
 }
 
-/** The guest has produced a packet. Only the hypervisor has it so far. */
+/** The guest has produced a packet. The packet is with the hypervisor, and hasn't been sent yet. */
 export interface OutputMade {
   readonly kind: 'output-made';
   readonly count: number;
@@ -116,7 +116,8 @@ export interface EpochWon extends OfServer {
 }
 
 /**
- * The script declares that one of these servers is the backup, because they have all been healthy for long enough.
+ * The script declares that one of these servers must be the backup by now, because all of them have been healthy for
+ * long enough.
  */
 export interface HasBackup extends OfServer {
   readonly kind: 'has-backup';
@@ -166,8 +167,8 @@ export interface HeldUp extends OfServer {
 }
 
 /**
- * The script has slowed the hardware, which delays the next takeover by up to `ms`. The new primary may resend
- * packets that are that much older.
+ * The script has slowed the hardware, which delays the next takeover by up to `ms`. The age limit for packets that
+ * the new primary resends grows by the same amount.
  */
 export interface TakeoverDelayed {
   readonly kind: 'takeover-delayed';

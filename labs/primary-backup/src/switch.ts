@@ -12,7 +12,8 @@ import { say } from './words.ts';
 const QUEUE_LENGTH = 256;
 
 /**
- * What a disconnected server can't do. It can't send packets or take the address, and may also be unable to receive.
+ * What a disconnected server can't do. It can never send packets or take the address. With `all`, it can't receive
+ * either.
  */
 export type Unreachable = 'all' | 'to send';
 
@@ -42,7 +43,7 @@ export class Switch implements Device {
   readonly #sent = new Set<number>();
   /** All packets below this number have gone out. */
   #firstUnsent = 1;
-  /** The failed calls of `send`. A successful one leaves nothing to explain. */
+  /** The failed calls of `send`. Successful calls need no explanation, so they aren't recorded. */
   readonly #sends = new CallLog();
   readonly #announcements = new CallLog();
   #world: DeviceWorld | undefined;

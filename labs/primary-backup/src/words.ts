@@ -43,7 +43,7 @@ const ENGLISH = {
     '{node} issued disk write {number} before {backup} had acknowledged the log up to that write (the Output ',
     'Rule, §2.2; §4.1)',
   ],
-  // Why a new primary never sends a packet that has already gone out.
+  // These sentences explain why a client got a packet that the new primary never sends.
   'single-machine equivalence/packet':
     'packet {number} ({packet}) went out, but the machine that is live now never sends it: {why}',
   'left before the backup had it':

@@ -91,8 +91,8 @@ export class Clients {
   #asked = 0;
   #soundUntilMs = 0;
   /**
-   * How many packets the live server had read from its network card but not yet delivered to the guest when the load
-   * began.
+   * The number of packets that the live server was holding when the load began: read from its network card, but not
+   * yet delivered to the guest.
    */
   #waiting = { epoch: 0, packets: 0 };
   #isOver = true;

@@ -10,9 +10,11 @@ import type { Clients, GuestName } from './asking.ts';
 import { greetBusyGuest, SLOW_MS } from './part-b-disk.ts';
 import { CONFIRMED_MS, copiedTo, failOver } from './redundancy.ts';
 
-/* The limits that the handout sets, checked in any world. */
+/* Checks of the handout's limits that work in any world. */
 
-/** The bandwidth of a link while a machine is copied, and the longest that a client may wait meanwhile. */
+/**
+ * The bandwidth of a link during a machine copy, and the longest time that a client may have to wait during the copy.
+ */
 const COPY_BYTES_PER_MS = 250;
 const MAX_GAP_MS = 250;
 
@@ -74,7 +76,7 @@ async function leaveAlone({ world, live }: Cluster, clients: Clients): Promise<v
   await clients.end();
 }
 
-/** How long a joining server is up before its copy is interrupted, and how long it is then away, in ms. */
+/** How long a joining server runs before a fault interrupts its copy, and how long the fault lasts, in ms. */
 const JOINING_MS = [30, 400] as const;
 const ABSENT_MS = [1, 900] as const;
 const LATEST_MS = 1_500;

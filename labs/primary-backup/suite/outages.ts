@@ -14,11 +14,11 @@ interface Loss {
   readonly sends?: 'lost' | 'late';
   readonly hears?: 'lost' | 'late';
   readonly storage?: Cut;
-  /** What it can't do at the clients' switch. */
+  /** How the server is cut off from the clients' switch. */
   readonly clients?: Unreachable;
 }
 
-/** Most of these outages break only one connection, because a fully isolated server has little chance to do harm. */
+/** Most of these outages break only one connection, because a fully isolated server can do little harm. */
 const LOSSES: readonly Loss[] = [
   {},
   { sends: 'lost' },

@@ -32,7 +32,8 @@ const outputRule = defineTest<Cluster>({
     const hasTakenOver = cluster.live === 'n2';
     if (hasTakenOver) world.reached('the backup took over');
     await cluster.settle();
-    // A fast design may have served all requests before the crash, so no client has waited for the takeover.
+    // A fast design may have served all requests before the crash. In that case no client had to wait for the
+    // takeover.
     if (!hasTakenOver && cluster.live === 'n2') world.reached('the backup took over');
   },
 });

@@ -6,8 +6,8 @@ import { broken } from '../src/words.ts';
 import { asking, copiedTo, failOver, goOnAlone, REPAIR_MS } from './redundancy.ts';
 
 /*
- * Tests of stale state: duplicated messages, late replies from a former backup, and leftovers from when a server was
- * last live.
+ * Tests of stale state: duplicate messages, late replies from a former backup, and state left over from a server's
+ * last time as primary.
  */
 
 /**
@@ -17,7 +17,8 @@ import { asking, copiedTo, failOver, goOnAlone, REPAIR_MS } from './redundancy.t
 const AGAIN_MS = [5, 1_500] as const;
 
 /**
- * The bandwidth of a link in bytes per ms. It is so low that a duplicate piece arrives while the next is in flight.
+ * The bandwidth of a link in bytes per ms. It is low enough that a duplicate of one piece arrives while the next
+ * piece is in flight.
  */
 const PIECE_BYTES_PER_MS = 1_000;
 
@@ -107,7 +108,7 @@ const lateAnswers = defineTest<Cluster>({
   },
 });
 
-/** The length of the guest's work, and how far it may run ahead of its backup, in instructions. */
+/** How many instructions the guest's work takes, and how many the guest may run ahead of its backup. */
 const WORK = 2_000_000;
 const MAX_LAG = 200_000;
 

@@ -11,7 +11,7 @@ import { devices } from './devices.ts';
 /*
  * Tiny tests for exploration. A client makes a few requests, and any server may crash after any message, packet or
  * storage call, and perhaps restart. The service must continue if a server still has the machine, and must stop if
- * none does. The witness judge does the checking.
+ * none does. The `Witness` judge checks the results.
  */
 
 /** The short delay lets a retry overtake the message. The long delay triggers a failure timeout. */

@@ -62,11 +62,11 @@ const SURROUNDINGS = {
 
 /** In each round, servers lose connections in the middle of their work, and then one fails. */
 const ROUND = {
-  /** The slowdown of the other servers' machines until the failure. */
+  /** The factor by which the other servers' machines are slowed down until the failure. */
   slowness: [1, 20, 1_000],
   /**
-   * The long outage starts after clients have worked this long, at the n-th event that reaches the victim in the
-   * middle of a step.
+   * The long outage starts once clients have worked for this long. The trigger is the nth event that reaches the
+   * victim in the middle of a step.
    */
   sinceMs: [5, 20, 100, 300],
   overlap: [1, 2, 3, 5, 9, 33],
@@ -75,7 +75,10 @@ const ROUND = {
   /** How long the live server can't send to clients before the long outage. */
   muteMs: [0, 0, 40],
   fault: ['crash', 'crash', 'pause', 'none'],
-  /** The server that fails: the victim of the outage, or the live one, so that the victim may have to take over. */
+  /**
+   * Which server fails: the outage's victim, or the live server. In the second case, the victim may have to take
+   * over.
+   */
   failing: ['it', 'live'],
   effects: [0, 0, 1, 2, 3, 5, 9, 17],
   downMs: [0, 50, 400, 900],
@@ -213,7 +216,10 @@ function worldOf({ world }: Plan): DrawnWorld {
 class Pair {
   readonly #cluster: Cluster;
   readonly #clients: Clients;
-  /** The last epoch in which the live server was known to have a backup. If undefined, it may have none. */
+  /**
+   * The last epoch in which the live server was known to have a backup. If this is undefined, the live server may
+   * have no backup.
+   */
   #redundantIn: number | undefined = 1;
   #links: NetworkModel = labrpc();
 
@@ -222,7 +228,7 @@ class Pair {
     this.#clients = clients;
   }
 
-  /** The winner of a new epoch has no backup until it has had time to make a copy. */
+  /** True if the live server is known to have a backup. The winner of a new epoch needs time to make one. */
   get isRedundant(): boolean {
     return this.#redundantIn === this.#cluster.storage.epoch;
   }

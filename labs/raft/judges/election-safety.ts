@@ -16,7 +16,7 @@ const RECENT_MS = 150;
  */
 export function electionSafety(): Judge<RaftSeen> {
   const leaders = new Map<number, Claim>();
-  /** The term that each server was leading when it last reported its status. */
+  /** For each server that last reported being the leader, the term that it reported. */
   const leading = new Map<NodeId, { readonly boot: number; readonly term: number }>();
   const restarts = new Restarts();
   const starts = new Starts();
@@ -82,7 +82,7 @@ export function electionSafety(): Judge<RaftSeen> {
 
 /** Finds the servers that restarted during a term, and so may have voted twice in it. */
 class Restarts {
-  /** For each term, the boot in which each server entered it. */
+  /** For each term, the boot number that each server had when it entered the term. */
   readonly #entered = new Map<number, Map<NodeId, number>>();
   readonly #boots = new Map<NodeId, number>();
 

@@ -6,7 +6,7 @@ import { broken, say } from '../src/words.ts';
 import { rounded } from './election-safety.ts';
 import { Terms } from './terms.ts';
 
-/** The server that applied an index while in the lowest term. */
+/** Of the servers that applied an index, the one that was in the lowest term at the time. */
 interface Witness extends Occurrence {
   readonly node: NodeId;
   readonly term: number;
@@ -18,11 +18,12 @@ interface Snapshot extends Occurrence {
 }
 
 /**
- * Leader completeness (Raft, Figure 3), as seen from outside: a committed entry is in the log of every later leader,
- * so a leader must put new commands after it.
+ * Checks leader completeness (Raft, Figure 3) from the outside. Every later leader has each committed entry in its
+ * log, so it must put new commands after that entry.
  *
- * If a server has applied index j in term s, that entry was committed in term s or earlier. A leader of term s or
- * later that accepts a command at index j or below either lacks the entry or is about to overwrite it.
+ * If a server has applied index j in term s, that entry was committed in term s or earlier. So a leader of term s or
+ * later must not accept a command at index j or below. If it does, it either lacks the entry or is about to overwrite
+ * it.
  *
  * This judge also checks that a leader only appends (Figure 3). Within one term its indexes must increase without
  * gaps, because Raft adds no entries of its own.
@@ -92,7 +93,7 @@ export function leaderCompleteness(settings: WorldView['settings'] = {}): Judge<
   };
 }
 
-/** Reports a leader that reused an index, and the snapshot that it took since its previous command, if any. */
+/** Reports a leader that reused an index. If it took a snapshot after its previous command, the report says so. */
 function wentBack(
   values: Readonly<Record<'node' | 'command', string> & Record<'term' | 'index' | 'last', number>>,
   previous: Occurrence,

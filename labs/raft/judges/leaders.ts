@@ -45,8 +45,8 @@ export function leaderHints(): Judge<RaftSeen> {
 }
 
 /**
- * A server must accept commands from the moment it calls `onLeader` until it steps down. So once it has rejected a
- * command after that call, it can't accept another in the same term.
+ * A server must accept commands from the moment it calls `onLeader` until it steps down. So if it rejects a command
+ * after calling `onLeader`, it must not accept another command in that term.
  */
 export function acceptsFromOnLeader(): Judge<RaftSeen> {
   const announced = new Map<NodeId, { readonly term: number; refusal?: Occurrence }>();
@@ -65,7 +65,7 @@ export function acceptsFromOnLeader(): Judge<RaftSeen> {
   };
 }
 
-/** A command is applied directly after the command that its leader accepted before it, or not at all. */
+/** Checks that each applied command directly follows the command that its leader accepted before it. */
 export function predecessors(): Judge<RaftSeen> {
   const firstIndexes = new Map<number, number>();
   const appliedTerms: number[] = [];

@@ -8,8 +8,8 @@ import { say } from '../src/words.ts';
 
 /**
  * A leader needs the votes of a majority (Raft §5.2), and an applied entry must be on the disks of a majority (§5.3,
- * Figure 2). So a majority must have entered the leader's term, and must have written to disk since the command was
- * proposed. The parts before persistence don't check disks.
+ * Figure 2). So a majority must have reached the leader's term, and written to disk after the command was proposed.
+ * The parts before persistence don't check disks.
  */
 export function majorities(
   world: Pick<WorldView, 'servers' | 'settings' | 'causality' | 'isUp'>,
@@ -19,8 +19,8 @@ export function majorities(
   let lastApplied = 0;
   return majority(world, (seen) => {
     if (isStrict && seen.kind === 'applied') {
-      // In a long log, check only the first time that an entry is applied. That is the strictest check, because the
-      // servers have had the least time to store it.
+      // In a long log, check only the first time that an entry is applied. That check is the strictest, because the
+      // servers have had the least time to store the entry.
       if (seen.index <= lastApplied && isOneOfMany(seen.command)) return undefined;
       lastApplied = Math.max(lastApplied, seen.index);
     }

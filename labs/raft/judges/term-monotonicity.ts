@@ -18,8 +18,8 @@ interface Known {
  *
  * - Within one boot, a server's term never decreases.
  * - A server's term is at least the term of every entry that it has applied.
- * - After a restart, its term is at least every term that it has led, because a leader has persisted its term (Figure
- *   2). A crash may lose a term that the server had only received and not yet persisted.
+ * - After a restart, a server's term is at least the last term in which it was the leader, because a leader has
+ *   persisted its term (Figure 2). A crash may lose a term that the server had only received and not yet persisted.
  */
 export function termMonotonicity(): Judge<RaftSeen> {
   const nodes = new Map<NodeId, Known>();

@@ -50,7 +50,9 @@ export class Terms {
     return this.#applied.findIndex((entry) => entry?.command === command && entry.term === term) + 1;
   }
 
-  /** Returns a name that distinguishes a command from all applied ones, and from the other one at its index. */
+  /**
+   * Returns a name that distinguishes a command from all applied commands and from `rival`, which has the same index.
+   */
   nameOf(command: Command, rival: Command = command): string {
     return showAmong(command, [rival, ...this.#applied.flatMap((entry) => entry.command)]);
   }
@@ -69,7 +71,7 @@ export class Terms {
       isInOneLog: true,
     } as const;
     if (election === undefined) return { events: [entry], lead };
-    // Don't blame an election that happened before the entry was applied, because that leader didn't need to have the
+    // Don't blame an election from before the entry was applied. The leader that won it wasn't required to have the
     // entry.
     return { events: [entry, election], lead: election.atMs > entry.atMs ? { ...lead, election } : lead };
   }

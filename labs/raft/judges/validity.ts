@@ -17,8 +17,8 @@ const HOP_MS = 0.05;
 
 /**
  * Only proposed commands may be applied (Raft §5.3), and only at the index that `start` returned. A rejected command
- * must never be applied. Nor may a command be applied before messages could have carried it: the leader needs at
- * least one round trip to commit it, and other servers must receive it first.
+ * must never be applied. A command also can't be applied sooner than the network allows. The leader needs at least
+ * one round trip to commit it, and the other servers must receive it first.
  */
 export function validity(world: Pick<WorldView, 'servers'>): Judge<RaftSeen> {
   const proposals = new Map<Command, Proposal>();

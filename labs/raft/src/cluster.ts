@@ -31,7 +31,7 @@ export class Cluster {
   readonly #world: ScriptWorld<Driver>;
   /** The size of the latest snapshot on each server that has crashed. */
   readonly #snapshotBytes = new Map<NodeId, number>();
-  /** For each server, the boot that the script last crashed, and the last index that it had applied. */
+  /** For each server's latest scripted crash: the boot number, and the last index applied before the crash. */
   readonly #crashes = new Map<NodeId, { readonly boot: number; readonly applied: number }>();
   readonly #reconnectedMs = new Map<NodeId, number>();
 
@@ -372,7 +372,7 @@ export class Cluster {
     );
   }
 
-  /** Returns the connected servers, if it takes all of them to make up this number. */
+  /** Returns the connected servers if all of them are needed to reach `expected`. */
   #needed(expected: number): NodeId[] | undefined {
     return expected >= this.connected.length ? this.connected : undefined;
   }
@@ -389,7 +389,9 @@ export class Cluster {
     return this.#world.diskBytes(node, RAFT_SCOPE) - this.#snapshotBytesOf(node);
   }
 
-  /** Returns the ratio of Raft's bytes on disk to the size of the service's latest snapshot, if there is one. */
+  /**
+   * Returns Raft's bytes on disk divided by the size of the service's latest snapshot, or 1 if there is no snapshot.
+   */
   shareOfSnapshotKept(node: NodeId): number {
     const bytes = this.#snapshotBytesOf(node);
     return bytes === 0 ? 1 : this.#world.diskBytes(node, RAFT_SCOPE) / bytes;

@@ -6,15 +6,18 @@ interface Place extends StartResult {
 }
 
 /**
- * Detects the core of Raft's Figure 8 from outside. One server puts a command at an index, a second server puts a
- * different command there in a later term, and then the first server leads again. If it now replicates its old entry
- * to a majority, counting replicas would commit it, although the second server could still win an election and
- * overwrite it.
+ * Detects the key situation in Raft's Figure 8, without looking inside the servers. One server puts a command at an
+ * index. In a later term, a second server puts a different command there. Then the first server is re-elected.
+ * Suppose it now replicates its old entry to a majority. It must not commit the entry just by counting replicas,
+ * because the second server could still win an election and overwrite it.
  */
 export class Figure8Watch {
-  /** The assignments of each index, earliest term first. */
+  /** For each index, the commands that leaders have put there, earliest term first. */
   readonly #places = new Map<number, Place[]>();
-  /** For each server, the latest term in which another server reused one of its indexes. */
+  /**
+   * For each server, the latest term in which another server put a different command at an index that this server had
+   * used.
+   */
   readonly #replaced = new Map<NodeId, number>();
 
   /** Records an accepted `start`. Returns true if it completes the pattern. */

@@ -26,22 +26,22 @@ export interface ServerProgress {
 /** The opening sentences of a liveness failure, and where the harness should look for the cause. */
 export type Lag = { readonly sentences: readonly Sentence[] } & Pick<Violation, 'node' | 'lead'>;
 
-/** A message describes this many servers in detail. */
+/** The maximum number of servers that a message describes in detail. */
 const MOST_LAGGARDS = 2;
 
 /** What a test waited for. */
 export interface Wait {
   readonly sinceMs: number;
   /**
-   * The servers that all had to apply something. By default, only those in the term of the most advanced server count,
-   * because the others may be cut off on purpose.
+   * The servers that were all expected to apply the command. By default, only servers in the same term as the most
+   * advanced server count, because the test may have cut off the others.
    */
   readonly needed?: readonly NodeId[] | undefined;
   /** True if commands must be written to disk in this test. */
   readonly isDurable?: boolean;
 }
 
-/** Says who is behind, how far, since when, and what last happened to them. */
+/** Explains which servers are behind, by how much and for how long, and what last happened to each. */
 export function explainLag(servers: readonly ServerProgress[], wait: Wait): Lag | undefined {
   const { needed } = wait;
   const [front] = servers.toSorted(
@@ -71,7 +71,10 @@ function describeLaggard(server: ServerProgress, front: ServerProgress): Sentenc
   return [lag, ...describePast(server)];
 }
 
-/** With no server behind, the leader's last command shows which step is missing: replication, write or commit. */
+/**
+ * Explains a stall in which no server is behind. The leader's last command shows whether replication, the disk write
+ * or the commit is missing.
+ */
 function explainStandstill(servers: readonly ServerProgress[], front: ServerProgress, wait: Wait): Lag {
   const index = front.commands.length;
   const times = servers.filter(({ commands }) => commands.length === index).map((one) => one.appliedAtMs);
@@ -110,9 +113,9 @@ function describePast(server: ServerProgress): Sentence[] {
 }
 
 /**
- * Picks a command that the lagging server lacks, for the report to trace. A restarted server has to apply the whole
- * log again, so its next command is rarely the problem. More likely it lost its last command, or never received the
- * newest one.
+ * Picks a command that the lagging server lacks, so that the report can trace it. A restarted server has to apply the
+ * whole log again, so its next command is rarely the problem. It's more likely that the server lost its last command,
+ * or never received the newest command.
  */
 function leadTo(server: ServerProgress, front: ServerProgress, wait: Wait): Pick<Violation, 'node' | 'lead'> {
   const { node, commands, boot, appliedBefore = 0 } = server;

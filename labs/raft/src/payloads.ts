@@ -1,8 +1,8 @@
 import type { Command } from './commands.ts';
 
 /*
- * Large and unusual data. A command's text names its payload, so the service can check the payload without storing it,
- * and the judges see only the short text.
+ * Large and unusual data. A command's text describes its payload. So the service can check the payload without
+ * storing it, and the judges see only the short text.
  */
 
 /** The operation of a command that carries every type of plain data. */
@@ -64,7 +64,7 @@ export function paddingOf(command: Command): string | undefined {
 
 const BLOCK_BYTES = 1000;
 
-/** All servers ask for the same filler in a row, and it can be megabytes long. */
+/** Cache the latest filler, because every server asks for the same one and it can be megabytes long. */
 let latest = { command: '', text: '' };
 
 /** Each block names its command and its position, which exposes pieces that are swapped or mixed. */

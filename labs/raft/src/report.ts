@@ -42,7 +42,7 @@ export function describeNextTerm(changes: readonly ServerChange[]): Sentence | '
   return say(hasLed ? 'leader began a term' : 'follower began a term', { at: atMs.toFixed(1), node, term });
 }
 
-/** Points to the first server that left a term. The others only followed it. */
+/** Points to the first server that moved to a later term. The other servers only followed its example. */
 export function leadToNextTerm(changes: readonly ServerChange[]): Pick<Violation, 'lead'> {
   const first = earliest(changes);
   return first === undefined ? {} : { lead: { kind: 'unprovoked', node: first.node, atMs: first.atMs } };

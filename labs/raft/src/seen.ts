@@ -78,7 +78,7 @@ export interface BecameLeader {
   readonly term: number;
 }
 
-/** An event of the node changed `status()` or the last applied index. */
+/** A node's `status()` or last applied index has changed. */
 export interface StatusChanged {
   readonly kind: 'status';
   readonly text?: string | Sentence;
@@ -120,7 +120,7 @@ export interface Inspected {
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
   readonly lastIndex: number;
-  /** The entries from the first changed one to the end. */
+  /** All entries from the first changed entry to the end of the log. */
   readonly entries: readonly InspectedEntry[];
 }
 

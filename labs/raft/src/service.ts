@@ -23,7 +23,7 @@ import { say } from './words.ts';
 /** In part D, the service takes a snapshot after this many entries. */
 export const SNAPSHOT_INTERVAL = 10;
 
-/** Stands in for the commands that a falsy snapshot covers. */
+/** A placeholder for the commands covered by a snapshot whose data is falsy. */
 export const UNKNOWN = makeCommand('unknown', '');
 /** The handout's limit on the length of a log. */
 const MOST_COMMANDS = 20_000;
@@ -61,8 +61,8 @@ export interface ServiceSettings {
    */
   readonly isRaft?: boolean;
   /**
-   * True if a restarted server never needs its stored entries again. The default is `isRaft`. In Paxos, such a server
-   * needn't know what was chosen, so its leader may send the whole log.
+   * True if the leader never has to resend entries that a restarted server has on disk. The default is `isRaft`. In
+   * Paxos, a restarted server may not know which values were chosen, so the leader may send it the whole log.
    */
   readonly keepsLog?: boolean;
   /**
@@ -70,7 +70,7 @@ export interface ServiceSettings {
    * the service also mutates what `apply` delivers. Older tests leave this off to keep their verdicts.
    */
   readonly isStrict?: boolean;
-  /** Pass each snapshot that a command asks for from a timer, this many ms later. */
+  /** When a command asks for a snapshot, wait this many ms and then pass the snapshot to Raft from a timer. */
   readonly snapshotDelayMs?: number;
   /** The data of the snapshot that `FALSY_SNAPSHOT` asks for. */
   readonly falsyData?: null | 0 | '' | false;
@@ -148,7 +148,7 @@ export class Service {
     this.#slowness = { ms, messages };
   }
 
-  /** Makes the next call of `apply` take until {@link hurry} is called. */
+  /** Makes the next call of `apply` block until {@link hurry} is called. */
   stall(): void {
     this.#stall ??= {};
   }

@@ -18,7 +18,7 @@ const ENTRIES_2021 = 11;
  */
 const LAST_ROUND_ENTRIES = 40;
 const LAST_ROUND_PADDING = 40;
-/** At least this share of the latest snapshot's size must be on disk, however well it's compressed. */
+/** The disk must hold at least this fraction of the latest snapshot's size, even with good compression. */
 const LEAST_KEPT = 0.05;
 
 /** What happens to one server in each round. */
@@ -34,7 +34,7 @@ export interface Round {
   readonly isCertain: boolean;
 }
 
-/** Draws the rounds. One seed in five gets the uniform rounds of the 2021 course. */
+/** Draws the rounds. One seed in five uses equal-sized rounds, as the 2021 course did. */
 export function drawRounds(draw: Draw): Round[] {
   const isEven = draw.chance(0.2);
   return Array.from({ length: ROUNDS }, (_, i) => {
@@ -49,8 +49,8 @@ export function drawRounds(draw: Draw): Round[] {
 }
 
 /**
- * The script of the snapshot tests. In each round, one server is away while the others continue, so the entries that
- * it missed may be compacted when it returns. In every third round, that server is the leader.
+ * The script of the snapshot tests. In each round, one server is away while the others continue. By the time it
+ * returns, they may have compacted the entries that it missed. In every third round, that server is the leader.
  */
 export async function snapshotRounds(
   cluster: Cluster,

@@ -6,7 +6,8 @@ import { say } from '../src/words.ts';
 import { lateReplies, losingLarge, reliable } from './networks.ts';
 
 /*
- * Checks a burst of commands, and a follower that misses it. Each limit comes from the special test named beside it.
+ * Checks a burst of commands, and a follower that misses it. Each limit is taken from the dedicated test that is
+ * named next to it.
  */
 
 /** A burst of commands, and the server that misses it. */
@@ -64,7 +65,7 @@ export async function checkBurst(cluster: Cluster, burst: Burst): Promise<void> 
   const from = world.now;
   cluster.network.use(reliable());
   cluster.restart(follower);
-  // An election in between adds its own cost, and may overwrite the commands.
+  // Stop if an election intervenes, because it adds to the cost and may overwrite the commands.
   if ((await cluster.waitFor(index, size, term)) === undefined) return;
   boundCatchingUp(cluster, burst, leader, spentOnCatchingUp());
   // After a restart the service applies every entry again.

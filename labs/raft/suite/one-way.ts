@@ -10,8 +10,8 @@ import { steppedDown } from './part-e-stale.ts';
 
 /**
  * How the servers outside the majority rejoin. In one case, the old leader can reach only the new leader's followers,
- * as in `raft/E/later-term`. Or the links work in one direction only, as in `raft/E/deaf-candidate` and
- * `raft/E/stale-leader`.
+ * as in `raft/E/later-term`. In the other cases, their links work in only one direction, as in
+ * `raft/E/deaf-candidate` and `raft/E/stale-leader`.
  */
 export type ComesBack = 'to followers' | 'deaf' | 'mute';
 

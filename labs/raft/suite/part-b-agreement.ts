@@ -50,7 +50,7 @@ const failAgree = defineTest<Cluster>({
     const missed = await cluster.agree('105', cluster.size - 1, { retry: false });
     const isBehind = !cluster.appliedBy(missed).includes(follower);
 
-    // The follower may return with a later term and depose the leader, so these may need a second attempt.
+    // Allow retries, because the follower may return with a later term and depose the leader.
     cluster.connect(follower);
     await cluster.agree('106', cluster.size, { retry: true });
     await cluster.sleep(ELECTION_MS);
@@ -105,7 +105,7 @@ async function startSideBySide(cluster: Cluster): Promise<boolean> {
   if (starts.length < CONCURRENT_STARTS) return false;
   for (const { index, command } of starts) {
     const applied = await cluster.waitFor(index, cluster.size, first.term);
-    // A different command at this index means that the term has changed.
+    // If another command was applied at this index, the term must have changed.
     if (applied !== command) return false;
   }
   return true;
@@ -144,7 +144,8 @@ const backup = defineTest<Cluster>({
     const lostToo = await startMany(cluster, second, 'never committed either');
     await cluster.sleep(ELECTION_MS / 2);
 
-    // The first leader and its follower have fifty wrong entries. Connect them to a server with the correct log.
+    // The first leader and its follower each have fifty uncommitted entries that must be overwritten. Connect them to
+    // a server with the correct log.
     cluster.disconnect(...cluster.servers);
     cluster.connect(leader, cluster.after(leader, 1), spare);
     await agreeMany(cluster, 3);

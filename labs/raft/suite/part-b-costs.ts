@@ -10,9 +10,10 @@ const OTHER_BYTES = 50_000;
 
 /*
  * The course allows three times the size of the commands, plus 50,000 bytes for everything else, in Go's encoding.
- * Our encoding is close. A string of 5000 characters takes 5003 bytes here and about the same there. An AppendEntries
- * takes about 100 bytes here and 200 there, because Go describes the type in every message. So the same formula
- * leaves the same headroom: the commands take 100 kB of 150, and two seconds of heartbeats take under 5 kB of 50.
+ * Our encoding is close. A string of 5000 characters takes 5003 bytes in our encoding, and about the same in Go's. An
+ * AppendEntries takes about 100 bytes here and 200 there, because Go describes the type in every message. So the
+ * course's formula leaves the same headroom here. The commands use 100 of their 150 kB, and two seconds of heartbeats
+ * use less than 5 of the other 50 kB.
  */
 const rpcBytes = defineTest<Cluster>({
   id: 'raft/B/rpc-bytes',
@@ -96,7 +97,10 @@ const rpcCounts = defineTest<Cluster>({
   },
 });
 
-/** Counts the calls until ten of twelve commands are applied. Returns `undefined` if the term changed. */
+/**
+ * Starts twelve commands, and counts the calls until ten of them are applied. Returns `undefined` if the term
+ * changed.
+ */
 async function callsForManyStarts(cluster: Cluster): Promise<number | undefined> {
   const leader = await cluster.checkOneLeader();
   const before = cluster.calls;

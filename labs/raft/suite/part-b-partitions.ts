@@ -131,7 +131,7 @@ const rejoin = defineTest<Cluster>({
     const second = await cluster.checkOneLeader();
     cluster.disconnect(second);
 
-    // Of the two connected servers, only the second leader's follower can win, because its log is more up to date.
+    // Two servers are now connected. Only the second leader's follower can win, because its log is more up to date.
     cluster.connect(first);
     await cluster.agree('104', 2, { retry: true });
     if (lost.some((start) => start?.index === committed)) {

@@ -47,7 +47,10 @@ const oneVoter = defineTest<Cluster>({
   },
 });
 
-/** The candidate has one voter at first and a different one in later terms, but never two in one term. */
+/**
+ * The candidate can reach one voter at first, and a different voter in later terms. It never reaches both in the same
+ * term.
+ */
 async function campaignWithOne(cluster: Cluster, round: number, delayMs: number): Promise<void> {
   const [candidate, voter, later] = [0, 1, 2].map((place) => cluster.at(place + round)) as [
     NodeId,

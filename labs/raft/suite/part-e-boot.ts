@@ -44,7 +44,7 @@ const slowBoot = defineTest<Cluster, number[]>({
     await committedAt(cluster, leader);
     cluster.reached('a follower was sent an entry while it read its disk');
     await cluster.sleep(ELECTION_MS);
-    // The third server lacks the entry. It asks for a vote while the follower is reading its disk again.
+    // The third server lacks the entry. It requests a vote while the restarted follower is still reading its disk.
     cluster.crash(leader, near);
     cluster.restart(near);
     reboot(cluster, HASTY, far);
@@ -56,7 +56,7 @@ const slowBoot = defineTest<Cluster, number[]>({
   },
 });
 
-/** Commands that a careless check mistakes for no command. */
+/** Commands that careless code mistakes for a missing command. */
 export const PLAIN: readonly unknown[] = ['', 0, false, null, [], {}];
 const RESTARTS = 2;
 

@@ -94,7 +94,10 @@ const prompt = defineTest<Cluster>({
 });
 
 const AGREEMENTS = 20;
-/** Each server needs one write. Writing the term, the entries and the commit index separately takes three. */
+/**
+ * Each server needs one write. A server that writes the term, the entries and the commit index separately needs
+ * three.
+ */
 const WRITES_PER_AGREEMENT = 4;
 
 const writeCosts = defineTest<Cluster>({

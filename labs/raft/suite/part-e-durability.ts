@@ -132,8 +132,8 @@ async function upToSnapshot(cluster: Cluster, leader: NodeId): Promise<void> {
 }
 
 /**
- * Like {@link committedAt}, but with a second command. The second command's write either finishes just before the
- * follower's reply arrives, or starts during the first command's write.
+ * Like {@link committedAt}, but with a second command. The second command's disk write is timed in one of two ways.
+ * It finishes just before the follower's reply arrives, or it starts during the first command's write.
  */
 async function committedBeside(
   cluster: Cluster,
@@ -217,7 +217,7 @@ async function truncationRound(cluster: Cluster, round: number): Promise<void> {
   const idle = others.find((node) => node !== successor);
   if (successor === undefined || idle === undefined) return healAll(cluster);
 
-  // The successor, one of its followers and the old leader commit one entry.
+  // Commit one entry on the new leader, one of its followers and the old leader.
   cluster.network.heal();
   cluster.disconnect(idle);
   await cluster.agree(`replaces x ${round}`, 3, { retry: true });

@@ -69,7 +69,7 @@ interface Act {
 
 interface Swarm {
   readonly acts: readonly Act[];
-  /** The servers that stay unavailable while the majority is healed. */
+  /** The servers that stay unavailable after the majority has recovered. */
   readonly absent: readonly number[];
   readonly absence: 'dead' | 'mute' | 'flapping';
 }

@@ -10,7 +10,7 @@ const LOST = 8;
 const STORED_MS = 30;
 /** The delay of late acknowledgements. It is just under the default call timeout of one second. */
 const LATE_MS = 900;
-/** The leader gets its next command this long before the late acknowledgements arrive. */
+/** The leader receives its next command this many ms before the delayed acknowledgements arrive. */
 const AHEAD_MS = 40;
 const COMMIT_MS = 150;
 
@@ -104,8 +104,8 @@ async function replaceAndLeadAgain(cluster: Cluster): Promise<void> {
   await cluster.sleep(HEARTBEATS_MS);
   cluster.crash(successor);
   network.heal();
-  // With PreVote, their slow clocks would make them refuse votes for a long time after the leader crashed. Restart
-  // them so that they forget it.
+  // With PreVote, servers with slow clocks would refuse to vote until long after the leader crashed. Restart them so
+  // that they forget that leader.
   reboot(cluster, PATIENT, near, far);
   reboot(cluster, HASTY, leader);
   if (!(await awaitLead(cluster, leader))) return;

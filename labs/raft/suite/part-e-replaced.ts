@@ -71,7 +71,8 @@ async function agreeUpTo(cluster: Cluster, index: number): Promise<void> {
 
 const ALONE = 10;
 /**
- * The number of commands that the server misses. This is fewer than the number of its entries that were overwritten.
+ * The number of commands that the server misses. This is less than the number of entries that were overwritten in its
+ * log.
  */
 const BEHIND = 3;
 /** Long enough for an entry to reach the other disks, and shorter than any election timeout. */

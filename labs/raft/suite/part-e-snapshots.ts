@@ -90,7 +90,7 @@ async function echoRound(cluster: Cluster, round: number): Promise<void> {
 
 /**
  * Makes a server fall behind and receive a snapshot, which is delivered again `echoMs` later. Returns the earliest
- * time at which the snapshot can have been sent.
+ * time at which the snapshot could have been sent.
  */
 async function sendSnapshot(cluster: Cluster, behind: NodeId, echoMs: number): Promise<number> {
   const { world, network } = cluster;
@@ -209,7 +209,10 @@ const snapshotCrash = defineTest<Cluster, Outage[]>({
   },
 });
 
-/** The time limit for submitting commands and for waiting to crash. Every server takes a snapshot within this time. */
+/**
+ * How long the script submits commands while it waits for the moment to crash. Every server takes a snapshot within
+ * this time.
+ */
 const COMMANDING_MS = 3 * ELECTION_MS;
 
 async function crashAfterSnapshot(cluster: Cluster, node: NodeId, afterMs: number): Promise<boolean> {

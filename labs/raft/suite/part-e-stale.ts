@@ -206,7 +206,10 @@ async function agreeOnLarge(cluster: Cluster, expected: number): Promise<void> {
   });
 }
 
-/** Checks that the leader doesn't resend the commands. Heartbeats alone add up to far less than half of their size. */
+/**
+ * Checks that the leader doesn't resend the commands. Heartbeats alone add up to far less than half the size of the
+ * commands.
+ */
 async function listen(cluster: Cluster, name: string): Promise<void> {
   const before = cluster.world.counters().bytes;
   await cluster.sleep(2 * LATE_MS);

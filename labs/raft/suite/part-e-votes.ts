@@ -69,7 +69,7 @@ const LATE_MS: readonly (readonly [least: number, most: number])[] = [
   ...Array.from({ length: 8 }, () => [350, 590] as const),
   ...Array.from({ length: 4 }, () => [590, 950] as const),
 ];
-/** An isolated candidate should start its term, and get replies, within this time. */
+/** The time that an isolated candidate gets to start a new term and receive replies. */
 const VOTED_MS = 2 * ELECTION_MS;
 
 const lateVotes = defineTest<Cluster, number[]>({
@@ -191,7 +191,7 @@ const copiedRequests = defineTest<Cluster>({
   },
 });
 
-/** Returns true if the candidate wins the term in which the first reply was lost. */
+/** Returns true if the candidate wins the same term in which the voter's first reply was lost. */
 async function wonByItsCopy(cluster: Cluster, candidate: NodeId, voter: NodeId): Promise<boolean> {
   const before = cluster.termOf(candidate);
   cluster.crash(...cluster.servers);

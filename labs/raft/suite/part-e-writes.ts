@@ -10,14 +10,15 @@ import { waitShortly } from '../src/wait-shortly.ts';
 import { reliable } from './networks.ts';
 
 /*
- * These tests catch two writes that should have been one. A server crashes after its first effect, then after its
- * second, and so on. Every write submitted before the crash survives, so some crash falls between any two writes.
+ * These tests catch code that uses two disk writes where it needs one atomic write. A server crashes after its first
+ * effect, then after its second, and so on. Every write submitted before the crash survives. So for any two writes,
+ * one of the crashes falls between them.
  */
 
 /** A write that was submitted before a crash survives it. */
 const retentive = (): DiskModel => disk({ survival: 1 });
 
-/** How many sends and writes a voter makes before it crashes, and what causes it to move to a new term. */
+/** Each case sets how many sends and writes a voter makes before it crashes, and why it moves to a new term. */
 const DEPARTURES = [
   { effects: 1, by: 'message' },
   { effects: 2, by: 'message' },
@@ -93,7 +94,7 @@ async function rivalRound(cluster: Cluster, round: number, { effects, by }: Depa
   // Let the messages that it has already sent be answered first.
   await cluster.sleep(SETTLED_MS);
 
-  // The voters see the outdated server's term, or start their own, and crash while they handle that.
+  // Each voter either learns the outdated server's term or starts a new term itself. It crashes during that change.
   if (by === 'message')
     await waitShortly(cluster, () => cluster.termOf(outdated) > cluster.termOf(rival), ELECTION_MS);
   for (const voter of voters) {
@@ -166,7 +167,7 @@ const logInPieces = defineTest<Cluster>({
     if (replacing !== undefined)
       await cluster.untilApplied(old, replacing.index, { withinMs: 2 * ELECTION_MS });
 
-    // The partner times out first. It has x, y and z, and nothing newer.
+    // The partner times out first. Its log ends with the commands x, y and z.
     cluster.crash(old, successor, other);
     cluster.connect(idle);
     reboot(cluster, HASTY, partner);
@@ -180,7 +181,10 @@ const logInPieces = defineTest<Cluster>({
   },
 });
 
-/** Enough effects to cover a follower's work on the entry that triggers a snapshot. */
+/**
+ * The crash points, counted in sends and writes. They cover all of a follower's work on the entry that triggers a
+ * snapshot.
+ */
 const SNAPSHOT_EFFECTS = [1, 2, 3, 4, 5, 6];
 /** More entries than a server can keep within the bound on Raft's state. */
 const MISSED = 40;

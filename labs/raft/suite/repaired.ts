@@ -7,8 +7,8 @@ import type { Burst } from './bursts.ts';
 import { distant, reliable } from './networks.ts';
 
 /*
- * After all faults are repaired, the cluster must meet the same limits as in the special tests. Each limit comes from
- * the test named beside it.
+ * After all faults are repaired, the cluster must meet the same limits as in the special tests. Each limit is taken
+ * from the test that is named next to it.
  */
 
 /** The allowed increase over the first idle second. A leaked timer exceeds it. See `raft/E/idle-costs`. */
@@ -51,8 +51,8 @@ export async function checkRepaired(
 ): Promise<void> {
   const { world, size } = cluster;
   const { isRaft = true } = world.settings as ServiceSettings;
-  // Wait for late requests first. Paxos answers them with everything that it has accepted since, which would include
-  // the large commands below.
+  // Wait for late requests first. A Paxos server answers a late request with every value that it has accepted since.
+  // That would include the large commands below.
   if (!isRaft) await cluster.sleep(LATEST_MS);
   for (const burst of bursts) await checkBurst(cluster, snapshots ? { ...burst, characters: 1 } : burst);
   await cluster.agree('quiet', size, patience);

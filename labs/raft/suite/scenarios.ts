@@ -5,9 +5,9 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../src/cluster.ts';
 
 /*
- * Tiny tests for exploration. Three servers do one thing once. Each message may be prompt, late or lost, and any
- * server may crash after any effect. The judges do the checking; the script only requires a commit after everything
- * has healed.
+ * Tiny tests for exploration. In each test, three servers perform a single step of the protocol. Each message may be
+ * prompt, late or lost, and any server may crash after any effect. The judges do the checking; the script only
+ * requires a commit after everything has healed.
  */
 
 /** The first delay lets a few messages overtake. The second leaves time for an election. */

@@ -62,7 +62,7 @@ const SOUND_WORLD = {
 /** A world where replies often arrive after their leader has been deposed and re-elected. */
 const LATE_WORLD = { ...WORLD, reorders: [false, true, true] };
 
-/** Rounds that test only whether servers wait for their disk writes. */
+/** Rounds that check just one thing: that servers wait for their disk writes. */
 const SLOW_DISKS: Partial<MajorityRounds> = {
   diskMs: [400, 400, 1200],
   readMs: [0.1],
@@ -88,7 +88,7 @@ const SNAPSHOTS: Partial<MajorityRounds> = {
 const STEADY_LOAD = { ...LOAD, commands: [9, 33, 33], everyMs: [1, 10, 10, 70] };
 
 /**
- * Rounds that test only voting. All logs are equal, and the absent servers become candidates in terms in which the
+ * Rounds that test only voting. All logs are equal. The absent servers run for election in terms in which the
  * majority has already voted.
  */
 const VOTES: Partial<MajorityRounds> = {
@@ -121,7 +121,7 @@ function drawPlan(
   draw: Draw,
   { id, rounds, snapshots, slowDisks, successions, isSearched }: WorldsTest,
 ): Plan {
-  // Skip some draws, so that the same seed gives each test a different world.
+  // Discard a few random numbers, so that each test gets a different world from the same seed.
   for (let i = 0; i < id.length; i++) draw.integer(0, 0);
   const narrower = slowDisks === true ? SLOW_DISKS : snapshots === true ? SNAPSHOTS : {};
   const drawRound = (): Plan['rounds'][number] => {

@@ -82,9 +82,8 @@ function complaintAboutBalance(after: ShardConfiguration): Sentence | undefined 
 }
 
 /**
- * Returns the minimum number of shards that must move. These are the shards of groups that have left, and the shards
- * that a group has beyond its share. If the shards don't divide evenly, the extra ones go to the groups that already
- * have the most.
+ * Returns the minimum number of shards that must move. A shard must move if its group has left, or if its group has
+ * more than its share. If the shards don't divide evenly, the extra ones go to the groups that already have the most.
  */
 function fewestTransfers(before: ShardConfiguration, after: ShardConfiguration): number {
   const stayed = countsOf({ ...before, groups: after.groups });

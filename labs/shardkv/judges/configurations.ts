@@ -50,7 +50,7 @@ class History {
   readonly #made = new Map<number, { readonly change: Change; readonly returned: Moment }>();
   /** The number of changes requested so far, which limits the number of configurations. */
   #changes = 0;
-  /** The highest number that any operation has returned. */
+  /** The highest configuration number returned so far. */
   #highest = 0;
 
   asked({ id, input }: Asked): void {
@@ -107,7 +107,10 @@ class History {
     return this.#check(number) ?? this.#check(number + 1);
   }
 
-  /** Compares a configuration with its predecessor, once both and the operation between them are known. */
+  /**
+   * Compares a configuration with its predecessor. This waits until both configurations and the operation between
+   * them are known.
+   */
   #check(number: number): Violation | undefined {
     const [before, after, made] = [
       this.#known.get(number - 1),
@@ -123,7 +126,7 @@ class History {
     return broken('configurations/wrong', values, { events: [made.returned], ...facts });
   }
 
-  /** Asks the report to name the servers that returned two configurations. */
+  /** Tells the report to name the servers that returned these two configurations. */
   #compare(before: number, after: number, second: Moment | undefined): Pick<Violation, 'lead'> {
     const first = this.#returned.get(before);
     if (first === undefined || second === undefined) return {};
@@ -136,10 +139,7 @@ class History {
     };
   }
 
-  /**
-   * At the end of the run, any configuration that no finished operation created must have been created by a pending
-   * one.
-   */
+  /** Checks at the end of the run that every configuration was created by an operation, either finished or pending. */
   finish(): Violation | undefined {
     const unfinished = [...this.#pending.values()].flatMap(({ input }) =>
       input.op === 'query' ? [] : [input],

@@ -59,7 +59,7 @@ export class Writers {
   }
 }
 
-/** True if the transaction could have created this version of the key, given the versions that it expected. */
+/** True if the transaction's version conditions allow it to have created this version of the key. */
 function hasMade({ input, isRefused }: Writer, key: string, entry: Versioned | undefined): boolean {
   return (
     isRefused !== true &&

@@ -10,9 +10,9 @@ import { say } from '../src/words.ts';
 export type SeenWorld = Pick<WorldView, 'servers' | 'causality'> & Partial<Pick<WorldView, 'settings'>>;
 
 /**
- * A write must not be acknowledged before a majority of some group can have it on disk. The same goes for a new
- * configuration and the controller's servers. Any group will do, because a shard may move while an operation is in
- * flight.
+ * Checks that a write isn't acknowledged until a majority of some group could have stored it on disk. The same goes
+ * for a new configuration and the controller's servers. Any group will do, because a shard may move while an
+ * operation is in flight.
  */
 export function majorities({ servers, causality, settings = {} }: SeenWorld): Judge<ShardSeen> {
   const isDurable = settings['isForgetful'] !== true;

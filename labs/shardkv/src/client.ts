@@ -70,7 +70,7 @@ export class Client extends ClientMachine {
     return new RecordedAdministrator(administrator, this.#name(), controllers[0] ?? '', observe);
   }
 
-  /** For each kind of effect on a key, returns the last operation that returned on this machine, oldest first. */
+  /** Returns this machine's last completed operation for each kind of effect on a key, oldest first. */
   lastReturned(key: string): Answer[] {
     const inputs = new Map<string, TransactionsInput>();
     let answers: Answer[] = [];

@@ -3,7 +3,8 @@ import type { Cluster, Task } from './cluster.ts';
 import { ALL_SHARDS, keyOf } from './keys.ts';
 
 /**
- * Crowds use their own keys, starting at this position in each shard. That keeps the histories short for the judge.
+ * Crowds of clients get separate keys, which start at this position in each shard. That keeps the histories short for
+ * the judge.
  */
 const FIRST = 3;
 

@@ -75,7 +75,7 @@ class Changes {
     this.#told(...(await Promise.all(moving)));
   }
 
-  /** Puts the groups either into one change, or into one concurrent change each. */
+  /** Either puts all groups into a single change, or makes a separate, concurrent change for each group. */
   #inChanges(groups: readonly GroupId[]): readonly (readonly GroupId[])[] {
     return this.below(4) === 0 ? groups.map((group) => [group]) : [groups];
   }

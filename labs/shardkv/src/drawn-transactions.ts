@@ -34,8 +34,8 @@ function task(cluster: Cluster, seed: number, { keys, restMs }: DrawnTransaction
     while (!machine.isStopping) {
       if (random.below(3) > 0) await transaction(cluster, clerk, keys, random);
       else {
-        // Write one key and then read another. A transaction that reads the first key and writes the second must not
-        // appear to run between the two.
+        // Write one key and then read another. If a transaction reads the first key and writes the second, it must
+        // not appear to run between these two operations.
         const [changed = '', seen = ''] = [keys[random.below(keys.length)], keys[random.below(keys.length)]];
         await mixedOperation(clerk, changed, false, random.below(13), cluster.token());
         await clerk.get(seen);

@@ -4,16 +4,17 @@ import { DELETION_MS, QUIET_MS } from './numbers.ts';
 import { Kept } from './tasks.ts';
 
 /**
- * The number of warm-up requests before the first measurement, and the default number between the two measurements.
+ * How many warm-up requests precede the first measurement, and how many requests come between the two measurements by
+ * default.
  */
 const FIRST = 20;
 const FURTHER = 100;
-/** The allowance, over all disks, for versions and indexes getting longer. */
+/** How many bytes all disks together may grow because versions and indexes get longer. */
 const LONGER_NUMBERS = 600;
 
 /**
- * Makes one clerk repeat a request many times. The groups' disks must be no larger after many requests than after a
- * few, apart from counters.
+ * Makes one clerk repeat a request many times. Apart from counters, the groups must store no more after many requests
+ * than after a few.
  */
 export async function forgetting(
   cluster: Cluster,

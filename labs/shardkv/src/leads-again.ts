@@ -2,7 +2,9 @@ import type { NodeId } from '@lockstep/api';
 import type { Cluster } from './cluster.ts';
 import { ELECTION_MS } from './numbers.ts';
 
-/** Clock rates that decide who times out first, while heartbeats still arrive in time. */
+/**
+ * Clock rates that determine which server times out first. They are mild enough that heartbeats still arrive in time.
+ */
 const FAST = 1.6;
 const SLOW = 0.4;
 
@@ -10,7 +12,8 @@ const SLOW = 0.4;
 const MAX_ELECTIONS = 10;
 
 /**
- * Replaces a group's leader, then makes it leader again. It's cut off rather than crashed, so it keeps its memory.
+ * Deposes a group's leader, and then gets the same server re-elected. It's cut off rather than crashed, so it keeps
+ * its memory.
  *
  * @returns true if another server led in between and the original one leads now.
  */

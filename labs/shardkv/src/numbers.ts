@@ -23,12 +23,18 @@ export const LOG_BYTES = 1000;
 export const LOG_FACTOR = 8;
 /** Forces a snapshot after each entry, so the disk holds exactly the group's state. */
 export const AT_ONCE = 1;
-/** Idle traffic is measured over windows of this length, so an idle period must last at least `IDLE_MS`. */
+/**
+ * The length of the windows in which we measure idle traffic. An idle period must last at least `IDLE_MS` to contain
+ * one.
+ */
 export const WINDOW_MS = 3000;
 export const IDLE_MS = SETTLE_MS + WINDOW_MS;
-/** The maximum delay that slow links and disks add, in total, to one message within a group and one disk write. */
+/** The most that slow links and disks may add to the combined time of one message within a group and one disk write. */
 export const SLOWEST_MS = 75;
-/** The same limit with a message between groups added, and the maximum delay of a controller's message. */
+/**
+ * The same limit when one message between groups is added. `SLOWEST_CONTROLLER_MS` limits the delay of a controller's
+ * message.
+ */
 export const SLOWEST_LINK_MS = 90;
 export const SLOWEST_CONTROLLER_MS = 40;
 /** The extra time for each operation in a long series, and for each configuration in a backlog. */

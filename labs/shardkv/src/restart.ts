@@ -4,8 +4,8 @@ import type { Cluster } from './cluster.ts';
 const SLOW = 0.3;
 
 /**
- * Crashes and restarts all servers of a group. The same server becomes leader again, so it receives the late
- * duplicates of messages sent to it.
+ * Crashes and restarts all servers of a group. The same server is re-elected, so late duplicates of the messages sent
+ * to it still reach a leader.
  *
  * @returns a function that restores the other servers' clocks.
  */

@@ -26,8 +26,8 @@ interface Expectation {
 }
 
 /**
- * Requests a key from each shard, each with its own clerk. The shards in `served` must answer promptly, and the
- * others must stay silent for as long as an answer could take. Returns the requests that are still pending.
+ * Requests a key from each shard, each with its own clerk. The shards in `served` must answer promptly. The others
+ * must not answer within the time that an answer could take. Returns the requests that are still pending.
  */
 export async function expectServed(
   cluster: Cluster,

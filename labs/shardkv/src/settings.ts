@@ -1,6 +1,9 @@
 import type { NodeId, ShardOptions } from '@lockstep/api';
 
-/** The settings of a test's machines; see `Test.settings`. The test's `servers` are the controller's. */
+/**
+ * The settings of a test's machines; see `Test.settings`. The test's `servers` option refers to the controller's
+ * servers.
+ */
 export interface ShardSettings extends ShardOptions {
   /** The number of groups, numbered from 1. Default 3. */
   readonly groups?: number;

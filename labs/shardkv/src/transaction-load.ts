@@ -20,8 +20,8 @@ function twoOf(keys: readonly string[], random: Lcg): [string, string] {
 }
 
 /**
- * Runs mixed operations on a few keys: multi-key writes with and without conditions, read-only transactions, and
- * single-key operations that must not interleave with them.
+ * Runs a mix of operations on a few keys. It includes multi-key writes with and without conditions, read-only
+ * transactions, and single-key operations that must not interleave with either.
  */
 export function transactionLoad(cluster: Cluster, seed: number, { keys, restMs }: TransactionLoad): Task {
   return async (machine) => {

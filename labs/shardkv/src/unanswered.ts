@@ -11,7 +11,7 @@ export interface Answer {
   readonly node: NodeId;
   readonly atMs: number;
   readonly text: string | Sentence;
-  /** What the operation did to the key. `locked` is for a transaction that aborted or only read it. */
+  /** What the operation did to the key. `locked` means that a transaction aborted, or only read the key. */
   readonly effect?: 'wrote' | 'locked';
   /** True for a transaction that committed and had no writes. */
   readonly isReadOnly?: true;
@@ -43,11 +43,11 @@ function unreleased(answers: readonly Answer[]): Answer[] {
 }
 
 /**
- * Adds an unanswered operation and its shards to `why`. We pick the latest such operation, because scripts start with
- * requests that are expected to block. The sentence also names the last answered operation on the same keys, and the
- * latest transaction that locked them without writing. Either one may have left a lock behind.
+ * Adds an unanswered operation and its shards to `why`. We pick the latest unanswered operation, because a script's
+ * first requests are often expected to block. The sentence also names the last answered operation on those keys, and
+ * the last transaction that locked but didn't write them. Either one may have left a lock behind.
  *
- * @param answersFor returns each client's last answer of each effect for a key.
+ * @param answersFor returns the last answers for a key, one for each client and each kind of effect.
  */
 export function unanswered(
   why: Sentence,
@@ -79,7 +79,10 @@ export function unanswered(
   });
 }
 
-/** Returns a token stored under a key of the unanswered operation, so that a report can trace where the data went. */
+/**
+ * Returns a token that was written to one of the unanswered operation's keys. The report uses it to trace where the
+ * data went.
+ */
 export function neededValue(
   open: readonly TransactionsInput[],
   answersFor: (key: string) => readonly Answer[],

@@ -1,4 +1,4 @@
-/** The cost limits. Each entry lists the names that one limit has in different tests. See `Lab.costs`. */
+/** The cost limits. Each entry lists all the names that different tests use for the same limit. See `Lab.costs`. */
 export const costBounds = [
   ['bytes of Raft state on disk'],
   ['bytes kept of what is over'],

@@ -13,7 +13,7 @@ const APPENDS = 6;
 /** Enough for a snapshot. */
 const PUTS = 12;
 
-/** Tests duplicates of requests that were finished before the shards left and came back. */
+/** Tests late duplicates of finished requests, which arrive after the shards have moved away and back. */
 export const lateCopies = defineTest<Cluster>({
   id: 'shardkv/B/late-copies',
   title: 'Duplicates arrive after a shard has left and returned',
@@ -64,7 +64,7 @@ export const lateCopies = defineTest<Cluster>({
     for (const [round, meanwhile] of [goAndReturn, restart, goAgain].entries()) {
       const refused = shards.map((shard) => keyOf(shard, 2 + round));
       await cluster.run(one, 'appends, and puts that are refused', async (machine) => {
-        // Use a separate clerk that sends nothing afterwards, so that the servers never learn that it got these
+        // Use a separate clerk that sends nothing afterwards, so the servers never learn that it received these
         // results.
         const asksOnce = machine.makeClerk();
         await Promise.all(refused.map((key) => asksOnce.putIf(key, cluster.token(), 2)));

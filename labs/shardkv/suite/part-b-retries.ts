@@ -102,7 +102,7 @@ const bothGroups = defineTest<Cluster>({
     ] as const) {
       const kept = new Kept();
       const open: Begun[] = [];
-      // The client's sequence numbers alternate between the two groups.
+      // Send the client's requests to the two groups in turn, so each group sees every other sequence number.
       const [a = 0, b = 0] = from;
       const [c = 0] = to;
       for (const shards of [[a], [c], [b], [c]]) {

@@ -14,7 +14,7 @@ const STAGES: readonly (readonly number[])[] = [[1], [1, 2, 3], [2, 3], [1, 2], 
 interface StormPlan {
   readonly seeds: readonly number[];
   readonly pauses: readonly number[];
-  /** The group that loses power at each stage, and after how many effects of its leader. */
+  /** For each stage: the group that loses power, and how many sends and writes its leader makes first. */
   readonly failures: readonly { readonly group: number; readonly effects: number }[];
 }
 

@@ -56,12 +56,13 @@ export const secondLeadership = defineTest<Cluster>({
 
 /** By this time the group knows that the shard has to move. */
 const KNOWN_MS = 300;
-/** By this time the next owner has the shard, and the partitioned old leader has received the reply. */
+/** By this time, the new owner has the shard, and its reply has reached the partitioned old leader. */
 const TOLD_MS = 900;
 
 /**
- * A leader hands a shard over and gets the reply, but can't replicate that fact. Its successor finishes the handover,
- * and the shard comes back. Then the old leader is re-elected and has to hand it over again.
+ * A leader hands a shard over and gets the reply, but can't replicate that fact. The next leader finishes the
+ * handover, and the shard later returns to the group. Then the old leader is re-elected and has to hand it over
+ * again.
  */
 async function loseAnswer(cluster: Cluster, shard: number): Promise<void> {
   const client = cluster.client(0);

@@ -7,10 +7,10 @@ import { restartGroup } from '../src/restart.ts';
 import { shardsOf } from '../src/served.ts';
 
 const ROUNDS = 4;
-/** Duplicates arrive within this time, when a restarted leader is resuming the transactions in its log. */
+/** Duplicates arrive within this time, while a restarted leader is still resuming the transactions in its log. */
 const COPY_MS = 700;
 
-/** Tests duplicates of transactions that a new leader finds unfinished in its log. */
+/** Tests duplicate requests for transactions that are still unfinished in a new leader's log. */
 export const begunAlready = defineTest<Cluster, number[]>({
   id: 'shardkv/E/begun-already',
   title: 'A restarted leader gets duplicates of unfinished transactions',

@@ -18,7 +18,7 @@ const ROUNDS = 10;
 /** The approximate duration of a two-group transaction on these disks, in ms. */
 const COURSE_MS = 60;
 
-/** Tests asking a lagging server for the outcome of a transaction. */
+/** Tests the case in which a lagging server is asked for the outcome of a transaction. */
 export const behind = defineTest<Cluster, readonly Round[]>({
   id: 'shardkv/E/behind',
   title: 'Only a lagging server of the other group is reachable',

@@ -60,7 +60,7 @@ function promiseTest({
   });
 }
 
-/** Tests that votes survive, with and without a log to restart from. */
+/** Tests that a shard's vote survives a restart, whether or not the vote is still in the log. */
 export const promises = [
   promiseTest({
     id: 'shardkv/E/promises',

@@ -12,7 +12,7 @@ const ROUNDS = 4;
 /** The length of the partition in ms. It is long enough for retries, and shorter than a client's timeout. */
 const SILENT_MS = [250, 450] as const;
 
-/** Tests that repeated votes from one group don't make up for a silent group. */
+/** Tests that repeated votes from one group aren't counted in place of another group's missing vote. */
 export const silentGroup = defineTest<Cluster, number[]>({
   id: 'shardkv/E/silent-group',
   title: 'One group votes repeatedly while the other never votes',
@@ -102,8 +102,8 @@ export const emptyCoordinator = defineTest<Cluster>({
     await cluster.join(1, 2, 3);
     const [mine, others] = [await shardsOf(cluster, 1), await shardsOf(cluster, 2)];
     const clerk = new Kept();
-    // In most implementations the first or the last shard is the coordinator, so try the read-only shard in both
-    // positions.
+    // Try the read-only shard in both the first and the last position, because most implementations pick one of those
+    // as the coordinator.
     for (const place of [0, -1]) {
       const read = mine.at(place) ?? 0;
       const keys = [keyOf(read), keyOf(others.at(-1 - place) ?? 0)] as const;

@@ -10,8 +10,8 @@ import { reliable } from './networks.ts';
 
 const GROUPS = [1, 2, 3];
 /**
- * The highest key number in a shard. The first transaction of each round takes its keys from 0 upward, and the second
- * from this number downward.
+ * The highest key number in a shard. In each round, the first transaction numbers its keys up from 0, and the second
+ * numbers them down from this value.
  */
 const LAST_KEY = 7;
 
@@ -61,7 +61,7 @@ interface Cut {
 
 /** The delay of all duplicates. By then the restarted group has a leader, and others have written the same keys. */
 const COPY_MS = 1300;
-/** By this time the duplicates have arrived, and any group that wrongly acted on one has asked for the decision. */
+/** By this time the duplicates have arrived. If a group wrongly acted on one, it has also asked for the decision. */
 const AWAY_MS = 1400;
 /** By this time the decision is in a snapshot as well as in the log. */
 const SNAPSHOT_MS = 300;

@@ -140,7 +140,8 @@ const crowd = defineTest<Cluster>({
       const begun: Begun[] = [];
       for (const [place, client] of cluster.clients.entries()) {
         const order = place % 2 === 0 ? ACCOUNTS : ACCOUNTS.toReversed();
-        // Even rounds use overlapping ranges that start at different shards. Odd rounds use all accounts.
+        // Even-numbered rounds use overlapping ranges of accounts that start at different shards. Odd rounds use all
+        // accounts.
         const wanted = round % 2 === 0 ? order.slice(place, place + order.length - CROWD + 1) : order;
         const writes = wanted.map((key) => ({ key, value: '100' }));
         begun.push(

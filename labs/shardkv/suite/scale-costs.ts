@@ -56,7 +56,7 @@ function stageOf(cluster: Cluster, { rounds: [round] }: Plan, hasTransactions: b
 
 type Amounts = Pick<Round, 'reads' | 'writes' | 'refusals' | 'handovers' | 'restarts'>;
 
-/** Returns the requests of one measurement, which run one after another. Only writes may use the same keys twice. */
+/** Returns the requests of one measurement, which run one after another. Keys may be reused only by writes. */
 type Work = (stage: Stage, amounts: Amounts, phase: string) => ((clerk: ShardClerk) => Promise<unknown>)[];
 
 const requests: Work = (stage, { reads, writes, refusals }, phase) => {
@@ -92,7 +92,7 @@ const transactions: Work = (stage, { reads, writes, refusals }, phase) => {
         ),
     ),
     ...upTo(1 + (writes >> 3)).map(() => twice),
-    // Add two plain writes, because some designs clear a transaction's results only on a later request.
+    // Add two plain writes, because some designs keep a transaction's results until the next request.
     write,
     write,
   ];
@@ -102,9 +102,9 @@ const transactions: Work = (stage, { reads, writes, refusals }, phase) => {
 const WARM_UP: Amounts = { reads: 8, writes: 16, refusals: 8, handovers: 2, restarts: 1 };
 
 /**
- * How many times a clerk returns after a long pause. We divide this by the size of a group. A leak of 20 bytes each
- * time exceeds the limit. Most pauses also cause an election, so whatever a leader leaves running adds to the idle
- * calls.
+ * How many times a clerk returns after a long pause. We divide this by the size of a group. Leaking 20 bytes per
+ * return is enough to exceed the limit. Most pauses also cause an election, so any loop that a former leader leaves
+ * running shows up in the idle calls.
  */
 const GAPS = 36;
 const GAP_MS = 15 * 60_000;
@@ -114,7 +114,7 @@ async function checkGrowth(stage: Stage, owners: Owners, work: Work): Promise<vo
   const { cluster, round } = stage;
   const [client, kept] = [cluster.client(0), new Kept()];
   const [home, away] = [owners.of(round.shard), owners.onward(round.shard)[1]];
-  // Write to each group, so that it discards its last results and anything that a new leader has added to its log.
+  // Write to each group, so that it discards its last results and any entries that a new leader added to the log.
   const shards = cluster.groups.map(({ id }) => ALL_SHARDS.findLast((one) => owners.of(one) === id) ?? 0);
   // Send two writes at once, because some designs keep state for each operation in flight.
   const last = [round.shard, ...shards].map(
@@ -192,7 +192,7 @@ async function checkWaiting(stage: Stage, owners: Owners): Promise<void> {
     atMost: N.CALLS_AT_REST,
     of: 'calls',
   });
-  // Skip this if shards are moving to the dead group, because some designs finish one configuration before they start
+  // Skip this if shards are moving to the group that is down. Some designs finish one configuration before they start
   // the next.
   if (!isIncoming) {
     await owners.move(stage, to(OTHER, [passing]));
@@ -202,7 +202,10 @@ async function checkWaiting(stage: Stage, owners: Owners): Promise<void> {
   await look('a look at all shards', ALL_SHARDS);
 }
 
-/** Checks that a group keeps nothing of a large shard that is still in use, even on a server that missed the move. */
+/**
+ * Checks that a group deletes all of a large, busy shard after it moves away. This includes a server that missed the
+ * move.
+ */
 async function checkDeletion(stage: Stage): Promise<void> {
   const { cluster, round } = stage;
   const client = cluster.client(0);

@@ -29,8 +29,8 @@ export async function checkIndependence(stage: Stage, owners: Owners): Promise<v
     forEach([round.shard, ...others], (shard) => kept.of(machine).get(stage.key(shard, 'free'))),
   );
 
-  // The script can't tell when a handover has finished. So once any shard has moved, cut the group off from the
-  // client only.
+  // The script can't tell when a handover has finished. So if any shard has moved, cut off only the link between the
+  // group and the client.
   const { servers } = cluster.group(group);
   const rest = cluster.world.nodes.filter((node) => !servers.includes(node));
   cluster.cut(servers, owners.haveMoved ? [client] : rest);

@@ -17,8 +17,8 @@ const NOTICED_MS = 150;
 const TURNS = 9;
 
 /**
- * Checks that a clerk can use every shard that it knows, however long the controller has been unreachable. It must
- * run before any shard moves, because only then can a script be sure that the clerk and the groups are up to date.
+ * Checks that a clerk can use every shard that it knows, however long the controller has been unreachable. Run this
+ * before any shard moves. Only then can the script be sure that the clerk and the groups are up to date.
  */
 export async function checkWithoutController(stage: Stage, owners: Owners): Promise<void> {
   const { cluster, round } = stage;

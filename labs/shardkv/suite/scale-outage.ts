@@ -63,11 +63,11 @@ export async function outage(stage: Stage, owners: Owners): Promise<number> {
 }
 
 /**
- * Waits out the outage, and returns the highest call rate while no requests arrive. At first no client gets through
- * and calls fail quickly, which causes the most retries.
+ * Waits out the outage, and returns the highest call rate while no requests arrive. At first, all clients are cut off
+ * and calls fail quickly, which is the case with the most retries.
  *
- * The limit is for servers that wait for a group that is down. A server that still receives requests over a one-way
- * link may answer each with a call of its own, so such links are cut both ways while calls are counted.
+ * The limit applies while servers are waiting for a group that is down. One-way links are cut in both directions
+ * while we count calls. Otherwise a server might answer each incoming request with a call of its own.
  */
 async function wait(stage: Stage): Promise<number> {
   const { cluster, round } = stage;
@@ -108,7 +108,7 @@ function partition({ cluster, round }: Stage, owners: Owners): void {
   cluster.crash(...cluster.group(round.down === 'old owner' ? owners.of(round.shard) : next).servers);
 }
 
-/** Creates the round's configurations, and returns the shards that have a new owner in the last ones. */
+/** Creates the round's configurations, and returns the shards that the last configurations reassign. */
 async function reassign(stage: Stage, owners: Owners): Promise<number[]> {
   const { shard, configurations, waiting } = stage.round;
   const staying = (shard + SHARDS - 1) % SHARDS;
@@ -116,7 +116,7 @@ async function reassign(stage: Stage, owners: Owners): Promise<number[]> {
     stage,
     upTo(configurations).map(() => [staying, owners.of(staying)]),
   );
-  // A heavy shard moves alone, because a group may take a snapshot for each shard that leaves.
+  // Move a large shard on its own, because a group may take a snapshot for each shard that leaves.
   const moved = upTo(isHeavy(stage.round) ? 1 : waiting).map((i) => (shard + i) % SHARDS);
   await owners.move(
     stage,

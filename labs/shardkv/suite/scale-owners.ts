@@ -44,7 +44,10 @@ export class Owners {
     return [shard, (this.of(shard) % this.#groups) + 1];
   }
 
-  /** Makes these moves concurrently. They may take effect in any order, so each shard must have one destination. */
+  /**
+   * Makes these moves concurrently. The moves may take effect in any order, so don't give a shard more than one
+   * destination.
+   */
   async move(stage: Stage, moves: readonly Move[]): Promise<void> {
     if (moves.length === 0) return;
     this.#haveMoved = true;

@@ -37,7 +37,10 @@ export const SCALES = {
    * outage.
    */
   pausedMs: { least: 0, usual: 0, most: 7_200_000 },
-  /** The one-way delay between groups or to clients, the one-way delay inside a group, and the time of a write. */
+  /**
+   * The one-way delay between groups or to clients, the one-way delay within a group, and the duration of a disk
+   * write.
+   */
   linkMs: { least: 0, usual: 0, most: N.SLOWEST_LINK_MS },
   peerMs: { least: 0, usual: 0, most: N.SLOWEST_MS },
   diskMs: { least: 0, usual: 0, most: N.SLOWEST_MS },
@@ -81,8 +84,8 @@ const CHOICES = {
   /** What happens to one server of each group and of the controller after the outage. */
   minority: ['back', 'down', 'alone'],
   /**
-   * When the outage starts: after this multiple of the one-way delay between groups, or once the clients have their
-   * answers.
+   * When the outage starts. A number is a multiple of the one-way delay between groups, and `answer` means after the
+   * clients get their answers.
    */
   moment: [0.5, 1.5, 2.5, 'answer', 'answer', 'answer'],
 } as const;
@@ -109,7 +112,7 @@ export interface Ranges {
   readonly extremes: number;
 }
 
-/** Idle servers cost events too, so a cluster has either many groups or large ones. */
+/** Even idle servers take time to simulate, so a cluster has many groups or large groups, but not both. */
 const MOST_GROUP_SERVERS = 15;
 
 /** Draws a cluster and its rounds. */
@@ -123,7 +126,8 @@ export function drawPlan(draw: Draw, ranges: Ranges): Plan {
   }));
   const rounds = separated(drawn)
     .map((round) => affordable(withinLimits(round), controllers, groupSize))
-    // Each handover copies data, so many handovers come first and large data comes last.
+    // Each handover copies all the data so far. So rounds with many handovers come first, and rounds with large data
+    // come last.
     .toSorted((one, other) => (other.handovers >> 4) - (one.handovers >> 4) || bytesOf(one) - bytesOf(other));
   const bytes = rounds.reduce((sum, round) => sum + bytesOf(round), 0);
   const isFixed = ranges.cluster.logBytes.most === ranges.cluster.logBytes.least;
@@ -139,8 +143,8 @@ export function drawPlan(draw: Draw, ranges: Ranges): Plan {
 }
 
 /**
- * Many transactions that retry through a long outage would dominate the run. If a round has both many transactions
- * and a long outage, we rotate the outages between rounds.
+ * Many transactions that retry through a long outage would dominate the run. So if a round has both, every round gets
+ * the previous round's outage instead.
  */
 function separated(rounds: readonly Round[]): readonly Round[] {
   if (!rounds.some(({ interrupted, outageMs }) => interrupted >= MANY_WAITING && outageMs > N.IDLE_MS))
@@ -175,7 +179,7 @@ export function slownessOf({ linkMs, peerMs, diskMs }: Round): number {
  */
 const MOST_SLOW_STEPS_MS = 10_000;
 
-/** With this many waiting transactions, the outage lasts long enough to measure the servers' calls. */
+/** If this many transactions are waiting, we make the outage long enough to measure the servers' calls. */
 const MANY_WAITING = 30;
 
 /** Adjusts the dimensions that depend on each other. The delays must add up to no more than the handout's limits. */
@@ -195,7 +199,10 @@ function withinLimits(round: Round): Round {
   };
 }
 
-/** True if the round's shard is expensive to copy. Each handover copies it, and so does each snapshot of its owner. */
+/**
+ * True if the shard that this round uses is expensive to copy. Each handover copies it, and so does each snapshot of
+ * its owner.
+ */
 export function isHeavy({ valueBytes, keys, clients }: Round): boolean {
   return valueBytes + 60 * (keys + clients) > 4 * SMALL_STATE_BYTES;
 }

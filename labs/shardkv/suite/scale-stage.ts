@@ -63,8 +63,8 @@ export class Stage {
   }
 
   /**
-   * Extends the next time limits while groups catch up. A script can't see when they are done, because a former owner
-   * may answer until then.
+   * Extends the next time limits while groups catch up. A script can't tell when the groups have caught up, because a
+   * former owner may keep answering until then.
    */
   allowBacklog(configurations: number): void {
     const ms = configurations * (N.PER_CONFIGURATION_MS + STEPS * slownessOf(this.round));
@@ -143,8 +143,8 @@ export class Stage {
   }
 
   /**
-   * Lets time pass. Returns the busiest server's calls per second, not counting the first five seconds or Raft. A
-   * server is left out once its term or role changes, because a new leader may start all waiting work at once.
+   * Lets time pass. Returns the busiest server's calls per second, not counting the first five seconds or Raft. We
+   * ignore a server once its term or role changes, because a new leader may start all pending work at once.
    */
   async idle(ms: number): Promise<number> {
     const { cluster } = this;
@@ -161,8 +161,8 @@ export class Stage {
   }
 
   /**
-   * Returns the busiest server's calls per second when no work is pending. Most designs go quiet at once. The others
-   * get time to finish their work first, and we skip the check if a backlog could take minutes.
+   * Returns the busiest server's calls per second when no work is pending. Most designs go quiet at once. Other
+   * designs get time to finish their work first. We skip the check if that could take minutes.
    */
   async restingCalls(): Promise<number | undefined> {
     const glimpse = Math.max(...(await this.#callRates(GLIMPSE_MS)));

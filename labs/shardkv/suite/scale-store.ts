@@ -101,7 +101,10 @@ async function beginRetried(stage: Stage, keys: readonly string[]): Promise<Begu
   });
 }
 
-/** Crashes and restarts the leader of the old or the new owner in the middle of the round's handover. */
+/**
+ * Crashes and restarts a leader in the middle of the round's handover. The leader belongs to either the old or the
+ * new owner.
+ */
 async function interrupt({ cluster, round }: Stage, owners: Owners): Promise<void> {
   const { length } = cluster.groups;
   const owner = owners.of(round.shard);
@@ -126,7 +129,7 @@ export async function fill(stage: Stage): Promise<string[]> {
   await stage.run(cluster.client(0), what, many.length + clients, async (machine) => {
     const clerk = machine.makeClerk();
     await forEach(many, (key) => clerk.append(key, cluster.token()));
-    // Writes to one key don't overlap, because a long chain of overlapping writes is costly to judge.
+    // Write each key sequentially, because a long chain of overlapping writes is slow to check.
     await forEach([...visited.entries()], async ([place, key]) => {
       for (let i = place; i < clients; i += visited.length)
         await machine.makeClerk().put(key, cluster.token());

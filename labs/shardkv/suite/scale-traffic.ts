@@ -4,7 +4,7 @@ import type { Stage } from './scale-stage.ts';
 
 /** The pause between the operations of a client that works in the background. */
 export const REST_MS = 150;
-/** A transaction over two groups takes about this many operations in a simple design. */
+/** In a simple design, a transaction across two groups takes about as long as this many operations. */
 export const TRANSACTION_STEPS = 6;
 
 /** One operation on `key`. Only a transaction over two shards uses `other` too. */
@@ -51,7 +51,7 @@ export async function whileWorking<Result>(
   body: () => Promise<Result>,
 ): Promise<Result> {
   const { cluster } = stage;
-  // `cluster.stop` would wait for a client that is paused.
+  // Don't use `cluster.stop`, which would wait for a paused client.
   const load = { isOver: false };
   const working = await cluster.begin(cluster.client(2), 'a load', async (machine) => {
     for (let i = 0; !load.isOver; i++) {

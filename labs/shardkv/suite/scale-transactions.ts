@@ -17,7 +17,8 @@ function writesTo({ cluster }: Stage, keys: readonly string[]): ShardWrite[] {
 }
 
 /**
- * Runs a transaction with many keys, one with a large value, a long series, and many that compete for the same keys.
+ * Runs four cases: a transaction with many keys, a transaction with a large value, a long series of transactions, and
+ * many that compete for the same keys.
  */
 export async function runTransactions(stage: Stage, owners: Owners): Promise<void> {
   const { cluster, round } = stage;
@@ -32,8 +33,8 @@ export async function runTransactions(stage: Stage, owners: Owners): Promise<voi
     key,
     value: place === 0 ? stage.value(round.transactionBytes) : cluster.token(),
   }));
-  // Try a simple transaction first. If none can commit, the later steps would retry until they had used up the run's
-  // budget.
+  // Try a simple transaction first. If the store can't commit any transaction, the later steps would retry until the
+  // run's budget ran out.
   await stage.run(client, 'a transaction over two groups', TRANSACTION_STEPS, async (machine) => {
     await machine.makeClerk().transact([], writesTo(stage, pair('first')));
   });

@@ -18,7 +18,8 @@ function fixed(value: number): Dimension {
 }
 
 /**
- * Other tests have three servers per group. These tests usually have one, which makes long and large runs cheaper.
+ * Other tests have three servers per group. These tests usually have one server per group, which makes long and large
+ * runs cheaper.
  */
 const CLUSTER: Ranges['cluster'] = {
   controllers: { least: 1, usual: 1, most: 5 },

@@ -14,7 +14,7 @@ import { ELECTION_MS, SETTLE_MS } from '../src/numbers.ts';
  * requires service after everything has healed.
  */
 
-/** The first delay lets a few messages overtake. The second leaves time for an election. */
+/** With the 20 ms delay, a few messages overtake the delayed one. The 800 ms delay leaves time for an election. */
 const network = (): NetworkModel => deviations([20, 800]);
 
 /** By this time, pending operations have either finished or are blocked by a failure. */

@@ -15,7 +15,7 @@ const SUCCESSION_MS = 600;
 const VOTED_MS = 50;
 /** Long enough for a write, and for groups to learn of a new configuration. */
 const DONE_MS = 250;
-/** One key per group plus one. More would be costly, because blocked clerks retry often. */
+/** There is one more key than there are groups. More would be costly, because blocked clerks retry often. */
 const KEYS = 4;
 /** Clock rates for servers that should be re-elected, and for the others. */
 const FAST = 1.6;
@@ -106,7 +106,7 @@ function reboot(cluster: Cluster, groups: readonly (readonly NodeId[])[]): void 
   cluster.restart(...groups.flat());
 }
 
-/** Moves the shard of each key `step` groups further. */
+/** Moves each key's shard forward by `step` positions in the list of groups. */
 function move(cluster: Cluster, keys: readonly string[], step: number): Promise<void> {
   const { length } = cluster.groups;
   return cluster.administer('shards move', async (one) => {
@@ -116,7 +116,10 @@ function move(cluster: Cluster, keys: readonly string[], step: number): Promise<
   });
 }
 
-/** Appends to all keys twice with one clerk, so that the first requests are finished when their duplicates arrive. */
+/**
+ * Appends to all keys twice with one clerk. The first requests have then finished by the time their duplicates
+ * arrive.
+ */
 function appendTwice(cluster: Cluster, keys: readonly string[]): Task {
   return async (machine) => {
     const clerk = machine.makeClerk();

@@ -36,7 +36,7 @@ const WORLD = {
   losesGroup: [true, true, false],
   countsBytes: [true, true, false],
   losesAll: [true, false],
-  /** Whether isolated servers are silent first and give stale answers later, or the other way around. */
+  /** If true, isolated servers are silent at first and give stale answers later. If false, the order is reversed. */
   isSilent: [true, false],
 } as const;
 
@@ -60,8 +60,8 @@ const TROUBLE = {
     'uninformed',
   ],
   /**
-   * When the fault happens: in the middle of a step, or just after a client gets an answer that some servers don't
-   * know about yet.
+   * When the fault happens: in the middle of a step, or just after a client is answered but before all servers know
+   * the result.
    */
   moment: ['overlap', 'overlap', 'answer'],
   /** If true, all groups lose power while they are partitioned from each other. */
@@ -99,7 +99,7 @@ const TRANSACTIONS = {
   ],
 } as const;
 
-/** Faults for a controller without real groups. */
+/** Faults for tests that run only a controller, and no groups. */
 const CHANGES = {
   ...TROUBLE,
   kind: [
@@ -117,7 +117,7 @@ const CHANGES = {
 
 const TROUBLES = { changes: CHANGES, operations: TROUBLE, transactions: TRANSACTIONS } as const;
 
-/** A write whose outcome doesn't reach some of the groups, and the faults that follow it. */
+/** A write whose outcome fails to reach some groups, and the faults that come after that write. */
 const UNTOLD = {
   /** If true, the shards have already moved to their destination and back. */
   returns: [false],
@@ -125,7 +125,7 @@ const UNTOLD = {
   againMs: [0, 1200],
   /** The server of each group that is partitioned from its peers. Other groups can reach only that server. */
   behind: ['none', 'follower', 'leader'],
-  /** When the groups are partitioned: once the client has its answer, or as soon as it asks. */
+  /** When the partition starts: after the client gets its answer, or as soon as it sends its request. */
   from: ['answer', 'question'],
   /** The group whose messages are dropped. -1 means all groups. */
   away: [-1, 0, 1, 2],
@@ -224,11 +224,14 @@ export function networkOf(world: Plan['world']): NetworkModel {
   return againMs === 0 ? reliable() : compose(reliable(), duplication(0.5, againMs));
 }
 
-/** The longest pause of an administrator. It can't stop during a pause, and the test waits only 20 s for it to stop. */
+/**
+ * The longest pause of an administrator. An administrator can't stop in the middle of a pause, and the test gives it
+ * only 20 s to stop.
+ */
 const LONGEST_REST_MS = 2_000;
 
 /**
- * The pauses of clients and administrators. They are longer in fast or large worlds, so that all worlds cost about
+ * The pauses of clients and administrators. Fast or large worlds get longer pauses, so that every world costs about
  * the same to simulate.
  */
 export function restsOf({ isSound, groupSize, width, administrators, restMs, changesMs }: Plan['world']): {

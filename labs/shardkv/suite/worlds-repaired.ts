@@ -144,7 +144,9 @@ async function checkWithoutOne({ cluster, client, kept, load }: Repaired): Promi
 const WATCH_REST_MS = 30;
 const WATCHED_MS = 500;
 
-/** Checks that a clerk that has found a shard needs neither the controller nor the server that last answered it. */
+/**
+ * Checks that once a clerk has found a shard, it can do without the controller and the server that last answered it.
+ */
 async function checkWithoutController(
   { cluster, client, kept, load }: Repaired,
   world: Plan['world'],

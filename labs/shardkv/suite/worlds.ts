@@ -85,7 +85,8 @@ async function play(cluster: Cluster, plan: Plan, load: Load): Promise<void> {
     );
   for (const [place, round] of rounds.entries()) {
     if (world.endsCalmly && place === rounds.length - 1) await cluster.stopAdministrators();
-    // A clerk that reaches only one server retries constantly, and a crowd of them would swamp the run.
+    // Don't combine a crowd with a deposed leader. A clerk that can reach only one server retries constantly, and
+    // many such clerks would swamp the run.
     const isCrowded = round.isCrowded && round.kind !== 'deposed leader' && load !== 'changes';
     if (isCrowded) begun.push(await beginCrowd(cluster, round, place, load));
     begun.push(...(await trouble(cluster, round, place, load)));

@@ -1,6 +1,6 @@
 import type { Vocabulary } from '@lockstep/lab-consensus';
 
-/** The handout's words for those in the Raft lab's messages. */
+/** Replaces Raft's vocabulary in messages with the words that the handout uses. */
 export const vocabulary: Vocabulary = {
   name: 'zab',
   words: {

@@ -12,8 +12,8 @@ export function varintSize(n: number): number {
 }
 
 /**
- * Returns the size in bytes of an encoded integer, excluding its tag. Zigzag encoding maps n to 2n or -2n-1, which
- * overflows the safe integers above 2^52. So this works with the magnitude instead.
+ * Returns the size in bytes of an encoded integer, excluding its tag. Zigzag encoding maps n to 2n or -2n-1, which is
+ * no longer a safe integer if n is above 2^52. To avoid that overflow, this function works with the magnitude of n.
  */
 export function integerSize(n: number): number {
   const magnitude = n >= 0 ? n : -(n + 1);
@@ -47,9 +47,12 @@ function countUtf8(text: string): number {
   return size;
 }
 
-/** Returns the canonical encoding of `value`. Its length counts as the value's size, both in messages and on disk. */
+/**
+ * Returns the canonical encoding of `value`. The length of this encoding is the value's size, both in messages and on
+ * disk.
+ */
 export function encode(value: unknown, what = 'value'): Uint8Array {
-  // A getter on the value may call `encode` again, so take the writer out while it's in use.
+  // Clear `idle` while we use the writer, because a getter on the value may call `encode` again.
   const out = idle ?? new Writer();
   idle = undefined;
   write(out, value, what, 0);
@@ -142,8 +145,8 @@ const MAX_IDLE_BYTES = 65_536;
 const LONG_TEXT = 32;
 
 /**
- * Strings are decoded in chunks of this many code units. The engine tracks each concatenated chunk until the string
- * is read, and for short chunks that costs more memory than the text.
+ * Strings are decoded in chunks of this many code units. Shorter chunks would waste memory, because the engine keeps
+ * a record of each concatenated chunk until the string is read.
  */
 const PIECE_UNITS = 4_096;
 
@@ -179,7 +182,7 @@ class Writer {
     this.byte(n);
   }
 
-  /** Zigzag-encodes n without overflowing. The lowest seven bits hold the sign and six bits of the magnitude. */
+  /** Zigzag-encodes n without overflowing. The first byte holds the sign and the lowest six bits of the magnitude. */
   integer(n: number): void {
     const sign = n >= 0 ? 0 : 1;
     const magnitude = n >= 0 ? n : -(n + 1);
@@ -190,7 +193,7 @@ class Writer {
     this.varint(rest);
   }
 
-  /** Writes every NaN as the same bytes. The engine's own bit pattern can differ from run to run. */
+  /** Writes every NaN as the same bytes. The JavaScript engine's bit pattern for NaN can differ from run to run. */
   float(n: number): void {
     this.#reserve(8);
     if (Number.isNaN(n)) this.#view.setBigUint64(this.#length, CANONICAL_NAN, true);
@@ -235,7 +238,10 @@ class Writer {
     return bits < 0x80;
   }
 
-  /** Writes a string with the platform's encoder. Returns false if there is none, or if it would alter the string. */
+  /**
+   * Writes a string with the platform's encoder. Returns false if the platform has no encoder, or if its encoder
+   * would alter the string.
+   */
   #byPlatform(text: string): boolean {
     // Most strings are ASCII, so try one byte per character first. Any other string won't fit.
     return this.#fits(text, text.length) || (!LONE_SURROGATE.test(text) && this.#fits(text, utf8Size(text)));
@@ -368,7 +374,10 @@ class Reader {
     }
   }
 
-  /** Reads the number of items that follow. Each takes at least one byte, so the count can't exceed what's left. */
+  /**
+   * Reads the number of items that follow. Each item takes at least one byte, so the count can't exceed the number of
+   * remaining bytes.
+   */
   count(): number {
     const n = this.varint();
     if (n > this.#buffer.length - this.#position) throw new RangeError('the encoded value ends too early');

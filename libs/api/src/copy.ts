@@ -2,7 +2,7 @@ import { encode } from './codec.ts';
 import { MAX_VALUE_DEPTH, NotPlainData } from './value.ts';
 import type { Value } from './value.ts';
 
-/** Names inherited from `Object.prototype`. Assigning to one of them may not create an own property. */
+/** Names inherited from `Object.prototype`. A plain assignment to such a name can fail to create an own property. */
 const INHERITED = new Set(Object.getOwnPropertyNames(Object.prototype));
 
 /** Thrown during the copy. `copyOf` then calls `encode` to find the path of the bad value. */
@@ -56,7 +56,7 @@ function copyObject(value: object, depth: number): Value {
 }
 
 function copyArray(items: readonly unknown[], depth: number): Value {
-  // Most arrays are short, and pushing to an empty array allocates room for 17 items.
+  // Use literals for short arrays, because pushing to an empty array allocates room for 17 items.
   if (items.length === 1) return [copy(items[0], depth)];
   if (items.length === 2) return [copy(items[0], depth), copy(items[1], depth)];
   if (items.length === 3) return [copy(items[0], depth), copy(items[1], depth), copy(items[2], depth)];

@@ -34,15 +34,19 @@ export interface DynamoOptions {
 /**
  * One boot of one server in an always-writable store (DeCandia et al., 2007). Clients may call any member that they
  * can reach, and may use a different one for each operation. A server must reply within {@link ANSWER_MS} if it can
- * reach a quorum of any servers. With a quorum of 1, it needs no other server. Acknowledged writes survive crashes.
+ * reach a quorum of any servers. If the quorum is 1, a server can reply on its own. Acknowledged writes survive
+ * crashes.
  *
- * A write replaces exactly the versions that its client had seen. Concurrent versions are all kept, until a write
- * that has seen them replaces them. All replicas must converge within {@link SETTLE_MS} of the last fault and the
- * last write.
+ * A write replaces the versions that its client had read, and no others. Concurrent versions are all kept, until a
+ * write that has seen them replaces them. All replicas must converge within {@link SETTLE_MS} of the last fault and
+ * the last write.
  */
 export interface Dynamo {
   get(key: string): Promise<DynamoVersions>;
-  /** Writes a version that replaces those returned along with `context`. Without a context, it replaces nothing. */
+  /**
+   * Writes a version that replaces those returned along with `context`. If `context` is omitted, no version is
+   * replaced.
+   */
   put(key: string, value: string, context?: Value): Promise<void>;
   /** Removes the versions that were returned along with `context`. */
   remove(key: string, context: Value): Promise<void>;
@@ -52,8 +56,8 @@ export interface Dynamo {
    * Part C: sets the new list of members. An administrator calls this on one server, which must inform the others.
    * Changes are numbered from 1, and the highest number wins.
    *
-   * A server that is no longer a member must hand off its data. It can reach the others for {@link SETTLE_MS} after
-   * the change, and it never rejoins.
+   * A server that is no longer a member must hand off its data. That server can reach the others for
+   * {@link SETTLE_MS} after the change. It never rejoins.
    */
   setMembers?(members: readonly NodeId[], change: number): Promise<void>;
   /** Part D: updates a key whose versions the store merges automatically. */
@@ -64,8 +68,8 @@ export interface Dynamo {
 
 /**
  * An update to a conflict-free data type (Shapiro et al., 2011). Each key is a counter, a set or a register. An
- * `erase` cancels only the inserts that its server has seen, and an `assign` replaces only the values that its server
- * has seen.
+ * `erase` cancels only the inserts that its server has already seen. Likewise, an `assign` replaces only the values
+ * that its server has seen.
  */
 export type DynamoUpdate =
   | { readonly kind: 'add'; readonly amount: number }

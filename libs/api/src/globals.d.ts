@@ -6,8 +6,8 @@
  * Some built-ins are missing because they evaluate strings as code, aren't deterministic, or could leak state between
  * nodes: `eval`, `Function`, `WeakRef`, `FinalizationRegistry`, `SharedArrayBuffer`, `Atomics`, `WebAssembly`,
  * `Intl`, `Float32Array` and `Float64Array` (these two expose the bits of NaN). Locales vary between machines, so
- * `localeCompare` compares code units, or numbers if you pass `numeric`. Overflowing the stack or running out of
- * memory ends the run, and can't be caught.
+ * `localeCompare` ignores them and compares code units. It still supports the `numeric` option. Overflowing the stack
+ * or running out of memory ends the run, and can't be caught.
  */
 declare interface Console {
   log(...data: unknown[]): void;

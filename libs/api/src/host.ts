@@ -60,7 +60,10 @@ export interface Timer {
   cancel(): void;
 }
 
-/** Random numbers for this boot of this node. In a simulation they are seeded, and independent of the network's. */
+/**
+ * Random numbers for this boot of this node. In a simulation, they come from the seed and are independent of the
+ * network's random numbers.
+ */
 export interface Random {
   /** Returns a number in [0, 1). */
   uniform(): number;
@@ -69,7 +72,7 @@ export interface Random {
 }
 
 /**
- * A map from names to plain values (see {@link Value}), stored on disk. Each scope on each node has its own.
+ * A map from names to plain values (see {@link Value}), stored on disk. Each scope on each node has a separate map.
  *
  * Writes are asynchronous, and are durable only once their promise resolves. In a crash, each pending batch is either
  * written completely or not at all. So a batch may be on disk even if its promise never resolved, or if it rejected.

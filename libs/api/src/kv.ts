@@ -53,8 +53,9 @@ export interface KvOptions {
    */
   readonly maxLogBytes?: number;
   /**
-   * How many of the most recent writers the servers must remember. They may forget other clerks. A forgotten clerk
-   * can't find out whether its write succeeded; see {@link OutcomeUnknown}. Default: never forget a clerk.
+   * The servers must remember this many clerks: the ones that wrote most recently. They may forget other clerks. A
+   * forgotten clerk can't find out whether its write succeeded; see {@link OutcomeUnknown}. Default: never forget a
+   * clerk.
    */
   readonly maxClerks?: number;
   /**

@@ -97,9 +97,7 @@ export const DEFAULT_SPLIT_BYTES = 33_554_432;
 /** Two seconds. */
 export const DEFAULT_WORKER_TIMEOUT_MS = 2_000;
 
-/**
- * Without `skipBadRecords`, the job fails once the application has thrown an error in this many attempts at one task.
- */
+/** Without `skipBadRecords`, the job fails after this many attempts at one task have ended in an application error. */
 export const MAX_TASK_FAILURES = 4;
 
 /** Returns the path of the output file for reduce task `task`, such as `out/part-00007`. */
@@ -165,7 +163,7 @@ export interface MapReduceWorker {
   inspect?(): Readonly<Record<string, unknown>>;
 }
 
-/** A JSON value. Map functions may emit only these. Numbers must be finite. */
+/** A JSON value. Map functions may emit only JSON values. Numbers must be finite. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 /**

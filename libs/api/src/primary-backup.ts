@@ -32,7 +32,7 @@ export interface Replica {
 
 /** See {@link Replica.inspect}. */
 export interface ReplicaInspection {
-  /** The number of log entries so far. On a backup, this is the number received. */
+  /** The number of log entries so far. On a backup, this counts the entries that it has received. */
   readonly logged: number;
   /** The backup has all entries up to this one. */
   readonly acknowledged: number;
@@ -57,8 +57,8 @@ export interface ReplicaOptions {
    * live from the start. There is at most one `backup`, which has an identical virtual machine and follows the
    * primary.
    *
-   * Every other server is a `spare`. So is any server that reboots, because it gets a fresh virtual machine without
-   * the service's state.
+   * Every other server is a `spare`. A server that reboots also becomes a `spare`, because its new virtual machine
+   * doesn't have the service's state.
    */
   readonly role: 'primary' | 'backup' | 'spare';
   /** All other servers. */
@@ -71,9 +71,9 @@ export interface ReplicaOptions {
    */
   readonly maxLagInstructions: number;
   /**
-   * How many packets you may take from the network card without delivering them to the guest. Further packets wait at
-   * the switch, which drops them if there are too many. This keeps a stopped virtual machine from filling the
-   * hypervisor's memory.
+   * The maximum number of packets that you have taken from the network card but not yet delivered to the guest.
+   * Further packets wait at the switch, which drops them if there are too many. The limit keeps packets from filling
+   * the hypervisor's memory while the virtual machine is stopped.
    */
   readonly maxWaitingPackets: number;
 }
@@ -86,7 +86,7 @@ export interface ReplicaOptions {
  * misused.
  */
 export interface VirtualMachine {
-  /** The number of retired instructions. During a `run`, this is a lower bound. */
+  /** The number of instructions executed so far. During a `run`, the actual number may be higher. */
   readonly count: number;
   /** The timer that the guest has armed, if it hasn't fired yet. */
   readonly timer: GuestTimer | undefined;
@@ -98,20 +98,21 @@ export interface VirtualMachine {
    * and the promise resolves once that time has passed. It never rejects. Only one `run` may be in progress at a
    * time.
    *
-   * @param until the count at which to stop with a `count` exit. The machine stops after exactly that many
-   * instructions. An exit caused by one of those instructions takes priority. Default: no limit.
+   * @param until the instruction count at which `run` returns a `count` exit. The machine stops after exactly that
+   *   many instructions. If one of those instructions causes another exit, `run` returns that exit instead. Default:
+   *   no limit.
    */
   run(until?: number): Promise<Exit>;
 
   /**
-   * Asks the current `run` to return soon, with a `stopped` exit unless another exit occurs first. Use this to get
-   * control back when an input arrives. Does nothing if no `run` is in progress.
+   * Asks the current `run` to return soon. It returns a `stopped` exit, unless another exit occurs first. Use this to
+   * get control back when an input arrives. Does nothing if no `run` is in progress.
    */
   stop(): void;
 
   /**
    * Delivers an input to the machine at its current count. After a `clock` or `entropy` exit, you must inject the
-   * matching input before anything else, and it completes the waiting instruction. Any other input raises an
+   * matching input first. That input completes the instruction that is waiting for it. Any other input raises an
    * interrupt.
    *
    * @returns false if the packet was dropped because the network card's queue was full. This is deterministic too.
@@ -129,7 +130,7 @@ export interface VirtualMachine {
   stateHash(): string;
 }
 
-/** Why {@link VirtualMachine.run} returned, and at which count. */
+/** The reason that {@link VirtualMachine.run} returned, and the instruction count at that point. */
 export type Exit = { readonly count: number } & (
   | { readonly kind: 'count' }
   | { readonly kind: 'stopped' }
@@ -217,7 +218,8 @@ export const CLOCK_SKEW_MS = 1_000;
 
 /**
  * The server's connection to the clients' network. One switch connects all servers to the clients. It routes the
- * service's packets to the server that announced the address most recently. Initially that is the primary of epoch 1.
+ * service's packets to the server that announced the address most recently. At first, packets go to the primary of
+ * epoch 1.
  */
 export interface NetworkCard {
   /** Waits for the next packet for this server, possibly forever. Only one call may be pending at a time. */
@@ -246,8 +248,8 @@ export interface SharedStorage {
    * and epoch 1 belongs to the first primary. Repeating the call returns the same result. Epochs must be claimed in
    * order: if the previous epoch is unclaimed, the result is `won: false`.
    *
-   * Once an epoch is won, the storage serves only the winner. All earlier requests from other servers have been
-   * completed or dropped by then.
+   * Once an epoch is won, the storage serves only the winner. By then, every earlier request from another server has
+   * either completed or been dropped.
    */
   testAndSet(epoch: number): Promise<TestAndSetAnswer>;
   /**

@@ -7,15 +7,15 @@ import type { Host, NodeId } from './host.ts';
  *
  * - Agreement: if one server applies a command at an index, every server applies that command at that index. This
  *   never changes.
- * - Order: each server applies the indexes 1, 2, 3, … without gaps. A command is either applied directly after the
- *   command that preceded it in its leader's log, or not at all. So terms never decrease along the log, and a command
- *   is never applied without the earlier commands from the same leader.
+ * - Order: each server applies the indexes 1, 2, 3, … without gaps. If a command is applied at all, it directly
+ *   follows the command that came before it in its leader's log. So terms never decrease along the log, and a command
+ *   is applied only after all earlier commands from the same leader.
  * - Durability: once any server has applied a command, the command survives crashes, even of all servers at once.
  * - Progress: as long as a majority of the servers can reach each other, one of them is the leader, and the commands
  *   that it accepts get applied.
  *
- * Everything else is up to the algorithm, including how it elects a leader and which messages it sends. It may add
- * entries of its own, but those don't get an index.
+ * Everything else is up to the algorithm, including how it elects a leader and which messages it sends. The algorithm
+ * may add its own entries to the log, but they don't get an index.
  */
 
 /**
@@ -48,7 +48,7 @@ export interface Raft {
    * loses leadership. Returns `undefined` if this server isn't the leader.
    *
    * The first command has index 1. Indexes count only commands, not entries that the algorithm adds by itself, such
-   * as a no-op that fills a gap. So a new leader's first command gets the index after the last command in its log.
+   * as a no-op that fills a gap. So a new leader's first command directly follows the last command in its log.
    *
    * @param command plain data, which must be copied before `start` returns.
    */
@@ -74,7 +74,7 @@ export interface Raft {
    * Optional. Resolves with an index. Once the service has applied that index, reading its state is linearizable
    * (Raft dissertation §6.4).
    *
-   * Rejects if this server isn't the leader or loses leadership. It also rejects until the leader knows everything
+   * Rejects if this server isn't the leader or loses leadership. A new leader also rejects until it knows everything
    * that earlier leaders committed. In Raft, that requires committing an entry from the current term. A service that
    * wants to read right away should submit such an entry from {@link RaftOptions.onLeader}.
    */
@@ -92,7 +92,10 @@ export interface Raft {
   inspect?(): RaftInspection;
 }
 
-/** The result of a successful {@link Raft.start}. It says where the command will be if it's ever committed. */
+/**
+ * The result of a successful {@link Raft.start}. It gives the position that the command will have in the log, if it's
+ * ever committed.
+ */
 export interface StartResult {
   readonly index: number;
   readonly term: number;
@@ -136,8 +139,8 @@ export interface RaftOptions {
 export type Apply = (message: ApplyMessage) => void | Promise<void>;
 
 /**
- * Either a committed command, with the index and term that `start` returned, or a snapshot. A snapshot replaces
- * everything up to its index, and has the term of the command at that index.
+ * Either a committed command, with the index and term that `start` returned, or a snapshot. A snapshot replaces all
+ * entries up to its index. Its term is the term of the command at that index.
  */
 export type ApplyMessage =
   | { readonly kind: 'command'; readonly index: number; readonly term: number; readonly command: unknown }

@@ -10,8 +10,8 @@ export const SHARDKV_CONTRACT = 'shardkv/1';
 export const SHARDS = 12;
 
 /**
- * The group id of an unassigned shard. No group serves such a shard, but its data isn't lost: the next owner gets it
- * from the previous one.
+ * The group id of an unassigned shard. No group serves an unassigned shard, but its data isn't lost. The next owner
+ * gets the data from the previous owner.
  */
 export const NO_GROUP = 0;
 
@@ -132,22 +132,23 @@ export interface ShardPlace {
 
 /**
  * Creates one server of a group. It is called once per boot and may be asynchronous. A group serves the shards that
- * the latest configuration assigns to it, once it has received their data and the state for detecting duplicate
- * requests. The controller doesn't announce changes, so groups have to poll it.
+ * the latest configuration assigns to it. Before it serves a shard, it must receive the shard's data and the state
+ * that detects duplicate requests. The controller doesn't announce changes, so groups have to poll it.
  *
  * - At most one group serves a shard at any time. A shard never loses data as long as the disks survive, no matter
  *   how many servers crash and restart.
  * - Shards that don't move are served throughout a change. An incoming shard is served as soon as it arrives, without
  *   waiting for other shards.
- * - Some time after the new owner has stored a shard durably, the old owner must delete it. It may keep a fixed
- *   number of bytes that doesn't depend on the shard's contents. The data may remain in Raft's last snapshot until
- *   the next snapshot is due.
+ * - Some time after the new owner has stored a shard durably, the old owner must delete it. The old owner may keep a
+ *   constant number of bytes, whatever the shard contained. The data may remain in Raft's last snapshot until the
+ *   next snapshot is due.
  * - A group's state must not grow with the number of past configurations, requests or transactions. It may keep a
- *   fixed number of bytes for each shard, and for each operation that a clerk has had in flight concurrently. When a
- *   clerk sends its next requests, the group must discard the results that the clerk has received, and the decisions
- *   that all participants know.
- * - When there are no requests, and every shard is either in place or waiting for a server that is down, each server
- *   may make at most 60 calls per second. This includes the controller's servers, but not Raft's calls.
+ *   constant number of bytes per shard. For each clerk, it may also keep a constant number of bytes per operation
+ *   that was in flight at the same time. When a clerk sends its next requests, the group must discard the results
+ *   that this clerk has already received. It must also discard each transaction decision that all participants know.
+ * - An idle server may make at most 60 calls per second. Servers are idle when there are no requests, and every shard
+ *   is either in place or waiting for a server that is down. The limit also applies to the controller's servers.
+ *   Raft's calls don't count.
  */
 export type ShardServerFactory = (
   host: Host,
@@ -168,8 +169,8 @@ export type ShardClerkFactory = (host: Host, controllers: readonly NodeId[]) => 
  * shards move: each operation takes effect exactly once, between its call and its return. Operations never reject,
  * because the servers never forget a clerk.
  *
- * Once faults have stopped and the groups that an operation needs are up, it must finish within five seconds. The
- * limit is twenty seconds for conflicting transactions, and for operations that wait for a group to catch up on many
+ * Once faults have stopped and the groups that an operation needs are up, it must finish within five seconds.
+ * Conflicting transactions get twenty seconds, and so do operations that wait for a group to catch up on many
  * configurations. A clerk that already knows a shard's group must be able to use it while the controller is down.
  */
 export interface ShardClerk extends KvClerk {
@@ -177,9 +178,9 @@ export interface ShardClerk extends KvClerk {
    * Reads and writes several keys in one operation, even if they are in different shards. All histories must be
    * strictly serializable (Papadimitriou 1979; Herlihy and Wing 1990, with all keys treated as one object).
    *
-   * The transaction commits if every write that specifies a `version` finds its key at that version. Each write then
-   * replaces its key's value and increases the version by 1. Otherwise nothing is written. A transaction that
-   * conflicts with others is retried until it reaches one of these two outcomes.
+   * The transaction commits if every `version` in its writes matches that key's current version. Each write then
+   * replaces its key's value and increases the version by 1. Otherwise nothing is written. If a transaction conflicts
+   * with others, it is retried until it either commits or fails a version check.
    *
    * @param reads the keys to read, without duplicates.
    * @param writes at most one write per key. A key may be both read and written.

@@ -9,7 +9,7 @@ import { MAX_VALUE_DEPTH } from './value.ts';
  */
 export function sizeOf(value: unknown, what = 'value'): number {
   const size = measure(value, 0);
-  // NaN means that some part isn't plain data. The encoder throws an error with its path.
+  // NaN means that some part isn't plain data. In that case, `encode` throws an error with that part's path.
   return Number.isNaN(size) ? encode(value, what).length : size;
 }
 

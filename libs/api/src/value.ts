@@ -28,16 +28,20 @@ export const TAG = {
   /** Any other number, as 8 bytes, little endian. */
   float: 5,
   /**
-   * The byte length as a varint, then UTF-8. A lone surrogate is encoded as three bytes, like any nearby code point.
+   * Followed by the length in bytes as a varint, and then the UTF-8 text. A lone surrogate takes three bytes, like
+   * the code points around it.
    */
   string: 6,
-  /** Length as a varint, then the bytes. */
+  /** Followed by the length as a varint, and then the bytes. */
   bytes: 7,
-  /** Count as a varint, then the items. */
+  /** Followed by the number of items as a varint, and then the items. */
   array: 8,
-  /** Count as a varint, then for each entry the key (as a string without its tag) and the value, in insertion order. */
+  /**
+   * Followed by the number of entries as a varint, and then each key and value in insertion order. Keys are encoded
+   * as strings without a tag.
+   */
   object: 9,
-  /** The decimal digits, as a string without its tag. */
+  /** Followed by the decimal digits, encoded as a string without a tag. */
   bigint: 10,
 } as const;
 
@@ -54,7 +58,7 @@ export function describeKind(value: unknown): string {
   const prototype: unknown = Object.getPrototypeOf(value);
   if (typeof prototype !== 'object' || prototype === null) return 'an object';
   const property = Object.getOwnPropertyDescriptor(prototype, 'constructor');
-  // After lockdown, `constructor` is a getter that keeps the real value in `originalValue`.
+  // After SES's `lockdown`, `constructor` is a getter, and its `originalValue` property holds the real constructor.
   const constructor: unknown = property?.value ?? ownValue(property?.get, 'originalValue');
   const name = typeof constructor === 'function' ? ownValue(constructor, 'name') : '';
   return `an instance of ${typeof name === 'string' && name !== '' ? name : 'a class'}`;

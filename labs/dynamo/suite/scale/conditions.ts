@@ -21,11 +21,11 @@ export interface Sides {
   readonly isLeaky?: boolean;
 }
 
-/** The contract's limit, for requests that are likely to wait for a timeout. */
+/** The contract's time limit. Use it for requests that will probably have to wait for a timeout. */
 const STEADY: Patience = { withinMs: ANSWER_MS, everyMs: 25 };
-/** A more generous limit, for situations where only one particular design could answer in half a second. */
+/** A longer time limit, for cases in which most correct designs can't answer within half a second. */
 export const LENIENT: Patience = { withinMs: SETTLE_MS, everyMs: 25 };
-/** With slow links or disks, the replicas get this many round trips or writes of extra time. */
+/** Slow links or disks extend the replicas' deadline by the time of this many round trips or writes. */
 const SLOW_STEPS = 100;
 /** The maximum number of background requests during one long wait. */
 const MOST_TRAFFIC = 75;
@@ -74,7 +74,7 @@ export class Conditions {
     const { linkMs } = round.scale;
     // A timeout must outlast the round trip, so the report shows that too.
     const derived = linkMs === 0 ? {} : { roundTripMs: 2 * linkMs };
-    // A size of 0 turns a feature off for the round, so it can't explain a failure.
+    // Leave out sizes of 0. They turn a feature off for the round, so they can't have caused a failure.
     const sizes = Object.fromEntries(Object.entries(round.scale).filter(([, size]) => size !== 0));
     noteScales(cluster.world, { servers: plan.servers, ...plan.options, ...sizes, ...derived }, DIMENSIONS);
     this.apply();
@@ -163,8 +163,8 @@ export class Conditions {
 
   /**
    * Lets time pass. If the round has traffic, a client keeps using one of `servers`, which must reach a quorum.
-   * @param isClean passed during a cleanup. The client may then also write, and the wait ends as soon as this returns
-   * true.
+   * @param isClean passed during a cleanup. With it, the client may also write, and the wait ends as soon as the
+   *   function returns true.
    */
   async pass(ms: number, servers = this.cluster.servers, isClean?: () => boolean): Promise<void> {
     const { world } = this.cluster;
@@ -194,8 +194,8 @@ export class Conditions {
   }
 
   /**
-   * Waits until all servers must have learned of the removals so far, and then forgotten them.
-   * @param isClean returns true if the disks show that they already have. That ends the wait early.
+   * Waits long enough for all servers to learn of the removals so far and delete their tombstones.
+   * @param isClean returns true if the disks show that the cleanup is already done. That ends the wait early.
    */
   async cleanUp(isClean = (): boolean => false): Promise<void> {
     const { world, servers } = this.cluster;

@@ -57,10 +57,10 @@ export async function boundReads(conditions: Conditions, workload: Workload): Pr
 }
 
 /**
- * The servers that reach each other must be almost idle, however many hints and tombstones wait for the others. Call
+ * Checks that the connected servers are almost idle, even if they hold many hints and tombstones for the others. Call
  * this at least {@link QUIET_MS} after the last write or fault. Messages to unreachable servers don't count, because
- * a correct server may keep resending its data to them. It may also turn to the reachable servers more often, so they
- * get the whole cluster's budget.
+ * a correct server may keep resending its data to them. A server may also contact the reachable servers more often
+ * than usual, so those servers share the whole cluster's budget.
  */
 export async function boundOutage(conditions: Conditions, { present, isLeaky }: Sides): Promise<void> {
   const { cluster, round, extraMs } = conditions;
@@ -129,8 +129,8 @@ export interface Difference {
 }
 
 /**
- * Waits for the replicas to converge after a repair. The traffic for an unchanged key must not be much more than the
- * size of its name.
+ * Waits for the replicas to converge after a repair. An unchanged key may cause little more traffic than the size of
+ * its name.
  */
 export async function boundDifference(
   conditions: Conditions,
@@ -204,7 +204,7 @@ export function boundRemaining(cluster: Cluster, remaining: readonly Contents[])
   boundLeftovers(cluster, 'bytes on disk after keys were removed', remainingBytes(remaining));
 }
 
-/** Returns true if {@link boundRemaining} would pass now, whatever values these keys have. */
+/** Returns true if {@link boundRemaining} would pass now, regardless of these keys' values. */
 export function holdsOnly(cluster: Cluster, keys: readonly string[]): boolean {
   const atMost = forCluster(cluster, remainingBytes(keys.map((key) => [key, []])));
   return cluster.servers.every((server) => cluster.world.diskBytes(server) <= atMost);

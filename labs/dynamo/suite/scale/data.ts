@@ -13,20 +13,20 @@ const ODD_MEMBERS = ['', '__proto__', 'a', 'A', 'a ', 'a/b,c', '-a', '1', '01', 
 const FACTORS = [1, -1, 1, 0, -1.5, 0.75, 1, -2];
 /** The disk space for one key without members, in bytes. */
 const KEY_BYTES = 2000;
-/** The disk space for each member of a set, besides its text. */
+/** The disk space allowed for each member of a set, in addition to the member's text. */
 const MEMBER_BYTES = 400;
 /** Clients erase at most this many members after a round. */
 const ERASED = 40;
 /**
- * The first additions, up to this many, are each followed by an update to the set or the register. After that, only
- * every eighth addition is.
+ * The number of initial additions that are each followed by an update to the set or the register. After that, only
+ * one addition in eight is followed by such an update.
  */
 const MIXED_REWRITES = 150;
 
 /**
- * Clients that use `update` and `read`. The judges assume that a server knows its own updates and all converged
- * updates. That may not be true of a server that doesn't hold the key. So with part C's options, clients erase and
- * assign only between faults.
+ * Clients that use `update` and `read`. The judges assume that a server has seen its own updates, and all updates
+ * made before the replicas last converged. That assumption can fail for a server that doesn't hold the key. So with
+ * part C's options, clients erase and assign only between faults.
  */
 export class DataWorkload implements Workload {
   readonly #cluster: Cluster;
@@ -69,7 +69,7 @@ export class DataWorkload implements Workload {
         member,
       }),
     );
-    // Each server gets several additions at once, so two can wait for the same disk write.
+    // Send several additions to each server at once, so that two of them may wait for the same disk write.
     await conditions.each(
       servers.flatMap((server) => [server, server, server]),
       (server) => this.#add(conditions, server),
@@ -134,7 +134,7 @@ export class DataWorkload implements Workload {
     return this.look(conditions, this.#cluster.servers);
   }
 
-  /** A set may keep its erased members for a while, so only {@link clear} measures the disks. */
+  /** Does nothing, because a set may keep its erased members for a while. Only {@link clear} measures the disks. */
   measure(): Promise<void> {
     return Promise.resolve();
   }

@@ -209,8 +209,8 @@ export const scaleWorlds = { A: scaleTest(A), B: scaleTest(B), C: scaleTest(C), 
 export const singleServer = scaleTest(SINGLE);
 
 /**
- * The general test that picks a random replication factor and quorum size, and leaves just enough servers reachable
- * for each request.
+ * The general test with a random replication factor and quorum size. It leaves just enough servers reachable for each
+ * request.
  */
 export const quorumWorlds = scaleTest(QUORUMS);
 

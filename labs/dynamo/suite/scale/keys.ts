@@ -22,7 +22,10 @@ import type { Workload } from './workload.ts';
 
 /** A round writes long values until they add up to this size, and short ones after that. */
 const ROUND_BYTES = 1_000_000;
-/** The costs that depend on placement are measured only with values in this range. One huge value would skew them. */
+/**
+ * We measure the costs that depend on key placement only if the value sizes are in this range. One huge value would
+ * skew them.
+ */
 const EVEN_BYTES = { least: 500, most: 4000 };
 /** A round has this many long keys, and removes this many of its short ones. */
 const FEW = 3;
@@ -31,8 +34,8 @@ const PADDED_KEYS = 200;
 /** The traffic between converged replicas is measured only if no key is longer than this. */
 const LONG_KEY = 60;
 /**
- * Each round writes one key that will be removed and one that will be replaced. The next round makes those changes,
- * once every replica has the old version.
+ * Each round writes one key that will be removed and one that will be replaced. The next round removes and replaces
+ * them, once every replica has the old version.
  */
 const FATES = ['removed', 'replaced'];
 /** In a large store, each key is read on only one server at a time, and the servers take turns. */
@@ -62,7 +65,10 @@ export class KeyWorkload implements Workload {
   #markers: readonly string[] = [];
   /** The first read of the frequently written key. Clients keep using its context. */
   #oldest: Look | undefined;
-  /** The expected number of versions, and the last read, of the key that clients write the same value to repeatedly. */
+  /**
+   * The state of the key to which clients repeatedly write the same value: its expected number of versions, and its
+   * last read.
+   */
   #equal: { count: number; look?: Look } = { count: 0 };
 
   constructor(cluster: Cluster, plan: Plan, isFrugal: boolean) {
@@ -113,7 +119,7 @@ export class KeyWorkload implements Workload {
 
   async change(conditions: Conditions, servers: readonly NodeId[]): Promise<void> {
     const { cluster, round } = conditions;
-    // Change the keys at both ends of the batch, which a server forwards first and last.
+    // Change the first and last keys of the batch, because a server forwards those first and last.
     const changed = this.#batch.filter((_, i, all) => i < 2 * FEW || i === all.length - 1);
     await conditions.each(changed, async (key, i) => {
       const look = await cluster.read(among(servers, round.busy + i), key);

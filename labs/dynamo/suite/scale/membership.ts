@@ -5,7 +5,7 @@ import type { Conditions } from './conditions.ts';
 import type { Plan } from './plan.ts';
 import type { Workload } from './workload.ts';
 
-/** The administrator of a run. It keeps `Cluster.servers` equal to the members that clients may use. */
+/** The administrator of a run. It updates `Cluster.servers` to list the members that clients may use. */
 export class Membership {
   readonly #cluster: Cluster;
   readonly #isFixed: boolean;
@@ -28,7 +28,7 @@ export class Membership {
     cluster.servers = cluster.servers.filter((server) => members.includes(server));
   }
 
-  /** Announces the initial members again as the first change, so that the next change has a longer number. */
+  /** Announces the initial members again as the first change, so that the next change's number has more digits. */
   async confirm(): Promise<void> {
     if (!this.#isFixed && this.#change > 1) await this.#announce(this.#cluster.at(0), this.#listed);
   }
@@ -53,8 +53,8 @@ export class Membership {
 
   /**
    * Removes or replaces servers if the round asks for it, and shuts them down after the deadline for their handoff.
-   * Until then they must be able to reach all the other servers, so there are no faults, and links and disks are
-   * fast.
+   * Until that deadline, they must be able to reach all other servers. So this step has no faults, and its links and
+   * disks are fast.
    */
   async shrink(conditions: Conditions, workload: Workload): Promise<void> {
     const cluster = this.#cluster;

@@ -30,7 +30,10 @@ export const DIMENSIONS = {
   valueBytes: { least: 0, usual: 0, most: 1_400_000 },
   /** The length of the longest keys, set members and register values. */
   nameBytes: { least: 0, usual: 0, most: 1400 },
-  /** The length of most keys in the round. With long keys, a server that keeps listing them causes visible traffic. */
+  /**
+   * The length of most keys in the round. If a server keeps listing its keys, long keys make that show up in the
+   * traffic.
+   */
   keyBytes: { least: 0, usual: 0, most: 400 },
   /** Requests that clients send at the same moment. */
   burst: { least: 1, usual: 20, most: 350 },
@@ -38,7 +41,7 @@ export const DIMENSIONS = {
   waiting: { least: 0, usual: 2, most: 140 },
   /** Counter updates add about two to the power of this value. */
   amountBits: { least: 0, usual: 3, most: 40 },
-  /** The longest delay of a duplicate. Together with `linkMs`, it stays within the lifetime of a message. */
+  /** The longest delay of a duplicate. This delay plus `linkMs` never exceeds the lifetime of a message. */
   duplicateMs: { least: 0, usual: 0, most: MESSAGE_LIFETIME_MS - 200 },
 } as const satisfies Dimensions;
 
@@ -52,7 +55,10 @@ export type Scale = Scaled<typeof DIMENSIONS>;
  * them would be too slow to simulate or unfair to correct code.
  */
 export interface Stretch {
-  /** These are costly, so only one of them is extreme. A name that is listed twice is picked twice as often. */
+  /**
+   * These dimensions are expensive to simulate, so only one of them gets an extreme value. A name that is listed
+   * twice is picked twice as often.
+   */
   readonly oneOf: readonly (Name | 'none')[];
   /** Each of these is extreme in half of the rounds. */
   readonly anyOf: readonly Name[];
@@ -119,7 +125,7 @@ const TRAFFIC = {
 /** One round of faults and work. */
 export interface Round extends Drawn<typeof SHAPE>, Drawn<typeof TRAFFIC> {
   readonly scale: Scale;
-  /** Clients write during both faults. The second follows the first without a repair in between. */
+  /** Clients write during both faults. The second fault follows the first with no repair in between. */
   readonly faults: readonly [Fault, Fault];
 }
 
@@ -155,11 +161,11 @@ export interface Plan extends Drawn<typeof WORLD> {
 export interface Scope {
   readonly rounds: readonly Stretch[];
   /**
-   * The possible numbers of servers. If there are several, the seed may also pick a cluster of more than six, with
-   * the same probability as each listed size.
+   * The possible numbers of servers. If several are listed, the seed may also pick a cluster of more than six
+   * servers. That is as likely as each listed size.
    */
   readonly servers: readonly number[];
-  /** The options for copies and quorums: the seed picks one of these kinds. */
+  /** The kinds of replication and quorum settings that the seed picks from. */
   readonly options: readonly (
     | 'default'
     | 'any'

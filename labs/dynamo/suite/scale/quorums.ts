@@ -9,8 +9,8 @@ import { outage, useBareQuorums } from './rounds.ts';
 import { below } from './workload.ts';
 
 /**
- * Plays the rounds that depend on the quorum. In the first, requests have just enough servers, and then one too few.
- * In later rounds, a single quorum stands in for all other servers.
+ * Plays the rounds that depend on the quorum. In the first round, requests can reach exactly a quorum, and then one
+ * server fewer. In later rounds, a single quorum stands in for all other servers.
  */
 export async function playQuorums(cluster: Cluster, plan: Plan): Promise<void> {
   const workload = new KeyWorkload(cluster, plan, true);
@@ -19,7 +19,7 @@ export async function playQuorums(cluster: Cluster, plan: Plan): Promise<void> {
   // A new server stays down until it has joined.
   cluster.crash(...cluster.world.servers.filter((server) => !cluster.servers.includes(server)));
   for (const [i, round] of plan.rounds.entries()) {
-    // Calls that hang until their timeout take the longest.
+    // Make calls hang until they time out, which is the slowest case.
     const conditions = new Conditions(cluster, plan, { ...round, isSilent: true, change: 'join' }, workload);
     const members = cluster.servers;
     const { first } = round.faults[0];

@@ -9,8 +9,8 @@ import { useBareQuorums } from './rounds.ts';
 import type { Workload } from './workload.ts';
 
 /**
- * Plays rounds that each change the size of the cluster. After every change, the old keys must have the right number
- * of copies, and so must the keys that clients write next.
+ * Plays rounds that each change the size of the cluster. After every change, both the old keys and newly written keys
+ * must have the right number of copies.
  */
 export async function playResizing(cluster: Cluster, plan: Plan): Promise<void> {
   const workload = new KeyWorkload(cluster, plan, true);

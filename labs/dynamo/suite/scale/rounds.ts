@@ -17,14 +17,17 @@ export const TIME_LIMIT_MS = 3_600_000;
 const HANDOFF_MS = 1500;
 /** When the servers are partitioned into quorum-sized groups, clients use at most this many of the groups. */
 const BARE_QUORUMS = 3;
-/** How long before the repair we send most of the requests to a server that has no quorum. */
+/** If a server has no quorum, we send it most of its requests this long before the repair. */
 const WAITING_MS = 500;
-/** Retries are costly to simulate. So one request waits through a whole outage, and a second one at most this long. */
+/**
+ * Retries are costly to simulate. So only one request waits through a whole outage. A second request waits for at
+ * most this long.
+ */
 const SECOND_REQUEST_MS = 70_000;
 /** How often the script checks on requests that wait for a quorum. */
 const WAITING_POLL_MS = 250;
 /**
- * The maximum number of repeated writes during a fault, if stand-in servers take them. A stand-in hasn't seen the
+ * The maximum number of repeated writes during a fault, if they go to stand-in servers. A stand-in hasn't seen the
  * earlier writes, so its context may grow with each new write.
  */
 const STAND_IN_WRITES = 4;
@@ -59,7 +62,8 @@ export async function play(cluster: Cluster, plan: Plan, workload: Workload): Pr
 }
 
 /**
- * Partitions the servers into groups of exactly a quorum. Each group must answer for keys that it doesn't hold.
+ * Partitions the servers into groups of exactly a quorum. Each group must answer requests even for keys that it
+ * doesn't hold.
  * @param more sends further requests to a group.
  */
 export async function useBareQuorums(
@@ -148,10 +152,10 @@ async function workThroughFaults(
   const { writes } = round.scale;
   const duringFault = isLocal && round.missesWrites ? writes : Math.min(writes, STAND_IN_WRITES);
   await rewriteOften(conditions, workload, cluster.servers, writes - duringFault);
-  // If clients use only one side of the fault, the servers on that side must converge on their own and forward their
+  // If clients use only one side of the partition, its servers must converge on their own and later forward their
   // writes.
   const isOneSided = isLocal && !round.usesAllSides;
-  // That side must have the earlier writes before the fault takes their servers away.
+  // Let the earlier writes reach that side before the fault cuts off the servers that hold them.
   if (isOneSided) await conditions.converge();
   const first = await conditions.cause(round.startsCalm ? undefined : round.faults[0]);
   await workload.fill(conditions, first.used);

@@ -11,9 +11,9 @@ import type { Step } from './stage.ts';
 const EARLIEST = 8;
 
 /**
- * Has as many clerks write as the servers must remember. The servers must remember the earliest clerks despite reads
- * and a crash. Once those clerks write again, new clerks must not evict them. One extra clerk keeps retrying
- * throughout.
+ * Writes with the maximum number of clerks that the servers must remember. The servers must remember the earliest
+ * clerks despite reads and a crash. After the earliest clerks write again, new clerks must not evict them. One extra
+ * clerk keeps retrying throughout.
  */
 export const manyClerks: Step = async (stage, drawn, faults) => {
   const { cluster, one, two } = stage;

@@ -18,8 +18,8 @@ const HEARTBEATS = 20;
 export const NO_VERSION = 1_000_000;
 
 /**
- * Checks bounds on a healthy cluster. An election or a server that is catching up can spoil one measurement, so a
- * bound fails only if several measurements exceed it.
+ * Checks bounds on a healthy cluster. A bound fails only if several measurements exceed it, because an election or a
+ * lagging server can spoil a single one.
  */
 async function boundLowest(stage: Stage, measure: () => Promise<readonly Measured[]>): Promise<void> {
   let measured = await measure();
@@ -107,7 +107,7 @@ export function boundIdleTimers(stage: Stage): Promise<void> {
   });
 }
 
-/** Checks the size of Raft's log. Tests of other read modes also accept stores that take no snapshots yet. */
+/** Checks the size of Raft's log. In tests of the other read modes, a store that takes no snapshots yet also passes. */
 export async function boundLog(stage: Stage): Promise<void> {
   const { cluster } = stage;
   const { maxLogBytes, reads = 'log' } = stage.settings;

@@ -22,8 +22,8 @@ export const manyKeys: Step = async (stage, count, faults) => {
     ),
   );
   await stage.crash(faults);
-  // Read the keys that a buggy store is most likely to lose: the first and last ones, those at round positions, and
-  // every seventh.
+  // Read the keys that a buggy store is most likely to lose: the first and last 20, those near multiples of 32 or 50,
+  // and every seventh.
   const isEdge = (i: number): boolean => i < 20 || i >= count - 20 || (i + 1) % 50 < 2 || (i + 1) % 32 < 2;
   await stage.look(keys.filter((_, i) => isEdge(i) || i % 7 === faults.variation));
   await boundLog(stage);
@@ -92,7 +92,7 @@ async function writeSeries(
   appends: boolean,
 ): Promise<void> {
   const clerk = stage.clerk(machine);
-  // After a put, the judges no longer look for each append's token.
+  // Start with a put, so that the judges stop looking for each append's token.
   await stage.write(machine, () => clerk.put(key, ''));
   await inParallel(count, WIDTH, (i) =>
     stage.write(machine, () => clerk[appends ? 'append' : 'put'](key, `${i},`)),
@@ -104,8 +104,8 @@ const STRAGGLER_BYTES = 6000;
 const COPY_MS = 2000;
 
 /**
- * A clerk sends three writes and then a long series to one key, which overtakes them. The first write is duplicated
- * late, the second loses its reply, and the third loses its request.
+ * A clerk sends three writes, and then a long series of writes to one key that overtakes those three. The first write
+ * is duplicated late, the second loses its reply, and the third loses its request.
  */
 export const manyWrites: Step = async (stage, count, faults) => {
   const { cluster, one } = stage;
@@ -128,7 +128,7 @@ export const manyWrites: Step = async (stage, count, faults) => {
     const series = await cluster.begin(one, `${count} writes`, (machine) =>
       writeSeries(stage, machine, key, count, faults.variation % 3 === 0),
     );
-    // If a clerk batches its writes, the series is stuck behind the large write that we drop, so limit the wait.
+    // Limit the wait. If the clerk batches its writes, the series is stuck behind the large write that we drop.
     while (!cluster.hasEnded(series) && world.now < copyAt) await cluster.sleep(EXECUTED_MS);
     if (faults.variation % 2 === 0 && cluster.hasEnded(series)) await stage.crash(faults);
     stage.repair();
@@ -173,7 +173,7 @@ export const rareRequests: Step = async (stage, ms) => {
 /** Many gets, half of them for keys that don't exist, must leave nothing behind. */
 export const manyReads: Step = async (stage, count, { variation }) => {
   const missing = stage.freshKey();
-  // Gets that use the log may each leave a result behind, so only a few of those are in flight.
+  // Keep only a few gets in flight if they go through the log, because the servers may store a result for each.
   const width = stage.settings.reads !== undefined && variation > 1 ? count : WIDTH;
   await boundGrowth(stage, SERIES_BYTES, () =>
     stage.run(stage.one, `${count} gets`, (machine) =>
@@ -221,8 +221,8 @@ export const manyRestarts: Step = async (stage, count, faults) => {
 };
 
 /**
- * Many operations wait at a leader that is cut off from the majority, while the clocks drift as far as they
- * may. The other client reaches every server, and must find the new leader.
+ * Many operations wait at a leader that is cut off from the majority, while the clocks drift by the maximum allowed.
+ * The other client reaches every server, and must find the new leader.
  */
 export const manyWaiting: Step = async (stage, count, faults) => {
   const { cluster, one, two } = stage;

@@ -8,7 +8,10 @@ import { lateCopies } from './networks.ts';
 import { EXECUTED_MS, QUIET_MS } from './stage.ts';
 import type { Stage, Step } from './stage.ts';
 
-/** Heartbeats are expensive to simulate. Several servers run for this long, and are paused for the rest of a wait. */
+/**
+ * Heartbeats are expensive to simulate. So a cluster with several servers runs for only this long, and is paused for
+ * the rest of the wait.
+ */
 const RUNNING_MS = 20_000;
 
 /** Lets time pass on the servers' clocks. */
@@ -93,7 +96,9 @@ const WAITING = 2;
 /** By then, a leader without a majority has probably stepped down. */
 const STEP_DOWN_MS = 1500;
 
-/** The client reaches servers, but they have no majority. They refuse its requests, or never finish them. */
+/**
+ * The client can reach some servers, but they don't form a majority. They refuse its requests, or never finish them.
+ */
 export const noMajority: Step = async (stage, ms, { variation }) => {
   const { cluster, one } = stage;
   const { world, servers } = cluster;
@@ -159,7 +164,7 @@ export const slowApply: Step = async (stage, ms) => {
   await stage.cluster.sleep(ms);
 };
 
-/** Every call between servers takes this long, or every disk write takes half as long. */
+/** Delays every call between servers by `ms`, or makes every disk write take half of `ms`. */
 export const slowRaft: Step = async (stage, ms, faults) => {
   const { world, servers, network } = stage.cluster;
   const from = (one: NodeId): NodeId[] => servers.filter((other) => other !== one);

@@ -8,10 +8,10 @@ const LATE_MS = 200;
 /** With this many new clerks, one of them probably tries the new leader first. */
 const WRITERS = 3;
 
-/** Cuts a leader off from a majority, in a way that could make its lease look longer than it is. */
+/** A way to cut a leader off from the majority that could lead it to overestimate its lease. */
 type Cut = (stage: Stage, leader: NodeId, followers: readonly NodeId[]) => Promise<readonly NodeId[]>;
 
-/** Leaves the leader with the largest possible minority. */
+/** Partitions the leader with as many followers as it can have without a majority. */
 const keepsMinority: Cut = ({ cluster }, leader, followers) => {
   const kept = Math.floor((followers.length - 2) / 2);
   cluster.cut([leader, ...followers.slice(0, kept)], followers.slice(kept));

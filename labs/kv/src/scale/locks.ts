@@ -36,9 +36,9 @@ async function hold(machine: Client, lock: Locker, ms: number, acquired: () => v
   await lock.release();
 }
 
-/** Without a slow link, the waiting client would poll so often that the simulation would take too long. */
+/** The waiting client gets a slow link. Otherwise it would poll so often that the simulation would take too long. */
 const SLOW_LINK_MS = 150;
-/** How long the waiting client polls if the machines are paused for the rest of the time. */
+/** How long the waiting client polls before all machines are paused for the rest of the wait. */
 const POLLING_MS = 10_000;
 
 /** One client holds a lock for a long time. Another waits, and must get the lock soon after its release. */
@@ -62,7 +62,8 @@ export const longHold: Step = async (stage, ms, faults) => {
     of: 'calls',
   });
   cluster.network.use(compose(labrpc(), slowLinks([two], SLOW_LINK_MS)));
-  // Every second run polls for the whole time, because a waiter may count its attempts instead of reading a clock.
+  // In half of the runs the client polls the whole time, because a lock may count attempts instead of reading a
+  // clock.
   const pausedMs = faults.variation % 2 === 0 ? 0 : Math.max(0, ms - POLLING_MS);
   await stage.pauseAll(pausedMs);
   await cluster.sleep(ms - pausedMs);
@@ -72,7 +73,7 @@ export const longHold: Step = async (stage, ms, faults) => {
   await stage.recover([releasing, waiting], `a lock that was held for ${ms} ms`);
 };
 
-/** Many handles, which share two clerks, each acquire the same lock once. */
+/** Acquires the same lock once with each of many handles. The handles share two clerks. */
 export const manyContenders: Step = (stage, count, faults) => {
   const name = nameOf(stage, faults);
   return takeTurns(stage, `${count} clients that want one lock`, (machine, place, acquired) =>
@@ -134,7 +135,7 @@ class Doubts {
   }
 }
 
-/** How often two clients compete for the lock, and how many writes in a row have an unknown outcome. */
+/** Makes two clients compete for the lock `turns` times, with `streak` writes in a row whose outcome is unknown. */
 async function compete(stage: Stage, name: string, turns: number, streak: number): Promise<void> {
   const holdMs = turns > 20 ? 0.3 : 30;
   await takeTurns(stage, `${turns} turns with a lock`, async (machine, place, acquired) => {
@@ -151,8 +152,8 @@ async function compete(stage: Stage, name: string, turns: number, streak: number
       await machine.sleep(holdMs);
       doubts.left = turn % 4 < 2 ? count : 0;
       await lock.release();
-      // Drop the postponed writes. Otherwise one of them could release the lock, and hide a `release` that gave up
-      // too early.
+      // Drop the postponed writes. Otherwise one of them could release the lock, which would hide a `release` that
+      // gave up too early.
       if (count > 1) doubts.drop();
       await machine.sleep(place === 0 ? holdMs : (holdMs * turns) / 3);
       await doubts.flush();

@@ -24,14 +24,14 @@ export const FAULTS = {
   place: [0, 1, 2, 3, 4, 5, 6],
   /** If true, calls to an unreachable server hang instead of failing quickly. */
   hangs: [false, true, true],
-  /** Selects among the step's own variations. */
+  /** Selects a variation of the step. Each step defines its own variations. */
   variation: [0, 1, 2, 3, 4, 5],
 } as const;
 
 /** See {@link FAULTS}. */
 export type Faults = Drawn<typeof FAULTS>;
 
-/** A part of a run that sets one size, count or duration to the drawn `amount`. */
+/** One step of a run. It tests one size, count or duration, whose value is `amount`. */
 export type Step = (stage: Stage, amount: number, faults: Faults) => Promise<void>;
 
 /** Long enough for followers to learn of the last commit. */
@@ -40,7 +40,7 @@ export const QUIET_MS = 250;
 export const EXECUTED_MS = 60;
 /** How many concurrent operations share a key. More would slow down the linearizability check. */
 export const PER_KEY = 8;
-/** Steps use fewer clerks than this, unless they are about clerks. */
+/** Steps use fewer clerks than this, unless they test the number of clerks. */
 const FEW_CLERKS = 8;
 /** The largest clock drift at which Raft can still keep a stable leader with a lease. */
 export const WORKING_DRIFT = 0.4;
@@ -48,7 +48,7 @@ const POLL_MS = 20;
 
 type SnapshotCounts = ReadonlyMap<Server, { readonly taken: number; readonly allowed: number }>;
 
-/** What all steps of a run share: two client machines with a long-lived clerk each, and the faults. */
+/** The state that all steps of a run share: the faults, and two client machines that each have a long-lived clerk. */
 export class Stage {
   readonly cluster: Cluster;
   readonly settings: KvSettings;
@@ -90,7 +90,7 @@ export class Stage {
     return Array.from({ length: Math.ceil(count) }, () => this.freshKey());
   }
 
-  /** Appends a token. The outcome may be unknown only if the servers remember very few clerks. */
+  /** Appends a token. An unknown outcome is allowed only if the servers remember very few clerks. */
   append(machine: Client, key: string, clerk: KvClerk = this.clerk(machine)): Promise<void> {
     return this.write(machine, () => clerk.append(key, this.cluster.token()));
   }
@@ -103,7 +103,7 @@ export class Stage {
     return maxClerks < FEW_CLERKS ? forgiving(operation) : this.remembered(machine, operation);
   }
 
-  /** Makes a write for a clerk that the servers must remember. */
+  /** Runs a write whose clerk the servers must still remember. */
   async remembered(machine: Client, operation: () => Promise<unknown>): Promise<void> {
     try {
       await operation();
@@ -113,7 +113,7 @@ export class Stage {
     }
   }
 
-  /** Lets both long-lived clerks write, so that they know the leader and the servers know them. */
+  /** Writes with both long-lived clerks, so that the clerks find the leader and the servers register them. */
   async warmUp(): Promise<void> {
     for (const client of [this.two, this.one]) {
       await this.run(client, 'a first put', async (machine) => {
@@ -196,7 +196,7 @@ export class Stage {
   }
 
   /**
-   * Makes the store rely on the state that it has saved or replicated. All servers are up afterwards.
+   * Crashes servers, so that the store has to rely on its saved or replicated state. All servers are up afterwards.
    *
    * @param before runs just before the crash, when the minority is back.
    */

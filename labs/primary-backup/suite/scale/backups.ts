@@ -10,7 +10,7 @@ const CATCH_UP_MS = 500;
 /** Each additional server adds this many ms to the time limit for finding a spare. */
 const PER_SERVER_MS = 1_000;
 
-/** Thrown when a crash has hit the only server with the machine. The run ends without a failure. */
+/** Thrown when the only server that has the machine's state crashes. The run ends without a failure. */
 export class ServiceLost extends Error {}
 
 /** Returns how many ms the live server has to notice that it has no backup and make a new one. */
@@ -61,7 +61,7 @@ export async function untilRedundant(
   });
 }
 
-/** Returns the servers that have kept up with the live server for so long that one of them must be its backup. */
+/** Returns the servers that have kept up with the live server for a long time. One of them must be its backup. */
 async function steadyFollowers(service: Service): Promise<readonly NodeId[]> {
   const { cluster } = service;
   const { epoch } = cluster.storage;

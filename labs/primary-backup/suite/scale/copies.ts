@@ -28,7 +28,7 @@ const JOIN_FAULTS = {
   isFull: [false, true, true],
   /** If true, every message arrives three times. */
   repeats: [false, false, true],
-  /** The position of the only spare that works, from the first server (0) to the last (1). */
+  /** The position of the only working spare, on a scale from 0 (the first server) to 1 (the last). */
   place: [0, 0.5, 1, 1],
   /** The state of the remaining servers. A `mute` one receives messages, but its own are lost. */
   rest: ['down', 'paused', 'mute'],
@@ -104,12 +104,11 @@ export function drawBusyJoin(draw: Draw): BusyJoin {
 }
 
 /**
- * How much we slow down the live machine until it has a backup, so that a short computation lasts longer than the
- * copy.
+ * The live machine runs this many times slower until it has a backup, so that a short computation outlasts the copy.
  */
 const CRAWL = 400;
 
-/** Runs a busy join. The limit on the lag must hold for the new backup, although no input interrupts the guest. */
+/** Runs a busy join. The new backup must stay within the lag limit, even though no input interrupts the guest. */
 export async function runBusyJoin(service: Service, { slowness, victim }: BusyJoin): Promise<void> {
   const { cluster, setup } = service;
   await leaveAlone(service);
@@ -168,13 +167,13 @@ export function drawChurns(draw: Draw): Churn[] {
  */
 const CHURN_TRIP_MS = 10;
 
-/** How long most designs take, in ms, to promote a copy to backup or to give up on a copy that doesn't respond. */
+/** How long most designs take to promote a copy to backup, and to give up on an unresponsive copy, in ms. */
 const PROMOTED_MS = 80;
 const ABANDONED_MS = 700;
 
 /**
- * Makes one backup after another fail. The run is long enough for more than 9 copies and boots, and more than 99
- * epochs.
+ * Makes one backup after another fail. The run is long enough for copy and boot numbers to reach two digits, and for
+ * epochs to reach three.
  */
 export async function runChurn(service: Service, { copies, fault, claimMs }: Churn): Promise<void> {
   const { cluster } = service;

@@ -20,7 +20,7 @@ export interface Lag extends Scaled<typeof FLOOD & typeof SLOW> {
   readonly victim: 'live' | 'backup' | 'none';
 }
 
-/** Draws a lag with one of these victims. */
+/** Draws a scenario in which the backup lags, and picks its victim from `victims`. */
 export function drawLag(draw: Draw, victims: readonly Lag['victim'][]): Lag {
   return { ...drawScales(draw, { ...FLOOD, ...SLOW }, 2), victim: draw.pick(victims) };
 }
@@ -28,10 +28,13 @@ export function drawLag(draw: Draw, victims: readonly Lag['victim'][]): Lag {
 /** The slowdown of the backup's machine. */
 const SLOWNESS = 4_000;
 
-/** A real request follows this many packets. Its answer shows clients how far the primary's guest has run. */
+/**
+ * A real request follows this many packets. The answer to that request shows clients how far the primary's guest has
+ * run.
+ */
 const BETWEEN_ANSWERS = 150;
 
-/** Two servers that are both up exchange heartbeats, so they wait for at most this long, in ms. */
+/** The longest wait while both servers are up, in ms. It is short because they keep exchanging heartbeats. */
 const BOTH_UP_MS = 2_500;
 
 /** Runs a lag. The primary must keep the packets that it has taken, and a successor must replay its whole log. */

@@ -34,8 +34,7 @@ const LOAD = {
   slowness: { least: 1, usual: 1, most: 1_000 },
   confirmMs: CONFIRM_MS,
   /**
-   * How many instructions the gauge runs for one request. For the disk guest, this value divided by 20 is the
-   * duration of a disk request in ms.
+   * How many instructions the gauge runs for one request. For the disk guest, a disk request takes `effort` / 20 ms.
    */
   effort: { least: 0, usual: 40, most: 1_600_000 },
 } as const;
@@ -58,7 +57,7 @@ export interface Load extends Scaled<typeof LOAD>, Drawn<typeof LOAD_FAULTS> {
   readonly requests: number;
 }
 
-/** Draws a long load and a short one. Each dimension is extreme in one of them. */
+/** Draws a long load and a short one. Each dimension takes an extreme value in one of the two loads. */
 export function drawLoads(draw: Draw, guest: Guest): Load[] {
   const counts = guest === 'disk' ? { least: 1, usual: 3, most: 140 } : { least: 1, usual: 130, most: 1_400 };
   const { requests } = drawScales(draw, { requests: counts }, 1);
@@ -95,7 +94,7 @@ const SLOW_FOR_MS = 40_000;
 /** How much longer the service may stall after it has lost messages, in ms. */
 const LOSS_MS = 5_000;
 
-/** Returns how many requests fit into a run if the implementation handles them one at a time. */
+/** Returns how many requests fit into a run, assuming that the implementation handles them one at a time. */
 function affordable({ setup }: Service, load: Load, { work }: Request, diskMs: number): number {
   const instructions = WORKLOADS[setup.guest].instructions + work;
   const most = Math.min(
@@ -172,7 +171,7 @@ const BACKLOG = { packets: { least: 1, usual: 80, most: 1_400 }, bytes: PACKET_B
 /** The guest's packets pile up while the live server can't send them. */
 export interface Backlog extends Scaled<typeof BACKLOG> {
   /**
-   * The server that eventually sends the packets: the live server, its backup, or a spare that joins in the meantime.
+   * Which server ends up sending the packets. It can be the live server, its backup, or a spare that joins meanwhile.
    */
   readonly sender: 'live' | 'backup' | 'spare';
 }
@@ -204,7 +203,8 @@ export async function runBacklog(service: Service, { packets, bytes, sender }: B
   await service.stream(count, request);
   if (sender === 'spare') {
     await admit(service, spare);
-    // The spare got the existing backlog with its copy. Add more packets, which it gets through the log.
+    // The spare's copy of the machine already includes the existing backlog. Add more packets, which it gets through
+    // the log.
     await service.stream(Math.min(count, BACKLOG.packets.usual), request);
   }
   network.refusals.afterMs = afterMs;
@@ -217,8 +217,8 @@ export async function runBacklog(service: Service, { packets, bytes, sender }: B
 const ROOMY_LAG = 200_000;
 
 /**
- * Above this rate, many inputs are unacknowledged at once. A simple design repeats them all in every message, so we
- * don't judge its traffic.
+ * Above this rate, many inputs are waiting for acknowledgement at the same time. A simple design repeats them all in
+ * every message, so we don't judge its traffic.
  */
 const FEW_INPUTS_PER_MS = 1;
 

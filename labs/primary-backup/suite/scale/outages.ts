@@ -12,7 +12,7 @@ import { FLOOD } from './lag.ts';
 import { SMALL } from './requests.ts';
 import type { Service } from './service.ts';
 
-/** The length of an outage, in ms. Half of the extreme draws are longer than five minutes. */
+/** The length of an outage, in ms. When the length is extreme, it exceeds five minutes half of the time. */
 const OUTAGE_MS = { least: 0, usual: 300, most: 400_000 } as const;
 
 /** A server that retries at once gets about this many attempts during a long outage. */
@@ -21,7 +21,7 @@ const ATTEMPTS = 1_200;
 /** In a long outage, we pause an isolated server after at most this many ms, because it would only keep retrying. */
 const ISOLATED_MS = 5_000;
 
-/** Lets an outage of `ms` pass. The longer it is, the longer a call to a device takes to fail. */
+/** Lets an outage of `ms` pass. The longer the outage, the longer a call to a device takes to fail. */
 async function endure(
   { world, storage, network }: Cluster,
   ms: number,
@@ -49,7 +49,7 @@ const TAKEOVER_FAULTS = {
   victim: ['live', 'live', 'backup'],
   fault: ['crash', 'crash', 'pause', 'isolate'],
   lost: ['calls', 'calls', 'answers'],
-  /** If true, the survivor is also paused while it can't reach the storage. */
+  /** If true, the surviving server is also paused for as long as it can't reach the storage. */
   isPaused: [false, false, false, true],
   /** The time between the last requests and the fault. */
   afterMs: [0, 0.3, 1, 30],
@@ -59,7 +59,10 @@ const TAKEOVER_FAULTS = {
 export type Takeover = Scaled<typeof TAKEOVER & typeof DEVICES & typeof FLOOD> &
   Drawn<typeof TAKEOVER_FAULTS>;
 
-/** Draws a takeover. Time without a spare is expensive to simulate, so it's extreme only if `isLongAlone` is set. */
+/**
+ * Draws a takeover. Running without a spare is expensive to simulate, so that period is long only if `isLongAlone` is
+ * set.
+ */
 export function drawTakeover(draw: Draw, isLongAlone: boolean): Takeover {
   const { storageMs, aloneMs } = drawScales(draw, TAKEOVER, 2);
   return {
@@ -105,7 +108,7 @@ async function playTakeover(service: Service, takeover: Takeover): Promise<void>
     if (!hasDisk) network.cut(server, 'to send');
   }
   await strike(service, victims, fault);
-  // The primary can't have these packets acknowledged, and can't continue alone yet.
+  // The primary gets no acknowledgement for these packets, and isn't allowed to continue alone yet.
   if (takeover.victim === 'backup') await service.flood(takeover.packets);
   const paused = takeover.isPaused ? survivors : [];
   for (const server of paused) world.pause(server);
@@ -163,14 +166,14 @@ const CLIENT = 1;
 const KEY = 'soon gone';
 
 /**
- * The minimum lifetime of a key. The guest's clock can stand still after a failover, and a shorter timer would then
- * fire thousands of times.
+ * The minimum lifetime of a key. The guest's clock can stand still after a failover. A shorter timer would fire
+ * thousands of times meanwhile.
  */
 const MIN_TTL_MS = 300;
 
 /**
  * Makes the key/value guest arm its timer, with a key that expires after `ms`. Returns a function that waits for the
- * expiry. That function takes the time of the latest takeover, because a new primary may start the timer afresh.
+ * expiry. Pass that function the time of the latest takeover, because a new primary may restart the timer.
  */
 async function setTimer(service: Service, ms: number): Promise<(sinceMs: number) => Promise<void>> {
   const { world, kv } = service.cluster;
@@ -187,20 +190,23 @@ async function setTimer(service: Service, ms: number): Promise<(sinceMs: number)
   };
 }
 
-/** The pair waits for a long time, with nothing to do or with a packet that it can't send. */
+/** A long wait, in which the primary and backup are either idle or holding a packet that they can't send. */
 export interface Wait {
   readonly ms: number;
   /** If true, the live server can't send to the clients, and crashes in the end. Otherwise its backup crashes. */
   readonly isCut: boolean;
 }
 
-/** Draws a wait. A pair's heartbeats make it expensive to simulate, so only some waits are extreme. */
+/**
+ * Draws a wait. Only some waits are very long, because the heartbeats between primary and backup are expensive to
+ * simulate.
+ */
 export function drawWait(draw: Draw): Wait {
   const { ms } = drawScales(draw, { ms: OUTAGE_MS }, draw.chance(0.6) ? 1 : 0);
   return { ms, isCut: draw.chance(0.7) };
 }
 
-/** Runs a wait. The pair must stay quiet and stable, and must not drop an unsent packet. */
+/** Runs a wait. The primary and backup must send little, keep their roles, and not drop any unsent packet. */
 export async function runWait(service: Service, { ms, isCut }: Wait): Promise<void> {
   const { cluster } = service;
   const { world, network, storage, live } = cluster;

@@ -1,6 +1,9 @@
 import { encodeKvRequest, KV_CLIENTS, KV_KEYS, KV_VALUE_BYTES } from '@lockstep/guest-machine';
 
-/** What a request asks of the key/value guest. `again` repeats the previous number, and `junk` gets no answer. */
+/**
+ * What a request asks of the key/value guest. `again` reuses the previous request number, and `junk` is a packet that
+ * gets no answer.
+ */
 export const KINDS = ['get', 'put', 'expiring', 'create', 'again', 'junk'] as const;
 
 /** The kind and the size of a request. Each guest uses the fields that apply to it. */

@@ -32,14 +32,15 @@ const QUICK_MS = [0.2, 2] as const;
 
 /**
  * Sends requests to the live server, and waits for the service. A wait has no deadline, because the work may be large
- * and the hardware slow. It fails when no machine runs and no packet leaves for longer than a failover may take.
+ * and the hardware slow. A wait fails if no machine runs and no packet is sent for longer than the time limit for a
+ * failover.
  */
 export class Service {
   readonly cluster: Cluster;
   readonly setup: Setup;
   /** How much longer than a failover the service may stall, because of the current faults. In ms. */
   slackMs = 0;
-  /** The servers that may be the backup, and the epoch for which that is known. */
+  /** The servers that may be the backup, and the epoch in which we observed that. */
   #pair: { readonly epoch: number; readonly backups: readonly NodeId[] };
   #requests = 0;
   #onPoll: (() => void) | undefined;
@@ -66,7 +67,7 @@ export class Service {
     return this.#pair.epoch === this.cluster.storage.epoch ? this.#pair.backups : [];
   }
 
-  /** Declares that one of these servers is the backup until the next epoch. */
+  /** Records that, until the next epoch, the backup is one of these servers. */
   hasBackup(backups: readonly NodeId[]): void {
     this.#pair = { epoch: this.cluster.storage.epoch, backups };
     this.cluster.storage.hasBackup(backups);
@@ -94,7 +95,7 @@ export class Service {
 
   /**
    * Sends `count` packets that the guest ignores, much faster than {@link stream}. They fill the log and the server's
-   * buffer, and are cheap to simulate. The echo guest would answer them, so it gets none.
+   * buffer, and are cheap to simulate. Does nothing for the echo guest, which would answer every packet.
    */
   async flood(count: number): Promise<void> {
     if (this.setup.guest === 'echo') return;
@@ -159,8 +160,7 @@ export class Service {
     await this.until(() => {
       if (network.sent > before) return undefined;
       const why = this.unfinished();
-      // Resend the request, because a server that goes live again may lose the packet that its old `receive` call
-      // gets.
+      // Resend the request. If a server goes live a second time, its old `receive` call may consume the packet.
       if (why === undefined && world.now - askedMs > REPEAT_MS) {
         askedMs = world.now;
         this.send(request);
@@ -187,7 +187,7 @@ export class Service {
     const waiting = (): number => {
       const epochs = cluster.storage.epoch - epoch;
       if (cluster.live !== live || epochs > 1) return 0;
-      // In a new epoch, a server may discard the packet that its earlier `receive` was waiting for.
+      // In each new epoch, a server may discard one packet: the one that its old `receive` call returns.
       return cluster.waitingPackets - before - epochs;
     };
     let [most, atMs] = [0, 0];
@@ -261,7 +261,7 @@ export class Service {
     return say('backup behind', { live, why: this.backups.map((backup) => whyBehind(backup)) });
   }
 
-  /** Says what the servers that could win the next epoch have done about it. */
+  /** Describes how far each possible successor has got in claiming the next epoch. */
   #noSuccessor(): Sentence {
     const { world, storage, live } = this.cluster;
     const epoch = storage.epoch + 1;

@@ -61,7 +61,10 @@ interface Plan extends Setup, Drawn<typeof CLUSTER> {
   readonly episodes: readonly Episode[];
 }
 
-/** Draws an option, often as `common`. Both ends of its range matter, whereas `drawScales` favours the top. */
+/**
+ * Draws the value of an option, with a bias toward `common`. We don't use `drawScales`, because it favours large
+ * values and both ends of the range matter here.
+ */
 function drawOption(draw: Draw, { least, usual, most }: Dimension, common = usual): number {
   const [small, large] = [drawLogarithmic(draw, least, usual), drawLogarithmic(draw, usual, most)];
   const drawn = draw.pick([least, small, small, common, common, large, most]);
@@ -129,7 +132,8 @@ function drawRedundancyPlan(draw: Draw, guest: Guest, isShort: boolean): Plan {
     all.push({ is: 'lag', ...drawLag(draw, ['live', 'live', 'live', 'backup', 'none']) });
   }
   if (guest === 'gauge') all.push({ is: 'busy join', ...drawBusyJoin(draw) });
-  // The judges copy a machine's history with each snapshot, so repeated copies are cheapest at the start of a run.
+  // Put the repeated copies first, while they are cheap. The judges copy a machine's whole history with each
+  // snapshot.
   const episodes = isShort ? [draw.pick([...churns, ...all])] : [...churns, ...draw.sample(all, all.length)];
   return drawPlan(draw, guest, SERVERS, episodes);
 }
@@ -138,7 +142,7 @@ function drawChurnEpisodes(draw: Draw): Episode[] {
   return drawChurns(draw).map((churn) => ({ is: 'churn', ...churn }));
 }
 
-/** Draws a run of the gauge, the only guest that can compute for long without an input or an output. */
+/** Draws a run for the gauge guest. It is the only guest that can compute for a long time without input or output. */
 function drawBusyPlan(draw: Draw): Plan {
   const episodes: Episode[] = [
     ...drawChurnEpisodes(draw),
@@ -175,8 +179,8 @@ function runEpisode(service: Service, episode: Episode): Promise<void> {
 }
 
 /**
- * Ends all faults, waits for a backup, and restarts the servers that are down. It usually restarts them last, so that
- * the new backup is a server with old state, such as a former primary or a long-idle spare.
+ * Ends all faults, waits for a backup, and restarts the servers that are down. The restarts usually come last, so
+ * that the new backup is a server with old state, such as a former primary or a long-idle spare.
  */
 async function repair(service: Service): Promise<void> {
   const { cluster } = service;

@@ -78,10 +78,7 @@ const OUTSIDERS = ['some', 'some', 'some', 'deaf', 'mute', 'down'] as const;
 interface Topology {
   readonly place: number;
   readonly isLeaderOutside: boolean;
-  /**
-   * For each server outside the majority: the kind of connection, and how many servers in the majority it has links
-   * to.
-   */
+  /** For each server outside the majority: how it's connected, and how many of the majority's servers it can reach. */
   readonly outsiders: readonly { readonly how: (typeof OUTSIDERS)[number]; readonly links: number }[];
 }
 
@@ -232,9 +229,9 @@ async function slowServices(cluster: Cluster, { applyMs, snapshots }: Conditions
 }
 
 /**
- * Tests partial connectivity. A server outside the planned majority may keep deposing leaders or form another
- * majority, so we accept commits from any majority. We first restart any server that can send but not receive,
- * because Figure 2 allows such a leader to block elections forever.
+ * Tests partial connectivity. We accept commits from any majority, because a server outside the planned one may keep
+ * deposing leaders or form another majority. First we restart any server that can send but not receive. Under the
+ * rules of Figure 2, a leader in that state can block elections forever.
  */
 async function partialConnectivity(cluster: Cluster, { topologies }: Conditions): Promise<void> {
   if (cluster.size < 3) return;
@@ -270,7 +267,7 @@ async function partialConnectivity(cluster: Cluster, { topologies }: Conditions)
   }
 }
 
-/** One round of `raft/E/worlds`, for the cluster sizes that it doesn't draw. */
+/** Runs one round of `raft/E/worlds` with a cluster size that the test itself never picks. */
 async function crashInAStep(cluster: Cluster, { round }: Conditions): Promise<void> {
   const { node: leader } = await commit(cluster, 'together');
   const replicas = { servers: cluster.servers, leader: (): NodeId | undefined => cluster.claimants()[0] };
@@ -283,13 +280,13 @@ async function crashInAStep(cluster: Cluster, { round }: Conditions): Promise<vo
   });
 }
 
-/** Other tests already make every pair of servers compete in clusters of up to this size. */
+/** For clusters up to this size, other tests already make every pair of servers compete. */
 const USUAL_SERVERS = 7;
 
 /**
- * The first server wins an election while another server is away, and then that server becomes a candidate. The two
- * must not win the same term. We repeat this for each server. The clocks exceed `clockDriftBound` here, so we send no
- * reads until they are back to normal.
+ * The first server wins an election while another server is away. Then the other server returns as a candidate. The
+ * two must not win the same term. We repeat this for each server. The clocks exceed `clockDriftBound` here, so we
+ * send no reads until they are back to normal.
  */
 async function standInTurn(cluster: Cluster): Promise<void> {
   if (cluster.size <= USUAL_SERVERS) return;

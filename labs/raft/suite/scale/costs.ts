@@ -130,8 +130,8 @@ export async function timeCommands(cluster: Cluster, among: readonly NodeId[]): 
 export type CheckCommands = () => Promise<void>;
 
 /**
- * Times commands on a fresh cluster. If they already take nearly as long as the limit allows, later checks don't
- * measure the time.
+ * Times commands on a fresh cluster. If commands are already close to the time limit here, later checks don't time
+ * them.
  */
 export async function watchCommands(cluster: Cluster): Promise<CheckCommands> {
   const { world, size } = cluster;
@@ -157,7 +157,10 @@ export async function watchCommands(cluster: Cluster): Promise<CheckCommands> {
 
 const READS_MS = 5 * ELECTION_MS;
 
-/** Waits until all calls of `readIndex` on a server have settled. It sends no traffic, which would add new ones. */
+/**
+ * Waits until all calls of `readIndex` on a server have settled. It sends no traffic while it waits, because that
+ * would start new calls.
+ */
 export async function awaitReads(cluster: Cluster, node: NodeId, withinMs = READS_MS): Promise<void> {
   const { world } = cluster;
   const from = world.now;
@@ -168,7 +171,7 @@ export async function awaitReads(cluster: Cluster, node: NodeId, withinMs = READ
   });
 }
 
-/** The limits from `raft/E/catching-up`. They scale with the number of commands that a follower has missed. */
+/** The limits from `raft/E/catching-up`. The limits grow with the number of commands that a follower has missed. */
 const CATCHING_UP = { commands: 200, calls: 60, diskWrites: 60, bytes: 20_000 };
 /** Large data may travel and be stored in pieces of this size. */
 export const PIECE_BYTES = 4096;
@@ -236,7 +239,8 @@ export async function returnCheaply(
   await expectWithin(cluster, withinMs, say('to apply', { node, index }), [node], hasApplied);
   network.use(reliable());
   if ((how === 'down' && !keepsLog) || !leads(cluster, last)) return;
-  // In the papers on Paxos and Zab, a server reports its whole log to a new leader, so we count only what it receives.
+  // For Paxos and Zab, count only the bytes that the server receives. In those papers, a server sends its whole log
+  // to a new leader.
   const costs = isRaft ? spent() : { ...spent(), bytes: received };
   boundCatchingUp(cluster, { followers: 1, commands: 1, bytes: 0 }, costs);
 }
@@ -251,8 +255,8 @@ function hasSnapshot({ world }: Cluster, node: NodeId, index: number): boolean {
 }
 
 /**
- * Has every server take a small snapshot, and returns its index. Nothing else may be left on a server's disk, whatever
- * happened before.
+ * Makes every server take a small snapshot, and returns the snapshot's index. Nothing else may be left on a server's
+ * disk, whatever happened before.
  *
  * @param extraMs is added to each time limit, for a slow cluster.
  */

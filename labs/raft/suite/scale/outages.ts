@@ -48,16 +48,16 @@ const LENGTHS = {
   absenceMs: { least: 0, usual: 500, most: 410 * SECOND },
   /** No server can reach a majority. */
   noMajorityMs: { least: 0, usual: 500, most: 164 * SECOND },
-  /** Nothing fails, and no command arrives. */
+  /** How long the cluster is idle, with no faults and no commands. */
   idleMs: { least: 0, usual: 0, most: 84 * SECOND },
   /** A service takes this long for one message. */
   serviceMs: { least: 0, usual: 50, most: 42 * SECOND },
-  /** The disks take this long for a write, and later for a read. */
+  /** The duration of a disk write. Later in the episode, reads take this long instead. */
   diskMs: { least: 0, usual: 50, most: 42 * SECOND },
   /** All servers are down, or paused. */
   blackoutMs: { least: 0, usual: 500, most: 2 * DAY },
   elections: { least: 0, usual: 2, most: 136 },
-  /** How many terms in a row leave an entry on only one server. */
+  /** The number of consecutive terms in which the leader's entry reaches no other server. */
   lostTerms: { least: 0, usual: 0, most: 44 },
   /** How often one follower restarts. */
   restarts: { least: 0, usual: 2, most: 136 },
@@ -103,13 +103,13 @@ const EPISODES: Readonly<Record<Length, Episode>> = {
 /** These episodes need a cluster that can lose a server and still have a majority. */
 const WITH_A_MINORITY: ReadonlySet<Length> = new Set(['absenceMs', 'lostTerms', 'restarts']);
 
-/** Some servers stay up throughout these episodes, so their timers, queues and counters may never recover. */
+/** Some servers never restart during these episodes, so any damage to their timers, queues and counters may persist. */
 const LEAVE_TRACES: ReadonlySet<Length> = new Set(['noMajorityMs', 'serviceMs', 'elections', 'restarts']);
 
 /**
- * Caps the longest waits just above the highest limit that code is likely to hard-code. A search may still try longer
- * ones. We don't cap the time without a majority, because a fixed length could always coincide with a server's
- * back-off.
+ * Caps the longest waits at just over the longest timeout that an implementation is likely to hard-code. A search may
+ * still try longer ones. We don't cap the time without a majority, because a fixed duration might line up with a
+ * server's back-off in every run.
  */
 function shortened({ absenceMs, idleMs }: Scaled<typeof LENGTHS>): Partial<Scaled<typeof LENGTHS>> {
   return {
@@ -171,8 +171,8 @@ async function failOver(cluster: Cluster, leader: NodeId, needed: readonly NodeI
 }
 
 /**
- * Tests that servers are usable as soon as they return. The leader needs them for a majority, and then they must
- * elect a new leader.
+ * Tests that servers are usable as soon as they return. First the leader needs them to form a majority. Then they
+ * must elect a new leader.
  */
 async function absence(cluster: Cluster, plan: Outages, checkCommands: CheckCommands): Promise<void> {
   const { absenceMs, absence: how, place } = plan;
@@ -227,7 +227,7 @@ function boundElections(cluster: Cluster, spent: Spent): void {
 /** How many commands and reads wait for a majority. */
 const WAITING = 50;
 
-/** When the outage ends, only the servers that have been retrying throughout are up. */
+/** When the outage ends, the only running servers are the ones that kept retrying during it. */
 async function noMajority(cluster: Cluster, { noMajorityMs, place }: Outages): Promise<void> {
   const { node: leader } = await commit(cluster, 'together');
   const { majority, minority } = split(cluster, place % 2 === 0 ? leader : cluster.after(leader, 1), 0);
@@ -329,9 +329,10 @@ async function loneWitness(
 const COPIES_MS = Array.from({ length: 70 }, (_, i) => 2 * SECOND + 200 * i);
 
 /**
- * On three servers, a follower with a stalled service needs a snapshot, and the leader needs that follower. The
- * leader's requests then arrive again and again in later terms. In Raft, only that follower can win the last election,
- * so they must not reset its timer. Copies are still in flight afterward, so this must be the last step of a run.
+ * In a cluster of three, the leader depends on a follower that has a stalled service and needs a snapshot. The
+ * leader's requests then arrive again and again in later terms. In Raft, only that follower can win the last
+ * election, so the stale requests must not reset its election timer. Copies are still in flight afterward, so this
+ * must be the last step of a run.
  */
 async function staleRequests(cluster: Cluster, place: number): Promise<void> {
   const { world, network } = cluster;
@@ -350,7 +351,7 @@ async function staleRequests(cluster: Cluster, place: number): Promise<void> {
   const [copiesAt, oldTerm] = [world.now + Math.min(...COPIES_MS), cluster.termOf(old)];
   await hurry(cluster);
   powerCycle(cluster, [old]);
-  // Until the follower enters a later term, the copies count as heartbeats, and may delay an election.
+  // The duplicates count as heartbeats until the follower enters a later term, so they may delay an election.
   const { term } = await commit(cluster, 'in a later term', { among, withinMs: PATIENCE_MS });
   if (term <= oldTerm) return;
   await cluster.sleep(Math.max(0, copiesAt - world.now));

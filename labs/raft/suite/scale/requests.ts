@@ -62,7 +62,7 @@ export async function readCheaply(cluster: Cluster, requests: number): Promise<v
   });
 }
 
-/** Enough lease reads to exceed the idle limits, if each one causes a round of calls or a write. */
+/** If each lease read caused a round of calls or a write, this many would exceed the idle limits. */
 const LEASE_READS = 40;
 
 /** `leaseReadIndex` must cost nothing. */
@@ -99,12 +99,12 @@ export async function readSlowly(cluster: Cluster, last: Start): Promise<void> {
 const LATE_MS = [0, 250, 700];
 /** A lease ends soon, so the script must notice the successor quickly. */
 const POLL_MS = 10;
-/** Long enough for a server that hears no leader to ask for votes. */
+/** Long enough for a server without a leader to time out and request votes. */
 const RIVAL_MS = 1100;
 
 /**
- * Replaces a leader, and then reads from it. Its clock is as slow as `clockDriftBound` allows, and the others are as
- * fast. Sometimes its followers restart, and so forget when they last heard from it.
+ * Replaces a leader, and then reads from it. The old leader's clock is as slow as `clockDriftBound` allows, and the
+ * other clocks are as fast as it allows. Sometimes its followers restart, and so forget when they last heard from it.
  */
 export async function readWhileDeposed(cluster: Cluster, place: number, delays = LATE_MS): Promise<void> {
   const { world, network } = cluster;
@@ -135,7 +135,7 @@ export async function readWhileDeposed(cluster: Cluster, place: number, delays =
   }
 }
 
-/** Restarts all servers with each `clockDriftBound`, in percent, and then reads from a deposed leader. */
+/** For each `clockDriftBound` (in percent), restarts all servers and then reads from a deposed leader. */
 export async function leaseWithEach(
   cluster: Cluster,
   percents: readonly number[],

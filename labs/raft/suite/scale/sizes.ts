@@ -42,7 +42,7 @@ import { onServer, pass } from './traffic.ts';
 /* Long logs, large commands and large snapshots, which some servers miss. */
 
 /**
- * Each range is chosen so that its top quarter exceeds a likely hard-coded limit: 1024 or 10,000 entries, and 64 KiB
+ * The top quarter of each range is above a limit that code is likely to hard-code: 1024 or 10,000 entries, and 64 KiB
  * or 1 MiB.
  */
 const MOST = { entries: 1400, longLog: 13_400, bytes: 100_000, largeBytes: 1_400_000 };
@@ -64,14 +64,14 @@ const CHOICES = {
   fate: ['overwritten', 'inherited'],
   /** Whether the others get the command that follows the overwritten ones. In Paxos, that leaves a gap to fill. */
   leavesGap: [false, true, true, true],
-  /** Whether the snapshot ends before the backlog, which must then stay in the log. */
+  /** If true, the snapshot ends before the backlog starts, so the backlog must stay in the log. */
   isSnapshotLate: [false, true],
   /** Whether one service stops taking messages until the backlog is committed. */
   stalls: [false, false, true],
   /**
-   * How the minority rejoins. If it returns as a candidate, it must fetch the missed entries in Paxos and Zab, and
-   * must lose the election in Raft. If it returns as voters, it elects a server whose service hasn't applied the
-   * backlog yet.
+   * How the minority rejoins. A server that returns as a candidate must lose the election in Raft. In Paxos and Zab,
+   * it must fetch the entries that it missed. Servers that return as voters elect a server whose service hasn't
+   * applied the backlog yet.
    */
   returns: [
     'quietly',
@@ -83,8 +83,8 @@ const CHOICES = {
     'as voters',
   ],
   /**
-   * If the minority rejoins under load: which server crashes, how long after the minority rejoins, and whether
-   * messages are lost until then.
+   * These apply if the minority rejoins under load. They set which server crashes, how soon after the rejoin, and
+   * whether messages are lost before the crash.
    */
   victim: ['nobody', 'nobody', 'follower', 'leader'],
   afterMs: [10, 40, 110, 150, 300],
@@ -95,8 +95,8 @@ const CHOICES = {
 export type SizeRound = Scaled<typeof SIZES> & Drawn<typeof CHOICES>;
 
 /**
- * Draws a round in which all sizes are extreme. They stay within the lower limits, so that the round is cheap enough
- * to simulate.
+ * Draws a round in which all sizes are extreme. The sizes use their lower maximums, which keeps the round cheap to
+ * simulate.
  */
 export function drawMixedRound(draw: Draw): SizeRound {
   return { ...drawScales(draw, SIZES, Object.keys(SIZES).length), ...drawEach(draw, CHOICES) };
@@ -146,7 +146,10 @@ export async function playSizes(
   await passFalsySnapshot(cluster);
 }
 
-/** A snapshot's data may be any plain data. A minority needs this one, and then every server reads it back. */
+/**
+ * A snapshot's data may be any plain data. Here a minority has to receive a snapshot with falsy data, and then every
+ * server reloads it.
+ */
 async function passFalsySnapshot(cluster: Cluster): Promise<void> {
   const { majority, minority } = split(cluster, (await commit(cluster, 'together')).node, 0);
   cluster.crash(...minority);
@@ -163,9 +166,7 @@ async function passFalsySnapshot(cluster: Cluster): Promise<void> {
  * whole log for each command, and a long log would then exceed the limits on real time and memory.
  */
 const ALLOWED_BYTES = 60_000_000;
-/**
- * Each burst is twice as long as the previous one, so even with quadratic cost it's at most four times as expensive.
- */
+/** Each burst is twice as long as the previous one. Even at quadratic cost, it's at most four times as expensive. */
 const FIRST_BURST = 8;
 /** A command's size without its payload. */
 const COMMAND_BYTES = 40;
@@ -224,7 +225,7 @@ class SizeRun {
   }
 
   /**
-   * Has a minority miss a large snapshot and rejoin under load. Only then can we detect a transfer that never
+   * Makes a minority miss a large snapshot and rejoin under load. Only then can we detect a transfer that never
    * finishes.
    */
   async missUnderLoad(round: SizeRound): Promise<void> {
@@ -294,7 +295,10 @@ class SizeRun {
     powerCycle(cluster, cutOff);
   }
 
-  /** The leader's next messages arrive, but it gets no replies, so it doesn't learn that the earlier ones were lost. */
+  /**
+   * The leader's next messages arrive, but the replies are dropped. So the leader doesn't learn that its earlier
+   * messages were lost.
+   */
   async #sendAfterGap(leader: NodeId, rest: readonly NodeId[]): Promise<void> {
     const cluster = this.#cluster;
     await cluster.sleep(GAP_MS);
@@ -309,7 +313,7 @@ class SizeRun {
     const cluster = this.#cluster;
     this.#items += Math.ceil((2 * bytes) / PIECE_BYTES);
     if (!this.#snapshots) {
-      // Together, the medium commands are half as large as the large one.
+      // The medium commands add up to half the size of the large command.
       await this.#startMany(leader, FIRST_BURST, carrying(Math.floor(bytes / 2 / FIRST_BURST)));
       await cluster.start(leader, carrying(bytes));
       await cluster.sleep(ITEM_MS);
@@ -412,10 +416,7 @@ class SizeRun {
     recover(cluster);
   }
 
-  /**
-   * Forms a majority in which as few servers as possible have the missed entries, and makes those servers time out
-   * last.
-   */
+  /** Forms a majority that includes as few up-to-date servers as possible, and makes those servers time out last. */
   async #returnAsCandidates(majority: NodeId[], minority: NodeId[]): Promise<void> {
     const cluster = this.#cluster;
     const witnesses = majority.slice(minority.length);

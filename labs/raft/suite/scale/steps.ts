@@ -116,7 +116,7 @@ export async function commit(
   return applied;
 }
 
-/** True if the server that accepted this command still leads the same term, and no server is in a later one. */
+/** True if the server that accepted this command is still the leader of that term, and no server is in a later term. */
 export function leads(cluster: Cluster, { node, term }: Start): boolean {
   const isLeader = cluster.world.driver(node)?.status.isLeader === true;
   return isLeader && cluster.servers.every((server) => cluster.termOf(server) <= term);

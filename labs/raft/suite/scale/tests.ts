@@ -80,8 +80,8 @@ const CONDITIONS = {
 };
 
 /**
- * The other tests need at least three servers, so this test also covers large sizes and long outages for smaller
- * clusters.
+ * This test also covers large sizes and long outages on clusters of one or two servers, because the other tests need
+ * at least three.
  */
 interface SmallCluster {
   readonly conditions: Conditions;

@@ -35,8 +35,8 @@ function hasTraffic({ world }: Cluster): boolean {
 }
 
 /**
- * Sends a read to the leader, and a command and a read to a follower, if the run has traffic. It doesn't wait for
- * them, because a server may be paused.
+ * If the run has traffic, sends a read to the leader, and both a command and a read to a follower. It doesn't wait
+ * for them, because a server may be paused.
  */
 export function sendTraffic(cluster: Cluster): void {
   if (!hasTraffic(cluster)) return;

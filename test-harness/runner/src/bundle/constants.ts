@@ -17,12 +17,12 @@ const OPERATORS: Readonly<Record<string, (a: number, b: number) => number>> = {
 
 /**
  * Collects the integers at which a bundle's behavior may change, in ascending order. They come from its literals and
- * from constant expressions such as `64 * KIB`. A call like `padStart(3)` contributes 1000, the first number that
- * needs more than three digits. The result is empty if the code can't be parsed.
+ * from constant expressions such as `64 * KIB`. A call like `padStart(3)` adds 1000, which is the first number with
+ * more than three digits. The result is empty if the code can't be parsed.
  */
 export function constantsOf(js: string): number[] {
   const values = new Map<AnyNode | null | undefined, number>();
-  /** Scopes are ignored. A wrong guess only wastes a few runs of the search. */
+  /** Scopes are ignored. If we confuse two variables, that only wastes a few runs of the search. */
   const variables = new Map<string, number>();
   const evaluate = (node: AnyNode): number | undefined => {
     if (node.type === 'Literal') return typeof node.value === 'number' ? node.value : undefined;

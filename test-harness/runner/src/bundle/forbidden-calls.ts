@@ -28,9 +28,9 @@ const SUSPECT = /import\s*[(./]|require|\\u/;
 const REQUIRE = '__lockstepRequire';
 
 /**
- * Finds the first `import()` or `require()` in a module. esbuild rejects most of them itself. But it treats a
- * template or concatenation argument as a pattern, and searches the disk before it asks any plugin. So if a module
- * might contain such a call and we can't parse it, we never pass it to the bundler.
+ * Finds the first `import()` or `require()` in a module. esbuild rejects most of them itself. But if the argument is
+ * a template or a concatenation, esbuild treats it as a pattern and searches the disk without asking any plugin. So
+ * we never bundle a module that might contain such a call unless we can parse it.
  */
 export async function findForbiddenCall(transform: typeof Transform, text: string): Promise<Inspection> {
   if (!SUSPECT.test(text)) return {};

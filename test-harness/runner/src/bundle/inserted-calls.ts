@@ -41,8 +41,9 @@ export function instrumentLoops(js: string): string {
 }
 
 /**
- * Inserts a conditional breakpoint at the start of every function. The harness knows when to stop, but not which
- * function will run next. Line numbers don't change, so the user's breakpoints still work.
+ * Inserts a conditional breakpoint at the start of every function. We need one in every function, because the harness
+ * knows when to stop but not which function will run next. Line numbers don't change, so the user's breakpoints still
+ * work.
  */
 export function instrumentStops(js: string): string {
   return withInserted(js, (insert) => ({

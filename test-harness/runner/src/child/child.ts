@@ -116,8 +116,7 @@ function loadCode(request: RunRequest, { loops, stop }: Watchers): LoadedCode {
   };
   const make = (code: CodeRequest, label: string, own?: CoverageRecorder): Implementation => {
     const debug = stop === undefined ? {} : { debug: true, onLoaded: () => stop.codeLoaded() };
-    // If the code is loaded once for all runs, don't count its top-level statements as part of the first run's
-    // coverage.
+    // If the code is loaded once for all runs, leave its top-level statements out of the first run's coverage.
     const forAll = own !== undefined && request.isOneForAll ? { onLoaded: () => void own.take() } : {};
     const inserted = (describe: (error: unknown) => string): Record<string, (place: number) => unknown> => ({
       ...(loops === undefined ? {} : { [LOOP_NAME]: loops.caller(describe) }),

@@ -70,7 +70,9 @@ export class Watchdog {
   }
 }
 
-/** Garbage alone stays well below half of the heap limit, so anything above that is live data. */
+/**
+ * Reports whether more than half of the heap is in use. Garbage alone never takes that much, so it must be live data.
+ */
 function isHeapFilling(): boolean {
   return memoryUsage().heapUsed > HEAP_LIMIT / 2;
 }

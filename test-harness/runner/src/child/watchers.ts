@@ -93,8 +93,8 @@ export class DebuggerStop {
   }
 
   /**
-   * Waits for a debugger to attach. We open the port only now, because if an editor attached any earlier we would
-   * miss its ready signal.
+   * Waits for a debugger to attach. We don't open the port until now, because we would miss the ready signal of an
+   * editor that attached earlier.
    */
   async ready(): Promise<void> {
     const inspector = await import('node:inspector');
@@ -115,7 +115,7 @@ export class DebuggerStop {
     this.#isDue = false;
   }
 
-  /** Returns true once, in the first function that the chosen event calls. */
+  /** Returns true exactly once: when the chosen event calls its first function. */
   isDue(): boolean {
     const isDue = this.#isDue;
     this.#isDue = false;

@@ -2,8 +2,9 @@ import { writeSync } from 'node:fs';
 
 /*
  * When a buffer can't be allocated, JavaScript throws an error that code can catch. The code could then learn how
- * much memory the other nodes use and when garbage was last collected. That isn't deterministic, and it lets nodes
- * communicate outside the network. So a failed buffer allocation ends the process, just as a full heap does.
+ * much memory the other nodes use and when garbage was last collected. That information isn't deterministic, and
+ * nodes could use it to communicate outside the network. So a failed buffer allocation ends the process, just as a
+ * full heap does.
  *
  * Import this module before SES, which replaces some of these methods.
  */

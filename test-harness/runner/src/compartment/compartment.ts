@@ -31,7 +31,7 @@ type Evaluate = (globalObject: object | undefined, ...own: readonly unknown[]) =
 
 /**
  * SES puts a scope object between the code and its global object. By default the scope object inherits `toString` and
- * similar methods. Code could assign to those names as if they were variables, and so share values between nodes.
+ * similar methods. Code could assign to those names as if they were variables, which would let nodes share values.
  * Passing module lexicals, even an empty set, gives the scope object no prototype.
  */
 const EVALUATION = { __rejectSomeDirectEvalExpressions__: false, __moduleShimLexicals__: {} };

@@ -3,7 +3,7 @@ import type { TextPosition } from './inserted-text.ts';
 
 /*
  * In a compartment, an undeclared name evaluates to `undefined`. So `process.env` fails with "Cannot read properties
- * of undefined", when the student needs to know that `process` doesn't exist.
+ * of undefined". That doesn't tell the student that `process` doesn't exist.
  */
 
 const NAME = '[\\w$]+';

@@ -1,7 +1,7 @@
 /*
  * Computes `x ** y` with the same last bit on every engine. The language doesn't specify that bit, and V8 changed it
- * between Node 22 and 24. We compute with pairs of doubles (about 106 bits) and round once, so the result is the
- * nearest double in all but about one in many millions of cases.
+ * between Node 22 and 24. We compute with pairs of doubles (about 106 bits) and round only once. The result is the
+ * nearest double, except in about one case in many millions.
  */
 
 /** A number stored as the sum of two doubles. The low part is less than half an ulp of the high part. */
@@ -127,7 +127,7 @@ function twoProduct(a: number, b: number): Pair {
   return [high, a2 * b2 - (high - a1 * b1 - a2 * b1 - a1 * b2)];
 }
 
-/** Returns the first 26 bits, so that products of halves are exact. */
+/** Returns the top 26 bits of a number. The product of two such halves is exact. */
 function upperHalf(a: number): number {
   const part = SPLITTER * a;
   return part - (part - a);

@@ -20,8 +20,8 @@ const forAll = new WaitingChildren(MAX_REQUESTS, MAX_SHARED);
 let shared: WaitingChildren | undefined;
 
 /**
- * Makes all keepers in this process share their idle children, since starting a child takes most of a small run's
- * time. Use it only if all code is trusted, as in tests.
+ * Makes all keepers in this process share their idle children. This saves the start-up time, which dominates a small
+ * run. Use it only if all code is trusted, as in tests.
  *
  * @returns a function that turns sharing off. Idle children are kept for the next time.
  */

@@ -35,7 +35,8 @@ export const WARM_UP_FLAGS: readonly string[] = [
 
 /**
  * Returns the flags that let a child read these paths under the permission model. Node treats the first `*` in a path
- * as a wildcard for the rest of the path. Node 20 crashes if two paths are the same up to that `*`, so we merge them.
+ * as a wildcard for the rest of the path. Node 20 crashes if two paths are identical up to the `*`, so we merge such
+ * paths.
  */
 export function readFlags(paths: readonly string[]): string[] {
   return [...new Set(paths.map((path) => `--allow-fs-read=${path.replace(/\*.*/s, '*')}`))];

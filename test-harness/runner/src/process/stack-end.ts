@@ -13,8 +13,8 @@ export type StackEnd = 'thrown' | 'fatal';
 
 /**
  * The stack size that we report to V8 in `fatal` mode, in KiB. A call with a huge number of arguments can move the
- * stack pointer this far past the end of the real stack. The system leaves 128 MiB unmapped below a stack, so the
- * jump can't land in other memory.
+ * stack pointer past the end of the real stack by up to this much. That can't corrupt other memory, because the
+ * system leaves 128 MiB unmapped below a stack.
  */
 const OVERSIZED_STACK_KB = 4 * STACK_MB * 1024;
 

@@ -72,8 +72,8 @@ export interface Limits {
   /** How many runs of one test may kill their process. After that, its other seeds fail without being run. */
   readonly lostRuns: number;
   /**
-   * How many tests may reach the `lostRuns` limit. After that, tests that haven't passed any run fail too. Default:
-   * no limit.
+   * How many tests may reach the `lostRuns` limit. Once that many have, every test that hasn't passed a run yet fails
+   * too. Default: no limit.
    */
   readonly lostTests: number;
   /**

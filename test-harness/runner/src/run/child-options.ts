@@ -59,8 +59,8 @@ export function nodeFlags(
     `--initial-old-space-size=${Math.min(INITIAL_HEAP_MB, Math.floor(heapMb / 4))}`,
     ...WARM_UP_FLAGS,
     '--disable-proto=delete',
-    // Always compile regular expressions. The interpreter has a different backtracking limit, so one node's use of a
-    // pattern could otherwise change its result on another node.
+    // Always compile regular expressions. V8's regex interpreter has a different backtracking limit. If V8 switched
+    // between the two, one node's use of a pattern could change its result on another node.
     '--no-regexp-tier-up',
     '--no-addons',
     '--no-warnings',

@@ -13,8 +13,8 @@ export function isLikely({ cpuMs, isFilling }: TimedOutSlice, sliceMs: number): 
 
 /**
  * Reports whether the slice certainly hung, because it exceeded the limit in CPU time as well as wall time. That is
- * true regardless of the machine's load. Half of the limit isn't proof, since a slow but correct slice may take that
- * long.
+ * true regardless of the machine's load. Using half of the limit proves nothing, because a slow but correct slice may
+ * take that long.
  */
 export function isProven({ cpuMs, isFilling }: TimedOutSlice, sliceMs: number): boolean {
   return isFilling !== true && cpuMs >= sliceMs;

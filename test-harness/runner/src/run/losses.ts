@@ -40,7 +40,7 @@ export class Losses {
     this.#rows.set(row.test, [...(this.#rows.get(row.test) ?? []), row]);
   }
 
-  /** Records that a run of this test killed its child again when it was retried alone. */
+  /** Records that one of this test's runs killed its child process a second time, when it was retried alone. */
   confirm(test: string): void {
     this.#confirmedTests.add(test);
   }

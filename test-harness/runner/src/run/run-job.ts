@@ -12,8 +12,8 @@ import { broken } from './words.ts';
 /** A lost run is retried alone with this many times the slice limit. */
 const RETRY_FACTOR = 10;
 /**
- * An extra factor for the time limit of a run that is filling the heap. It lets the run reach the memory limit, so
- * that we report the real cause.
+ * If a run is filling the heap, its time limit is also multiplied by this factor. The extra time lets the run hit the
+ * memory limit, so that we report the real cause.
  */
 const MEMORY_RETRY_FACTOR = 4;
 /** The job gives up after this many children in a row die before their first run. */
@@ -134,7 +134,8 @@ class JobDriver {
       },
       { ...this.#options, signal: this.#signal, ...(stackEnd === undefined ? {} : { stackEnd }) },
     );
-    // If stack overflows are thrown as errors, the harness itself may hit one, so don't count its errors as defects.
+    // If stack overflows are thrown as errors, one may be thrown inside the harness. So don't count the harness's
+    // errors as defects in that mode.
     if (stackEnd !== 'thrown') for (const [run, message] of result.defects) this.#defects.set(run, message);
     if (result.hang !== undefined || result.openRun !== undefined)
       this.#losses.wallMs += performance.now() - lastProgress;
@@ -178,8 +179,8 @@ class JobDriver {
 
   /**
    * Retries a run in its own child with ten times the limit. If it times out again after getting its full CPU time,
-   * it counts as a hang. Otherwise it gets one more try with an even higher limit. That result is final, even with
-   * little CPU time, because the code may be blocked.
+   * it counts as a hang. Otherwise it gets one more try with an even higher limit. The result of that try is final
+   * even if it got little CPU time, because the code may be blocked.
    *
    * @param made an attempt that already had ten times the limit.
    */

@@ -127,7 +127,7 @@ class SearchRuns {
     options: CodeSearch,
     run: (job: Job, onRow: (row: Row) => void, keeper: ChildKeeper) => Promise<JobOutcome>,
   ) {
-    // If any kind of violation ends the search, we can skip the runs after the first failure.
+    // If we're looking for any violation at all, we can skip the runs after the first failure.
     const untilFailure = options.isWanted === undefined;
     const limits = { ...base.limits, ...EACH_COUNTS };
     this.#base = { ...base, untilFailure, explore: true, tellPlaces: true, limits };

@@ -1,8 +1,8 @@
 /*
- * Text in a legacy code page doesn't say which code page it uses. We accept a code page only if it's the only one
- * that yields plausible words in its languages. A list of names usually settles that; a single word often doesn't,
- * and then we don't guess. (Statistical detectors need longer texts. They take Łukasz for Latvian, and miss most
- * Chinese names.)
+ * Text in a legacy code page doesn't say which code page it uses. We accept a code page only if no other code page
+ * yields plausible words in its own languages. A list of names is usually enough to decide. A single word often
+ * isn't, and in that case we don't guess. (Statistical detectors need longer texts. They mistake Łukasz for Latvian,
+ * and miss most Chinese names.)
  */
 
 /** One possible decoding of the bytes. */
@@ -70,9 +70,9 @@ const CODE_PAGES: readonly CodePage[] = [
 ];
 
 /**
- * Returns the distinct plausible decodings. Decodings whose words are all in one language are preferred. Failing
- * that, each word may be in a different language, as in a list of names. The encoding is known only if there is
- * exactly one result.
+ * Returns the distinct plausible decodings. Decodings whose words are all in one language are preferred. If there are
+ * none, we allow each word to be in a different language, as in a list of names. The encoding is known only if there
+ * is exactly one result.
  */
 export function legacyReadings(bytes: Uint8Array): Reading[] {
   // One character for each byte. TextDecoder's "latin1" is really windows-1252.

@@ -19,7 +19,8 @@ export interface CatalogueVitest extends Vitest {
   readonly areTranslated?: true;
   /**
    * Runs only one bug for each `caughtBy` test, to show that the test can fail. For the other bugs, we only check
-   * that the patch applies. The same goes for the bugs of general tests, which may need ten long runs each.
+   * that the patch applies. Bugs that a general test catches also get only that check, because each may need ten long
+   * runs.
    */
   readonly isSample?: boolean;
 }
@@ -32,9 +33,9 @@ const GENERAL_SEEDS = Array.from({ length: 10 }, (_, i) => String(i + 1));
 const BUG_TIMEOUT_MS = 120_000;
 
 /**
- * Defines vitest tests for a lab's catalogue of bugs in labs/LAB/bugs. They check that the files are consistent, that
- * each bug still applies, and that its `caughtBy` test reports a property that the bug declares. The much slower
- * `lockstep bugs` runs every test on every bug.
+ * Defines vitest tests for a lab's catalogue of bugs in labs/LAB/bugs. The tests check that the files are consistent
+ * and that each bug still applies. They also check that a bug's `caughtBy` test reports one of the properties that
+ * the bug declares. The much slower `lockstep bugs` runs every test on every bug.
  *
  * @example await catalogueTests('raft', { describe, test, afterAll });
  */

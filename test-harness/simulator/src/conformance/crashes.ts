@@ -6,8 +6,8 @@ import type { Actions, ConformanceCheck, ConformanceWorld } from './check.ts';
 import { eventually, expectSame, expectTrue } from './expectations.ts';
 
 /**
- * Records what the code has done since the check began. All boots in one process share this list. It can therefore
- * reveal code that keeps running after a crash, even if the Host blocks all of that code's effects.
+ * Records what the code has done since the check began. All boots in one process share this list. So the list reveals
+ * code that keeps running after a crash, even if the Host blocks all of that code's effects.
  */
 const traces: string[] = [];
 
@@ -164,7 +164,7 @@ export const CRASHES: readonly ConformanceCheck[] = [
     isAboutCrashes: true,
     nodes: { n1: caller, n2: callee },
     async run(world) {
-      // Both boots make the same calls, so a Host that numbers its calls would give them the same numbers.
+      // Both boots make the same calls. If a Host numbers its calls from the start of each boot, the numbers collide.
       await world.run('n1', 'begin', { name: 'old', to: 'n2', method: 'hold', args: 'old' });
       await untilHeld(world, ['old']);
       await world.crash('n1');

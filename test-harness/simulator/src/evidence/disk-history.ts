@@ -154,7 +154,7 @@ export class DiskHistory {
     return findingOf([...parts, say('stored again', values), ...marker], [drop, back]);
   }
 
-  /** Explains what happened to the tombstone or other record that had replaced a value before the value reappeared. */
+  /** Explains what happened to the record, such as a tombstone, that should have kept a value from reappearing. */
   #describeMarker(drop: Move, back: Move, boots: readonly Occurrence[]): Sentence[] {
     const {
       key,
@@ -189,8 +189,8 @@ export class DiskHistory {
   }
 
   /**
-   * Returns the entries that a node wrote in a period, with their contents at a later boot. The result is empty if
-   * a crash discarded one of those writes.
+   * Returns the entries that a node wrote during a period, with the contents that they had at a later boot. The
+   * result is empty if a crash discarded one of those writes.
    */
   survivors(node: NodeId, fromMs: number, toMs: number, bootMs: number): Write['entries'] {
     const isDuring = (write: Write): boolean =>
@@ -221,7 +221,7 @@ export class DiskHistory {
     );
   }
 
-  /** Returns a key that held the text on a node's disk just before a time, and the write that put it there. */
+  /** Finds a key on a node's disk that held the text just before `atMs`, and the write that stored it. */
   copyOn(
     node: NodeId,
     atMs: number,
@@ -267,7 +267,7 @@ export class DiskHistory {
   }
 
   /**
-   * Finds the key that holds the text on another node's disk, and describes what this node stores under that key.
+   * Finds the key under which another node stores the text, and describes what this node has under that key.
    *
    * @param ifAbsent whether to say anything if this node doesn't have the key.
    */
@@ -288,7 +288,7 @@ export class DiskHistory {
     return [say('holds instead', { key, node, content, other, theirs })];
   }
 
-  /** Finds an unfinished write that replaces a node's copy of the text, and doesn't move it to another key. */
+  /** Finds an unfinished write that overwrites a node's copy of the text without storing it under another key. */
   #pendingDrop(holders: readonly NodeId[], text: string): Move | undefined {
     for (const node of holders) {
       const key = this.copyOn(node, Infinity, text)?.key;

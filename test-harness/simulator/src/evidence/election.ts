@@ -10,7 +10,10 @@ import { say } from './words.ts';
 /** Replies that arrived longer ago than this, in ms, aren't part of an election. */
 const ELECTION_MS = 150;
 
-/** Reports that a leader was elected without a value that other disks held, and shows the replies that it got. */
+/**
+ * Reports that a leader was elected although it lacked a value that other disks held. It also shows the replies to
+ * the leader's requests.
+ */
 export function explainElection(
   { calls, disks }: Records,
   { text, name: value = text, election }: Lead & { readonly kind: 'lost' | 'stale' },
@@ -39,7 +42,7 @@ export function explainElection(
   return { sentence: say('sentences', { parts }), events };
 }
 
-/** Reports that the first server to drop a value did so at the request of a leader from an earlier term. */
+/** Reports that a leader from an earlier term caused the first server to drop a value. */
 export function explainOldLeader(
   { calls, disks, roles }: Records,
   { text, isInOneLog }: Lead & { readonly kind: 'lost' | 'stale' },
@@ -51,7 +54,7 @@ export function explainOldLeader(
   const { from, method, sentMs } = request;
   const sender = roles.findLast((role) => role.node === from && role.atMs <= sentMs);
   const later = roles.findLast((role) => role.node === node && role.atMs < atMs)?.term ?? 0;
-  // A server that isn't leader yet may use a term that it hasn't reported.
+  // Skip a sender that isn't the leader yet, because it may be in a term that it hasn't reported.
   if (sender?.isLeader !== true || sender.term >= later) return undefined;
   const sentence = say('request of an old leader', {
     from,

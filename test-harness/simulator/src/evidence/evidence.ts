@@ -158,7 +158,7 @@ export class Evidence {
     switch (lead.kind) {
       case 'lost': {
         const outage = lead.awaited && describeOutage(this.#calls.exchanges, lead.awaited);
-        // If the node was sent no data, comparing its disk with the others' would only mislead.
+        // If the node never received any data, a comparison of its disk with the other disks would be misleading.
         const finding = explainMissing(records, lead, outage?.isStarved ? undefined : node, this.#nowMs);
         const wait =
           lead.awaited === undefined ? undefined : describeLaggard(records, lead.awaited, this.#nowMs);
@@ -230,8 +230,8 @@ export class Evidence {
   }
 
   /**
-   * Lists the keys of the fullest disk. If the amount isn't the size of that disk, it lists the sizes of all disks too.
-   * If the test has just measured some disks, only those count.
+   * Lists the keys of the fullest disk. If the measured amount differs from that disk's size, it also lists the sizes
+   * of all disks. If the test has just measured some disks, only those count.
    */
   #describeDisks(measured: number | undefined): Finding | undefined {
     const sizes =

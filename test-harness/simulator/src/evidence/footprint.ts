@@ -7,7 +7,7 @@ import { say } from './words.ts';
 /** How many of the largest contributors a sentence lists. */
 export const NAMED_PARTS = 3;
 
-/** A folder with more kinds of keys than this counts as one kind. */
+/** If a folder has more kinds of keys than this, we count them all as one kind. */
 export const MAX_KINDS = 6;
 
 /** How many nodes a sentence lists with their shares of an amount. */

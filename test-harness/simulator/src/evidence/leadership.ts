@@ -23,8 +23,9 @@ export interface Answer {
 }
 
 /**
- * Describes a replicated server at the time of its answer: whether it had been deposed, which peers it had lost, and
- * whether it waited for a majority. Returns `undefined` if the server has no replication layer or no peers.
+ * Describes the state of a replicated server when it answered. It says whether the server had been deposed, which
+ * peers it had lost, and whether it waited for a majority. Returns `undefined` if the server has no replication layer
+ * or no peers.
  */
 export function describeLeadership(
   { calls, roles }: Pick<Records, 'calls' | 'roles'>,
@@ -56,7 +57,10 @@ export function describeLeadership(
   ];
 }
 
-/** Returns nothing if a majority replied to calls that the server sent after the request had arrived. */
+/**
+ * Describes the server's contact with its peers. Returns nothing if a majority replied to calls that it sent after
+ * the request arrived.
+ */
 function describeContact(
   own: readonly Exchange[],
   peers: readonly NodeId[],
@@ -64,7 +68,8 @@ function describeContact(
 ): Sentence[] {
   const answered = own.filter(({ returnedMs = Infinity }) => returnedMs <= sentMs);
   const latest = peers.flatMap((peer) => answered.findLast(({ to }) => to === peer) ?? []);
-  // The server counts toward its own majority. A reply proves leadership only as of the time when the call was sent.
+  // The server counts toward its own majority. A reply proves only that the server was the leader when it sent the
+  // call.
   const needed = Math.ceil(peers.length / 2);
   const confirmed = latest.toSorted((a, b) => b.sentMs - a.sentMs)[needed - 1];
   if (confirmed === undefined) return [say('read without a majority', {})];
@@ -78,7 +83,7 @@ function describeContact(
   return [say('cut off since', { node, nodes: lost, at: formatMs(lastMs) }), unconfirmed];
 }
 
-/** A call that has gone unanswered for this long, in ms, isn't just on its way. */
+/** After this many ms without an answer, we assume that a call is no longer simply in flight. */
 const OVERDUE_MS = 100;
 
 /** True if the peer hasn't replied for a long time, although the server has called it since. */

@@ -13,7 +13,7 @@ const MIN_CALLS = 3;
 /** Matches a list with items, binary data, or a truncated part that could hide either. */
 const PAYLOAD = /\[(?!\])| bytes|…/;
 
-/** A period in which no request reached a node, and what the node received afterward. */
+/** A period in which no request reached a node, together with the requests that reached it afterward. */
 export interface Outage {
   readonly sentence: Sentence;
   /** True if the node has received only empty requests since. */
@@ -21,8 +21,8 @@ export interface Outage {
 }
 
 /**
- * Describes the last outage of a node that has been behind since `sinceMs`. An outage that ended long before that
- * counts only if the node has received no data since.
+ * Describes the last outage of a node that has been behind since `sinceMs`. An outage that ended long before
+ * `sinceMs` counts only if the node has received no data since the outage.
  */
 export function describeOutage(
   exchanges: readonly Exchange[],
@@ -50,7 +50,7 @@ export function describeOutage(
   return { sentence: say('sentences', { parts: [outage, empty] }), isStarved: true };
 }
 
-/** Returns the name of a list that is empty in every request, if no request carries other data. */
+/** If the requests carry no data apart from a list that is always empty, returns the name of that list. */
 function emptyFieldOf(calls: readonly Exchange[]): string | undefined {
   const [empty, field] = /(\w+): \[\]/.exec(calls[0]?.request ?? '') ?? [];
   if (empty === undefined || calls.length < MIN_CALLS) return undefined;

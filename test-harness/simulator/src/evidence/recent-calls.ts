@@ -87,7 +87,7 @@ export function explainTorn(
   };
 }
 
-/** Names the servers that gave two answers, and says whether both answers came from the same copy of the state. */
+/** Names the servers that gave the two answers, and says whether the answers came from the same copy of the state. */
 export function explainAnswers(
   { calls: { exchanges }, boots }: Records,
   { first, second }: Lead & { readonly kind: 'answers' },
@@ -100,7 +100,7 @@ export function explainAnswers(
   const times = { firstAt: formatMs(first.atMs), secondAt: formatMs(second.atMs) };
   const [fromMs, toMs] = [Math.min(first.atMs, second.atMs), Math.max(first.atMs, second.atMs)];
   const boot = boots.findLast((one) => one.node === node && one.atMs > fromMs && one.atMs < toMs);
-  // Two answers from one running server reveal nothing that the violation hasn't said.
+  // If one server gave both answers without restarting, there is nothing to add to the violation.
   if (node === other && boot === undefined) return undefined;
   const parts = [say('answers from', { node, other, ...names, ...times })];
   if (node !== other) parts.push(say('replicas may differ', {}));

@@ -25,7 +25,7 @@ const MAX_CANDIDATES = 8;
 /** How much of a key's data a sentence quotes. */
 const QUOTED_DATA = 240;
 
-/** This many other requests could push a request out of a table with a size limit. */
+/** After this many other requests, a table with a size limit may have evicted the original request. */
 const MANY_REQUESTS = 100;
 
 /** Explains which disks held a lost value, and whether it ever reached the node that is missing it. */
@@ -36,7 +36,7 @@ export function explainMissing(
   nowMs: number,
 ): Finding | undefined {
   const finding = disks.explainLost(text, value);
-  // If a write or a crash lost the value, that is the cause.
+  // If we found a write or a crash that lost the value, report that as the cause.
   if (finding === undefined) return undefined;
   if (finding.events.length > 0 || node === undefined) return withReplies(calls, finding);
   const quoted = JSON.stringify(text);
@@ -75,8 +75,8 @@ export function explainMissing(
   const hasGotIt = (copy ?? request ?? poll) !== undefined;
   const early = hasGotIt ? [] : describeEarlyReply({ calls, disks }, { text, value }, node, nowMs);
   const difference = copy === undefined ? disks.describeDifference(node, text) : [];
-  // If the node has different data under the same key, show its last calls, which reveal how it merged the two.
-  // The report of a wait has its own list of calls.
+  // If the node has different data under the same key, show its last calls. They reveal how it merged the two
+  // versions. The report of a wait has its own list of calls.
   const last =
     hasGotIt || difference.length === 0 || awaited !== undefined ? [] : describeLastCalls(calls, node);
   const gotMs = poll?.returnedMs ?? (copy === undefined ? request?.arrivalsMs[0] : undefined);
@@ -86,7 +86,7 @@ export function explainMissing(
   };
 }
 
-/** Names the servers that never got a value, and the holders that have restarted since they stored it. */
+/** Names the servers that never got a value, and the servers that stored it but have restarted since. */
 function describeHolders(
   { calls, disks, boots }: Pick<Records, 'calls' | 'disks' | 'boots'>,
   text: string,
@@ -105,8 +105,8 @@ function describeHolders(
 }
 
 /**
- * Quotes what a node received for a key along with a value, and what it sent for that key afterward, without a crash
- * in between. The difference shows what its merge kept.
+ * Quotes the data that a node received for a key together with the value, and the data that it later sent for that
+ * key. Both must be from the same boot. The difference shows what its merge kept.
  */
 function describeMerge(
   { calls: { exchanges }, crashes }: Pick<Records, 'calls' | 'crashes'>,
@@ -144,7 +144,7 @@ function describeMerge(
     say('got for a key', { node, key, from: got.from, at: formatMs(got.arrivedMs), data: received }),
     say('sent for a key', { key, to: sent.to, at: formatMs(sent.sentMs), data: answer }),
   ];
-  // A node needs some time to merge a value, and the end of a long message is unknown.
+  // Blame the merge only if the node had time to do it, and the message isn't truncated.
   if (sent.data.includes(quoted)) parts.push(say('only in memory', { node }));
   else if (sent.sentMs - got.arrivedMs >= WRITE_MS && !sent.data.includes('…'))
     parts.push(say('not merged', { node }));
@@ -152,7 +152,7 @@ function describeMerge(
   return { sentence: say('sentences', { parts }), events };
 }
 
-/** Returns the object or array that follows a key in a message, with any later fields of the same record. */
+/** Returns the object or array that comes after a key in a message, plus the remaining fields of that record. */
 function dataOf(message: string, key: string): string {
   const name = [`${JSON.stringify(key)}, `, `{${key}: `, ` ${key}: `].find((one) => message.includes(one));
   if (name === undefined) return '';
@@ -168,7 +168,7 @@ function dataOf(message: string, key: string): string {
   return /[[{]/.test(rest) ? rest : '';
 }
 
-/** If a node dropped a value because of a reply, adds the replies that it had just received to the finding. */
+/** If a reply caused a node to drop a value, adds the node's most recent replies to the finding. */
 function withReplies({ exchanges }: CallHistory, finding: Finding): Finding {
   const [{ node, atMs } = { atMs: 0 }] = finding.events;
   const replies = exchanges.filter(
@@ -190,7 +190,7 @@ function describeLastCalls({ exchanges }: CallHistory, node: NodeId): Sentence[]
   return parts.length === 0 ? [] : [say('last calls to', { node, parts })];
 }
 
-/** Detects the case where a node asked a peer too early, before the peer had written the value. */
+/** Detects a node that queried a peer before the peer had written the value. */
 function describeEarlyReply(
   { calls, disks }: Pick<Records, 'calls' | 'disks'>,
   { text, value }: { readonly text: string; readonly value: string },
@@ -206,7 +206,7 @@ function describeEarlyReply(
   return [say('answered too early', { from: last.to, method: last.method, value, ...times })];
 }
 
-/** True if some messages contained the text, and we are sure that none of them reached this node. */
+/** True if the text appeared in some messages, but certainly in none that reached this node. */
 function neverReached({ exchanges }: CallHistory, text: string, node: NodeId): boolean {
   const first = exchanges.findIndex(({ request }) => request.includes(text));
   const received = exchanges.slice(first).flatMap(({ from, to, request, arrivalsMs, reply, returnedMs }) => {
@@ -217,7 +217,7 @@ function neverReached({ exchanges }: CallHistory, text: string, node: NodeId): b
   return first >= 0 && !received.some((message) => message.includes(text) || /…| bytes/.test(message));
 }
 
-/** Finds a write that the client reported as rejected without getting a reply, although a server had stored it. */
+/** Finds a write that a server stored, but that the client reported as rejected even though it got no reply. */
 export function explainRejected(
   { calls, disks }: Records,
   rejected: readonly { readonly text: string; readonly atMs: number }[],
@@ -238,7 +238,7 @@ export function explainRejected(
   return undefined;
 }
 
-/** Finds a rejected write that a server stored later, when a duplicate of the request arrived. */
+/** Finds a write that was rejected at first, but stored later when a duplicate of the request arrived. */
 export function explainLateCopy(
   { calls, disks }: Records,
   rejected: readonly { readonly text: string; readonly atMs: number }[],
@@ -290,7 +290,7 @@ export function explainUnseen(
   ];
   const leadership = describeLeadership({ calls, roles }, { node, scope: call.scope, arrivedMs, sentMs });
   parts.push(...(leadership ?? describeUnconfirmedReply(calls, node, arrivedMs, sentMs)));
-  // To find shard transfers and transactions, look for calls between servers in the scope that the client uses.
+  // Shard transfers and transactions show up as calls between servers in the scope that the client uses.
   const inScope = calls.exchanges.filter(({ scope }) => scope === call.scope);
   const servers = new Set(inScope.map(({ to }) => to));
   const writtenMs = inScope.find(({ request }) => request.includes(text))?.sentMs ?? Infinity;
@@ -307,7 +307,10 @@ export function explainUnseen(
   };
 }
 
-/** Detects a server that answered a request without contacting another server, and says when it last heard from one. */
+/**
+ * Detects a server that answered a request without contacting any other server, and reports its last contact with
+ * one.
+ */
 function describeUnconfirmedReply(
   { exchanges }: CallHistory,
   node: NodeId,
@@ -325,7 +328,7 @@ function describeUnconfirmedReply(
   return [say('read alone since', { at: formatMs(lastMs), age: formatMs(sentMs - lastMs) })];
 }
 
-/** Explains where a write arrived a second time, and what had happened to that server since the first copy. */
+/** Explains which server received a write twice, and what happened to that server between the two copies. */
 export function explainRepeated(records: Records, texts: readonly string[]): Finding | undefined {
   const candidates = texts.slice(-MAX_CANDIDATES).map((text) => {
     const arrivals = arrivalsOf(records.calls, text);
@@ -374,7 +377,7 @@ function describeRetry(
   if (copy !== undefined) parts.push(say('knew it', { node, key: copy.key }));
   if (again.request !== first.request) parts.push(describeChange(first.request, again.request));
   if (boot !== undefined) {
-    // A retry that differs may look like a new write, whatever the server has saved.
+    // If the retry differs from the original, it may look like a new write regardless of what the server saved.
     const saved =
       again.request === first.request ? describeSaved({ calls, disks }, again, value, boot.atMs) : [];
     parts.push(...(saved.length > 0 ? saved : [say('restarted between', { node, at: formatMs(boot.atMs) })]));
@@ -401,7 +404,10 @@ function describeRetry(
   return { sentence: say('sentences', { parts }), events };
 }
 
-/** Quotes what a restarted server had saved about a client, in the disk entry that also had the client's write. */
+/**
+ * Quotes what a restarted server had saved about a client. It looks in the disk entry that also held the client's
+ * write.
+ */
 function describeSaved(
   { calls, disks }: Pick<Records, 'calls' | 'disks'>,
   retry: Arrival,
@@ -415,7 +421,7 @@ function describeSaved(
   const [found, earlier] = [bootMs, write.atMs].map((atMs) =>
     findClientRecord(calls, retry, disks.contentOf(node, key, atMs)),
   );
-  // If the record contains the value, it's just a copy of the request, such as a log entry.
+  // A record that contains the value is only a copy of the request, such as a log entry.
   if (found === undefined || found.record.includes(value)) return [];
   return [
     say('saved record', { ...found, node, at: formatMs(bootMs), from, key, request: quote(request) }),

@@ -11,8 +11,8 @@ const MIN_ROUNDS = 3;
 const FIELD = /(\w+): (\d+)(?=[,}])/g;
 
 /**
- * Describes a transfer that keeps starting over: a number in its requests rises, then returns to its lowest value. If
- * none of the requests arrives, the number doesn't matter, so it describes the dead link instead.
+ * Describes a transfer that keeps starting over. We detect this from a number in its requests that rises and then
+ * drops back to its lowest value. If none of the requests arrives, it describes the dead link instead.
  */
 export function describeStartingOver(exchanges: readonly Exchange[]): Sentence | undefined {
   const links = groupBy(exchanges, ({ from, to, method }) => `${from} ${to} ${method}`);
@@ -71,7 +71,7 @@ function describeDeadLink(
   return say('sentences', { parts: [lost, say('named it', { ...values, request: quote(last.request) })] });
 }
 
-/** Describes a request that was always sent again before its reply arrived, as happens with a short timeout. */
+/** Describes a request that was resent every time before its reply arrived, which suggests a short timeout. */
 export function describeEarlyRetries(exchanges: readonly Exchange[]): Sentence | undefined {
   const answered = exchanges.filter(({ returnedMs }) => returnedMs !== undefined);
   const keyOf = ({ from, to, method, request }: Exchange): string => `${from} ${to} ${method} ${request}`;
@@ -92,7 +92,10 @@ function gapsOf(calls: readonly Exchange[]): number[] {
   return calls.slice(1).map(({ sentMs }, i) => sentMs - (calls[i]?.sentMs ?? sentMs));
 }
 
-/** Formats the median of some durations. Returns `undefined` if they differ too much for one figure to be fair. */
+/**
+ * Formats the median of some durations. Returns `undefined` if they vary too much for a single figure to represent
+ * them.
+ */
 function typical(durationsMs: readonly number[]): string | undefined {
   const median = durationsMs.toSorted((a, b) => a - b)[Math.floor(durationsMs.length / 2)] ?? 0;
   return durationsMs.every((ms) => ms > median / 2 && ms < median * 2) ? formatMs(median) : undefined;

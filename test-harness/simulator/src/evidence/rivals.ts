@@ -28,8 +28,8 @@ interface Answer {
 }
 
 /**
- * Names the servers that answered both winners of an election. Two majorities overlap, so one of these servers has
- * supported both, unless a winner had no majority.
+ * Names the servers that answered both winners of an election. Any two majorities overlap. So either one of these
+ * servers voted for both, or one winner had no majority.
  */
 export function explainRivals(
   records: Records,
@@ -41,7 +41,7 @@ export function explainRivals(
     const one = early.get(node);
     return one === undefined ? [] : [{ node, one, two }];
   });
-  // A server that gave two different answers has probably rejected one of the two.
+  // If a server gave the two candidates different answers, it probably rejected one of them.
   const alike = both.filter(({ one, two }) => contentOf(one) === contentOf(two));
   const parts = (alike.length > 0 ? alike : both).slice(0, MOST_VOTERS).flatMap(({ node, one, two }) => {
     const answers = [one, two].toSorted((a, b) => a.atMs - b.atMs);
@@ -72,8 +72,8 @@ export function explainRivals(
 }
 
 /**
- * Returns each server's last answer to the candidate's first kind of request. If the replies are empty, we
- * assume that the answers were sent as separate requests.
+ * Finds the first method that the candidate called, and returns each server's last answer to it. If the replies are
+ * empty, we assume that the answers were sent as separate requests.
  */
 function answersTo(exchanges: readonly Exchange[], { node, sinceMs, atMs }: Campaign): Map<NodeId, Answer> {
   const during = exchanges.filter(({ sentMs }) => sentMs >= sinceMs && sentMs <= atMs);
@@ -100,7 +100,10 @@ function describeAnswer({ exchange }: Answer): Sentence {
   return say('at a time', { at: formatMs(exchange.sentMs), what: describeExchange(exchange) });
 }
 
-/** Says whether a node restarted between its two choices. If so, it shows what its disk kept of the first. */
+/**
+ * Says whether a node restarted between its two choices. If it did, this also shows what the disk had kept of the
+ * first choice.
+ */
 function describeRestart(
   { boots, disks }: Records,
   node: NodeId,

@@ -70,7 +70,7 @@ export function describeStall(
 }
 
 /**
- * Returns the waiting nodes that sent nothing during the wait. If no node sent anything, it also returns the
+ * Returns the waiting nodes that sent nothing during the wait. If no node sent anything, the result also includes the
  * servers, but not the idle clients.
  */
 function silentAmong(
@@ -88,7 +88,7 @@ function silentAmong(
   );
 }
 
-/** Describes the most frequent call to a node that is down, since the caller may never try another node. */
+/** Describes the most frequent call to a node that is down. The bug may be that the caller never tries another node. */
 function describeFutileCalls(
   exchanges: readonly Exchange[],
   { boots, crashes }: Pick<Records, 'boots' | 'crashes'>,
@@ -139,7 +139,8 @@ export function describeLaggard(
   const received = exchanges.filter(
     ({ to, sentMs }) => to === node && sentMs >= sinceMs && sentMs <= nowMs - IN_FLIGHT_MS,
   );
-  // Calls that stopped early in the wait, such as those of an election, don't explain why the node is still stuck.
+  // Prefer calls from the second half of the wait. Earlier ones, such as an election's, don't explain why the node is
+  // still stuck.
   const late = received.filter(({ sentMs }) => sentMs >= halfwayMs);
   const last = kindsOf(late.length > 0 ? late : received)
     .flatMap((kind) => kind.slice(-1))
@@ -155,7 +156,8 @@ export function describeLaggard(
     describeTimers(timers, exchanges, { sinceMs: halfwayMs, waiting: [node] }),
     calls.length === 0 ? undefined : say('last calls during', { node, ...span, parts: calls }),
   ].filter((part) => part !== undefined);
-  // The timeline ends with the last of these events, so an early call would hide the rest of the wait.
+  // Mention only a late call. The timeline ends at the last event that we mention, so an early call would hide the
+  // rest of the wait.
   const events = late
     .slice(-1)
     .flatMap(({ arrivalsMs }) => arrivalsMs.slice(0, 1).map((atMs) => ({ node, atMs })));
@@ -171,7 +173,7 @@ function loopsOf(
   const isWaiting = ({ from }: Exchange): boolean => waiting.includes(from);
   const nodes = [...new Set(exchanges.flatMap(({ from, to }) => [from, to]))];
   const keyOf = (one: Exchange): string => [isWaiting(one), one.method, outcomeOf(one)].join(' ');
-  // A stuck handler is the best clue to the cause. Redirects to another node and lost requests are the weakest.
+  // A stuck handler is the best clue to the cause. Redirects and lost requests are the weakest clues.
   const rankOf = ([first]: readonly Exchange[]): number => {
     const text = first?.reply?.text;
     if (text === undefined) return isUnanswered(first) ? 3 : 0;
@@ -185,7 +187,7 @@ function loopsOf(
   return [...own, ...others.slice(0, NAMED_PARTS)];
 }
 
-/** Returns a key that is equal for calls that ended the same way, apart from numbers and node names. */
+/** Returns a grouping key for how a call ended. It ignores numbers and node names. */
 function outcomeOf(exchange: Exchange): string {
   const { reply } = exchange;
   return reply === undefined ? String(isUnanswered(exchange)) : quote(reply.text.replace(/\w*\d\w*/g, '#'));
@@ -253,7 +255,7 @@ function describeLoop(loop: readonly Exchange[]): Sentence | undefined {
   return say(isUnanswered(last) ? 'calls unanswered' : 'calls lost', values);
 }
 
-/** Describes the last request in which a value was forwarded by a node other than its writer. */
+/** Describes the last request in which a node forwarded a value that another node had written. */
 function describeTransfer(
   exchanges: readonly Exchange[],
   value: string,
@@ -276,10 +278,10 @@ function describeTransfer(
 }
 
 /**
- * Describes an old request that was sent again after a value's last transfer. The sender may have mistaken its reply
- * for an acknowledgement of that transfer. Only requests that were first answered before the previous transfer count.
- * If there are several, we pick the one whose leading fields best match the transfer, since it's probably about the
- * same data.
+ * Describes an old request that was resent after a value was last transferred. The sender may have mistaken the reply
+ * to that request for an acknowledgement of the transfer. A request counts as old only if it was first answered
+ * before the previous transfer. Among several such requests, we pick the one whose first fields best match the
+ * transfer, since it's probably about the same data.
  */
 function describeOutdated(
   exchanges: readonly Exchange[],
@@ -320,7 +322,7 @@ function describeAbandoned(exchanges: readonly Exchange[], nowMs: number): Sente
   const [last] = groupBy(exchanges, ({ from, to, method }) => `${from} ${to} ${method}`)
     .flatMap((link) => (link.length < MIN_REPEATS ? link.slice(-1) : []))
     .filter((one) => !delivered.has(contentOf(one)) && one.sentMs <= nowMs - IN_FLIGHT_MS)
-    // If nothing gets through in the other direction either, a retry wouldn't have helped.
+    // Ignore the request if the opposite direction is dead too, because a retry wouldn't have helped.
     .filter((one) => !isDead(exchanges.filter(({ from, to }) => from === one.to && to === one.from)))
     .sort((a, b) => b.sentMs - a.sentMs);
   if (last === undefined) return undefined;

@@ -20,7 +20,7 @@ export interface PendingTimer {
 
 /**
  * Describes the timers that may have kept a node from making progress. A timer counts if it has been pending since
- * `sinceMs`, and its node has sent nothing since or hasn't retried a failed call.
+ * `sinceMs`. Its node must also have been silent since then, or must have left a failed call unretried.
  *
  * @param exchanges all relevant calls of the run.
  */
@@ -39,7 +39,7 @@ export function describeTimers(
     return own.some(({ sentMs, returnedMs }) => returnedMs === undefined && sentMs <= setMs);
   };
   const candidates = [...timers].filter((timer) => timer.setMs <= sinceMs && isHeldUp(timer));
-  // A timer without a frame belongs to the test or to a lower layer.
+  // A timer with no stack frame was set by the test or by a lower layer.
   const placed = candidates.flatMap((timer) => {
     const [frame = ''] = timer.stack().split('\n');
     return frame === '' ? [] : [{ ...timer, frame: frame.replace(/^at /, '') }];

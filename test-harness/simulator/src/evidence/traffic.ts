@@ -51,7 +51,7 @@ const START: Reading = { atMs: 0, position: 0, scope: undefined };
 export class Traffic {
   readonly #items: Item[] = [];
   readonly #readings: Reading[] = [START];
-  /** Whose counters the test read at the last reading, latest first. `undefined` stands for all nodes. */
+  /** The nodes whose counters the test read most recently, latest first. `undefined` stands for all nodes. */
   #readNodes: (NodeId | undefined)[] = [];
 
   add(item: Item): void {
@@ -69,10 +69,10 @@ export class Traffic {
   }
 
   /**
-   * Breaks down the latest measurement, which ends at the last reading of the counters. It starts at the earlier
-   * reading that makes the total equal `value`. If no reading does, for example because `value` is an average, it
-   * starts at the second-to-last reading.
-   * If the test measured a single node, only that node's items count.
+   * Breaks down the latest measurement, which ends at the last reading of the counters. The measurement starts at
+   * whichever earlier reading makes the total equal `value`. If there is no such reading, for example because `value`
+   * is an average, it starts at the second-to-last reading. If the test measured a single node, only that node's
+   * items count.
    */
   describeMeasured(unit: Counted, value: number): Breakdown | undefined {
     const end = this.#readings.at(-1) ?? START;
@@ -91,7 +91,10 @@ export class Traffic {
     return from(this.#readings.at(-2) ?? START, only);
   }
 
-  /** Finds the latest reading after which a node's items, or everyone's, add up to `value`. */
+  /**
+   * Finds the latest reading such that the items after it add up to `value`. It counts one node's items, or all if
+   * `node` is undefined.
+   */
   #startOf(unit: Counted, value: number, node: NodeId | undefined): Reading | undefined {
     const end = this.#readings.at(-1) ?? START;
     let [sum, position] = [0, end.position];
@@ -170,7 +173,7 @@ function describeGroup(unit: Counted, group: readonly Item[]): Sentence {
   return unit === 'bytes' ? say('measured', { ...values, bytes: amount }) : say('counted', values);
 }
 
-/** Names the node that sent or received nearly all of a group's messages, if there were enough others to talk to. */
+/** Names the node that sent or received nearly all messages in a group, unless the group involves too few nodes. */
 function describeHub(unit: Counted, group: readonly Item[]): Sentence | '' {
   const nodes = new Set(group.flatMap(({ node, to }) => (to === undefined ? [] : [node, to])));
   const amount = amountOf(unit, group);

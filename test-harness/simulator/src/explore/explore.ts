@@ -36,7 +36,7 @@ export interface Found {
 /** What an exploration has covered and found. */
 export interface ExploreReport {
   readonly schedules: number;
-  /** The number of runs that differ in more than the order of independent events. */
+  /** The number of distinct runs. Runs that differ only in the order of independent events count as one. */
   readonly classes: number;
   /** The number of crashes in all schedules. */
   readonly crashPoints: number;
@@ -63,8 +63,8 @@ const IDLE_BATCHES = 20;
  * Explores a tiny scenario in two phases.
  *
  * The first phase is systematic. It tries every crash point of the fault-free run, and delays or drops each message
- * in turn (delay-bounded scheduling: Emmi, Qadeer, Rakamarić 2011). The second phase is random. It takes a run that
- * showed new behavior and adds a message fault, a changed timeout or a crash. Most bugs need only a few such
+ * in turn (delay-bounded scheduling: Emmi, Qadeer, Rakamarić 2011). The second phase is random. It picks a run that
+ * showed new behavior, and adds a message fault, a timeout change or a crash to it. Most bugs need only a few such
  * deviations (PCT: Burckhardt et al. 2010).
  *
  * A run isn't explored further if it differs from a known run only in the order of independent events. Running code

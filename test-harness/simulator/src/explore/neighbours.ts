@@ -27,8 +27,8 @@ export function crashesOf(schedule: Schedule, result: RunResult): Schedule[] {
 }
 
 /**
- * Returns schedules in which one node, a pair of nodes, or all nodes get the shortest possible first timeout. By
- * chance, timeouts collide only once in a thousand runs.
+ * Returns schedules in which one node, a pair of nodes, or all nodes get the shortest possible first timeout.
+ * Otherwise timeouts would collide in only about one run in a thousand.
  */
 export function rivalriesOf(schedule: Schedule, result: RunResult): Schedule[] {
   const first = new Map<string, string>();
@@ -73,8 +73,8 @@ function withCrash(schedule: Schedule, result: RunResult, draw: Draw): Schedule 
 }
 
 /**
- * Changes one of a node's random numbers, which in most protocols sets a timeout. The smallest value makes nodes
- * compete.
+ * Changes one of a node's random numbers, which in most protocols sets a timeout. The smallest value makes the node
+ * time out early, so that it competes with other nodes.
  */
 function withTimeout(schedule: Schedule, result: RunResult, draw: Draw): Schedule {
   const draws = choicesOf(result, (site) => site.startsWith('random:'));

@@ -19,8 +19,8 @@ export interface ScenarioPlan {
 }
 
 /**
- * A point at which a node crashes, identified by the number of messages and writes that it has made since boot. A
- * crash anywhere between two of them has the same result.
+ * A point at which a node crashes, identified by the number of messages and writes that it has made since boot. The
+ * exact moment doesn't matter, because all crashes between the same two messages or writes have the same result.
  */
 export interface CrashPoint {
   readonly node: NodeId;

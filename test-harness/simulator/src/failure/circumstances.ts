@@ -32,7 +32,7 @@ function describeRestart({ verdict, trace = [] }: Failed): Told[] {
   return [toldBy(say('soon after a restart', { node, age: formatMs(ageMs) }))];
 }
 
-/** Reports the failing node's first exception, unless it's also the first of the run, which is shown anyway. */
+/** Reports the failing node's first exception. It skips the run's very first exception, which is shown anyway. */
 function describeThrow({ verdict, trace = [] }: Failed): Told[] {
   if (verdict.status === 'pass' || verdict.node === undefined) return [];
   const { node } = verdict;
@@ -44,9 +44,11 @@ function describeThrow({ verdict, trace = [] }: Failed): Told[] {
 /** Repeats the last note of `noteScales`. */
 function describeScales({ trace = [], phrases = [] }: Failed): Told[] {
   const isNote = ({ phrase }: TraceEvent): boolean => isScalesNote(phrase);
-  // A judge may report a violation from an earlier round at the end of the run, so use that round's note.
+  // Use the note from the round in which the violation happened, because a judge may not report it until the end of
+  // the run.
   const note = (upToStory(trace) ?? trace).findLast(isNote);
-  // If the recording was truncated and has no note left, the most recent note still describes its events.
+  // If truncation has removed every note from the recording, the most recent note still applies to the remaining
+  // events.
   const lost = trace.some(isNote) ? undefined : phrases.findLast(([, one]) => isScalesNote(one));
   const [message, phrase] = note === undefined ? (lost ?? []) : [note.text, note.phrase];
   return message === undefined || phrase?.id !== 'world/scales' ? [] : [{ message, phrase }];

@@ -253,7 +253,7 @@ export function makeFailure(run: RunResult, context: FailureContext): Failure | 
   };
 }
 
-/** Keeps the most relevant events, those that led to the failure, and the nodes' states at each of them. */
+/** Keeps the most relevant events and the events that led to the failure, along with the nodes' states at each one. */
 function recordingOf(
   { trace, states = [], verdict }: RunResult,
   why: readonly WhyStep[],
@@ -320,7 +320,7 @@ export function parseFailure(text: string): Failure {
 
 /**
  * Names a failure in a few words: the violated property, or how the code crashed. The result is escaped, because code
- * that imitates our errors can choose the property.
+ * under test could imitate our errors and put any text in the property.
  */
 export function headline(verdict: { readonly kind: string } & Labeled): string {
   const { kind } = verdict;

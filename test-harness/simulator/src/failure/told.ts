@@ -42,7 +42,10 @@ export function describeExplanation(
   return isFinding ? textOf(worded(explanation.message, explanation.phrase)) : firstBroken(explanation);
 }
 
-/** Sentences about the cause of a failure: those to read before the violation, and those to read after it. */
+/**
+ * Returns sentences about the cause of a failure, split into those shown before the violation and those shown after
+ * it.
+ */
 export function causesOf({
   verdict,
   threw,

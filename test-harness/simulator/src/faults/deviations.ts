@@ -2,7 +2,7 @@ import type { NetworkModel } from './network-model.ts';
 
 /**
  * A network with a small, finite set of faults. Each message arrives on time, arrives late by one of `delaysMs`, or
- * is lost. A draw of 0 means on time, and exploration changes the draws one message at a time.
+ * is lost. A draw of 0 means that the message is on time. Exploration changes these draws one message at a time.
  */
 export function deviations(delaysMs: readonly number[]): NetworkModel {
   const refine: NetworkModel['request'] = (fate, draw) => {

@@ -1,6 +1,6 @@
 /**
  * Decides what happens to messages. A model is pure: it takes all randomness from `draw`, and has no state that
- * changes. Models can be composed. Each one then adjusts the outcome that the previous one chose.
+ * changes. Models can be composed. Each model then adjusts the outcome that the previous model chose.
  */
 export interface NetworkModel {
   /** A name with the model's parameters, such as `labrpc(unreliable, longDelays)`. */

@@ -19,8 +19,8 @@ import type { HistoryEvent } from './history.ts';
 /** Limits the cost of an explanation, so that a failing run doesn't take much longer than a passing one. */
 const STEPS_PER_QUESTION = 100;
 /**
- * We look for a minimal contradiction only if the number of operations times the number of keys is at most this. For
- * longer histories, we report where the longest linearizable prefix ends.
+ * We look for a minimal contradiction only if operations × keys is at most this limit. For longer histories, we
+ * report where the longest linearizable prefix ends.
  */
 const MAX_EXPLAINED = 240;
 /** The size limit in bytes for that search. It builds many states, so larger operations would exhaust memory. */

@@ -21,8 +21,8 @@ export type MajorityEvent =
       /** The groups that could store the value. A majority of any one of them is enough. */
       readonly groups?: readonly (readonly NodeId[])[];
       /**
-       * True if the value must survive a crash of all servers. In that case, a copy counts only if it could have been
-       * written to disk.
+       * True if the value must survive a crash of all servers. If so, a server's copy counts only once the server
+       * could have written it to disk.
        */
       readonly isDurable?: boolean;
     };
@@ -39,10 +39,10 @@ type MajorityWorld = Pick<WorldView, 'servers' | 'causality'> & Partial<Pick<Wor
 /**
  * Checks that a leader has the votes of a majority, and that a committed value is stored on a majority.
  *
- * We can't see votes and copies from outside, but causality shows when they can't exist. A server can't have voted
- * unless the leader has heard from it since it entered the term. It can't have acknowledged a value unless it sent a
- * message after the value could have reached it. And it can't have persisted the value unless it has written to disk
- * since then. The implementation is free to choose how it sends votes and acknowledgements.
+ * We can't see votes and copies from outside, but causality can rule them out. A server's vote counts only if a
+ * message from it, sent after it entered the term, could have reached the leader. Its acknowledgement counts only if
+ * it sent a message after the value could have reached it. Its copy counts as persisted only if it has written to
+ * disk since then. The implementation is free to choose how it sends votes and acknowledgements.
  *
  * `among` and `groups` list the servers that count toward the majority. The default is all servers in the test.
  *

@@ -42,8 +42,8 @@ export function drawnNetwork({
 
 /**
  * In each round, a bare majority runs on slow disks until some of its servers fail in the middle of a step. We call
- * those servers bridges, because they then form a second majority with the servers that were left out. They must tell
- * those servers what the first majority agreed on.
+ * the failed servers bridges, because they go on to form a second majority with the servers that were left out. The
+ * bridges must pass on what the first majority agreed on.
  */
 export interface MajorityRound {
   /** The duration of a write. It ranges from less than a message delay to more than an election. */
@@ -59,8 +59,9 @@ export interface MajorityRound {
   /** Whether the servers outside the majority are partitioned or down. */
   readonly absence: 'cut' | 'down';
   /**
-   * When the fault happens: when an event arrives in the middle of a step, between two consecutive writes, or right
-   * after a message or write. With `alone`, the server is isolated first, so that it has to act on its own.
+   * The moment of the fault. It can be an event's arrival in the middle of a step, the gap between two consecutive
+   * writes, or right after a message or write. With `alone`, the server is isolated first, so that it has to act on
+   * its own.
    */
   readonly when: 'overlap' | 'next write' | 'effect' | 'alone';
   /** Which occurrence of the event triggers the fault, and the delay before the fault. */
@@ -72,7 +73,10 @@ export interface MajorityRound {
   readonly isSlowAfter: boolean;
   /** If true, everything is repaired before the next round. */
   readonly heals: boolean;
-  /** Offsets that select the followers in the first majority, and which of its servers join the second. */
+  /**
+   * Two offsets. `place` selects the followers in the first majority, and `heir` selects which of its servers join
+   * the second.
+   */
   readonly place: number;
   readonly heir: number;
 }
@@ -182,7 +186,10 @@ async function awaitMoment(
   return bridges.some((node) => !world.isUp(node));
 }
 
-/** Picks the first majority, the servers that will also be in the second, and the servers that are left out. */
+/**
+ * Picks three sets of servers: the first majority, the ones that are also in the second majority, and the ones that
+ * are left out.
+ */
 function rolesOf(
   { servers, leader }: Replicas,
   { place, heir }: MajorityRound,

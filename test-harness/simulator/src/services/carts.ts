@@ -163,7 +163,10 @@ function figuresOfSteps(steps: readonly Step[], last: ReadonlySet<string>): Reco
       ),
   );
   const inserts = steps.filter(({ thing, isRemoval }) => thing !== undefined && !isRemoval);
-  /** A read is stale if it lacks an item that was added before it began, and wasn't being removed. */
+  /**
+   * A read is stale if it lacks an item that was added before the read began and that no client had started to
+   * remove.
+   */
   const isStale = ({ cart, began, looked, things }: Step): boolean =>
     inserts.some(
       ({ thing = '', ...insert }) =>

@@ -39,8 +39,9 @@ export function drawScales<T extends Dimensions>(draw: Draw, dimensions: T, extr
 }
 
 /**
- * Draws the scales for several rounds of one run. Each round has `extremes` extreme dimensions, and the dimensions
- * take turns. That way a few seeds cover every dimension, which independent draws wouldn't guarantee.
+ * Draws the scales for several rounds of one run. In each round, `extremes` of the dimensions take an extreme value,
+ * and the rounds rotate through the dimensions. That way a few seeds cover every dimension, which independent draws
+ * wouldn't guarantee.
  */
 export function drawScaledRounds<T extends Dimensions>(
   draw: Draw,

@@ -4,13 +4,13 @@ import { drawEach } from './drawn.ts';
 import type { Drawn } from './drawn.ts';
 
 /**
- * A strike is a fault that is injected at one specific event. The event is selected by count rather than by time, so
- * a small change elsewhere doesn't make the fault miss its target (based on PCT, Burckhardt et al. 2010).
+ * A strike is a fault that is injected at one specific event. We select the event by counting rather than by time, so
+ * the fault still hits its target after a small change elsewhere (based on PCT, Burckhardt et al. 2010).
  */
 const STRIKES = {
   /** See `ScriptWorld.event`. */
   kind: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9],
-  /** Which event of that kind triggers the fault, counting from the previous fault. */
+  /** Which occurrence of that kind of event triggers the fault, counted from the previous fault. */
   count: [1, 1, 1, 2, 3, 6],
   /** The fault to inject. It affects the message, one of the two servers, or the link between them. */
   fault: ['hold', 'hold', 'again', 'crash', 'crash', 'crash', 'pause', 'cut', 'block'],

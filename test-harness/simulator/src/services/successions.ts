@@ -7,8 +7,8 @@ import { drawEach } from './drawn.ts';
 import type { Drawn } from './drawn.ts';
 
 /**
- * Leaders fail one after another, each with entries that few or no followers have. An earlier leader returns each
- * time, so logs keep diverging and merging (Raft, Figure 8).
+ * Leaders fail one after another, each with entries that few or no followers have. Each time a leader fails, an
+ * earlier one returns, so the logs keep diverging and merging (Raft, Figure 8).
  */
 const SUCCESSIONS = {
   /** The number of leaders that fail. */
@@ -17,8 +17,8 @@ const SUCCESSIONS = {
   hears: [0, 0, 1],
   fall: ['cut', 'cut', 'crash'],
   /**
-   * How many commands a leader accepts while it can reach a majority, and how long it stays leader before its final
-   * commands arrive.
+   * How many commands a leader accepts while it has a majority, how long it then remains the leader, and how many
+   * final commands it gets.
    */
   words: [0, 0, 1, 2],
   peaceMs: [0, 5, 30, 200],

@@ -2,7 +2,10 @@ import { reduceList } from './reduce-list.ts';
 import type { FindFirst } from './reduce-list.ts';
 
 interface Options {
-  /** If true, only remove list items. Lowering a number could make a deadline impossible to meet. */
+  /**
+   * If true, only remove list items. Numbers stay as they are, because lowering one could make a deadline impossible
+   * to meet.
+   */
   readonly keepsNumbers?: boolean;
 }
 

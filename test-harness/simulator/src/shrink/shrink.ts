@@ -32,8 +32,8 @@ export interface ShrinkOptions {
    */
   readonly run: (candidates: readonly Candidate[]) => Promise<readonly (RunResult | undefined)[]>;
   /**
-   * Runs a candidate on a correct implementation. If that fails too, the candidate is impossible to pass, so it is
-   * dropped. This check is skipped if the correct implementation also fails the original run.
+   * Runs a candidate on a correct implementation. If the correct implementation fails too, we drop the candidate,
+   * because no code could pass it. This check is skipped if the correct implementation also fails the original run.
    */
   readonly control?: (candidate: Candidate) => Promise<RunResult | undefined>;
   /** The number of candidates that are tried together. It affects the result. Default: 16. */
@@ -66,9 +66,9 @@ export interface Shrunk {
 /**
  * Shrinks a failing run while the same property still breaks.
  *
- * It first removes whole families of faults, nodes and stretches of time. Then it repeats these steps: try other
- * seeds, remove network and disk faults, cut parts of the script, and shrink the plan. A candidate is aborted once it
- * is larger than the best run so far.
+ * It first removes things in bulk: whole families of faults, whole nodes, and stretches of time. Then it repeats
+ * these steps: try other seeds, remove network and disk faults, cut parts of the script, and shrink the plan. A
+ * candidate's run is aborted as soon as it grows larger than the best run so far.
  *
  * The same failure always shrinks to the same run. Returns `undefined` if the original run doesn't fail as expected.
  */
@@ -175,8 +175,8 @@ class Shrinking {
   }
 
   /**
-   * Returns the current run, plus versions with fewer nodes, no faults or no calls. Those versions may fail only with
-   * other seeds.
+   * Returns the current run, plus versions with fewer nodes, no faults or no calls. Those versions may need a
+   * different seed to fail.
    */
   #variants(): ShrunkRun[] {
     const now = this.#run;

@@ -19,7 +19,7 @@ export function sizeOf({ counters, faults, simulatedMs }: RunResult): RunSize {
   };
 }
 
-/** How much there is to read in a recorded run. */
+/** Measures of how long a recorded run takes to read. */
 export interface ReadingSize extends RunSize {
   /** The number of rows in the timeline. Only repetitions and events with no effect are left out. */
   readonly rows: number;

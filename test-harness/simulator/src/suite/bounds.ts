@@ -47,7 +47,7 @@ export function missedBound(
   const isHigh = atMost !== undefined && !(value <= atMost);
   if (!isLow && !isHigh) return undefined;
   const limit = (isLow ? atLeast : atMost) ?? 0;
-  // Round a long fraction, unless it would then seem to meet the bound.
+  // Round a long fraction, unless the rounded value would appear to meet the bound.
   const rounded = Math.round(value * 1000) / 1000;
   const shown = (isLow ? rounded < limit : rounded > limit) ? rounded : value;
   const isRange = atLeast !== undefined && atMost !== undefined && atLeast !== atMost;

@@ -176,8 +176,8 @@ export interface Mark {
 
 /**
  * The happens-before relation (Lamport, 1978), which limits what a node can know about others. Only the
- * implementations' own communication counts: handled requests, their replies, and device calls. A node may remember
- * everything from before a crash.
+ * implementations' own communication counts: handled requests, their replies, and device calls. We assume that a node
+ * may still know everything that it knew before a crash.
  */
 export interface Causality {
   /** Marks a node's current event. Everything that it sends in this event or later comes after the mark. */
@@ -185,11 +185,14 @@ export interface Causality {
   /** The latest boot of a node. */
   bootOf(node: NodeId): Mark;
   /**
-   * True if a chain of messages can lead from the mark to `witness`, and from there to the current event of `node`. A
-   * node counts as a witness for its own marks.
+   * True if information could have flowed from the mark to `witness`, and from `witness` to the current event of
+   * `node`. A node counts as a witness for its own marks.
    */
   hasHeard(node: NodeId, witness: NodeId, since: Mark): boolean;
-  /** True if `node` has completed a disk write that started after news of the mark could have reached it. */
+  /**
+   * True if information from the mark could have reached `node`, and the node has since started and completed a disk
+   * write.
+   */
   hasStored(node: NodeId, since: Mark): boolean;
 }
 
@@ -217,8 +220,8 @@ export interface Test<Script> {
    */
   readonly general?: true;
   /**
-   * The general test that replaces this one and takes over its points. This test then runs only if you name it, or
-   * for a class that was first graded with a release that included it.
+   * The general test that replaces this one and takes over its points. A replaced test runs only if you name it, or
+   * if the class was first graded with a release that still included it.
    */
   readonly replacedBy?: string;
   /** The course's tests that this one corresponds to, such as `TestBackup3B`. */
@@ -236,12 +239,12 @@ export interface Test<Script> {
   readonly devices?: () => Readonly<Record<string, Device>>;
   /**
    * The situations that the test sets up. The script or the lab's per-node code reports them with `reached`. A run
-   * counts only if it reaches them, unless they are `avoidable`.
+   * counts only if it reaches all situations that aren't `avoidable`.
    */
   readonly situations?: Readonly<Record<string, Situation>>;
   /**
-   * The situations that a correct design may never reach; `true` means all of them. A run that passes without them
-   * earns the test's points, so the script itself must fail code that does nothing.
+   * The situations that a correct design might never reach. Use `true` for all of them. A run can earn the test's
+   * points without reaching them, so the script itself must reject code that does nothing.
    */
   readonly avoidable?: true | readonly string[];
   /** The virtual time limit for the whole script, in ms. The default is 120,000, as in the course. */
@@ -403,9 +406,9 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
   crashAfterEffects(node: NodeId, effects: number): void;
   /**
    * Waits for the `count`-th overlap on one of these nodes. An overlap is a message or timer that arrives while the
-   * node has a write, a device call or a request handler in progress. With `next write`, an overlap is a write that
-   * starts as soon as another has ended. Resolves with the node right after the event, or with `undefined` after
-   * `withinMs`.
+   * node is in the middle of a write, a device call or a request handler. With `next write`, an overlap is instead a
+   * write that starts right after another one ends. Resolves with the node right after the event, or with `undefined`
+   * after `withinMs`.
    */
   overlap(
     nodes: readonly NodeId[],
@@ -452,16 +455,16 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
 /** See {@link ScriptWorld.event}. */
 export interface AwaitedEvent {
   /**
-   * Kinds are numbered in the order in which they first occur, starting from the first wait. All requests to one
-   * method are one kind, and their replies are another.
+   * Kinds of events are numbered in order of first occurrence, counted from the script's first wait. All requests to
+   * one method are one kind, and their replies are another.
    */
   readonly kind: number;
   /** Which event of this kind to wait for. 1 is the next one. */
   readonly count: number;
   readonly withinMs: number;
   /**
-   * With `it`, the message is held back until it is released. With `a copy`, it is delivered and a duplicate is held
-   * back.
+   * With `it`, the message is held back until it is released. With `a copy`, the message is delivered and a duplicate
+   * is held back.
    */
   readonly keeps?: 'it' | 'a copy';
 }

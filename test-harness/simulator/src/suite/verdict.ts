@@ -20,7 +20,10 @@ export interface Occurrence {
   readonly node?: NodeId | undefined;
   /** Virtual time in ms. */
   readonly atMs: number;
-  /** The peer whose acknowledgement this node should have waited for, and the time from which it should have waited. */
+  /**
+   * The peer whose acknowledgement this node needed, and the time at which the node should have started waiting for
+   * it.
+   */
   readonly needed?: { readonly from: NodeId; readonly sinceMs: number };
 }
 
@@ -73,7 +76,7 @@ export type Lead =
       readonly rejected?: readonly { readonly text: string; readonly atMs: number }[];
     }
   | {
-      /** A wait has timed out. `until` adds this lead to a violation that has none. */
+      /** A wait has timed out. If a violation has no lead, `until` gives it this one. */
       readonly kind: 'stall';
       readonly sinceMs: number;
       /** The nodes that the test was waiting for, if it knows them. */
@@ -82,7 +85,7 @@ export type Lead =
       readonly text?: string;
     }
   | {
-      /** A node did something at `atMs`, such as starting an election, that its latest calls should explain. */
+      /** A node did something unexpected at `atMs`, such as starting an election. Its latest calls should show why. */
       readonly kind: 'unprovoked';
       readonly node: NodeId;
       readonly atMs: number;
@@ -141,9 +144,9 @@ export interface Labeled {
 }
 
 /**
- * Returns the name that reports show for a violation. It's the property, except that "exactly once" would suggest a
- * duplicate when a write is missing, and that most bounds have a plainer label. Stored results and bug files keep
- * the property.
+ * Returns the name that reports show for a violation. This is usually the property's name. But most bounds have a
+ * plainer label, and a missing write isn't labelled "exactly once", which would suggest a duplicate. Stored results
+ * and bug files keep the property.
  */
 export function labelOf({ property, phrase }: Labeled): string {
   if (phrase === undefined) return plainName(property);

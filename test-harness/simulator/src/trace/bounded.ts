@@ -3,7 +3,7 @@ import { Sentence, type Phrase, type Value } from '@lockstep/linearizability';
 /*
  * The runner rejects rows that exceed its limits (see `row-schema.ts`), and so does the reader of failure files. Code
  * under test controls much of a row: its errors, its method and file names, the values it reports. So we truncate
- * every text and phrase when we create it.
+ * each text and phrase as soon as it's created.
  */
 
 /** The maximum length of a message, stack or event text. */
@@ -35,8 +35,8 @@ export function cut(text: string, characters = MAX_TEXT): string {
 }
 
 /**
- * Appends the last words of a sentence to its shortened text. They may hold the only difference between two sentences,
- * such as a log index, and phrases are looked up by their text.
+ * Appends the last words of a sentence to its shortened text. We look phrases up by their text, and the last words (a
+ * log index, for example) may be all that tells two sentences apart.
  */
 export function withEnd(shortened: string, whole: string): string {
   if (whole.length <= shortened.length + MAX_END) return whole;

@@ -4,7 +4,10 @@ import { shortenOldValues, type StateChange } from './states.ts';
 
 type Event = Pick<TraceEvent, 'sequence' | 'atUs'>;
 
-/** The maximum number of changes. If there are more, the busiest groups are kept only for the end of the run. */
+/**
+ * The maximum number of changes. If there are more, the groups that change most often are kept only for the last part
+ * of the run.
+ */
 const MAX_CHANGES = 4_000;
 
 /** How many values of those groups are kept. Each node and group gets an equal share. */
@@ -16,15 +19,15 @@ const MAX_FINAL_EVENTS = 20;
 /** How many characters of long values a failure file keeps. A class's results hold thousands of these files. */
 const LONG_VALUES = 100_000;
 
-/** These groups change with nearly every event, so they are always kept only for the end of the run. */
+/** These groups change with nearly every event, so we keep them only for the last part of the run. */
 const TRANSIENT = ['timers', 'writing'];
 
 /** The timeline draws these values, so they are kept for the whole run. */
 const DRAWN = /^(machine|network)\/|\/role$/;
 
 /**
- * Keeps only the state changes that are visible at the given events. Each change is moved to the first of those
- * events at or after it.
+ * Keeps only the state changes that are visible at the given events. A change that happens between two of those
+ * events is moved to the later one.
  *
  * @param opening the sequence number of the event at which the page opens. By default, it's the last event.
  */
@@ -47,7 +50,7 @@ function groupOf([, , , name]: StateChange): string {
   return DRAWN.test(name) ? '' : name.slice(0, name.indexOf('/') + 1).slice(0, -1);
 }
 
-/** Picks the groups with the most changes, until the remaining changes fit. */
+/** Picks the groups with the most changes, one by one, until the other groups' changes fit within the limit. */
 function finalOnlyGroups(changes: readonly StateChange[]): Set<string> {
   const picked = new Set(TRANSIENT);
   const lasting = changes.filter((change) => !picked.has(groupOf(change)));
@@ -61,14 +64,14 @@ function finalOnlyGroups(changes: readonly StateChange[]): Set<string> {
   return picked;
 }
 
-/** Starts one event before `opening`, or the page would highlight every value as just changed. */
+/** Starts one event before `opening`. Otherwise the page would highlight every value as newly changed. */
 function finalEvents(events: readonly Event[], opening: number | undefined): readonly Event[] {
   const index = events.findIndex(({ sequence }) => sequence === opening);
   const count = index < 0 ? 1 : events.length - index + 1;
   return events.slice(count <= MAX_FINAL_EVENTS ? -count : -1);
 }
 
-/** Limits the values of each node and group. Unique keys, such as a vote, outrank the keys of a long series. */
+/** Limits the values of each node and group. One-off keys, such as a vote, take priority over keys in a long series. */
 function fairShares(changes: readonly StateChange[]): StateChange[] {
   const idOf = ([, , node, name]: StateChange): string => `${node} ${name}`;
   const held = changes.filter(([, , , , value]) => value !== null);

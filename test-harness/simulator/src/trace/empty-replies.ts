@@ -10,8 +10,8 @@ import { visibleText } from './visible-text.ts';
  * After a liveness failure, names the methods that only ever replied `undefined`. Their handlers may be missing a
  * `return`. Returns `undefined` if there are no such methods.
  *
- * An empty reply isn't suspicious if the caller acted on it, if a client went on to call another method, or if the
- * handler called the caller back.
+ * An empty reply isn't suspicious in three cases: the caller acted on it, a client went on to call another method, or
+ * the handler called back to the caller.
  */
 export function emptyRepliesSentence(kind: string, events?: readonly TraceEvent[]): string | undefined {
   return emptyReplies(kind, events)?.toString();
@@ -38,7 +38,7 @@ export function clearingEvents(trace: readonly TraceEvent[], selection: readonly
   return suspects.flatMap((method) => cleared.get(method) ?? []);
 }
 
-/** A method, with the events that prove that its handler doesn't lack a `return`. */
+/** A method, and the events that show that its handler isn't missing a `return`. */
 type Cleared = readonly [method: string, proof: readonly TraceEvent[]];
 
 function suspectsIn(events: readonly TraceEvent[]): string[] {
@@ -61,7 +61,7 @@ function isEmptyReply({ body, error }: Rpc): boolean {
   return error === undefined && body === preview(undefined);
 }
 
-/** Finds the methods that replied with a value, or whose caller acted on an empty reply. */
+/** Finds the methods that either replied with a value, or gave an empty reply that the caller acted on. */
 function usedReplies(events: readonly TraceEvent[]): Cleared[] {
   const effects = new Map(events.map((event) => [event.parent, event]));
   return events.flatMap((event): Cleared[] => {
@@ -73,7 +73,7 @@ function usedReplies(events: readonly TraceEvent[]): Cleared[] {
   });
 }
 
-/** Finds the methods that gave a client an empty reply, after which the client called a different method. */
+/** Finds the methods whose empty reply to a client was followed by that client calling a different method. */
 function leftByClients(events: readonly TraceEvent[]): Cleared[] {
   const servers = new Set<string>();
   const answered = new Map<string, { readonly method: string; readonly event: TraceEvent }>();

@@ -51,8 +51,8 @@ export interface TraceEvent {
   /** The event in English, for display only. Code reads `phrase`. */
   readonly text: string;
   /**
-   * The event as data: a sentence id and its values. It omits the other node of a message, and the property of a
-   * violation. It's absent if the text didn't come from Lockstep, as with a log line.
+   * The event as data: a sentence id and its values. It doesn't include a message's other node or a violation's
+   * property. It's absent if the text didn't come from Lockstep, as with a log line.
    */
   readonly phrase?: Phrase;
   /** For a violation: the property, as `text` names it. */

@@ -7,7 +7,7 @@ export class TraceHash {
   #high = 0xbb67_ae85 | 0;
 
   add(a: number, b: number, c: number): void {
-    // Times can exceed 32 bits. The quotient mixes in the bits that `^` drops.
+    // Times can exceed 32 bits. Dividing by 2^32 mixes in the high bits, which `^` would drop.
     let low = Math.imul(this.#low ^ a, 0x85eb_ca6b) ^ (a / 0x1_0000_0000);
     low = Math.imul((low << 13) | (low >>> 19), 5) ^ b;
     let high = Math.imul(this.#high ^ c, 0xc2b2_ae35);

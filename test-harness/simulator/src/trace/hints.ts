@@ -14,7 +14,7 @@ export interface TraceHints {
   readonly sharding?: {
     /** The name of the field that holds a shard's number, in messages, operations and sentences. */
     readonly field: string;
-    /** The id of the sentence that describes a client's answer when the assignment of shards has changed. */
+    /** The id of the sentence for a reply that tells a client that shards have been reassigned. */
     readonly reassigned: string;
   };
 }

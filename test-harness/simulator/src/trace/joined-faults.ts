@@ -3,8 +3,8 @@ import { listOf } from './phrases.ts';
 import { say } from './words.ts';
 
 /**
- * Describes simultaneous network faults in one sentence. A partition takes one fault for each pair of nodes and each
- * direction. This joins them into one: `cut {n1 n2} ↔ {n3 n4 n5}`.
+ * Describes simultaneous network faults in one sentence. A partition is recorded as a separate fault for each
+ * direction of each link. This joins them into one: `cut {n1 n2} ↔ {n3 n4 n5}`.
  */
 export function joinedFaults(faults: readonly (string | Sentence)[]): string | Sentence {
   const runs: (string | Sentence | Links)[] = [];

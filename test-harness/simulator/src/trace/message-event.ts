@@ -62,7 +62,7 @@ export function describeMessage(
   return { text, phrase: { id: said.id, values: said.values } };
 }
 
-/** Blanks a message event's text, which its phrase determines. This halves the size of a trace in transit. */
+/** Clears a message event's text, which can be rebuilt from its phrase. This halves the size of a trace in transit. */
 export function withoutMessageText(event: TraceEvent): TraceEvent {
   return event.message === undefined || event.phrase === undefined ? event : { ...event, text: '' };
 }
@@ -87,7 +87,7 @@ export function sayBriefly(rpc: Rpc, characters: number): Sentence {
   return sayRpc({ ...rpc, body: cut(rpc.body, Math.max(1, characters - fixed)) });
 }
 
-/** Returns a key that is equal for all requests of one method, or for all its replies. */
+/** Returns a grouping key: one for all requests to a method, and another for all of its replies. */
 export function shapeKey({ method, isReply }: Rpc): string {
   return `${isReply ? '<' : '>'}${method}`;
 }

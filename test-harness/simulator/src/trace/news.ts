@@ -25,7 +25,7 @@ export function isLandmark(event: TraceEvent): boolean {
  * all interesting events, and before that only landmarks.
  *
  * It drops timers, disk operations, and repeated messages with no visible effect, such as heartbeats. It always keeps
- * the violation's causes, the events that the violation refers to, and the first handler that threw.
+ * the violation's causes, the events that the violation mentions, and the first exception in a handler.
  *
  * @param toEnd keeps the end of the run even if the violation is about much earlier events.
  */
@@ -79,7 +79,7 @@ export function upToStory(events: readonly TraceEvent[]): TraceEvent[] | undefin
   const violation = events.at(-1);
   const { contradicts = [], node, atUs = 0 } = violation ?? {};
   if (violation === undefined || node !== undefined || contradicts.length === 0) return undefined;
-  // The effects of a missing acknowledgment appear only when the other node takes over, so keep the whole trace.
+  // Keep the whole trace, because a missing acknowledgment has no visible effect until the other node takes over.
   if (contradicts.some(({ needed }) => needed !== undefined)) return undefined;
   const endUs = Math.max(...contradicts.map((event) => event.atUs));
   return endUs >= atUs ? undefined : [...events.filter((event) => event.atUs <= endUs), violation];

@@ -12,8 +12,8 @@ export interface Role {
 }
 
 /**
- * Returns the role that a lab shows. The name is the id of the sentence in the `role` placeholder, or else the id of
- * the sentence itself. If the lab shows a plain text, that text is the name.
+ * Returns the role that a lab shows. The role's name is the id of the sentence in the `role` placeholder. Without
+ * that placeholder, it's the id of the whole sentence. If the lab shows a plain text, that text is the name.
  */
 export function roleOf(shown: string | Phrase): Role {
   const values = typeof shown === 'string' ? {} : shown.values;

@@ -14,8 +14,8 @@ export interface Representative {
 }
 
 /**
- * Finds the links whose messages from `sequence` on are all hidden, and picks the first message on each. These
- * messages only repeat earlier ones, but without them the link would look silent.
+ * Finds the links on which every message from `sequence` onward is hidden, and picks the first such message on each
+ * link. These messages only repeat earlier ones, but the link would look silent if we showed none.
  */
 export function representatives(
   events: readonly TraceEvent[],

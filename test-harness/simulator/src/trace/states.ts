@@ -29,7 +29,10 @@ export type StateChange = readonly [
   news?: string,
 ];
 
-/** How many changes a recording keeps. At twice this number, the older half is merged into one initial state. */
+/**
+ * How many changes a recording keeps. When there are twice this many, the older half is merged into one initial
+ * state.
+ */
 const CAPACITY = 400_000;
 
 /** The maximum length of a name, a shortened value, or the start of a change's description. */
@@ -64,8 +67,8 @@ export class StateRecorder {
   /** The last trace event before the current simulation event. */
   #before = 0;
   /**
-   * The total length of the long values added since the last shortening, and the index of the first change that may
-   * hold one.
+   * Tracks the long values added since the last shortening: their total length, and the index of the first change
+   * that may hold one.
    */
   #long = { characters: 0, from: 0 };
 
@@ -171,7 +174,7 @@ function isSaid(value: unknown): value is string | Sentence {
   return typeof value === 'string' || (typeof value === 'object' && value !== null && Sentence.isOne(value));
 }
 
-/** Replaces the changes before the event `first` with one change for each value that existed then. */
+/** Collapses all changes before the event `first` into a single change for each value that existed at that point. */
 function folded(changes: readonly StateChange[], first: number): StateChange[] {
   const start = changes.findIndex(([sequence]) => sequence >= first);
   const held = new Map<string, StateChange>();

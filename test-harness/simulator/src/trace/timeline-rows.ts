@@ -40,7 +40,7 @@ export interface Row {
   /** For a message: when it was sent, if known. */
   readonly sentUs?: number;
   readonly text: string;
-  /** Whether this fold, note or reboot should be shown even if it's old. */
+  /** True if this row (a fold, note or reboot) should be shown however old it is. */
   readonly isLandmark?: boolean;
 }
 
@@ -171,7 +171,7 @@ function seconds(us: number): string {
   return us < 1_000_000 ? `${(us / 1000).toFixed(0)} ms` : `${(us / 1_000_000).toFixed(2)} s`;
 }
 
-/** How many early rows we keep because they contain one of the violation's tokens. */
+/** The maximum number of early rows that we keep because they contain one of the violation's tokens. */
 const MAX_MENTIONED = 12;
 
 function cut(
@@ -305,7 +305,7 @@ function messageRow(event: TraceEvent, { news, more, phrases }: Selection, strip
   }
   const same = news.filter(({ message }) => message === event.message);
   if (event.kind === 'send') {
-    // A message gets a row when it arrives. Its send gets a row only if the arrival isn't shown.
+    // A message gets a row when it arrives. The send gets its own row only if the arrival isn't shown.
     const isSettled = same.some(({ kind }) => kind === 'deliver' || kind === 'lost');
     return isSettled
       ? []
@@ -332,8 +332,8 @@ const MAX_PERIOD = 8;
 
 /**
  * Folds rows that differ only in their numbers. A repeating pattern of up to eight rows appears once, followed by a
- * row that counts the repetitions. A pattern must repeat twice on the same nodes, or seven times on any nodes. Rows
- * that contain one of `tokens` are never folded.
+ * row that counts the repetitions. To be folded, a pattern must repeat twice on the same nodes, or seven times
+ * regardless of nodes. Rows that contain one of `tokens` are never folded.
  */
 export function foldRepeats(
   rows: readonly Row[],
@@ -344,7 +344,9 @@ export function foldRepeats(
   return foldBy(onSameNodes, shapeOf, 8, tokens, phrases);
 }
 
-/** A row that belongs to no node has node names in its text, so compare the whole text, including numbers. */
+/**
+ * If a row belongs to no node, compare its whole text. The numbers in it matter, because they're part of node names.
+ */
 function placeAndShape(row: Row): string {
   if (row.node === undefined && row.kind !== 'gap' && row.kind !== 'fold') return `${row.kind} ${row.text}`;
   return `${row.from ?? ''}>${row.node ?? ''} ${shapeOf(row)}`;

@@ -242,8 +242,8 @@ class Canvas {
   }
 
   /**
-   * If a node's first boot in these rows isn't preceded by a crash, it must have been down at the start, so mark it
-   * that way.
+   * Marks the nodes that were down when these rows start. Those are the nodes whose first boot isn't preceded by a
+   * crash.
    */
   beginWith(rows: readonly Row[]): void {
     for (const node of this.#nodes) {

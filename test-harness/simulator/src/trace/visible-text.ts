@@ -94,7 +94,10 @@ export function wrap(text: string, columns: number): string[] {
   return lines;
 }
 
-/** A line of Chinese must not start with these marks, so the preceding character moves down with them. */
+/**
+ * A line of Chinese must not start with one of these marks, so the character before the mark moves to the next line
+ * too.
+ */
 const CLOSING = /[，。、；：！？）》”’…]/u;
 
 const IDEOGRAPH = /[\u3040-\u30ff\u3400-\u9fff]/u;

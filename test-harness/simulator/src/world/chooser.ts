@@ -27,7 +27,7 @@ export const SITE = {
   cut: 7,
   /**
    * A size, count or time that a search wants to try: (-, number of the draw, minimum value). Only overrides set
-   * these. 0 leaves the value to the seed, 1 is the minimum, and so on.
+   * these. A value of 0 lets the seed decide, 1 selects the minimum, and so on.
    */
   aim: 8,
 } as const;
@@ -35,8 +35,8 @@ export const SITE = {
 const SITE_NAMES = ['tie', 'message', 'disk', 'random', 'plan', 'script', 'device', 'cut', 'aim'] as const;
 
 /**
- * The override that replays a run of the first three releases. In those releases, a device's choices didn't depend on
- * the caller, so the k-th call drew the same values on every node and boot.
+ * The override for replaying a run from one of the first three releases. In those releases, a device's choices didn't
+ * depend on the caller. So the nth call drew the same values on every node and in every boot.
  */
 export const SHARED_DEVICE_SITES = { 'legacy:shared-device-sites': 1 } as const;
 
@@ -117,7 +117,8 @@ export function familyName(kind: SiteKind, c: number): string {
 
 /**
  * Replaces some choices of another chooser, to replay a shrunk or explored failure. An override names one site or a
- * family of sites: `message:*:*:2` covers all message losses. A site's own override wins over its family's.
+ * family of sites: `message:*:*:2` covers all message losses. An override for a single site takes priority over one
+ * for its family.
  */
 export class OverridingChooser implements Chooser {
   readonly #base: Chooser;

@@ -4,11 +4,11 @@ import { broken as violation } from '../suite/words.ts';
 
 /*
  * Code under test can call the Host when its stack is almost full. Our code may then overflow the stack halfway
- * through the call, and the caller can catch the error and continue in an inconsistent world. A judge that missed an
+ * through the call. The caller could catch that error and continue in an inconsistent world. A judge that missed an
  * event can't be trusted, so we count the calls that start and the calls that finish. If the counts differ at the end
  * of an event, the run fails and blames that node.
  *
- * This is a fallback. Where it can, the runner ends the process on a stack overflow (see `stack-end.ts`).
+ * This is a fallback. When possible, the runner ends the whole process on a stack overflow (see `stack-end.ts`).
  */
 
 /** The property that a stack overflow violates. */
@@ -45,7 +45,7 @@ export function crossing<A, B, R>(crossings: Crossings, run: (a: A, b: B) => R):
     try {
       result = run(a, b);
     } catch (error) {
-      // Errors that we throw on purpose leave the world consistent, so the call counts as finished. If this check
+      // An error that we throw on purpose leaves the world consistent, so count the call as finished. If this check
       // itself overflows the stack, the call correctly stays unfinished.
       if (!isOverflow(error)) crossings.left++;
       throw error;

@@ -4,9 +4,9 @@ import { Scheduled } from './world.ts';
 import type { World } from './world.ts';
 
 /**
- * Tracks the deadlines of calls. Nearly all calls finish early, so one heap entry per call would fill the heap with
- * dead entries. Calls with the same timeout expire in the order they were made. So each timeout has a FIFO queue, and
- * only the queue's first live call is in the heap.
+ * Tracks the deadlines of calls. We don't put every call in the event heap, because nearly all calls finish early and
+ * would leave dead entries. Calls with the same timeout expire in the order they were made. So we keep a FIFO queue
+ * for each timeout value, and put only its first pending call in the heap.
  */
 export class Deadlines {
   readonly #world: World;

@@ -147,7 +147,10 @@ export class SimDisk {
     return this.#pending.length > 0;
   }
 
-  /** Lists the kinds of entries being written. A search asks at every event, so each write is examined only once. */
+  /**
+   * Lists the kinds of entries being written. A search reads this at every event, so we cache the result for each
+   * write.
+   */
   get writing(): string {
     const all = new Set<string>();
     for (const write of this.#pending)

@@ -8,12 +8,12 @@ interface Events {
   node(id: NodeId): { readonly index: number };
 }
 
-/** A matrix clock. Entry [i][j] is how many of process j's marks process i is known to have seen. */
+/** A matrix clock. Entry [i][j] is the number of marks from process j that process i is known to have seen. */
 type Knowledge = readonly (readonly number[])[];
 
 /**
  * What a process knows at the end of an event. All messages sent in that event share it. It stays mutable until the
- * event ends, because a judge may add a mark after a message has been sent.
+ * event ends, because a judge may still add a mark after the node has sent a message.
  */
 export interface Past {
   knowledge: Knowledge;
@@ -25,7 +25,7 @@ interface Process {
   past: Past;
   /** The last clock received from each process, so that we can skip merging the same clock twice. */
   readonly latest: (Knowledge | undefined)[];
-  /** For each process, how many of its marks the node had seen when it submitted its latest durable write. */
+  /** How many marks from each process the node had seen when it submitted its latest durable write. */
   stored: readonly number[];
 }
 
@@ -66,7 +66,7 @@ export class HappenedBefore implements Causality {
     past.knowledge = merge(past.knowledge, knowledge, process, sender);
   }
 
-  /** Records that a write is now durable, with what the node knew when it submitted the write. */
+  /** Records that a write is now durable. The write holds what the node knew when it was submitted. */
   wrote(process: number, { knowledge }: Past): void {
     const known = this.#process(process);
     known.stored = laterOf(known.stored, rowOf(knowledge, process));
@@ -121,7 +121,10 @@ function merge(mine: Knowledge, theirs: Knowledge, receiver: number, sender: num
   return merged ?? mine;
 }
 
-/** Returns the element-wise maximum. It reuses an argument if possible, so later calls can compare by identity. */
+/**
+ * Returns the element-wise maximum. It returns one of its arguments if possible, so that later calls can compare by
+ * identity.
+ */
 function laterOf(a: readonly number[], b: readonly number[]): readonly number[] {
   if (a === b) return a;
   let hasFirstAll = true;

@@ -162,7 +162,8 @@ function startCall(
     copy = copyPlain(args, 'the argument');
   } catch (error) {
     const why = describeRefusal(error, world.isProxy);
-    // Record the reason in the trace. Otherwise, code that treats every failed call as lost would hide it.
+    // Record the reason in the trace. Otherwise the reason would be invisible if the code treats every failed call as
+    // lost.
     world.trace('note', node.id, say('refused', { method: to.method, why }));
     return rejected(new RpcError('invalid-argument', `${to.method}: ${why}`));
   }

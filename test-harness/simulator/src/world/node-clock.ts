@@ -1,6 +1,6 @@
 /**
- * A node's local clock, a piecewise linear function of virtual time. It never runs backward. After a negative skew it
- * stands still until the function catches up.
+ * A node's local clock, a piecewise linear function of virtual time. It never runs backward. If it is skewed
+ * backward, it stops until the function reaches its previous reading again.
  */
 export class NodeClock {
   #baseTrueUs = 0;

@@ -20,8 +20,8 @@ export const EVENT_COST_US = 5;
 export const BYTES_PER_US = 125;
 
 /**
- * The events that can interrupt a node in the middle of a step. One of them is a write that finishes while other
- * writes are pending.
+ * The events that can interrupt a node in the middle of a step. They include a write that finishes while other writes
+ * are pending.
  */
 const ARRIVALS: ReadonlySet<number> = new Set([
   CODE.request,

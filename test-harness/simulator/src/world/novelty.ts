@@ -23,7 +23,7 @@ export class Novelty {
     this.#add(`${event} in ${step}`);
   }
 
-  /** Notes how a node's observation compares with the other nodes' observations. */
+  /** Records how one node's observation compares with those of the other nodes. */
   observed(node: NodeId, seen: Observation): void {
     const values: Readonly<Record<string, unknown>> = { ...seen };
     const names = Object.keys(values).filter((name) => isMeasure(values[name]));

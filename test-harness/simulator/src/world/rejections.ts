@@ -55,8 +55,8 @@ export class Rejections implements RejectionListener {
   }
 
   /**
-   * The first exception that was still uncaught when the run ended. It may not have failed the run, because its node
-   * crashed or the run ended within the grace period. But it's the likely cause of the failure.
+   * The first exception that was still uncaught when the run ended. It may not have failed the run by itself, if its
+   * node crashed or the run ended within the grace period. Even so, it's the likely cause of the failure.
    */
   firstUncaught(): (Violation & { readonly atMs: number }) | undefined {
     if (this.#world === undefined) return undefined;

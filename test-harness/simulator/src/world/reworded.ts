@@ -8,7 +8,10 @@ export function reworded<T>(value: T, vocabulary: Vocabulary | undefined): T | S
   return Sentence.isOne(value) ? inVocabulary(value, vocabulary) : value;
 }
 
-/** Like {@link reworded}, for a violation's message. Its property keeps its name, because files refer to it. */
+/**
+ * Like {@link reworded}, for a violation's message. The property's name isn't changed, because stored files refer to
+ * it.
+ */
 export function rewordedViolation<V extends Violation>(violation: V, vocabulary: Vocabulary | undefined): V {
   const { message, phrase: given } = violation;
   if (vocabulary === undefined || given === undefined || !Sentence.isOne(given) || String(given) !== message)

@@ -97,8 +97,9 @@ export class Call {
 }
 
 /**
- * Makes an `RpcError` without a stack. None of the frames would be the caller's, and capturing them would cost more
- * than the rest of a lost call. We set the prototype last, because assignments to hardened errors are slow.
+ * Makes an `RpcError` without a stack. The stack wouldn't contain any of the caller's frames, and capturing it would
+ * take longer than the rest of a lost call. We set the prototype last, because assignments to hardened errors are
+ * slow.
  */
 function makeRpcError(code: RpcErrorCode, message: string): RpcError {
   return Object.setPrototypeOf({ name: 'RpcError', message, code }, RpcError.prototype) as RpcError;

@@ -45,8 +45,8 @@ import { CODE, DEFAULT_LIMITS, World, type MakeEvidence } from './world.ts';
 import type { WorldLimits } from './world.ts';
 
 /**
- * How many events run between two watchdog checks. Even heavy events stay well within the watchdog's limit, and the
- * check (about 0.1 ms) adds little.
+ * How many events run between two watchdog checks. This many events stay well within the watchdog's limit even if
+ * they're slow, and the check itself takes only about 0.1 ms.
  */
 const SLICE = 1_000;
 

@@ -50,7 +50,7 @@ export class Waits<Kind, Met> {
   }
 }
 
-/** The two kinds of overlap: an event arrives during a step, or a step starts its next write. */
+/** The two kinds of overlap: an event that arrives during a step, and a step that starts its next write. */
 export type Overlap = 'arrival' | 'next write';
 
 /** Waits for events by kind. Kinds are numbered in the order in which they first occur in the run. */
@@ -58,8 +58,8 @@ export class EventWaits extends Waits<number, MetEvent> {
   readonly #kinds = new Map<string, number>();
 
   /**
-   * Called when an event reaches its node. If a script is waiting for the event, the result says whether to hold it
-   * back, and has a function that wakes the script.
+   * Called when an event reaches its node. If a script is waiting for the event, returns whether to hold the event
+   * back, and a function that wakes the script.
    */
   meet(work: NodeWork): { readonly isHeld: boolean; readonly notify: () => void } | undefined {
     const kind = this.#kinds.get(work.kind) ?? this.#kinds.size;

@@ -124,7 +124,7 @@ export class World {
   readonly reached = new Set<string>();
   readonly faults = new Map<string, number>();
   readonly hash = new TraceHash();
-  /** The last note of `noteScales`. A run that hangs reports it, even if the run isn't recorded. */
+  /** The last note of `noteScales`. If a run hangs, it reports this note even if it isn't being recorded. */
   scales: Sentence | undefined = undefined;
   /** The user's changes to the run, if any. */
   whatIf: WhatIf | undefined = undefined;
@@ -183,7 +183,7 @@ export class World {
     this.onNodeLook = options.onNodeLook;
   }
 
-  /** Whether anything needs to know about events that reach a node in the middle of a step. */
+  /** True if a search or a script is watching for events that reach a node in the middle of a step. */
   get looksForOverlaps(): boolean {
     return this.novelty !== undefined || this.overlaps?.areAny === true;
   }

@@ -61,8 +61,8 @@ export const MAX_STEPS = 15;
 const FEW_STEPS = 6;
 
 /**
- * The maximum number of similar steps in a path. The second may show that something wrongly happened twice, but a
- * third adds nothing.
+ * The maximum number of similar steps in a path. A second such step may show that something happened twice by
+ * mistake, but a third adds nothing.
  */
 const MAX_ALIKE = 2;
 

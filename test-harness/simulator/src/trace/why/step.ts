@@ -84,7 +84,10 @@ export class Renderer {
     );
   }
 
-  /** Picks the texts for a work item. Texts with the violation's values come first, then the rules' clues. */
+  /**
+   * Picks the texts for a work item. Texts that contain the violation's values come first, followed by the clues that
+   * the rules found.
+   */
   #textsOf(work: Work, said: readonly (string | Sentence)[]): string[] {
     const { phrases, tokens } = this.#story;
     const news = newsOf(this.#story, work);

@@ -88,7 +88,7 @@ export function storyOf(
 /** Returns the texts of a work item's visible effects. */
 export function newsOf({ works, tokens, open, violation, explanation }: Story, work: Work): string[] {
   const named = textsOf(work, 'observe', 'device', 'log', 'lost').filter((text) => tokens.areIn(text));
-  // If a node reports its internal state, show its observations only if they contain one of the violation's values.
+  // If a node reports its internal state, hide its observations unless they contain one of the violation's values.
   const isEnough = open.has(work.node) || named.length > 0;
   // Show the last log line before the failure. If the test timed out, show warnings too.
   const isLast = work === works.of(violation.parent);

@@ -3,7 +3,7 @@ import { cut, withoutSplitCharacters } from '../bounded.ts';
 /** The values in a violation that we look for in the rest of the run. */
 export class Tokens {
   readonly all: readonly string[];
-  /** Whether the values are unique. If so, events without them matter less. */
+  /** Whether the values are unique. If they are, events that don't contain them matter less. */
   readonly areUnique: boolean;
 
   /** @param texts the violation's values. */

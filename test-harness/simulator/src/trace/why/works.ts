@@ -55,13 +55,13 @@ export class Works {
   }
 
   /**
-   * Reports whether the test started a work item. If so, its parent is just the test's previous action, not its
-   * cause.
+   * Reports whether the test started a work item. If so, the work item's parent is merely the test's previous action,
+   * and isn't its cause.
    */
   isScripted(work: Work): boolean {
     const { kind, atUs, node } = work.opener;
     if (kind !== 'crash') return SCRIPTED.has(kind);
-    // If a node is set to crash after some sends or writes, the crash happens during one of its own work items.
+    // A crash that was scheduled after a number of sends or writes happens inside one of the node's own work items.
     const cause = this.causeOf(work);
     return cause === undefined || cause.node !== node || cause.opener.atUs !== atUs || this.isScripted(cause);
   }
@@ -76,7 +76,9 @@ export class Works {
     return [...this.#byNode.keys()].filter((node) => node !== undefined);
   }
 
-  /** Returns a node's last work item before `sequence` that has this kind of trigger or matches this predicate. */
+  /**
+   * Returns a node's last work item before `sequence` that matches `sort`, which is a kind of trigger or a predicate.
+   */
   lastOf(
     node: NodeId | undefined,
     sort: TraceKind | ((work: Work) => boolean),
@@ -101,7 +103,7 @@ export class Works {
   #workAround({ node, parent, atUs }: TraceEvent): Work | undefined {
     const before = this.of(parent);
     if (before?.node === node && before?.opener.atUs === atUs) return before;
-    // A device's answer has no trace event of its own, so group the events that follow it by time and cause.
+    // A device's answer has no trace event of its own. So we group the events that follow it by their time and cause.
     const last = this.all.at(-1);
     const goesOn = last?.node === node && last?.opener.parent === parent && last?.opener.atUs === atUs;
     return goesOn ? last : undefined;

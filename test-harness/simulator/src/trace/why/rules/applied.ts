@@ -25,7 +25,10 @@ const APPLIED = 'applied/';
 /** Matches a text that is truncated or holds binary data, either of which could hide a value. */
 const OPAQUE = /…| bytes>| items\]/;
 
-/** Finds the last snapshot that each failing server restored, and whether it covers one of the violation's values. */
+/**
+ * Finds the last snapshot that each failing server restored, and checks whether it covers one of the violation's
+ * values.
+ */
 export function* snapshots(story: Story): Iterable<Clue> {
   const { violation, works, tokens, groups } = story;
   const applied = appliedIn(story);
@@ -68,7 +71,7 @@ export function* snapshots(story: Story): Iterable<Clue> {
   }
 }
 
-/** Finds the servers that answered a client although their log hadn't applied one of the violation's values. */
+/** Finds the servers that answered a client without having applied one of the violation's values. */
 export function* unapplied(story: Story): Iterable<Clue> {
   const { tokens, works, groups, trace } = story;
   const applied = appliedIn(story);

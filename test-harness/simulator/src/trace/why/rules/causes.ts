@@ -46,7 +46,7 @@ function chainTo(story: Story, found: Found, moment: Work): Work[] {
 }
 
 /**
- * Returns the cause of a work item. For a timer that resends data, the cause is the work item in which the node first
+ * Returns the cause of a work item. If a timer resends data, its cause is the work item in which the node first
  * received that data.
  */
 function causeOf({ works }: Story, work: Work, after: Work): Work | undefined {
@@ -64,7 +64,7 @@ function isMinor(story: Story, work: Work, isFirst: boolean): boolean {
   const news = newsOf(story, work);
   if (tokens.areUnique && !news.some((text) => tokens.areIn(text))) return true;
   if (news.length === 0) return !isFirst;
-  // In a lab that runs on top of a log, followers routinely store the leader's entries, so that isn't worth showing.
+  // Don't show followers storing the leader's entries. That is routine in a lab that runs on top of a log.
   const isCopy = groups.isCopy(messageOf(work));
   return isCopy && insideOf(work).every((text) => idOf(phrases.of(text)) === 'trace/stores');
 }

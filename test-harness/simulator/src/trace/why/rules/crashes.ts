@@ -15,7 +15,7 @@ export function* crashes(story: Story, found: Found): Iterable<Clue> {
     // If a node crashes several times in a row, show only the last crash.
     const isLast = works.lastOf(node, 'crash', next) === crash;
     if (!isLast || !own.some((sequence) => sequence < opener.sequence)) continue;
-    // If all the node did was send a message, show its crash only if it does something later.
+    // If the node did nothing but send a message, show its crash only if it acts again later.
     if (next === Infinity && !acts.some((work) => work.node === node && found.has(work))) continue;
     const boot = works.lastOf(node, 'boot', next);
     const isUp = boot !== undefined && boot.opener.sequence > opener.sequence;
@@ -28,7 +28,10 @@ export function firstCrashes(story: Story, found: Found): Iterable<Clue> {
   return [...found.keys()].some(({ opener }) => opener.kind === 'crash') ? [] : crashes(story, found);
 }
 
-/** Finds the failing node's last restart. It matters most if the code threw, since it may have missed state. */
+/**
+ * Finds the failing node's last restart. The restart matters most if the code threw, because the node may have failed
+ * to restore some state.
+ */
 export function* lastRestart({ violation: { node, property }, works }: Story): Iterable<Clue> {
   const crash = node === undefined ? undefined : works.lastOf(node, 'crash');
   // A node that has never used its disk had nothing to restore.

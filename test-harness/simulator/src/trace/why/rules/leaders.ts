@@ -12,8 +12,8 @@ export function* roles(story: Story, found: Found): Iterable<Clue> {
   const changed = new Set(takeoversIn(story).map(({ work }) => groups.of(work.node)));
   for (const work of lastRoles(story)) {
     const group = groups.of(work.node);
-    // Show an election only if the winner did something. With several groups, show it only if the group's leader
-    // changed.
+    // Show an election only if the winner did something. If there are several groups, also require that the group's
+    // leader changed.
     if (groups.areSeveral && !changed.has(group)) continue;
     if (group !== undefined && !actors.has(work.node)) continue;
     yield { work };
@@ -21,7 +21,7 @@ export function* roles(story: Story, found: Found): Iterable<Clue> {
   }
 }
 
-/** Finds the device call that gave a node its role, and the device's report of that call. */
+/** Finds the device call through which a node got its role, and what the device reported about that call. */
 function* askedFor({ works }: Story, role: Work): Iterable<Clue> {
   const work = works.causeOf(role);
   const texts = work === undefined || work === role ? [] : textsOf(work, 'device');
@@ -34,8 +34,8 @@ function* askedFor({ works }: Story, role: Work): Iterable<Clue> {
 }
 
 /**
- * Shows what a new leader knew after a takeover without an election. It finds the last message in each direction, the
- * first message that was lost, and the old leader's crash.
+ * Shows what a new leader knew after a takeover without an election. It finds the last message in each direction
+ * between the two leaders, the first lost message, and the old leader's crash.
  */
 export function* handover(story: Story): Iterable<Clue> {
   const { trace, works } = story;
@@ -59,10 +59,10 @@ export function* handover(story: Story): Iterable<Clue> {
   ];
 }
 
-/** A message counts as late only if it took at least this long, even if the term changed while it was in flight. */
+/** A message must take at least this long to count as late, even if the term changed while it was in flight. */
 const LATE_US = 100_000;
 
-/** Finds the last delayed message from an earlier term that the failing node received in its current term. */
+/** Finds the last message that reached the failing node in its current term but was sent in an earlier term. */
 export function* outdated({ violation: { node }, works }: Story): Iterable<Clue> {
   if (node === undefined) return;
   const change = works.lastOf(node, ({ changes }) =>

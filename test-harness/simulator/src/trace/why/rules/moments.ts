@@ -17,7 +17,9 @@ export function* moments(story: Story): Iterable<Clue> {
   yield* operationsAt(story, new Set(mentioned));
 }
 
-/** Finds the operations that start or return in these work items and best match the violation's values. */
+/**
+ * Of the operations that start or return in these work items, finds the ones that best match the violation's values.
+ */
 function* operationsAt(
   { values, states, works, phrases }: Story,
   mentioned: ReadonlySet<Work>,
@@ -48,8 +50,8 @@ export function invariant({ trace, works, explanation }: Story): Clue[] {
 }
 
 /**
- * Finds the acknowledgment that a node needed. If there was none, it finds the point at which the node continued
- * without one.
+ * Finds the acknowledgment that a node needed. If it never arrived, this finds the point at which the node continued
+ * without it.
  */
 export function* acknowledgements({ violation, works }: Story): Iterable<Clue> {
   for (const { node, atUs, needed } of violation.contradicts ?? []) {

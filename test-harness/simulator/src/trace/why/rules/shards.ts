@@ -12,8 +12,8 @@ const MAX_SHOWN = 4;
 const FIELD = /\b(\w+):? (\d+)/g;
 
 /**
- * Shows which group owned a shard. It finds the changes that one group made at another's request, such as transfers
- * and transaction steps. It also finds the last reassignment that an administrator saw.
+ * Shows which group owned a shard. It finds the changes that one group made at the request of another group, such as
+ * transfers and transaction steps. It also finds the last reassignment that an administrator saw.
  */
 export function* ownership(story: Story, found: Found): Iterable<Clue> {
   const { works, groups, hints } = story;

@@ -5,7 +5,7 @@ import { messageOf, type Work } from '../works.ts';
 /** How many steps we show for a timeout. */
 const MAX_SHOWN = 8;
 
-/** The maximum number of crashed nodes to show, and how far back from the latest crash we look for others. */
+/** The maximum number of crashed nodes to show, and how long before the latest crash we look for other crashes. */
 const MAX_DOWN = 4;
 const RECENT_US = 60_000_000;
 
@@ -29,8 +29,8 @@ export function* lastReceived({ works }: Story, found: Found): Iterable<Clue> {
 }
 
 /**
- * Shows what the nodes were doing while the test waited. It finds the nodes that are down, the replies that the
- * waiting client got, and the last round of repeated activity.
+ * Shows what the nodes were doing while the test waited. It finds the crashed nodes, the replies to the waiting
+ * client, and the last round of any repeating activity.
  */
 export function* lastRound(story: Story, found: Found): Iterable<Clue> {
   const { violation, works, groups } = story;
@@ -63,7 +63,7 @@ export function* lastRound(story: Story, found: Found): Iterable<Clue> {
   yield* firstOfEach(all, MAX_SHOWN - found.size).map((work) => ({ work }));
 }
 
-/** Returns the crashes of the nodes that went down last and are still down. */
+/** Returns the most recent crashes of nodes that are still down. */
 function latestCrashes({ works }: Story): Work[] {
   const crashes = works.nodes
     .flatMap(

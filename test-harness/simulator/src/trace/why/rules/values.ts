@@ -14,7 +14,7 @@ export function* values({ tokens, works }: Story): Iterable<Clue> {
 
 /**
  * Finds duplicate messages that contain one of the violation's values. A preview may omit the value. In that case,
- * this picks the most delayed duplicate that mentions something else from the violation, such as the key.
+ * this picks the most delayed duplicate that mentions another part of the violation, such as the key.
  */
 export function copies(story: Story): Clue[] {
   const { tokens, works } = story;
