@@ -20,8 +20,8 @@ const copies = defineTest<Cluster>({
   title: 'A duplicate arrives before the original is applied',
   about:
     'Every message is delivered again within 25 ms, and disk writes take longer than that. So a ' +
-    'duplicate arrives while the original is in the log but not yet applied. At that point, the server ' +
-    "can't detect the duplicate just by looking at the state that it has applied.",
+    "duplicate arrives while the original is in the log but not yet applied. At that point, the server's " +
+    "state doesn't show that the request is a duplicate.",
   points: 1,
   servers: 3,
   network: () => compose(labrpc(), duplication(1, COPY_MS)),

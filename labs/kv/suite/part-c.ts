@@ -28,8 +28,8 @@ const lagging = defineTest<Cluster>({
   title: 'A server that missed everything',
   about:
     'One server is disconnected while the others write fifty keys and compact their logs. Then that ' +
-    'server rejoins with only one other server connected, so it must have every key. It can get the keys ' +
-    'only from a snapshot (Raft §7).',
+    'server rejoins and forms a majority with one other server, so it needs every key. It can get the ' +
+    'keys only from a snapshot (Raft §7).',
   points: 2,
   servers: 3,
   course: ['TestSnapshotRPC4C', 'TestSnapshotRPC3B', 'TestSnapshot4C'],

@@ -201,9 +201,9 @@ const asleep = defineTest<Cluster, number[]>({
   about:
     'In a cluster of five, the leader asks its followers to confirm its leadership. It gets one reply ' +
     'and is then paused. Three other servers elect a new leader, which commits a put. The old leader ' +
-    'wakes up and receives new reads. The fifth server missed the election, so it now confirms the old ' +
-    'leader too. The first reply must not count for the new reads. A confirmation is valid only if the ' +
-    'leader requested it after the read began (Raft dissertation §6.4).',
+    'wakes up and receives new reads. The fifth server missed the election, so it still accepts the old ' +
+    'leader and sends a confirmation. The first reply must not count for the new reads. A confirmation ' +
+    'is valid only if the leader requested it after the read began (Raft dissertation §6.4).',
   points: 2,
   servers: 5,
   network: reliable,

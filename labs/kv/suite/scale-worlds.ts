@@ -185,10 +185,11 @@ function scaleTest(id: string, title: string, points: number, scope: Scope): Tes
     id,
     title,
     about:
-      'The seed picks sizes, counts, durations and options from the ranges in the handout. Each step of ' +
-      'the run tests one of these values, usually with lost replies or a crash. The timeline names the ' +
-      'steps. The history must be linearizable, every operation must complete, and the cost limits apply. ' +
-      'If this test fails, look for a hard-coded limit, timeout or count in your code.',
+      'The seed picks sizes, counts, durations and options from the ranges in the handout. The run has ' +
+      'several steps. Each step tests one of these values, usually while replies are lost or a server ' +
+      'crashes. The timeline names the steps. The history must be linearizable, every operation must ' +
+      'complete, and the cost limits apply. If this test fails, look for a hard-coded limit, timeout or ' +
+      'count in your code.',
     points,
     general: true,
     servers: scope.part === 'A' ? 1 : 7,

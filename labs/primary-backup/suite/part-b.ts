@@ -43,8 +43,8 @@ const unheard = defineTest<Cluster>({
   title: "An answer that the backup doesn't know about",
   about:
     'The primary can reach neither its backup nor the storage. Its guest answers a client, and then the ' +
-    'primary crashes. If that answer was sent, the client has seen a state that the backup never ' +
-    'reached. Hold every packet until the backup has acknowledged the inputs that led to it (§2.2).',
+    'primary crashes. If the primary sent that answer, the client would see a state that the backup ' +
+    'never reached. Hold every packet until the backup has acknowledged the inputs that led to it (§2.2).',
   points: 3,
   servers: 2,
   network: () => labrpc(),
@@ -113,7 +113,7 @@ const ownEntry = defineTest<Cluster>({
     'The guest computes for 50 ms and then answers, long after all its inputs were acknowledged. The ' +
     'backup is slower, and the primary crashes once the answer has been sent. The log must record how ' +
     'far the backup has to run before it goes live. Otherwise the next packet will interrupt the ' +
-    "backup's guest too early, and that guest will never produce the answer that the client saw (§2.2).",
+    "backup's guest too early, and it will never produce the answer that the client saw (§2.2).",
   points: 3,
   servers: 2,
   network: () => labrpc(),

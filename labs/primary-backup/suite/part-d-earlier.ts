@@ -29,9 +29,10 @@ const repeating = defineTest<Cluster>({
   id: 'primary-backup/D/repeating',
   title: 'Copying over a channel that duplicates messages',
   about:
-    'Every message between the servers arrives three times, with one duplicate soon and one much later. ' +
-    "There are two failovers, each to a freshly copied backup. Duplicate chunks of a machine's snapshot " +
-    'must have no effect. The same goes for log entries that belong to an earlier copy (§3.1).',
+    'Every message between the servers is duplicated twice: one duplicate arrives soon, and the other ' +
+    'much later. There are two failovers, each to a freshly copied backup. Duplicate chunks of a ' +
+    "machine's snapshot must have no effect. The same goes for log entries that belong to an earlier " +
+    'copy (§3.1).',
   points: 1,
   replacedBy: 'primary-backup/D/disk-worlds',
   servers: 3,
@@ -117,8 +118,8 @@ const liveAgain = defineTest<Cluster>({
   title: 'A server goes live for the second time',
   about:
     'The primary loses contact with its backup, so its guest stalls and its packet queue fills up. Then ' +
-    'the backup takes over. Later the first server becomes the backup and goes live again. State left ' +
-    'over from its first time as primary must not keep packets from reaching the guest (§3.2).',
+    'the backup takes over. Later the first server becomes the backup and goes live again. Packets must ' +
+    'reach its guest as usual, despite any state left over from when it was first the primary (§3.2).',
   points: 1,
   servers: 2,
   network: () => labrpc(),
@@ -165,9 +166,9 @@ const sentMeanwhile = defineTest<Cluster>({
   id: 'primary-backup/D/sent-while-copied',
   title: 'The guest answers during a copy',
   about:
-    "The guest answers a client while its machine is half copied, and the answer can't be sent. The copy " +
-    'and its metadata describe the machine as it was before the answer. The log covers everything after ' +
-    'that. The new backup goes live and must send the answer once (§3.1).',
+    "The guest answers a client while its machine is half copied, and the answer can't be sent. The " +
+    'snapshot and its metadata were taken before the guest answered, so the answer must come from ' +
+    'replaying the log. The new backup goes live and must send the answer once (§3.1).',
   points: 1,
   servers: 3,
   network: () => compose(labrpc(), limitedBandwidth(LINK_BYTES_PER_MS)),

@@ -116,8 +116,9 @@ const backup = defineTest<Cluster>({
   title: 'The leader backs up quickly over incorrect logs',
   about:
     'A leader that can reach only one of its four followers accepts fifty commands, which can never ' +
-    'commit. This happens twice. The final leader has ten seconds per command, so it must quickly find ' +
-    'where the logs diverge. Backing up one entry per heartbeat is too slow (Raft §5.3, end).',
+    'commit. This happens twice. The last leader must commit each command within ten seconds, so it must ' +
+    'quickly find where the logs diverge. Backing up one entry per heartbeat is too slow (Raft §5.3, ' +
+    'end).',
   points: 3,
   servers: 5,
   course: ['TestBackup2B', 'TestBackup3B'],

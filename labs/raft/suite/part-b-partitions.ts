@@ -74,8 +74,8 @@ const failNoAgree = defineTest<Cluster>({
   title: 'No agreement without a majority',
   about:
     'Three of four followers are disconnected, so the leader must not commit the command that it ' +
-    'accepts. After the followers reconnect, the next command either follows the uncommitted entry or ' +
-    'replaces it. All five servers must then agree again (Raft §5.3).',
+    'accepts. After the followers reconnect, the cluster may keep or discard that command, and must ' +
+    'commit the next one. All five servers must then agree again (Raft §5.3).',
   points: 2,
   servers: 5,
   course: ['TestFailNoAgree2B', 'TestFailNoAgree3B'],
@@ -151,9 +151,9 @@ const outdatedCandidate = defineTest<Cluster>({
   title: 'An outdated candidate must not block elections',
   about:
     'A server with an outdated log can send but not receive, and it times out four times as often as the ' +
-    "others. That server's ever higher terms keep forcing the leader to step down, and the others must " +
-    'elect a new leader each time. Reset the election timer when you grant a vote, not when you reject ' +
-    'one (Raft §5.2, §5.4.1; Figure 2, followers).',
+    'others. Each time, its higher term forces the leader to step down, and the others must elect a new ' +
+    'leader. Reset the election timer when you grant a vote, not when you reject one (Raft §5.2, §5.4.1; ' +
+    'Figure 2, followers).',
   points: 1,
   servers: 5,
   network: reliable,

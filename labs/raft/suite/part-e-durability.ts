@@ -100,8 +100,8 @@ const ownEntry = defineTest<Cluster>({
     'A leader with a slow disk commits a command with the help of one follower, and crashes immediately. ' +
     'It then forms a majority with a server that never saw the command. So the leader may count itself ' +
     'toward the majority only after the entry is on its own disk (Raft §5.3; dissertation §10.2.1). Two ' +
-    'more rounds add a second command, so that two disk writes overlap. One of those rounds also takes a ' +
-    'snapshot.',
+    'more rounds add a second command, so that two disk writes overlap. In one of those rounds, the ' +
+    'service also takes a snapshot.',
   points: 1,
   servers: 3,
   network: reliable,

@@ -27,10 +27,10 @@ const earlierLeadership = defineTest<Cluster>({
     'A leader replicates eight entries to one follower, which then crashes. The other three servers ' +
     'overwrite those entries. The first leader is re-elected, and its next command reaches only one ' +
     'other server. If the leader still counts the old acknowledgements, it will think that three of the ' +
-    'five servers have the command, when only two do. The test repeats this with acknowledgements that ' +
-    'arrive in the later term (Raft §5.3; Figure 2: nextIndex and matchIndex are reinitialized after ' +
-    "election). Finally, another leader overwrites one of a follower's entries, so that follower's log " +
-    'no longer matches (AppendEntries rules 2 and 3).',
+    'five servers have the command, when only two do. The test then repeats the scenario, but delays the ' +
+    'old acknowledgements until the new term (Raft §5.3; Figure 2: nextIndex and matchIndex are ' +
+    "reinitialized after election). Finally, another leader overwrites one of a follower's entries, so " +
+    "that follower's log no longer matches (AppendEntries rules 2 and 3).",
   points: 0.5,
   servers: 5,
   network: reliable,

@@ -20,9 +20,9 @@ const conflictingSnapshot = defineTest<Cluster>({
   title: 'A snapshot ends at a conflicting entry',
   about:
     'A disconnected leader accepts commands while the others commit forty different ones and take a ' +
-    "snapshot. At the snapshot's last index, the old leader has an entry from another term. From then " +
-    "on, the old leader must use the snapshot's term for that index, or it will reject every later " +
-    'AppendEntries (Raft §7; Figure 13, receiver rules 6 and 7).',
+    "snapshot. The old leader has an entry at the snapshot's last index, but from a different term. Once " +
+    "it installs the snapshot, it must use the snapshot's term for that index. Otherwise it will reject " +
+    'every later AppendEntries (Raft §7; Figure 13, receiver rules 6 and 7).',
   points: 0.5,
   servers: 3,
   network: reliable,
@@ -85,8 +85,9 @@ const replacedEnd = defineTest<Cluster>({
     'A disconnected leader accepts ten commands, which are later replaced by two. The same server then ' +
     'misses three more commands and starts an election. It must report the current length of its log, ' +
     'not the old one (Raft §5.4.1). In a second round, the server is elected and its disk is slow. It ' +
-    'commits a command with the help of one follower, and crashes. It must not count its own copy until ' +
-    'the new entry is on disk, even though it stored an older entry at that index (§5.3).',
+    'commits a command with the help of one follower, and crashes. The server once stored an older entry ' +
+    'at the same index, but it must not count itself toward the majority until the new entry is on disk ' +
+    '(§5.3).',
   points: 0.5,
   servers: 3,
   network: reliable,

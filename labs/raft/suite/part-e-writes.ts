@@ -125,9 +125,9 @@ const logInPieces = defineTest<Cluster>({
   about:
     'A leader and one follower are cut off while they hold three uncommitted entries. A new leader ' +
     "overwrites those entries with a single entry, which it can't commit without the old leader's " +
-    'acknowledgement. The old leader crashes while it updates its log, at a different step each time. ' +
-    'Its log on disk must not keep old entries after the new one. Otherwise it will vote for the ' +
-    'outdated follower, and the committed entry will be lost (Raft §5.3, §5.4.1).',
+    'acknowledgement. The old leader crashes while it updates its log, and each round picks a different ' +
+    'crash point. On its disk, the new entry must not be followed by any of the old entries. Otherwise ' +
+    'it will vote for the outdated follower, and the committed entry will be lost (Raft §5.3, §5.4.1).',
   points: 0.5,
   servers: 5,
   network: reliable,
@@ -194,9 +194,10 @@ const snapshotInPieces = defineTest<Cluster>({
   id: 'raft/E/snapshot-in-pieces',
   title: 'A snapshot replaces the log atomically',
   about:
-    'A follower crashes while it takes a snapshot, at a different step each time. Then it misses forty ' +
-    "entries, and the test crashes it in the same way while it installs the leader's snapshot. After " +
-    'every crash, its disk must hold either the old log or the new snapshot, not a mix of both (Raft §7).',
+    'A follower crashes while it takes a snapshot, and each round picks a different crash point. Then it ' +
+    "misses forty entries, and the test crashes it in the same way while it installs the leader's " +
+    'snapshot. After every crash, its disk must hold either the old log or the new snapshot, not a mix ' +
+    'of both (Raft §7).',
   points: 0.5,
   servers: 3,
   network: reliable,

@@ -17,9 +17,9 @@ export const secondLeadership = defineTest<Cluster>({
   about:
     "A group's leader starts a handover to a group that it can't reach. It is replaced and later " +
     're-elected, without a restart. It must then resume the handover and handle the next configuration ' +
-    "change. Finally, a leader gets the acknowledgement for a shard that it sent, but can't commit it in " +
-    'its own group. By the time that server is re-elected, the shard has come back and has to move ' +
-    'again. The old acknowledgement must not count for the new handover.',
+    "change. Finally, a leader sends a shard and receives the acknowledgement, but can't commit that " +
+    "acknowledgement to its group's log. By the time that server is re-elected, the shard has come back " +
+    'and has to move again. The old acknowledgement must not count for the new handover.',
   points: 1,
   servers: 3,
   network: reliable,

@@ -24,9 +24,9 @@ export const behind = defineTest<Cluster, readonly Round[]>({
   title: 'Only a lagging server of the other group is reachable',
   about:
     'In each of two groups, one server is partitioned from its peers. In the middle of a transaction, ' +
-    "the two groups lose contact. Each can reach only the other group's lagging server. The lagging " +
-    "server has never seen the transaction, but that doesn't mean that the transaction was aborted. The " +
-    'real outcome must be applied after the partition heals.',
+    'the two groups lose contact. Each group can reach only the lagging server in the other group. The ' +
+    "lagging server has never seen the transaction, but that doesn't mean that the transaction was " +
+    "aborted. After the partition heals, both groups must apply the transaction's actual outcome.",
   points: 1,
   servers: 3,
   network: reliable,

@@ -65,7 +65,7 @@ export const promises = [
   promiseTest({
     id: 'shardkv/E/promises',
     replacedBy: 'shardkv/E/scale-worlds',
-    title: 'A shard moves after voting, while the coordinator is down',
+    title: 'A shard moves after the vote, while the coordinator is down',
     about:
       'The group that coordinates a transaction loses power partway through. Another shard in the ' +
       'transaction moves before that group is back. If the transaction committed, its writes must appear ' +
@@ -75,10 +75,10 @@ export const promises = [
   promiseTest({
     id: 'shardkv/E/promises-in-snapshots',
     replacedBy: 'shardkv/E/scale-worlds',
-    title: 'A shard moves after voting, and the logs have been compacted',
+    title: 'A shard moves after the vote, with compacted logs',
     about:
-      'Like shardkv/E/promises, but servers take a snapshot after every entry. A server that restarts or ' +
-      'receives a shard has no log from which to recover votes and decisions.',
+      'Like shardkv/E/promises, but servers take a snapshot after every entry. So when a server restarts ' +
+      "or receives a shard, it can't recover votes and decisions from the log.",
     points: 1,
     maxLogBytes: 1,
   }),

@@ -20,8 +20,7 @@ export const silentGroup = defineTest<Cluster, number[]>({
     "Transactions write one key in each of two groups that can't reach each other for a while. The " +
     'coordinator must count its own vote only once, no matter how often it asks for votes. Its decision ' +
     'must apply to both keys. Then transactions span three groups, and one is partitioned after it has ' +
-    'voted. A duplicate acknowledgement from another group must not be mistaken for the partitioned ' +
-    "group's acknowledgement.",
+    'voted. If another group acknowledges twice, the duplicate must not count for the partitioned group.',
   points: 0.5,
   servers: 3,
   network: reliable,

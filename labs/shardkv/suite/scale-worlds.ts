@@ -178,7 +178,7 @@ const TRANSACTIONS: ScaleTest = {
 };
 
 const TRANSACTION_COSTS: ScaleTest = {
-  title: 'Transactions of any kind leave nothing behind',
+  title: 'Finished transactions leave no state behind',
   about:
     'The seed picks how many transactions are read-only, conflict with each other or have a condition ' +
     "that fails. It also picks the number of handovers and restarts. A group's state must not grow with " +

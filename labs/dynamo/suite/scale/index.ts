@@ -91,7 +91,7 @@ const B: ScaleTest = {
 
 const SINGLE: ScaleTest = {
   id: 'dynamo/B/single-server',
-  title: 'A server without peers, at any scale',
+  title: 'A single server under extreme conditions',
   about:
     'The store has only one server, and the seed picks a few extreme conditions. The server must keep ' +
     'its data through restarts, and must delete its tombstones even though it never gets a message from ' +
@@ -130,11 +130,11 @@ const QUORUMS: ScaleTest = {
   id: 'dynamo/C/quorum-worlds',
   title: 'Any quorum of servers is enough',
   about:
-    'The seed picks the number of servers, the number of copies and the quorum. Any group of servers ' +
-    'that is just large enough for a quorum must answer requests for every key in time. This applies ' +
-    'even if the group is a single server (§4.6: sloppy quorum). If the group is one server short of a ' +
-    'quorum, requests must wait. Stand-ins must keep their keys through a long outage, then hand them ' +
-    'off and delete them. If the store has setMembers, a server may join during the outage.',
+    'The seed picks the number of servers, the number of copies and the quorum. If a group of servers is ' +
+    'just large enough for a quorum, it must answer requests for every key in time. This applies even if ' +
+    'the group is a single server (§4.6: sloppy quorum). If the group is one server short of a quorum, ' +
+    'requests must wait. Stand-ins must keep their keys through a long outage, then hand them off and ' +
+    'delete them. If the store has setMembers, a server may join during the outage.',
   points: 4,
   servers: [3, 5, 6, 6, 6, 7, 7, 8],
   options: [
@@ -159,9 +159,10 @@ const RESIZING: ScaleTest = {
   id: 'dynamo/C/membership-worlds',
   title: 'A cluster that grows and shrinks',
   about:
-    'The cluster starts with few members, often fewer than the number of copies. It grows during a long ' +
-    'outage, shrinks to as little as a quorum, and may grow again. After each change, every key must have ' +
-    'the right number of copies, and any quorum of members must answer.',
+    'The cluster starts with few members, often fewer than the number of copies. The cluster grows ' +
+    'during a long outage, then shrinks until as few as a quorum of servers remain, and may grow again. ' +
+    'After each change, every key must have the right number of copies, and any quorum of members must ' +
+    'answer.',
   points: 0,
   servers: [4, 5, 5, 6, 6, 6, 7, 7],
   options: ['few members'],

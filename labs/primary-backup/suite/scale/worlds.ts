@@ -335,9 +335,9 @@ export const redundancyAtScale = [
     about:
       'Like primary-backup/D/scale-worlds, but with the disk guest and up to 136 failovers in a row. A ' +
       'disk request can take more than a minute, and the storage can be unreachable for several minutes. ' +
-      'Every request must complete in the end (§3.4). With some seeds, a different guest keeps computing ' +
-      'the whole time that its machine is being copied. The primary must not get too far ahead of its new ' +
-      'backup (§2.2).',
+      'Every request must complete in the end (§3.4). Some seeds use a different guest, which never stops ' +
+      'computing while its machine is copied. The primary must not get too far ahead of its new backup ' +
+      '(§2.2).',
     points: 1,
     plan: (draw) => (draw.chance(0.4) ? drawBusyPlan(draw) : drawRedundancyPlan(draw, 'disk', false)),
   }),

@@ -106,11 +106,11 @@ const TESTS = [
     name: 'scale-worlds',
     title: 'Long logs and large commands',
     about:
-      'A minority of the servers misses some commands, and a leader leaves others uncommitted. The seed ' +
-      'picks the number and size of these commands. There can be up to 10,300 commands, and one command ' +
-      'can take up to 1.4 MB. The cluster may be idle or under load when the minority returns. One of the ' +
-      'returning servers may also start an election. Every server must apply every command unchanged (Raft ' +
-      '§5.3).',
+      "A minority of the servers misses some commands, and a leader accepts other commands that it can't " +
+      'commit. The seed picks the number and size of these commands. There can be up to 10,300 commands, ' +
+      'and one command can take up to 1.4 MB. The cluster may be idle or under load when the minority ' +
+      'returns. One of the returning servers may also start an election. Every server must apply every ' +
+      'command unchanged (Raft §5.3).',
     points: 0.5,
     servers: [3, 3, 3, 3, 3, 4, 5],
     draw: (draw, isSearched, servers) => drawSizeRounds(draw, servers === 3, isSearched),
@@ -146,9 +146,9 @@ const TESTS = [
     title: 'Slow and partly connected clusters',
     about:
       'The seed picks up to twelve servers, and how slow their links, disks and services are. Sometimes ' +
-      'only a bare majority of the servers can all reach each other, and the old leader can reach only a ' +
-      'few of them. The cluster must keep committing commands. If you implement reads, they must be ' +
-      'linearizable (Raft §5.6, §8).',
+      'only a bare majority of the servers is fully connected, and the old leader can reach only a few of ' +
+      'them. The cluster must keep committing commands. If you implement reads, they must be linearizable ' +
+      '(Raft §5.6, §8).',
     points: 1,
     servers: [4, 4, 5, 5, 5, 6, 7, 11, 11, 12],
     ...CONDITIONS,
