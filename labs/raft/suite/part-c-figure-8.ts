@@ -28,9 +28,9 @@ function drawIteration(draw: Draw): Iteration {
 const LED_AGAIN = 'a leader led again whose entry another leader had replaced';
 
 /**
- * How a leader fails. The course crashes it after a pause, but on this fast network every follower has the entry by
- * then. So some leaders are disconnected first and keep the entry to themselves. Others crash after a few messages
- * and writes, when only some followers have it.
+ * How a leader fails. The original course's test waits briefly and then crashes the leader. Our network is so fast
+ * that every follower has the new entry by then. So we disconnect some leaders first, and only they store the entry.
+ * Other leaders crash after a few messages and writes, when only some followers have it.
  */
 type Fate = 'crash' | 'alone' | { readonly afterEffects: number };
 
