@@ -81,10 +81,11 @@ export const mixture: SharedPart = {
       from: 'raft/E/scale-worlds',
       title: 'Long logs and large commands',
       about:
-        'A minority of the servers misses some commands, and a leader leaves others uncommitted. The seed ' +
-        'picks the number and size of these commands. There can be up to 10,300 commands, and one command ' +
-        'can take up to 1.4 MB. The cluster may be idle or under load when the minority returns. One of the ' +
-        'returning servers may also start an election. Every server must apply every command unchanged.',
+        "A minority of the servers misses some commands, and a leader accepts other commands that it can't " +
+        'commit. The seed picks the number and size of these commands. There can be up to 10,300 commands, ' +
+        'and one command can take up to 1.4 MB. The cluster may be idle or under load when the minority ' +
+        'returns. One of the returning servers may also start an election. Every server must apply every ' +
+        'command unchanged.',
       points: 2,
     },
     {

@@ -62,9 +62,9 @@ export const snapshots: SharedPart = {
       from: 'raft/E/snapshot-in-pieces',
       title: 'A snapshot replaces the log atomically',
       about:
-        'A follower crashes while it takes a snapshot, at a different step each time. The test then does the ' +
-        'same while the follower installs a snapshot. After every crash, its disk must hold either the old ' +
-        'log or the new snapshot, not a mix of both.',
+        'A follower crashes while it takes a snapshot, and each round picks a different crash point. The ' +
+        'test then does the same while the follower installs a snapshot. After every crash, its disk must ' +
+        'hold either the old log or the new snapshot, not a mix of both.',
       points: 1,
     },
   ],

@@ -113,7 +113,7 @@ const ownEntry = defineTest<Cluster>({
     'The guest computes for 50 ms and then answers, long after all its inputs were acknowledged. The ' +
     'backup is slower, and the primary crashes once the answer has been sent. The log must record how ' +
     'far the backup has to run before it goes live. Otherwise the next packet will interrupt the ' +
-    "backup's guest too early, and it will never produce the answer that the client saw (§2.2).",
+    "backup's guest too early, and the guest will never produce the answer that the client saw (§2.2).",
   points: 3,
   servers: 2,
   network: () => labrpc(),

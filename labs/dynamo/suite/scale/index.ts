@@ -160,9 +160,8 @@ const RESIZING: ScaleTest = {
   title: 'A cluster that grows and shrinks',
   about:
     'The cluster starts with few members, often fewer than the number of copies. The cluster grows ' +
-    'during a long outage, then shrinks until as few as a quorum of servers remain, and may grow again. ' +
-    'After each change, every key must have the right number of copies, and any quorum of members must ' +
-    'answer.',
+    'during a long outage. Then it shrinks, possibly to the size of a quorum, and may grow again. After ' +
+    'each change, every key must have the right number of copies, and any quorum of members must answer.',
   points: 0,
   servers: [4, 5, 5, 6, 6, 6, 7, 7],
   options: ['few members'],
